@@ -3,14 +3,17 @@ export const termLimit = 256;
 
 /**
  * Holds values for the newest keys, at most `limit` of them. The oldest key is forgotten first, so a long run
- * fits into memory.
+ * fits into memory. With `placesOf`, a large value takes several places. The newest value always stays.
  */
 export class Recent<Key, Value> {
   readonly #values = new Map<Key, Value>();
   readonly #limit: number;
+  readonly #placesOf: (value: Value) => number;
+  #taken = 0;
 
-  constructor(limit: number) {
+  constructor(limit: number, placesOf: (value: Value) => number = () => 1) {
     this.#limit = limit;
+    this.#placesOf = placesOf;
   }
 
   get(key: Key): Value | undefined {
@@ -19,15 +22,22 @@ export class Recent<Key, Value> {
 
   /** If the key is known already, it keeps its place and does not become newer. */
   set(key: Key, value: Value): void {
+    this.#taken += this.#placesOf(value) - this.#placesAt(key);
     this.#values.set(key, value);
-    if (this.#values.size <= this.#limit) return;
+    if (this.#taken <= this.#limit) return;
     for (const oldest of this.#values.keys()) {
-      this.#values.delete(oldest);
-      return;
+      if (this.#taken <= this.#limit || this.#values.size === 1) return;
+      this.delete(oldest);
     }
   }
 
   delete(key: Key): void {
+    this.#taken -= this.#placesAt(key);
     this.#values.delete(key);
+  }
+
+  #placesAt(key: Key): number {
+    const value = this.#values.get(key);
+    return value === undefined ? 0 : this.#placesOf(value);
   }
 }

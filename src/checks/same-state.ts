@@ -4,10 +4,13 @@ import type { Check, Found } from "./check.ts";
 import { Recent } from "./recent.ts";
 
 /**
- * This many snapshots are remembered. Each may be large, and few are enough, because all nodes take them at
+ * This many snapshots are remembered. Few are enough, because all nodes take them at
  * about the same time.
  */
 export const rememberedSnapshots = 64;
+
+/** A longer snapshot counts as several, so that the remembered ones fit into 8 MB. */
+const placeCharacters = 125_000;
 
 type Written = Pick<Snapshot, "index" | "data">;
 
@@ -29,7 +32,10 @@ export const sameState: Check = {
   needs: ["started", "snapshotTaken", "saving"],
   watch() {
     /** For each index, the first snapshot that was seen. */
-    const states = new Recent<LogIndex, State>(rememberedSnapshots);
+    const states = new Recent<LogIndex, State>(
+      rememberedSnapshots,
+      ({ data }) => 1 + Math.floor(data.length / placeCharacters),
+    );
 
     function look({ index, data }: Written, event: NodeEvent, found: Found): void {
       const known = states.get(index);

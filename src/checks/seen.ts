@@ -1,5 +1,6 @@
 import {
   append,
+  charactersOf,
   compacted,
   configurationAtStart,
   emptyLog,
@@ -40,6 +41,9 @@ export class Seen {
   readonly #kept: number;
   #commits: Commit[] = [];
   #forgotten: LogIndex = 0;
+  /** The length of the commands that were committed after the entry `#countedFrom`. */
+  #characters = 0;
+  #countedFrom: LogIndex = 0;
   #before: SeenNode | undefined;
   #now: SeenNode | undefined;
   #committed: Log = emptyLog;
@@ -48,7 +52,7 @@ export class Seen {
 
   /**
    * `from` is the moment before the first event. The newest `kept` committed entries are remembered, or
-   * up to twice as many.
+   * up to twice as many. Long entries are forgotten sooner.
    */
   constructor(from = beginning, kept = keptEntries) {
     this.#kept = kept;
@@ -158,6 +162,11 @@ export class Seen {
     this.#newEntries = fresh;
     this.#commits.push(this.#newCommit);
     if (this.#committed.length > 2 * this.#kept) this.#forgetUpTo(index - this.#kept);
+    this.#characters += charactersOf(fresh);
+    if (this.#characters < keptCharacters) return;
+    this.#forgetUpTo(this.#countedFrom);
+    this.#countedFrom = index;
+    this.#characters = 0;
   }
 
   /** Forgets old committed entries. A cluster may run for a whole day, and they would fill the memory. */
@@ -176,6 +185,9 @@ export class Seen {
 
 /** By default, a live cluster commits this many entries from one snapshot to the next. */
 const keptEntries = 10_000;
+
+/** An entry may be forgotten when the commands that were committed after it have this many characters. */
+const keptCharacters = 4_000_000;
 
 const nothing: readonly Entry[] = [];
 

@@ -4,6 +4,7 @@ import {
   entryAt,
   sameEntry,
   slice,
+  type Amount,
   type Log,
   type LogIndex,
   type NodeId,
@@ -58,8 +59,8 @@ export class AppliedStates {
   }
 }
 
-/** After this many entries, the next snapshot replaces what they set, so that the memory does not fill. */
-const mostRead = 40_000;
+/** After this much of the log, the next snapshot replaces the old values, so that the memory does not fill. */
+const mostRead: Amount = { entries: 40_000, characters: 4_000_000 };
 
 /**
  * Rebuilds the state machine of one node as it was at any index of its log.
@@ -74,6 +75,8 @@ export class AppliedState {
   /** The values are known from this index on. */
   #start: LogIndex = 0;
   #read: LogIndex = 0;
+  /** The length of the commands from `#start` to `#read`. */
+  #characters = 0;
 
   /** The first `limit` names, with their values as JSON, after all entries up to `applied` were applied. */
   valuesAt(holding: Holding, limit: number): ReadonlyMap<string, string> {
@@ -93,7 +96,9 @@ export class AppliedState {
 
   #isContinuedBy({ log, applied, snapshot }: Holding): boolean {
     const common = Math.min(applied, this.#read);
-    const isLong = applied - this.#start > mostRead && (snapshot?.index ?? 0) > this.#start;
+    const isFull =
+      applied - this.#start > mostRead.entries || this.#characters > mostRead.characters;
+    const isLong = isFull && (snapshot?.index ?? 0) > this.#start;
     if (common < this.#start || this.#read < Math.min(applied, log.start) || isLong) return false;
     if (common === this.#start) return true;
     // If two logs have the same entry at an index, all earlier entries are the same, too (§5.3). Entries
@@ -104,6 +109,7 @@ export class AppliedState {
 
   #restart({ log, applied, snapshot }: Holding): void {
     this.#settings.clear();
+    this.#characters = 0;
     this.#log = log;
     this.#start = Math.min(log.start, applied);
     const machine = new StateMachine();
@@ -119,6 +125,7 @@ export class AppliedState {
     for (const [at, entry] of slice(log, this.#read + 1, applied).entries()) {
       if (entry.kind !== "command") continue;
       const index = this.#read + 1 + at;
+      this.#characters += entry.command.length;
       for (const [name, value] of membersOf(entry.command) ?? []) this.#set(name, index, value);
     }
     this.#log = log;

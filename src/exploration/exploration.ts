@@ -1,4 +1,4 @@
-import { invariant, type LogIndex, type Message, type Millis, type NodeId } from "../raft/index.ts";
+import { invariant, type Message, type Millis, type NodeId } from "../raft/index.ts";
 import {
   beginning,
   type ClusterView,
@@ -16,20 +16,21 @@ import { placeOf } from "./growing.ts";
 import type { Member } from "../cluster/index.ts";
 import { Journeys, type Around, type Journey } from "./journeys.ts";
 import { Members } from "./members.ts";
+import {
+  charactersIn,
+  runningRetention,
+  spareChunks,
+  usualRetention,
+  type Retention,
+  type Totals,
+} from "./retention.ts";
 import { Scene } from "./scene.ts";
 import { clusterCommit, standingOf, type Standing } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Tape, type Cut } from "./tape.ts";
 import type { Trouble } from "./trouble.ts";
 
-export interface ExplorationOptions {
-  /** At least this many of the newest events are kept. Older ones are forgotten, many at a time. */
-  readonly keep?: number;
-  /**
-   * At most this many entries are committed within the events that are kept, so older events are forgotten
-   * sooner. Without a limit by default.
-   */
-  readonly keepEntries?: number;
+export interface ExplorationOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */
   readonly from?: Moment;
   /** Messages that had already arrived or were lost at `from`, but which the network copied later. */
@@ -44,13 +45,11 @@ const patience = 256;
 /** The number of explanations to keep, because a panel asks for the same few again and again. */
 const keptExplanations = 16;
 
-interface Chunk {
+interface Chunk extends Totals {
   readonly from: Moment;
   readonly events: TraceEvent[];
   /** The state of the tape at the start of the chunk. */
   readonly cut: Cut;
-  /** How many entries were committed at its start. */
-  readonly committed: LogIndex;
 }
 
 /**
@@ -62,8 +61,9 @@ interface Chunk {
  * becomes too long, its oldest chunks are forgotten.
  */
 export class Exploration {
-  readonly #keep: number;
-  readonly #keepEntries: number;
+  readonly #retention: Retention;
+  /** The sum of `charactersIn` over all events so far. */
+  #characters = 0;
   #tape: Tape;
   #journeys: Journeys;
   #commits: Commits;
@@ -86,9 +86,8 @@ export class Exploration {
   #copied: MessageId = 0;
 
   constructor(options: ExplorationOptions = {}) {
-    const { keep = 200_000, keepEntries = Infinity, from = beginning, landed } = options;
-    this.#keep = keep;
-    this.#keepEntries = keepEntries;
+    const { from = beginning, landed, ...retention } = options;
+    this.#retention = { ...usualRetention, ...retention };
     this.#tape = new Tape(from);
     this.#journeys = new Journeys(from, landed);
     this.#commits = new Commits(clusterCommit(from));
@@ -98,12 +97,9 @@ export class Exploration {
     this.#latest = from;
   }
 
-  /**
-   * For a cluster that runs in the editor, perhaps all day. Under load each event brings many entries,
-   * and as many events as usual would need several times the memory.
-   */
+  /** For a cluster that runs in the editor, perhaps all day. */
   static ofRunning(): Exploration {
-    return new Exploration({ keep: 150_000, keepEntries: 50_000 });
+    return new Exploration(runningRetention);
   }
 
   /**
@@ -114,7 +110,8 @@ export class Exploration {
     const wanted = this.#within(seq);
     const chunk = this.#chunkOf(wanted);
     const { from, cut } = chunk;
-    const fork = new Exploration({ keep: this.#keep, keepEntries: this.#keepEntries, from });
+    const fork = new Exploration({ ...this.#retention, from });
+    fork.#characters = chunk.characters;
     fork.#tape = this.#tape.upTo(cut);
     fork.#journeys = this.#journeys.upTo(from.seq);
     fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
@@ -172,6 +169,7 @@ export class Exploration {
   take(event: TraceEvent): void {
     invariant(event.seq === this.count, "a trace is taken event by event, from its first");
     this.#chunkForNext().events.push(event);
+    this.#characters += charactersIn(event);
     const before = this.#newest.view;
     if (event.kind === "duplicated") this.#copied = event.id;
     const step = beginStep(event, this.#newest);
@@ -377,17 +375,12 @@ export class Exploration {
   }
 
   #chunkFrom(from: Moment): Chunk {
-    return { from, events: [], cut: this.#tape.cut(from.seq), committed: clusterCommit(from) };
+    const cut = this.#tape.cut(from.seq);
+    return { from, events: [], cut, committed: clusterCommit(from), characters: this.#characters };
   }
 
   #forget(): void {
-    const byEvents = Math.floor((this.count - this.#firstChunk.from.seq - this.#keep) / chunkSize);
-    const newest = this.#chunks.at(-1)?.committed ?? 0;
-    const byEntries = placeOf(
-      this.#chunks,
-      ({ committed }) => committed >= newest - this.#keepEntries,
-    );
-    const spare = Math.max(byEvents, byEntries);
+    const spare = spareChunks(this.#chunks, this.#retention);
     if (spare <= 0) return;
     this.#chunks = this.#chunks.slice(spare);
     const { from } = this.#firstChunk;

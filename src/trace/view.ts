@@ -1,6 +1,5 @@
 import {
   append,
-  compacted,
   configurationAtStart,
   emptyLog,
   lastIndex,
@@ -18,6 +17,7 @@ import {
 } from "../raft/index.ts";
 import type { Failure, NodeEvent, TraceEvent } from "./event.ts";
 import { linksAfter, wholeLinks, type Links } from "./links.ts";
+import { withoutOldest } from "./without-oldest.ts";
 
 /**
  * What the events up to a moment tell about the cluster. A view never changes: each event makes a new
@@ -135,17 +135,6 @@ function logBefore(index: LogIndex, term: Term, view: ClusterView): Log {
   return logAfter(index, term);
 }
 
-/**
- * A view keeps at least this many of the entries that a snapshot has replaced, and fewer than twice as many.
- * A cluster may run for a whole day, and all its entries would fill the memory.
- */
-const keptReplaced = 10_000;
-
-function withoutOldest(log: Log, logStart: LogIndex): Log {
-  const start = logStart - keptReplaced;
-  return start - log.start < keptReplaced ? log : compacted(log, start);
-}
-
 function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeView {
   switch (event.kind) {
     case "started":
@@ -194,7 +183,8 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
     case "compacted": {
       const { index, term, logStart } = event;
       const isKept = termAt(node.log, index) === term;
-      if (isKept) return { ...node, log: withoutOldest(node.log, logStart), logStart };
+      if (isKept)
+        return { ...node, log: withoutOldest(node.log, node.logStart, logStart), logStart };
       return { ...node, log: logBefore(index, term, view), logStart, savedIndex: 0 };
     }
     case "restored":

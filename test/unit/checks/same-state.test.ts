@@ -35,3 +35,10 @@ test("only the newest snapshots are remembered, for each is as large as a state 
   assert.deepEqual(findings(n1.takesSnapshot(1, "a"), ...many, n2.takesSnapshot(1, "b")), []);
   assert.equal(findings(n1.takesSnapshot(1, "a"), ...many, n2.takesSnapshot(2, "b")).length, 1);
 });
+
+test("fewer large snapshots are remembered, but always the newest one", () => {
+  const large = "a".repeat(9_000_000);
+  const taken = [n1.takesSnapshot(1, large), n1.takesSnapshot(2, large)];
+  assert.deepEqual(findings(...taken, n2.takesSnapshot(1, "b")), []);
+  assert.equal(findings(...taken, n2.takesSnapshot(2, "b")).length, 1);
+});

@@ -179,3 +179,14 @@ test("of many committed entries the old ones are forgotten, also in the logs of 
   // n2 has another entry there, so nothing is known about the entries before it, and they are kept.
   assert.equal(seen.nodes.get("n2")?.log.start, 0);
 });
+
+test("long entries are forgotten after 4 million characters, but never in the commit that brings them", () => {
+  const log = `1:${"a".repeat(1_000_000)} `.repeat(10);
+  const seen = new Seen();
+  const commits = [5, 8, 9, 10].map((index) => n1.commits(index));
+  const forgotten = trace(n1.starts({ term: 1, log }), ...commits).map((event) => {
+    seen.take(event);
+    return seen.forgotten;
+  });
+  assert.deepEqual(forgotten, [0, 0, 0, 5, 5]);
+});

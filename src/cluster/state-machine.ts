@@ -72,17 +72,13 @@ export class StateMachine {
     const changes = new Map<string, string>();
     this.#changes = changes;
     yield;
-    let text = "";
-    for (const [name, value] of values) {
-      text += `${text === "" ? "" : ", "}${stringText(name)}: ${value}`;
-      yield;
-    }
+    const text = yield* writingObject(values);
     // If a snapshot was restored meanwhile, the collected values are out of date and must not be added.
     if (this.#changes === changes) {
       for (const [name, value] of changes) values.set(name, value);
       this.#changes = null;
     }
-    return `{${text}}`;
+    return text;
   }
 
   /**
@@ -128,4 +124,28 @@ export class StateMachine {
 export function valuesIn(data: string): string {
   const end = data.indexOf("\n");
   return end === -1 ? data : data.slice(0, end);
+}
+
+/** One step of `writingObject` writes about this many characters. */
+const stepCharacters = 8192;
+
+/**
+ * Like `objectText`, in short steps. Each step joins its members into one string. With `+=`, the engine would
+ * keep every name and value as a separate part, and a snapshot would need several times the memory.
+ */
+function* writingObject(values: ReadonlyMap<string, string>): Generator<void, string> {
+  const pieces: string[] = [];
+  let members: string[] = [];
+  let characters = 0;
+  for (const [name, value] of values) {
+    const member = `${stringText(name)}: ${value}`;
+    members.push(member);
+    characters += member.length;
+    if (characters < stepCharacters) continue;
+    pieces.push(members.join(", "));
+    members = [];
+    characters = 0;
+    yield;
+  }
+  return `{${[...pieces, ...members].join(", ")}}`;
 }

@@ -105,3 +105,12 @@ test("a state is restored from its snapshot, however long, and not from what is 
   }
   assert.equal(restored.values.size, count);
 });
+
+test("a state that is written in several steps gives the same text, wherever the steps end", () => {
+  const machine = new StateMachine();
+  for (let name = 0; name < 30; name++) {
+    assert.equal(machine.snapshot(), machine.text());
+    machine.apply(`{"x${name}": "${"a".repeat(1000)}"}`);
+  }
+  assert([...machine.writing()].length > 3);
+});

@@ -1,5 +1,11 @@
-/** Long work may keep the extension host busy for this long at a time. */
-const sliceMillis = 5;
+/** All long work together may take this long in one turn of the event loop. */
+const turnMillis = 5;
+
+/** The first slice is short, because all nodes often begin the same work in the same turn. */
+const firstMillis = 1;
+
+/** How many jobs wait for their next slice. They all continue in the same turn, so they share its time. */
+let resting = 0;
 
 /**
  * Cuts long work into slices, such as reading a hundred thousand records. Between two slices, the
@@ -9,7 +15,7 @@ const sliceMillis = 5;
  */
 export class Pace {
   readonly #goesOn: () => void;
-  #end = performance.now() + sliceMillis;
+  #end = performance.now() + firstMillis;
 
   /** `goesOn` is called after each slice. It throws if the work is no longer needed. */
   constructor(goesOn: () => void = () => {}) {
@@ -23,7 +29,10 @@ export class Pace {
 
   /** Lets the extension host do its other work, then begins the next slice. */
   async rest(): Promise<void> {
+    resting++;
     await new Promise<void>((resolve) => setImmediate(resolve));
+    const sliceMillis = turnMillis / resting;
+    resting--;
     this.#goesOn();
     this.#end = performance.now() + sliceMillis;
   }

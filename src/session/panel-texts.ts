@@ -118,14 +118,11 @@ function fields(
 }
 
 /**
- * The texts of the entries that were shown last. A busy cluster shows thousands of entries a second. In a
- * WeakMap, they would hold up each major garbage collection.
+ * The texts of the entries that were shown last. The map is weak, so it keeps no long command in memory. It is
+ * replaced when it is full, because adding to a large WeakMap can block the process for 100 ms.
  */
-const shortTexts = new Map<Entry, string>();
-const mostShortTexts = 1000;
-/** This map has only entries with long commands. They are few, and must not be kept in memory. */
-const longTexts = new WeakMap<Entry, string>();
-const longCommand = 1000;
+let shown = { texts: new WeakMap<Entry, string>(), count: 0 };
+const mostShown = 2000;
 const entryTextLength = 200;
 
 /**
@@ -137,11 +134,12 @@ export function entryText(entry: Entry, words: Words): string {
   if (entry.kind === "configuration") {
     return words.say("members {0}", configurationText(entry.configuration, words));
   }
-  const texts = entry.command.length < longCommand ? shortTexts : longTexts;
-  let text = texts.get(entry);
+  let text = shown.texts.get(entry);
   if (text === undefined) {
-    if (shortTexts.size >= mostShortTexts) shortTexts.clear();
-    texts.set(entry, (text = commandText(entry.command)));
+    if (shown.count === mostShown) shown = { texts: new WeakMap(), count: 0 };
+    text = commandText(entry.command);
+    shown.texts.set(entry, text);
+    shown.count++;
   }
   return text;
 }

@@ -42,8 +42,11 @@ const lookMillis = 1000;
 /** The file can be cut at about this many places. A cluster that does little has many more small writes. */
 const placeCount = 256;
 
-/** Heartbeats wait until another event is written, or until this many events wait. */
-const mostUnwritten = 20_000;
+/**
+ * If a run ends with more heartbeat events than this, they are not written. They would delay the stop, and
+ * push the user's work out of the file.
+ */
+const longestLastRest = 20_000;
 
 /**
  * Saves the run of a live cluster to a file while it goes on, so that the run can be opened after the
@@ -86,10 +89,12 @@ export class RunKeeper {
     return this.#writing;
   }
 
-  /** Writes the rest, and ends. Call this after the cluster has stopped. */
+  /** Writes the remaining events, and ends. Call this after the cluster has stopped. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    await this.keep();
+    this.#look();
+    await this.settled();
+    if (this.#options.exploration.count - this.#last <= longestLastRest) await this.keep();
     this.#isEnded = true;
   }
 
@@ -98,7 +103,7 @@ export class RunKeeper {
     const { count } = exploration;
     const isResting = exploration.events(this.#seen, count).every(isRoutine);
     this.#seen = count;
-    if (!isResting || count - this.#last >= mostUnwritten) void this.keep();
+    if (!isResting) void this.keep();
   }
 
   async #write(): Promise<void> {

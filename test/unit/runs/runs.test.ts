@@ -356,12 +356,38 @@ test("what happens is written within a second, and heartbeats with what comes af
   assert.equal(await isWrittenAfter(60), false);
   take({ kind: "leaderKnown", leaderId: null });
   assert.equal(await isWrittenAfter(1), true);
-  // There may be so many that they would be too much at once.
-  for (let count = 0; count < 20_000; count++) take({ kind: "woke" });
+  for (let count = 0; count < 20_001; count++) take({ kind: "woke" });
+  assert.equal(await isWrittenAfter(1), false);
+  take({ kind: "leaderKnown", leaderId: null });
   assert.equal(await isWrittenAfter(1), true);
   take({ kind: "woke" });
   await keeper.close();
   assert.equal(await isWhole(), true);
+});
+
+/** Keeps a run, lets it rest until the exploration has forgotten all work, and closes it after `last`. */
+async function keptOverLongRest(context: TestContext, last: NodeHappening) {
+  const folder = await folderOf(context);
+  const run = explorationOf(runOf(3, 20).events, 4096);
+  const keeper = keeperOf(run, folder);
+  await keeper.keep();
+  const work = run.count;
+  for (let count = 0; count < 20_001; count++) {
+    run.take({ seq: run.count, time: run.end, node: "n1", kind: "woke" });
+  }
+  run.take({ seq: run.count, time: run.end, node: "n1", ...last });
+  await keeper.close();
+  return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).exploration };
+}
+
+test("a long rest before the stop does not push the work out of the kept run", async (context) => {
+  const { work, kept } = await keptOverLongRest(context, { kind: "woke" });
+  assert.deepEqual([kept.start.seq, kept.count], [0, work]);
+});
+
+test("work after a long rest is kept, with the past that the exploration still has", async (context) => {
+  const { run, kept } = await keptOverLongRest(context, { kind: "leaderKnown", leaderId: null });
+  assertSame(kept, run);
 });
 
 test("whichever number of a saved run is changed, the file is opened or refused", async (context) => {

@@ -1,11 +1,12 @@
 /**
- * `npm run soak [-- --minutes 30] [--pause 100] [--picture FILE] [--json FILE]`: tests whether a
- * cluster that runs in the editor for a long time needs more and more memory.
+ * `npm run soak [-- --minutes 30] [--pause 100] [--names 16] [--length 0] [--picture FILE] [--json FILE]`:
+ * tests whether a cluster that runs in the editor for a long time needs more and more memory.
  *
  * Five live nodes commit the commands of clients, and every twenty seconds one node crashes.
  * Meanwhile everything is kept that the extension keeps while the panel is open. Exits with code 1
  * if the heap does not stay flat. After each command, a client pauses for `--pause` milliseconds;
- * with 0, a few minutes bring as many commands as a day of work.
+ * with 0, a few minutes bring as many commands as a day of work. The commands set `--names` different
+ * names to values of at least `--length` characters.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
@@ -13,6 +14,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { parseArgs } from "node:util";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { commandLimit } from "../src/cluster/index.ts";
 import { figuresLine } from "../tools/hunt/figures.ts";
 import { median } from "./median.ts";
 import { drawSoak } from "./soak-picture.ts";
@@ -36,11 +38,15 @@ const crashEveryMillis = 20_000;
 const downMillis = 2000;
 const sampleCount = 60;
 const resolutionMillis = 10;
+/** Leaves room for the name in a command. */
+const longestValue = commandLimit - 100;
 
 const { values } = parseArgs({
   options: {
     minutes: { type: "string", default: "30" },
     pause: { type: "string", default: "100" },
+    names: { type: "string", default: "16" },
+    length: { type: "string", default: "0" },
     picture: { type: "string", default: "out/soak.svg" },
     json: { type: "string" },
   },
@@ -49,6 +55,12 @@ const minutes = Number(values.minutes);
 const pauseMillis = Number(values.pause);
 if (!(minutes > 0 && pauseMillis >= 0)) {
   console.error("--minutes must be a number greater than 0, and --pause at least 0");
+  process.exit(2);
+}
+const names = Number(values.names);
+const length = Number(values.length);
+if (!(Number.isInteger(names) && names > 0 && length >= 0 && length <= longestValue)) {
+  console.error(`--names must be a whole number above 0, and --length from 0 to ${longestValue}`);
   process.exit(2);
 }
 
@@ -60,11 +72,12 @@ const watched = await WatchedCluster.open({ size, preset }, (error) => {
   broken.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 });
 let isOver = false;
+let submitted = 0;
 let commits = 0;
 
 console.log("filling what is kept of the past");
 await fill();
-const steady = Array.from({ length: clients }, (_, client) => work(client, pauseMillis));
+const steady = Array.from({ length: clients }, () => work(pauseMillis));
 const crashing = setInterval(crashOne, crashEveryMillis);
 const samples = await takeSamples();
 isOver = true;
@@ -82,13 +95,14 @@ tell();
 async function fill(): Promise<void> {
   const end = performance.now() + fillMillis;
   const isFull = () => watched.exploration.start.seq > 0 || performance.now() > end;
-  await Promise.all(Array.from({ length: hurriedClients }, (_, i) => work(i, 0, isFull)));
+  await Promise.all(Array.from({ length: hurriedClients }, () => work(0, isFull)));
   if (watched.exploration.start.seq === 0) broken.push("nothing of the past was forgotten");
 }
 
-async function work(client: number, pause: number, isDone = () => isOver): Promise<void> {
-  for (let i = 0; !isDone(); i++) {
-    const { kind } = await watched.submit(`{"x${client}": ${i}}`);
+async function work(pause: number, isDone = () => isOver): Promise<void> {
+  while (!isDone()) {
+    const value = String(++submitted).padEnd(length, "a");
+    const { kind } = await watched.submit(`{"x${submitted % names}": "${value}"}`);
     if (kind === "committed") commits++;
     if (pause > 0) await sleep(pause);
   }

@@ -11,7 +11,7 @@ import type { TraceEvent } from "../trace/index.ts";
 import { ByIndex } from "./by-index.ts";
 import { logKinds, type Check, type Found } from "./check.ts";
 import { entryText } from "./entry-text.ts";
-import { firstNew } from "./seen.ts";
+import { firstNew } from "./seen-node.ts";
 
 /**
  * An entry at its index: the term of the entry before it, and the node and the event that showed it first.

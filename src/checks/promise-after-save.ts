@@ -9,7 +9,8 @@ import {
 } from "../raft/index.ts";
 import { logKinds, type Check, type Violation } from "./check.ts";
 import { hasLost, lastAgreement } from "./agreement.ts";
-import type { Seen, SeenNode } from "./seen.ts";
+import type { SeenNode } from "./seen-node.ts";
+import type { Seen } from "./seen.ts";
 
 /**
  * Figure 2: persistent state is "updated on stable storage before responding to RPCs".

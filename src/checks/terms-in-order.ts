@@ -1,6 +1,6 @@
 import { slice, termAt, type Entry, type LogIndex } from "../raft/index.ts";
 import { logKinds, type Check, type Found } from "./check.ts";
-import { firstNew } from "./seen.ts";
+import { firstNew } from "./seen-node.ts";
 
 /**
  * §5.3: a leader appends entries of its own term, and later leaders have later terms. Elections rely on this

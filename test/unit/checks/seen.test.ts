@@ -11,7 +11,8 @@ import {
   truncateFrom,
 } from "../../../src/raft/index.ts";
 import { hasLost, lastAgreement } from "../../../src/checks/agreement.ts";
-import { firstNew, Seen } from "../../../src/checks/seen.ts";
+import { firstNew } from "../../../src/checks/seen-node.ts";
+import { Seen } from "../../../src/checks/seen.ts";
 import { entriesOf, n1, n2, trace, type Line } from "./traces.ts";
 
 function after(...lines: readonly Line[]): Seen {

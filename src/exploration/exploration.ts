@@ -387,6 +387,8 @@ export class Exploration {
     this.#tape.forgetBefore(from.time);
     this.#commits.forgetBefore(from.seq);
     this.#rules.forgetBefore(from.seq);
-    this.#journeys.forgetBefore(from.seq, (id) => from.inFlight.has(id));
+    this.#journeys.forgetBefore(from.seq, this.#retention.keepLanded, (id) =>
+      from.inFlight.has(id),
+    );
   }
 }

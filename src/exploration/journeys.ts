@@ -2,7 +2,6 @@ import type { Message, Millis } from "../raft/index.ts";
 import {
   causeOfLoss,
   beginning,
-  rememberedLandings,
   type LossCause,
   type MessageId,
   type MessageOf,
@@ -164,8 +163,11 @@ export class Journeys {
     return found.toSorted((one, other) => one.sentSeq - other.sentSeq);
   }
 
-  /** Forgets all messages that were sent before the moment `seq`, except those that are still needed. */
-  forgetBefore(seq: number, isNeeded: (id: MessageId) => boolean): void {
+  /**
+   * Forgets all journeys that began before the moment `seq`, except those that are still needed. The messages
+   * of the newest `keepLanded` ones stay.
+   */
+  forgetBefore(seq: number, keepLanded: number, isNeeded: (id: MessageId) => boolean): void {
     const { items } = this.#inOrder;
     const count = placeOf(items, ({ sentSeq }) => sentSeq > seq);
     const older = [...this.#older, ...items.slice(0, count).map(({ id }) => id)];
@@ -177,7 +179,7 @@ export class Journeys {
       this.#landed.set(id, travel.message);
     }
     for (const oldest of this.#landed.keys()) {
-      if (this.#landed.size <= 2 * rememberedLandings) break;
+      if (this.#landed.size <= keepLanded) break;
       this.#landed.delete(oldest);
     }
     this.#inOrder.forgetFirst(count);

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../raft/index.ts";
-import type { TraceEvent } from "../trace/index.ts";
+import { rememberedLandings, type TraceEvent } from "../trace/index.ts";
 import { placeOf } from "./growing.ts";
 
 /** How much of its past an exploration keeps. The limit that is reached first decides. */
@@ -10,12 +10,15 @@ export interface Retention {
   readonly keepEntries: number;
   /** The commands, snapshots and read values in the kept events have at most this many characters. */
   readonly keepCharacters: number;
+  /** This many messages from before the kept events stay, because a network may deliver an old one again. */
+  readonly keepLanded: number;
 }
 
 export const usualRetention: Retention = {
   keep: 200_000,
   keepEntries: Infinity,
   keepCharacters: Infinity,
+  keepLanded: 2 * rememberedLandings,
 };
 
 /**
@@ -26,6 +29,8 @@ export const runningRetention: Retention = {
   keep: 150_000,
   keepEntries: 50_000,
   keepCharacters: 16_000_000,
+  // Here, only a message that is under way can be copied.
+  keepLanded: 0,
 };
 
 /** How much a run had produced when a chunk of its trace began. */

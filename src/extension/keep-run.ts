@@ -4,7 +4,7 @@ import type { Parts } from "./parts.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 
 /** A run that is saved while it goes on. */
-export type KeptRun = Pick<RunKeeper, "close" | "settled">;
+export type KeptRun = Pick<RunKeeper, "close" | "keepForgotten" | "settled">;
 
 /**
  * Saves the run of a live cluster in the storage of the extension while it goes on. If that fails, the
@@ -32,6 +32,7 @@ export function keepRun(
 }
 
 export interface KeptRuns {
+  readonly folder: Uri;
   /** The run of the cluster that runs now, or of the last one. */
   readonly last: Uri;
   /** The run before it. */
@@ -41,6 +42,7 @@ export interface KeptRuns {
 export function keptRuns({ storageUri, globalStorageUri }: ExtensionContext): KeptRuns {
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "runs");
   return {
+    folder,
     last: Uri.joinPath(folder, "last.rafttrace"),
     previous: Uri.joinPath(folder, "previous.rafttrace"),
   };

@@ -37,6 +37,12 @@ export class LastRun implements Disposable {
     await this.#kept?.settled();
   }
 
+  /** As `settled`, and the work that the panel has forgotten is then in a file of its own. */
+  async keepForgotten(): Promise<void> {
+    await this.#closing;
+    await this.#kept?.keepForgotten();
+  }
+
   close(): Promise<void> {
     this.dispose();
     return this.#closing;

@@ -7,6 +7,8 @@ import { isAbsence } from "../runtime/index.ts";
 import { PanelSession } from "../session/index.ts";
 import type { RunOpened } from "./api.ts";
 import { fileArgument } from "./arguments.ts";
+import { pickOne } from "./ask.ts";
+import { earlierWorkItems, type RunItem } from "./earlier-work-items.ts";
 import { keepOpen, runOfFile } from "./keep-open.ts";
 import { keptRuns } from "./keep-run.ts";
 import { runExtension } from "./manifest.ts";
@@ -39,13 +41,28 @@ export async function openLastRun(
   _raw: unknown,
   { extension, lab, lastRun, panel }: Parts,
 ): Promise<RunOpened | Refused | undefined> {
-  await lastRun.settled();
+  const earlier = await earlierWorkItems({ extension, lastRun });
   const { last, previous } = keptRuns(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
   const uri = lab.started.kind === "idle" ? last : previous;
   const missing = l10n.t("No earlier run of a cluster has been kept here.");
-  // When another cluster starts, the file gets another name.
-  return await show(uri, { name: l10n.t("Last run"), missing, id: "last" }, { lab, panel });
+  const newest = { label: l10n.t("Last run"), uri };
+  const chosen = earlier.length === 0 ? newest : await chosenPart(newest, earlier);
+  if (chosen === undefined) return undefined;
+  // The id is not the path: when another cluster starts, the file gets another name.
+  return await show(chosen.uri, { name: chosen.label, missing, id: "last" }, { lab, panel });
+}
+
+async function chosenPart(
+  newest: RunItem,
+  earlier: readonly RunItem[],
+): Promise<RunItem | undefined> {
+  const items = await workspace.fs.stat(newest.uri).then(
+    () => [newest, ...earlier],
+    () => earlier,
+  );
+  const [title, placeholder] = [l10n.t("Open Last Run"), l10n.t("Which part do you want to see?")];
+  return await pickOne({ title, placeholder, items, active: undefined });
 }
 
 interface Told {

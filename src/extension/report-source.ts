@@ -2,6 +2,7 @@ import { commands, l10n, Uri, window, workspace } from "vscode";
 import { pickOne } from "./ask.ts";
 import { invariant } from "../raft/index.ts";
 import { saveRun as write } from "../runs/index.ts";
+import { earlierWorkItems } from "./earlier-work-items.ts";
 import { keptRuns } from "./keep-run.ts";
 import { hasLastRun } from "./last-run.ts";
 import { runExtension, type CommandId } from "./manifest.ts";
@@ -107,11 +108,15 @@ export async function chooseSubject({
     detail: l10n.t("Files of Raft Lab or of raftos. A run tells more than they do."),
     choose: () => opened({ canSelectFolders: true, canSelectFiles: false }),
   };
+  const earlier = (await earlierWorkItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
+    ...texts,
+    choose: () => Promise.resolve({ kind: "file", uri } as const),
+  }));
   const first = shown ?? (hasLastRun(extension) ? last : nothingYet);
   const chosen = await pickOne({
     title: l10n.t("Write Lab Report"),
     placeholder: l10n.t("What is the report about?"),
-    items: [first, ...(hasPrevious ? [before] : []), run, folder],
+    items: [first, ...earlier, ...(hasPrevious ? [before] : []), run, folder],
     active: undefined,
   });
   return await chosen?.choose();
@@ -121,7 +126,10 @@ function nameOfShown({ explored }: Parts["panel"]): string {
   const source = explored?.source();
   if (source?.kind === "run") return source.name;
   if (source?.kind === "scenario") return source.title;
-  return source?.kind === "recording" ? source.test : l10n.t("From its beginning until now");
+  if (source?.kind === "recording") return source.test;
+  return explored?.exploration.start.seq === 0
+    ? l10n.t("From its beginning until now")
+    : l10n.t("Only its newest part: the panel has forgotten the beginning");
 }
 
 async function opened(options: {

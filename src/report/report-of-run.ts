@@ -3,6 +3,7 @@ import type { Member } from "../cluster/index.ts";
 import type { Exploration } from "../exploration/index.ts";
 import { namesOf, type Words } from "../session/index.ts";
 import type { TraceAbout } from "../trace/index.ts";
+import { timeText } from "../wording/index.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesOfRun, type NodeFiles } from "./node-files.ts";
 import { Figures, type Draw } from "./pictures.ts";
@@ -83,6 +84,13 @@ function leftOutSection({ problem }: RunToReport, { story, accounts, words }: Te
   const { shown, all } = accounts.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
+  const { start } = story.exploration;
+  if (start.seq > 0 && story.from === start.seq) {
+    const time = timeText(start.time, 10);
+    texts.push(
+      say("The report begins at {0}. It does not show the earlier part of the run.", time),
+    );
+  }
   const { length } = story.exploration.tape.chapters;
   if (length > 1)
     texts.push(say("The recording holds {0} tests. This report is about one of them.", length));

@@ -1,3 +1,4 @@
+export { earlierCopies } from "./earlier-work.ts";
 export {
   openRun,
   openRunIn,

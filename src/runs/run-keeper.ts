@@ -9,8 +9,9 @@ import {
   writeAtEnd,
   writeAtomically,
 } from "../runtime/index.ts";
-import { TraceEncoder, type TraceEvent } from "../trace/index.ts";
+import { TraceEncoder } from "../trace/index.ts";
 import { CutPlaces } from "./cut-places.ts";
+import { EarlierWork, isRoutine } from "./earlier-work.ts";
 import { withStart } from "./with-start.ts";
 import {
   writtenBeginning,
@@ -59,6 +60,7 @@ const longestLastRest = 20_000;
 export class RunKeeper {
   readonly #options: RunKeeperOptions;
   readonly #timer: NodeJS.Timeout;
+  readonly #earlier: EarlierWork;
   #encoder = new TraceEncoder();
   #limit = 0;
   /** The size of the file; 0 before its first write. */
@@ -74,14 +76,20 @@ export class RunKeeper {
 
   constructor(options: RunKeeperOptions) {
     this.#options = options;
+    this.#earlier = new EarlierWork(options.path);
     this.#places = this.#noPlaces();
     this.#timer = setInterval(() => this.#look(), lookMillis).unref();
   }
 
   /** Writes everything that has happened so far. */
   keep(): Promise<void> {
-    this.#writing = this.#writing.then(() => this.#write());
-    return this.#writing;
+    return this.#inTurn(() => this.#write());
+  }
+
+  /** Copies the work that the exploration has forgotten, see `EarlierWork`. Each write does this, too. */
+  keepForgotten(): Promise<void> {
+    const { exploration } = this.#options;
+    return this.#inTurn(() => this.#earlier.keepBefore(exploration.start.seq, exploration.count));
   }
 
   /** Resolves when nothing is being written. */
@@ -106,19 +114,27 @@ export class RunKeeper {
     if (!isResting) void this.keep();
   }
 
+  /** Does the step after all earlier ones. If it fails, the keeper ends. */
+  #inTurn(step: () => Promise<void>): Promise<void> {
+    this.#writing = this.#writing
+      .then(() => (this.#isEnded ? undefined : step()))
+      .catch((error: unknown) => {
+        this.#isEnded = true;
+        clearInterval(this.#timer);
+        this.#options.failed(error);
+      });
+    return this.#writing;
+  }
+
   async #write(): Promise<void> {
-    const { exploration, failed } = this.#options;
-    if (this.#isEnded || exploration.count === this.#last) return;
-    try {
-      const canGoOn = await this.#canGoOn();
-      const isFull = this.#bytes > this.#limit;
-      if (canGoOn && (!isFull || (await this.#dropOlderHalf()))) await this.#append();
-      else await this.#begin();
-    } catch (error) {
-      this.#isEnded = true;
-      clearInterval(this.#timer);
-      failed(error);
-    }
+    const { exploration } = this.#options;
+    const { start, count } = exploration;
+    if (count === this.#last) return;
+    const isFull = this.#bytes > this.#limit;
+    await this.#earlier.keepBefore(isFull ? count : start.seq, count);
+    const canGoOn = await this.#canGoOn();
+    if (canGoOn && (!isFull || (await this.#dropOlderHalf()))) await this.#append();
+    else await this.#begin();
   }
 
   /**
@@ -134,6 +150,7 @@ export class RunKeeper {
   async #append(): Promise<void> {
     const { exploration, path } = this.#options;
     const events = exploration.events(this.#last, exploration.count);
+    this.#earlier.follow(events);
     this.#places.add({ seq: this.#last, bytes: this.#bytes });
     this.#last = exploration.count;
     const file = await openRegular(path, "append");
@@ -171,13 +188,11 @@ export class RunKeeper {
   }
 
   async #begin(): Promise<void> {
-    const { exploration, path, previousPath, about } = this.#options;
-    const isFirst = this.#bytes === 0;
-    if (isFirst) await mkdir(dirname(path), { recursive: true });
-    if (isFirst && (await sizeOf(path)) !== null) await renamePatiently(path, previousPath);
-    if (isFirst) await removeLeftovers(dirname(path));
+    const { exploration, path, about } = this.#options;
+    if (this.#bytes === 0) await this.#prepareFolder();
     const isFull = this.#bytes > this.#limit;
     this.#first = Math.max(isFull ? this.#middle : this.#first, exploration.start.seq);
+    this.#earlier.follow(exploration.events(this.#last, exploration.count));
     this.#last = exploration.count;
     this.#bytes = 0;
     this.#encoder = new TraceEncoder();
@@ -185,6 +200,17 @@ export class RunKeeper {
     const run = writtenRun(exploration, this.#first, about, this.#encoder);
     await writeAtomically(path, this.#counted(run));
     this.#makeRoom();
+  }
+
+  /** Before the first write, the last run becomes the previous one. */
+  async #prepareFolder(): Promise<void> {
+    const { path, previousPath } = this.#options;
+    await mkdir(dirname(path), { recursive: true });
+    if ((await sizeOf(path)) !== null) {
+      await this.#earlier.forgetRun(previousPath);
+      await renamePatiently(path, previousPath);
+    }
+    await removeLeftovers(dirname(path));
   }
 
   /** The moment in the middle of the file. */
@@ -209,11 +235,6 @@ export class RunKeeper {
       yield text;
     }
   }
-}
-
-/** True for the events that also happen in a cluster without work. */
-function isRoutine({ kind }: TraceEvent): boolean {
-  return kind === "woke" || kind === "sent" || kind === "received";
 }
 
 /** The size of a file; null if it does not exist. */

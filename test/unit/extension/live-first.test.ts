@@ -120,7 +120,7 @@ function extension(shows: Shows, isVisible = true) {
     panel,
     channel: { error: (error: unknown) => assert.fail(String(error)), show: nothing },
     language: { restart: nothing },
-    lastRun: { settled: nothing },
+    lastRun: { settled: nothing, keepForgotten: nothing },
     studentLabs: { load: () => Promise.resolve(recordings) },
     tours: { start: nothing, go: nothing, end: nothing },
     extension: { extension: { id: "" }, extensionUri: {}, globalState: { get: nothing } },

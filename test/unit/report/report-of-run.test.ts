@@ -255,3 +255,10 @@ test("where a node fails, the report names the file and not the folder of its us
   assert.match(text, /open '127\.0\.0\.1_8000\.wal'/);
   assert.doesNotMatch(text, /anna/);
 });
+
+test("a report says so if the beginning of its run is forgotten", () => {
+  const later = new Exploration({ from: exploration.moment(crash.seq) });
+  for (const event of events.slice(crash.seq)) later.take(event);
+  assert.match(textOf(usual.report({ exploration: later })), /The report begins at [\d.]+ s\./);
+  assert.doesNotMatch(textOf(usual.report()), /The report begins at/);
+});

@@ -58,11 +58,11 @@ export class Account {
     this.#members.set(member.id, member);
   }
 
-  /** The lines of one event, as the file has them. `time` is the time of the event on the user's clock. */
-  lines(event: NodeEvent, time: Date): string {
-    return this.tell(event)
-      .map((line) => writtenLine(line, time))
-      .join("");
+  /** The lines of one event, as the file has them. `time` is the time of the event in milliseconds since 1970. */
+  lines(event: NodeEvent, time: number): string {
+    let text = "";
+    for (const line of this.tell(event)) text += writtenLine(line, time);
+    return text;
   }
 
   /** The lines of one event. Every event of the node must come here, in order. */
@@ -71,8 +71,17 @@ export class Account {
     const sentences = this.#sentences(event);
     if (sentences.length === 0) return [];
     const { seq, time, node } = event;
-    const about = { seq, time, node, term: this.#term, role: this.#role };
-    return sentences.map((text, place) => ({ ...about, text, sign: signOf(event, place) }));
+    const term = this.#term;
+    const role = this.#role;
+    return sentences.map((text, place) => ({
+      seq,
+      time,
+      node,
+      term,
+      role,
+      text,
+      sign: signOf(event, place),
+    }));
   }
 
   #follow(event: NodeEvent): void {

@@ -30,23 +30,23 @@ export interface AccountLine {
   readonly sign: LineSign | null;
 }
 
-/** A line as the file has it. `time` is the time of the event on the user's clock. */
-export function writtenLine({ term, role, text }: AccountLine, time: Date): string {
+/** A line as the file has it. `time` is the time of the event in milliseconds since 1970. */
+export function writtenLine({ term, role, text }: AccountLine, time: number): string {
   return `${localTime(time)} | term ${term} | ${role.padEnd(9)} | ${text}\n`;
 }
 
-/** The time that was written last. Under load, many events have the same time. */
-let written = { millis: Number.NaN, text: "" };
+/** The second that was written last. Under load, many events happen in the same second. */
+let written = { second: Number.NaN, text: "" };
 
 /**
  * The time in the machine's time zone, from the year to the millisecond. So lines that are sorted as text are
  * in the order of time.
  */
-function localTime(time: Date): string {
-  const millis = time.getTime();
-  if (millis !== written.millis) {
-    const local = new Date(millis - time.getTimezoneOffset() * 60_000);
-    written = { millis, text: local.toISOString().replace("T", " ").replace("Z", "") };
+function localTime(time: number): string {
+  const second = Math.floor(time / 1000) * 1000;
+  if (second !== written.second) {
+    const local = new Date(second - new Date(second).getTimezoneOffset() * 60_000);
+    written = { second, text: local.toISOString().replace("T", " ").replace("000Z", "") };
   }
-  return written.text;
+  return written.text + String(Math.floor(time - second)).padStart(3, "0");
 }

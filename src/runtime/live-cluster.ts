@@ -59,7 +59,7 @@ export class LiveCluster implements Cluster {
   readonly #nodes: Map<NodeId, LiveNode>;
   readonly #around: Surroundings;
   /** The accounts of all nodes since the start, each with the file to which we write it. */
-  readonly #accounts: { readonly account: Account; readonly file: AppendFile }[] = [];
+  readonly #accounts = new Map<NodeId, { readonly account: Account; readonly file: AppendFile }>();
   readonly #changes: MemberChanges;
   readonly #desk: ClientDesk;
   readonly #options: LiveClusterOptions;
@@ -125,6 +125,7 @@ export class LiveCluster implements Cluster {
       roster.members.map((member) => [member.id, new LiveNode(member, this.#around)]),
     );
     for (const member of roster.members) this.#keepAccount(member);
+    this.subscribe((event) => this.#writeAccount(event));
     this.#changes = new MemberChanges({
       around: this.#around,
       roster,
@@ -204,7 +205,7 @@ export class LiveCluster implements Cluster {
   /** Resolves when the files hold everything that has happened so far. */
   async settled(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.settled()));
-    await Promise.all(this.#accounts.map(({ file }) => file.settled()));
+    await Promise.all([...this.#accounts.values()].map(({ file }) => file.settled()));
     await this.#changes.settled();
   }
 
@@ -238,7 +239,7 @@ export class LiveCluster implements Cluster {
     try {
       await Promise.all([...this.#nodes.values()].map((node) => node.close()));
       await this.#changes.settled();
-      await Promise.all(this.#accounts.map(({ file }) => file.settled()));
+      await Promise.all([...this.#accounts.values()].map(({ file }) => file.settled()));
     } finally {
       await this.#options.unlock();
     }
@@ -250,11 +251,14 @@ export class LiveCluster implements Cluster {
     const file = new AppendFile(path, (error) =>
       this.#options.fileFailed(member.id, basename(path), error),
     );
-    this.subscribe((event) => {
-      if (event.node === member.id) file.write(account.lines(event, new Date()));
-    });
-    for (const other of this.#accounts) other.account.know(member);
-    this.#accounts.push({ account, file });
+    for (const other of this.#accounts.values()) other.account.know(member);
+    this.#accounts.set(member.id, { account, file });
+  }
+
+  #writeAccount(event: TraceEvent): void {
+    if (event.node === null) return;
+    const kept = this.#accounts.get(event.node);
+    kept?.file.write(kept.account.lines(event, Date.now()));
   }
 
   #tellPeers(event: TraceEvent): void {

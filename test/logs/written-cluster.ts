@@ -79,7 +79,7 @@ class WrittenNode {
   }
 
   take(event: NodeEvent): void {
-    this.#told.push(this.#account.lines(event, new Date(this.#begin + event.time)));
+    this.#told.push(this.#account.lines(event, this.#begin + event.time));
     switch (event.kind) {
       case "started":
         this.#saving = [];

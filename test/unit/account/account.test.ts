@@ -23,7 +23,7 @@ function told(...happened: readonly NodeHappening[]): readonly string[] {
   const account = new Account("n2", members);
   return happened.flatMap((happening, seq) =>
     account
-      .lines({ seq, time: 0, node: "n2", ...happening }, new Date())
+      .lines({ seq, time: 0, node: "n2", ...happening }, Date.now())
       .split("\n")
       .filter((line) => line !== "")
       .map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} \| /, "")),
@@ -33,9 +33,19 @@ function told(...happened: readonly NodeHappening[]): readonly string[] {
 test("a line tells the local time, the term and the role", () => {
   const line = new Account("n2", members).lines(
     { seq: 0, time: 0, node: "n2", kind: "leaderKnown", leaderId: "n1" },
-    new Date(2026, 10, 25, 9, 5, 7, 42),
+    new Date(2026, 10, 25, 9, 5, 7, 42).getTime(),
   );
   assert.equal(line, "2026-11-25 09:05:07.042 | term 0 | follower  | LEADER => 127.0.0.1:8000\n");
+});
+
+test("each line has its own time, also within one second and after the clock was set back", () => {
+  const account = new Account("n2", members);
+  const event = { seq: 0, time: 0, node: "n2", kind: "leaderKnown", leaderId: "n1" } as const;
+  const start = new Date(2026, 10, 25, 9, 5, 59).getTime();
+  assert.deepEqual(
+    [0, 999, 1000, 7].map((millis) => account.lines(event, start + millis).slice(11, 23)),
+    ["09:05:59.000", "09:05:59.999", "09:06:00.000", "09:05:59.007"],
+  );
 });
 
 test("an account speaks as the lab does", () => {

@@ -64,7 +64,7 @@ test("the sentence is the one that an account of ours says", () => {
   const nodes = [0, 1].map((i) => ({ id: `n${i + 1}`, name: `node${i + 1}`, address: address(i) }));
   const notice = { kind: "logFileBegins", file: two.log, after: 3, keptAs: "x" } as const;
   const event = { seq: 1, time: 0, node: "n2", kind: "noticed", notice } as const;
-  const node2 = new Account("n2", nodes).lines(event, new Date());
+  const node2 = new Account("n2", nodes).lines(event, Date.now());
   const folder = lab({ [one.log]: whole, [two.log]: log("2:4 2:5"), "node2.log": node2 });
   assert.deepEqual(toldOfAll(folder), []);
   assert.deepEqual(told(folder.problems("node2.log")), []);

@@ -207,7 +207,7 @@ test("a head that is torn is coloured as far as it goes", () => {
 
 function accountLines(happening: NodeHappening): string {
   const account = new Account("n2", members);
-  return account.lines({ seq: 0, time: 0, node: "n2", ...happening }, new Date(0));
+  return account.lines({ seq: 0, time: 0, node: "n2", ...happening }, 0);
 }
 
 const members: readonly Member[] = [1, 2, 3].map((i) => {

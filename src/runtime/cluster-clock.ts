@@ -27,6 +27,8 @@ export class ClusterClock {
   #immediate: NodeJS.Immediate | undefined;
   /** When the timer should fire, in real milliseconds. */
   #timerDue: number | undefined;
+  /** The time of the cluster for which the timer is set. */
+  #timerFor: Millis = Number.POSITIVE_INFINITY;
 
   /** The time of the current turn. */
   get now(): Millis {
@@ -62,8 +64,11 @@ export class ClusterClock {
   act(act: () => void): void {
     if (this.#closed) return;
     if (!this.#inTurn) this.#moveOn();
-    this.#do(act);
-    this.#arm();
+    try {
+      this.#do(act);
+    } finally {
+      this.#arm();
+    }
   }
 
   pause(): void {
@@ -101,7 +106,6 @@ export class ClusterClock {
   }
 
   #turn(): void {
-    this.#disarm();
     if (this.#closed || this.#paused) return;
     const end = performance.now() + sliceMillis;
     try {
@@ -132,8 +136,9 @@ export class ClusterClock {
     return this.#closed || this.#paused;
   }
 
+  /** Plans the next turn. Within a turn this does nothing, because every turn calls it at its end. */
   #arm(): void {
-    if (this.#closed || this.#paused || this.#immediate !== undefined) return;
+    if (this.#inTurn || this.#isStopped() || this.#immediate !== undefined) return;
     const next = this.#schedule.nextTime;
     if (next === undefined) return;
     if (next <= this.#now) {
@@ -141,20 +146,25 @@ export class ClusterClock {
       this.#timerDue ??= this.#realNow;
       this.#immediate = setImmediate(() => {
         this.#moveOn();
+        this.#immediate = undefined;
+        // A timer stays. Under load it would otherwise be set again several times for each commit.
+        if (this.#timer === undefined) this.#timerDue = undefined;
         this.#turn();
       });
       return;
     }
+    if (this.#timerFor <= next) return;
     const due = this.#realNow + (next - this.#now) / this.#speed;
-    if (this.#timerDue !== undefined && this.#timerDue <= due) return;
     this.#disarm();
     this.#timerDue = due;
+    this.#timerFor = next;
     this.#timer = setTimeout(
       () => {
         this.#moveOn();
         // Timers go off up to a millisecond early. A second one for the rest would cost as much again.
         this.#now = Math.max(this.#now, next);
         this.#realNow = Math.max(this.#realNow, due);
+        this.#disarm();
         this.#turn();
       },
       Math.max(due - performance.now(), 0),
@@ -167,5 +177,6 @@ export class ClusterClock {
     this.#timer = undefined;
     this.#immediate = undefined;
     this.#timerDue = undefined;
+    this.#timerFor = Number.POSITIVE_INFINITY;
   }
 }

@@ -173,7 +173,8 @@ export class LiveNetwork {
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.#links.cutLinks.has(linkName(from, to));
+    const { cutLinks } = this.#links;
+    return cutLinks.size > 0 && cutLinks.has(linkName(from, to));
   }
 
   /** Updates the links, if the event changes any. */

@@ -35,6 +35,9 @@ export function dial(port: number, token: string): WebSocket {
   const websocket = new WebSocket(`ws://${loopback}:${port}`, [protocol, tokenPrefix + token], {
     ...socketLimits,
     handshakeTimeout: 1000,
+    // A mask protects proxies from scripts in a browser (RFC 6455, §10.3), and loopback has no proxy. The mask
+    // stays zero, so neither end has to change every byte.
+    generateMask() {},
     // By default the Host header omits port 80; we always need the port.
     headers: { host: hostOf(port) },
   });

@@ -45,6 +45,20 @@ test("what is due is done with the first timer, though timers go off a little ea
   assert.equal(clock.read(), 11);
 });
 
+test("many turns before an appointment share one timer, and the appointment is kept", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  t.mock.method(performance, "now", () => 1000);
+  const timers = t.mock.method(globalThis, "setTimeout");
+  const clock = clockFor(t);
+  const seen: number[] = [];
+  clock.at(100, () => seen.push(clock.now));
+  for (let turn = 0; turn < 5; turn++) await new Promise<void>((done) => clock.soon(done));
+  const count = timers.mock.callCount();
+  timers.mock.restore();
+  t.mock.timers.tick(100);
+  assert.deepEqual([count, seen], [1, [100]]);
+});
+
 test("time stands still within a turn", async (context) => {
   const clock = clockFor(context);
   const times: number[] = [];

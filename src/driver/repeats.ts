@@ -139,8 +139,10 @@ export class Repeats {
   }
 
   #appended(first: LogIndex, entries: readonly Entry[], now: Millis): void {
-    for (const [offset, entry] of entries.entries()) {
-      if (entry.kind !== "command" || entry.session === undefined) continue;
+    let newest: Millis | undefined;
+    for (let offset = 0; offset < entries.length; offset++) {
+      const entry = entries[offset];
+      if (entry?.kind !== "command" || entry.session === undefined) continue;
       const { client, sequence, time } = entry.session;
       const index = first + offset;
       const session = { sequence, index, term: entry.term, time };
@@ -148,8 +150,9 @@ export class Repeats {
       const known = this.#unapplied.get(client);
       if (known === undefined) this.#unapplied.set(client, [session]);
       else known.push(session);
-      this.#time = { log: Math.max(this.timeAt(now), time), own: now };
+      if (newest === undefined || time > newest) newest = time;
     }
+    if (newest !== undefined) this.#time = { log: Math.max(this.timeAt(now), newest), own: now };
   }
 
   #truncated(from: LogIndex): void {

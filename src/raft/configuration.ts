@@ -144,8 +144,8 @@ export function configurationsIn(
   entries: readonly MaybeConfiguration[],
 ): readonly PlacedConfiguration[] {
   const found: PlacedConfiguration[] = [];
-  for (const [offset, entry] of entries.entries()) {
-    const { configuration } = entry;
+  for (let offset = 0; offset < entries.length; offset++) {
+    const configuration = entries[offset]?.configuration;
     if (configuration !== undefined) found.push({ index: first + offset, configuration });
   }
   return found;

@@ -218,13 +218,15 @@ export function firstDifference(one: Log, other: Log): LogIndex {
 
 /**
  * After a compaction, two versions of a log share single entries but no leaves. So this compares all entries.
- * They are few.
  */
 function firstDifferentEntry(one: Log, other: Log): LogIndex {
   const common = Math.min(lastIndex(one), lastIndex(other));
-  let index = Math.max(one.start, other.start) + 1;
-  while (index <= common && entryAt(one, index) === entryAt(other, index)) index++;
-  return index;
+  const first = Math.max(one.start, other.start) + 1;
+  const some = slice(one, first, common);
+  const others = slice(other, first, common);
+  let at = 0;
+  while (at < some.length && some[at] === others[at]) at++;
+  return first + at;
 }
 
 /** §5.4.1: the later last term wins; with equal terms, the longer log does. */

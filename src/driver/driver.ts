@@ -29,6 +29,7 @@ import {
   type Failure,
   type MessageId,
 } from "../trace/index.ts";
+import { Alarm } from "./alarm.ts";
 import { Applier } from "./applier.ts";
 import type { DriverOptions } from "./driver-options.ts";
 import { Proposals } from "./proposals.ts";
@@ -62,7 +63,7 @@ export class Driver {
   readonly #changes: ActionId[] = [];
   /** The number of changes that the disk is writing now. */
   #unsaved = 0;
-  #wakeTime: Millis | null = null;
+  readonly #alarm: Alarm;
   #running = true;
 
   constructor(options: DriverOptions) {
@@ -70,6 +71,7 @@ export class Driver {
     const { sessionMillis, application: given, ...made } = others;
     const application = given ?? new StateMachine(new Sessions(sessionMillis));
     this.#world = world;
+    this.#alarm = new Alarm(world);
     this.#node = takenOver
       ? RaftNode.at(takenOver.state)
       : new RaftNode({ id, now: world.now(), ...made });
@@ -187,7 +189,7 @@ export class Driver {
   /** The world calls this at the time for which the driver has asked with `wakeAt`. */
   wake(): void {
     if (!this.#running) return;
-    this.#wakeTime = null;
+    this.#alarm.rang();
     // Most deadlines are moved to a later time before they are reached. Then we only ask to be woken again.
     if (this.#world.now() >= this.#node.nextDeadline) {
       this.#world.record({ kind: "woke" });
@@ -389,10 +391,6 @@ export class Driver {
   }
 
   #armWake(): void {
-    if (!this.#running) return;
-    const deadline = this.#node.nextDeadline;
-    if (this.#wakeTime !== null && this.#wakeTime <= deadline) return;
-    this.#wakeTime = deadline;
-    this.#world.wakeAt(deadline);
+    if (this.#running) this.#alarm.setFor(this.#node);
   }
 }

@@ -10,6 +10,11 @@ export interface World {
   now(): Millis;
   /** Calls the driver's `wake` at `time` or soon after. Replaces the time of an earlier call. */
   wakeAt(time: Millis): void;
+  /**
+   * For a world in which waking is expensive. If a follower would be woken needlessly within this time, the
+   * driver calls `wakeAt` with a later time.
+   */
+  readonly quietMillis?: Millis;
   /** Sends the message, and records that. It may arrive late, twice or never. */
   send(message: Message): void;
   /**

@@ -126,6 +126,11 @@ export class Life implements World {
     return this.#around.clock.now;
   }
 
+  /** Until the next heartbeat, even a late one. So election timers do not wake a process at rest. */
+  get quietMillis(): Millis {
+    return 1.5 * this.#around.timing.heartbeatMillis;
+  }
+
   wakeAt(time: Millis): void {
     if (this.#alarm !== undefined) this.#alarm.cancelled = true;
     this.#alarm = this.#around.clock.at(time, () => this.driver?.wake());

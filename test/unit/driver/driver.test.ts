@@ -231,6 +231,18 @@ test("an alarm that comes before the deadline, because that has moved, is set ag
   assert(!world.kinds().includes("woke"));
 });
 
+test("where waking is expensive, a follower that hears its leader is never woken", () => {
+  const world = Object.assign(new HeldWorld(), { quietMillis: 75 });
+  const driver = driverIn(world, ["n1", "n2", "n3"]);
+  const empty = { leaderCommit: 0, prevLogIndex: 0, prevLogTerm: 0, entries: [] };
+  for (let beat = 1; beat <= 40; beat++) {
+    world.time += 50;
+    assert(world.wakeTime > world.time, `woken before heartbeat ${beat}`);
+    driver.receive(beat, { kind: "AppendEntries", from: "n2", to: "n1", term: 1, ...empty });
+    assert(world.wakeTime <= driver.state.electionDeadline, "the election would begin late");
+  }
+});
+
 /** A follower of n2 in term 1. It knows of no committed entry yet. */
 function following(): { world: HeldWorld; driver: Driver } {
   const world = new HeldWorld();

@@ -1,9 +1,11 @@
 import { resultOf } from "../cluster/index.ts";
 import {
+  fitting,
   slice,
   type Compaction,
   type Effect,
   type Entry,
+  type Log,
   type LogIndex,
   type NodeId,
   type RaftState,
@@ -128,7 +130,7 @@ export class Applier {
    * Applies committed entries, but only those that are on disk. A crash of this node could still remove the
    * others.
    */
-  proceed(savedIndex: LogIndex, snapshotIndex: LogIndex): void {
+  proceed({ savedIndex, snapshot, log }: RaftState): void {
     for (let next = this.#committed[0]; next !== undefined; next = this.#committed[0]) {
       if (this.#isResting) break;
       if (this.#isBecoming || lastOf(next) > savedIndex) break;
@@ -137,7 +139,15 @@ export class Applier {
       if (next.kind === "restore") this.#restore(next.snapshot);
       else if (this.#apply(next.first, next.entries)) this.#rest();
     }
-    if (this.#isLongSince(snapshotIndex)) this.takeSnapshot(this.#lent.policy?.keep ?? 0, null);
+    if (this.#isLongSince(snapshot?.index ?? 0)) this.takeSnapshot(this.#entriesToKeep(log), null);
+  }
+
+  /** Long commands that stayed would fill the memory, and be written again with every snapshot. */
+  #entriesToKeep(log: Log): number {
+    const { keep = 0, characters = Number.POSITIVE_INFINITY } = this.#lent.policy ?? {};
+    const newest = slice(log, this.#lastApplied - keep + 1, this.#lastApplied).toReversed();
+    const { length } = fitting(newest, { entries: keep, characters });
+    return length < newest.length ? length : keep;
   }
 
   #isLongSince(snapshotIndex: LogIndex): boolean {

@@ -334,8 +334,7 @@ export class Driver {
   }
 
   #applyWhatIsSaved(): void {
-    const { savedIndex, snapshot } = this.#node.state;
-    this.#applier.proceed(savedIndex, snapshot?.index ?? 0);
+    this.#applier.proceed(this.#node.state);
     this.#repeats.applied(this.#applier.lastApplied, this.#world.now());
   }
 

@@ -34,7 +34,7 @@ export {
   type Log,
   type SessionMark,
 } from "./log.ts";
-export { charactersOf, usualLimits, type Amount, type Limits } from "./limits.ts";
+export { charactersOf, fitting, usualLimits, type Amount, type Limits } from "./limits.ts";
 export { logWithSnapshot } from "./snapshot.ts";
 export type { AppendOutcome, Message } from "./messages.ts";
 export { nothingSaved, RaftNode, type NodeOptions } from "./node.ts";

@@ -175,6 +175,22 @@ test("a snapshot is taken after so many entries, or so many characters", () => {
   }
 });
 
+test("after a snapshot, fewer entries stay in the log if their commands are long", () => {
+  const keptOf = (value: string): number => {
+    const saved = { currentTerm: 0, votedFor: null, log: emptyLog };
+    const { world, driver } = started(saved, ["n1"], { entries: 8, characters: 250, keep: 5 });
+    world.time = world.wakeTime;
+    driver.wake();
+    world.sync();
+    for (let i = 0; i < 10; i++) {
+      driver.request([{ id: `a${i}`, command: `{"x": "${value}"}` }]);
+      world.sync();
+    }
+    return (driver.state.snapshot?.index ?? 0) - driver.state.log.start;
+  };
+  assert.deepEqual([keptOf("a"), keptOf("a".repeat(100))], [5, 2]);
+});
+
 test("who waits for a snapshot of a node that stops is told so", () => {
   const { world, driver } = single();
   driver.compact("c");

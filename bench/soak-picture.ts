@@ -13,12 +13,14 @@ interface Chart {
   readonly limit?: number;
 }
 
+const mostSliceMillis = 50;
+
 const size = { width: 860, chart: 250 };
 const area = { left: 64, right: 836, top: 40, height: 170 };
 
 /**
- * Draws the heap and the event loop delay over the time of a soak test, one below the other, as an
- * SVG.
+ * Draws the heap, the event loop delay and the longest slice over the time of a soak test, one below
+ * the other, as an SVG.
  */
 export function drawSoak(samples: readonly Sample[], mostHeap: number): string {
   const charts: readonly Chart[] = [
@@ -35,6 +37,12 @@ export function drawSoak(samples: readonly Sample[], mostHeap: number): string {
         { colour: "#b3261e", of: ({ delay }) => delay },
       ],
       least: 10,
+    },
+    {
+      title: "Longest slice, in milliseconds of the thread's own processor time; dashed: the goal",
+      curves: [{ colour: "#1f5fd0", of: ({ longestSlice }) => longestSlice }],
+      least: mostSliceMillis,
+      limit: mostSliceMillis,
     },
   ];
   const height = charts.length * size.chart + 10;

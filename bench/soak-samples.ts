@@ -11,6 +11,8 @@ export interface Sample {
    */
   readonly delay: number;
   readonly longestDelay: number;
+  /** The most processor time that the thread took without a break, in milliseconds. */
+  readonly longestSlice: number;
   readonly events: number;
 }
 

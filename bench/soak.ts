@@ -17,6 +17,7 @@ import { runInNewContext } from "node:vm";
 import { commandLimit } from "../src/cluster/index.ts";
 import { figuresLine } from "../tools/hunt/figures.ts";
 import { median } from "./median.ts";
+import { measureSlices } from "./slices.ts";
 import { drawSoak } from "./soak-picture.ts";
 import { growthOf, type Sample } from "./soak-samples.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
@@ -127,15 +128,18 @@ async function takeSamples(): Promise<readonly Sample[]> {
     const before = watched.exploration.count;
     const delays = monitorEventLoopDelay({ resolution: resolutionMillis });
     delays.enable();
+    const endSlices = measureSlices();
     await sleep(begin + everyMillis * (taken.length + 1) - performance.now());
     // Stops the monitor before the garbage collection, which blocks the process itself.
     delays.disable();
+    const longestSlice = endSlices();
     if (typeof collect === "function") collect();
     const sample = {
       minutes: (performance.now() - begin) / 60_000,
       heap: process.memoryUsage().heapUsed / 1e6,
       delay: Math.max(delays.percentile(99) / 1e6 - resolutionMillis, 0),
       longestDelay: Math.max(delays.max / 1e6 - resolutionMillis, 0),
+      longestSlice,
       events: watched.exploration.count - before,
     };
     taken.push(sample);
@@ -164,6 +168,7 @@ function tell(): void {
     soak_heap_growth: rounded(growthOf(samples)),
     soak_delay_median: rounded(median(samples.map(({ delay }) => delay))),
     soak_delay_most: rounded(Math.max(...samples.map(({ longestDelay }) => longestDelay))),
+    soak_slice_most: rounded(Math.max(...samples.map(({ longestSlice }) => longestSlice))),
   };
   if (figures.soak_heap_most > mostHeap) {
     broken.push(`the heap had ${figures.soak_heap_most} MB, more than ${mostHeap}`);

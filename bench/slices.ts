@@ -1,0 +1,39 @@
+/** How often we read the processor time. Short slices within this time count as one. */
+const everyMillis = 2;
+
+/**
+ * Begins to measure the processor time that this thread takes between two turns of the event loop. The result
+ * ends the measurement and returns the longest time, in milliseconds.
+ *
+ * A late timer does not tell whether our code was slow or the machine ran something else. This time counts
+ * only our own thread, with its part of the garbage collection.
+ */
+export function measureSlices(): () => number {
+  let before = usedMillis();
+  let longest = 0;
+  const look = (): void => {
+    const now = usedMillis();
+    longest = Math.max(longest, now - before);
+    before = now;
+  };
+  const timer = setInterval(look, everyMillis);
+  return () => {
+    clearInterval(timer);
+    look();
+    return longest;
+  };
+}
+
+declare global {
+  namespace NodeJS {
+    /** The benchmarks run in Node 24, but our types are those of the oldest Node that we support. */
+    interface Process {
+      threadCpuUsage(): CpuUsage;
+    }
+  }
+}
+
+function usedMillis(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1000;
+}

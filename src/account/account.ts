@@ -58,7 +58,7 @@ export class Account {
     this.#members.set(member.id, member);
   }
 
-  /** The lines of one event, as the file has them. `time` is the time of the event in milliseconds since 1970. */
+  /** The lines of one event, as the file has them. `time` is in milliseconds since 1970. */
   lines(event: NodeEvent, time: number): string {
     let text = "";
     for (const line of this.tell(event)) text += writtenLine(line, time);

@@ -126,7 +126,7 @@ export class Life implements World {
     return this.#around.clock.now;
   }
 
-  /** Until the next heartbeat, even a late one. So election timers do not wake a process at rest. */
+  /** Even a late heartbeat comes within this time. So election timers do not wake a process at rest. */
   get quietMillis(): Millis {
     return 1.5 * this.#around.timing.heartbeatMillis;
   }

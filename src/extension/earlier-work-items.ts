@@ -13,7 +13,8 @@ export async function earlierWorkItems({
   lastRun,
 }: Pick<Parts, "extension" | "lastRun">): Promise<readonly RunItem[]> {
   await lastRun.keepForgotten();
-  const copies = await earlierCopies(keptRuns(extension).folder.fsPath);
+  // A broken folder must not prevent a report on another run. The keeper warns when it cannot use the folder.
+  const copies = await earlierCopies(keptRuns(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
     label: l10n.t("Work until {0}", timeText(until)),
     detail: l10n.t("An earlier part of a long run"),
@@ -22,5 +23,10 @@ export async function earlierWorkItems({
 }
 
 function timeText(time: number): string {
-  return new Date(time).toLocaleString(env.language, { dateStyle: "medium", timeStyle: "short" });
+  return new Date(time).toLocaleString(env.language, {
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+  });
 }

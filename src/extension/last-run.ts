@@ -37,7 +37,7 @@ export class LastRun implements Disposable {
     await this.#kept?.settled();
   }
 
-  /** As `settled`, and the work that the panel has forgotten is then in a file of its own. */
+  /** Resolves as `settled` does, after the work that the panel has forgotten was copied to a file. */
   async keepForgotten(): Promise<void> {
     await this.#closing;
     await this.#kept?.keepForgotten();

@@ -1,6 +1,6 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { isAbsence, writeAtomically } from "../runtime/index.ts";
+import { find, writeAtomically } from "../runtime/index.ts";
 import type { TraceEvent } from "../trace/index.ts";
 import { withStart } from "./with-start.ts";
 
@@ -69,8 +69,9 @@ export class EarlierWork {
 
 /** The copies in a folder, newest first. */
 export async function earlierCopies(folder: string): Promise<readonly EarlierCopy[]> {
-  const names = (await unlessAbsent(readdir(folder))) ?? [];
-  const copies = names.flatMap((name) => {
+  const names = await find(readdir(folder));
+  if (names.kind !== "found") return [];
+  const copies = names.value.flatMap((name) => {
     const until = /^until-(\d{1,15})\.rafttrace$/.exec(name)?.[1];
     return until === undefined ? [] : [{ path: join(folder, name), until: Number(until) }];
   });
@@ -88,15 +89,6 @@ async function remove(copies: readonly EarlierCopy[]): Promise<void> {
 }
 
 async function writtenAt(path: string): Promise<number | null> {
-  const found = await unlessAbsent(stat(path));
-  return found && Math.floor(found.mtimeMs);
-}
-
-async function unlessAbsent<T>(reading: Promise<T>): Promise<T | null> {
-  try {
-    return await reading;
-  } catch (error) {
-    if (isAbsence(error)) return null;
-    throw error;
-  }
+  const found = await find(stat(path));
+  return found.kind === "found" ? Math.floor(found.value.mtimeMs) : null;
 }

@@ -26,3 +26,4 @@ export {
   renamePatiently,
   writeAtomically,
 } from "./write-atomically.ts";
+export { find } from "./derived-file.ts";

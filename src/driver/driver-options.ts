@@ -49,8 +49,8 @@ export interface DriverOptions {
 
 /**
  * The node takes a snapshot after this many entries (§7), or earlier if their commands have this many
- * characters together. The last `keep` entries stay in the log, or fewer if they have more characters than
- * that.
+ * characters together. The last `keep` entries stay in the log. Fewer stay if their commands together are
+ * longer than `characters`.
  */
 export interface SnapshotPolicy {
   readonly entries: number;

@@ -213,7 +213,8 @@ export interface PictureExported {
 
 /**
  * `raftLab.openRun`, called with the URI or the path of a file, or with `{ uri }`, and
- * `raftLab.openLastRun`, called without an argument.
+ * `raftLab.openLastRun`, called without an argument. If earlier parts of a long run are kept,
+ * `raftLab.openLastRun` asks the user to choose a part.
  */
 export interface RunOpened {
   /** An absolute path. */

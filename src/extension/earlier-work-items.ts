@@ -16,13 +16,13 @@ export async function earlierWorkItems({
   // A broken folder must not prevent a report on another run. The keeper warns when it cannot use the folder.
   const copies = await earlierCopies(keptRuns(extension).folder.fsPath).catch(() => []);
   return copies.map(({ path, until }) => ({
-    label: l10n.t("Work until {0}", timeText(until)),
+    label: l10n.t("Work until {0}", dayAndTimeText(until)),
     detail: l10n.t("An earlier part of a long run"),
     uri: Uri.file(path),
   }));
 }
 
-function timeText(time: number): string {
+function dayAndTimeText(time: number): string {
   return new Date(time).toLocaleString(env.language, {
     month: "short",
     day: "numeric",

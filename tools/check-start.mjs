@@ -1,7 +1,7 @@
 /** Checks a new lab that `npm start` has opened in a VS Code server. */
 import { join } from "node:path";
-import { chromium, request } from "playwright-core";
-import { prepareChromium } from "./chromium.mjs";
+import { request } from "playwright-core";
+import { launchChromium } from "./chromium.mjs";
 import { root } from "./npm.mjs";
 
 const patienceMillis = 60_000;
@@ -73,11 +73,7 @@ export async function checkLaterSight(address) {
  * @param {(page: import("playwright-core").Page) => Promise<void>} look
  */
 async function inWindow(address, look) {
-  const browser = await chromium.launch({
-    executablePath: await prepareChromium(),
-    chromiumSandbox: process.getuid?.() !== 0,
-    args: ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync"],
-  });
+  const browser = await launchChromium();
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
     await page.goto(address, { timeout: patienceMillis });

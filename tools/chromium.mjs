@@ -1,9 +1,18 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { chromium } from "playwright-core";
 import { install, mayInstall } from "./apt.mjs";
 
-const names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+/** Chromium without tabs and toolbars. The full browser loads them for each page, even without a window. */
+const headlessShell = "chromium-headless-shell";
+const names = [
+  headlessShell,
+  "chromium",
+  "chromium-browser",
+  "google-chrome",
+  "google-chrome-stable",
+];
 /** The spacing that fontconfig reports for a font in which all letters have the same width. */
 const fixedWidth = "100";
 
@@ -13,13 +22,35 @@ const applications = [
 ];
 
 /**
+ * Starts a Chromium without a window.
+ *
+ * @param {import("playwright-core").LaunchOptions} [options]
+ */
+export async function launchChromium(options = {}) {
+  return chromium.launch({
+    executablePath: await prepareChromium(),
+    // Chromium's sandbox does not work for root.
+    chromiumSandbox: process.getuid?.() !== 0,
+    args: [
+      "--disable-gpu",
+      "--disable-quic",
+      "--no-first-run",
+      "--disable-background-networking",
+      "--disable-component-update",
+      "--disable-sync",
+    ],
+    ...options,
+  });
+}
+
+/**
  * Finds the Chromium that shows VS Code in tests, or installs one if this process is allowed to.
  *
  * @returns {Promise<string>} the path of its executable
  */
-export async function prepareChromium() {
+async function prepareChromium() {
   const missing = [
-    ...(findChromium() === undefined ? ["chromium"] : []),
+    ...(findChromium() === undefined ? [headlessShell] : []),
     ...(hasFonts() ? [] : ["fonts-dejavu-core"]),
   ];
   if (missing.length > 0 && mayInstall()) await install(missing);

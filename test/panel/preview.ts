@@ -6,11 +6,11 @@ import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { chromium, type Browser, type Page } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import type { FollowUpdate } from "../../src/follow/index.ts";
 import type { MarksUpdate } from "../../src/marks/index.ts";
 import type { PanelUpdate } from "../../src/panel/index.ts";
-import { prepareChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
 import { themeVariables, type PreviewTheme } from "./themes.ts";
 
@@ -59,11 +59,7 @@ export class PreviewServer {
   static async start(name: PageName = "panel"): Promise<PreviewServer> {
     const files = await filesOfPage(name);
     // If there is no browser, a server that listens already would keep the test alive for ever.
-    const browser = await chromium.launch({
-      executablePath: await prepareChromium(),
-      chromiumSandbox: process.getuid?.() !== 0,
-      args: ["--disable-gpu"],
-    });
+    const browser = await launchChromium();
     const server = createServer((request, response) => {
       const url = new URL(request.url ?? "/", "http://localhost");
       const file = files.get(url.pathname) ?? madeFor(url, name);

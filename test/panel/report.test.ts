@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { chromium, type Browser } from "playwright-core";
+import type { Browser } from "playwright-core";
 import { writeReport } from "../../src/report/index.ts";
-import { prepareChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/chromium.mjs";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 
@@ -16,11 +16,7 @@ const source = join(import.meta.dirname, "../fixtures/runs/version-2.rafttrace")
 let [folder, browser]: [string, Browser | undefined] = ["", undefined];
 before(async () => {
   folder = await mkdtemp(join(tmpdir(), "report-"));
-  browser = await chromium.launch({
-    executablePath: await prepareChromium(),
-    chromiumSandbox: process.getuid?.() !== 0,
-    args: ["--disable-gpu"],
-  });
+  browser = await launchChromium();
 });
 after(async () => {
   await browser?.close();

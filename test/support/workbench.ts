@@ -5,8 +5,8 @@
 import { access, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { chromium, type Browser, type Frame, type Locator, type Page } from "playwright-core";
-import { prepareChromium } from "../../tools/chromium.mjs";
+import type { Browser, Frame, Locator, Page } from "playwright-core";
+import { launchChromium } from "../../tools/chromium.mjs";
 import { startServer, type RunningServer, type VersionName } from "../../tools/vscode-server.mjs";
 import { until } from "./until.ts";
 
@@ -66,7 +66,7 @@ export class Workbench {
 
   static async open(options: WorkbenchOptions): Promise<Workbench> {
     const { version, settings = {}, files = {}, width = 1280, height = 800 } = options;
-    const executablePath = await prepareChromium();
+    const browser = await launchChromium();
     const home = await mkdtemp(join(tmpdir(), "raft-lab-window-"));
     const dataFolder = join(home, "data");
     const workspace = join(home, "workspace");
@@ -79,11 +79,6 @@ export class Workbench {
     const settingsFile = settingsOf(home);
     const quiet: object = JSON.parse(await readFile(settingsFile, "utf8"));
     await writeFile(settingsFile, JSON.stringify({ ...quiet, ...settings }));
-    const browser = await chromium.launch({
-      executablePath,
-      chromiumSandbox: process.getuid?.() !== 0,
-      args: ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-sync"],
-    });
     const page = await browser.newPage({ viewport: { width, height }, locale: "en-US" });
     const workbench = new Workbench({ page, home, version, server, browser });
     await workbench.#go();

@@ -13,8 +13,7 @@
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { chromium } from "playwright-core";
-import { prepareChromium } from "../../tools/chromium.mjs";
+import { launchChromium } from "../../tools/chromium.mjs";
 import { installExtension, startServer, versionNamed } from "../../tools/vscode-server.mjs";
 import { answerRequests } from "./window.mjs";
 
@@ -65,7 +64,6 @@ async function launch() {
     throw new Error("a workspace, --extensionDevelopmentPath and --extensionTestsPath are needed");
   }
 
-  const executablePath = await prepareChromium();
   const home = await mkdtemp(join(tmpdir(), "raft-lab-vscode-"));
   endings.unshift(() => rm(home, { recursive: true, force: true, maxRetries: 5 }));
   const rig = join(home, "rig");
@@ -83,22 +81,11 @@ async function launch() {
   });
   endings.unshift(server.stop);
 
-  const browser = await chromium.launch({
-    executablePath,
+  const browser = await launchChromium({
     // Otherwise Playwright would react to a signal and exit before the other parts have ended.
     handleSIGINT: false,
     handleSIGTERM: false,
     handleSIGHUP: false,
-    // Chromium's sandbox does not work for root.
-    chromiumSandbox: process.getuid?.() !== 0,
-    args: [
-      "--disable-gpu",
-      "--disable-quic",
-      "--no-first-run",
-      "--disable-background-networking",
-      "--disable-component-update",
-      "--disable-sync",
-    ],
   });
   endings.unshift(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });

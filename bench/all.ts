@@ -1,7 +1,7 @@
 /**
  * `npm run bench [-- --only PART] [--json FILE]`: measures the figures of FIGURES.md. PART is raft,
- * simulation, live, rest, elections, liveElections, linearizability, runs, recorder, sizes or
- * activation.
+ * simulation, live, rest, windowRest, elections, liveElections, linearizability, runs, recorder,
+ * sizes or activation.
  *
  * Rates depend on the machine, so most limits are for ratios within one run, and for sizes. Exits
  * with code 1 if a limit is exceeded.
@@ -21,6 +21,7 @@ import { measureRest } from "./rest.ts";
 import { measureRuns } from "./runs.ts";
 import { measureSimulation } from "./simulation.ts";
 import { measureSizes } from "./sizes.ts";
+import { measureWindowRest } from "./window-rest.ts";
 
 /**
  * How many times slower a log of 100,000 entries may be than one of 1,000. It needs more memory,
@@ -71,11 +72,14 @@ const { values } = parseArgs({ options: { only: { type: "string" }, json: { type
 const figures: Record<string, number> = {};
 const broken: string[] = [];
 
+/** These parts wait for minutes. */
+const onlyByName = ["windowRest", "liveElections"];
 const parts: Readonly<Record<string, () => Promise<void>>> = {
   raft,
   simulation,
   live,
   rest,
+  windowRest,
   elections,
   liveElections,
   linearizability,
@@ -89,7 +93,8 @@ if (values.only !== undefined && !(values.only in parts)) {
   process.exit(2);
 }
 for (const [name, measure] of Object.entries(parts)) {
-  if (values.only === undefined ? name !== "liveElections" : values.only === name) await measure();
+  if (values.only === undefined ? !onlyByName.includes(name) : values.only === name)
+    await measure();
 }
 for (const what of broken) console.log(`DOES NOT HOLD: ${what}`);
 if (values.json !== undefined) {
@@ -184,6 +189,13 @@ async function rest(): Promise<void> {
   tell("rest_files_written", written.length);
   if (written.length > 0) console.log(`MISSED: at rest, these were written: ${written.join(", ")}`);
   if (hidden > goalRest) console.log(`MISSED: at rest, ${hidden.toFixed(1)} %, not ${goalRest} %`);
+}
+
+async function windowRest(): Promise<void> {
+  console.log("percent of a core for a whole VS Code with five nodes at rest");
+  for (const [name, percent] of Object.entries(await measureWindowRest())) {
+    tell(`window_rest_${name}`, percent);
+  }
 }
 
 async function elections(): Promise<void> {

@@ -59,6 +59,7 @@ export class WatchedCluster {
       closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
       post: (update) => this.#post(update),
       isVisible: () => this.isVisible,
+      isUnattended: () => false,
       failed,
       now: () => performance.now(),
     });

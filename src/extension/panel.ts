@@ -12,7 +12,14 @@ import {
 } from "vscode";
 import type { Member } from "../cluster/index.ts";
 import type { Exploration } from "../exploration/index.ts";
-import type { ClosedBecause, PanelUpdate, Source, Target, TourPicture } from "../panel/index.ts";
+import type {
+  ClosedBecause,
+  PanelRequest,
+  PanelUpdate,
+  Source,
+  Target,
+  TourPicture,
+} from "../panel/index.ts";
 import type { Millis } from "../raft/index.ts";
 import type { RunAbout } from "../runs/index.ts";
 import { PanelPump, type Bookmark, type PanelSession } from "../session/index.ts";
@@ -65,6 +72,7 @@ export class ClusterPanel implements Disposable {
   /** The run that the session shows. */
   #explored: Explored | undefined;
   readonly #focus = new PanelFocus();
+  #isUnattended = false;
   /** The run that is shown in place of the lab's cluster. */
   #guest: Explored | undefined;
 
@@ -84,6 +92,7 @@ export class ClusterPanel implements Disposable {
       }),
       post: (update) => this.#post(update),
       isVisible: () => this.isVisible,
+      isUnattended: () => this.#isUnattended,
       failed: (error) => {
         channel.error(error instanceof Error ? error : String(error));
         const text = l10n.t("The cluster panel came to a stop. Close it and open it again.");
@@ -235,6 +244,9 @@ export class ClusterPanel implements Disposable {
 
   async #hear(raw: unknown): Promise<void> {
     this.#hearFocus(raw);
+    if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
+    // A page that has just loaded does not know what the page before it has told us.
+    if (isRequest(raw, "ready")) this.#isUnattended = false;
     const { session } = this;
     if (session === undefined) return this.#hearClosed(raw);
     const answer = session.request(raw);
@@ -257,7 +269,7 @@ export class ClusterPanel implements Disposable {
   }
 
   async #hearClosed(raw: unknown): Promise<void> {
-    const command = isRequest(raw, "run") ? raw.command : undefined;
+    const command = isRequest(raw, "run") ? raw["command"] : undefined;
     const offered = offeredWhenClosed.find((each) => each === command);
     if (offered !== undefined) await this.#run(offered, {});
     this.#pump.reset();
@@ -294,7 +306,10 @@ export class ClusterPanel implements Disposable {
 const offeredWhenClosed = ["startCluster", "startTour", "playScenario", "openLastRun"] as const;
 
 /** True for a request of this kind. Its other fields are not checked yet. */
-function isRequest(raw: unknown, kind: "ready" | "run"): raw is { readonly command?: unknown } {
+function isRequest(
+  raw: unknown,
+  kind: PanelRequest["kind"],
+): raw is Readonly<Record<string, unknown>> {
   return typeof raw === "object" && raw !== null && "kind" in raw && raw.kind === kind;
 }
 

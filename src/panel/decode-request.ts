@@ -43,6 +43,7 @@ const request = v.variant("kind", [
     ticket: count,
     answer: v.nullable(v.union([v.string(), v.object({ from: time, to: time })])),
   }),
+  v.object({ kind: v.literal("attention"), isUnattended: v.boolean() }),
   v.object({ kind: v.literal("focus"), hasFocus: v.boolean() }),
   v.object({ kind: v.literal("select"), selection: v.nullable(selection) }),
   v.object({ kind: v.literal("inspect"), node: name }),

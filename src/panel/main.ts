@@ -1,5 +1,7 @@
+import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
 import { decodePanelUpdate } from "./decode-update.ts";
+import { Frames } from "./frames.ts";
 import { loading, modelAfter, type Model } from "./model.ts";
 import { decodePageOrder, type PageOrder } from "./orders.ts";
 import type { PanelRequest, Selection } from "./protocol.ts";
@@ -9,6 +11,7 @@ import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
 import { isMotionReduced } from "./view/motion.ts";
 import { painted } from "./view/painter.ts";
+import { browserScreen } from "./view/screen.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
 import type { Surroundings } from "./view/view.ts";
@@ -33,8 +36,17 @@ class Page {
   #stage: StageView;
   readonly #closed: ClosedView;
   readonly #failed = new FailedView();
+  readonly #attention = new Attention();
+  readonly #frames = new Frames(browserScreen(), () => {
+    try {
+      this.#draw();
+    } catch (error) {
+      this.#fail(error);
+    }
+  });
   #model: Model;
-  #isDue = false;
+  /** True if the host was told that the page is unattended. */
+  #isUnattended = false;
 
   constructor() {
     this.#surroundings = {
@@ -42,7 +54,7 @@ class Page {
       select: (selection: Selection | null) => this.#select(selection),
       choose: (group) => {
         this.#model = { ...this.#model, group };
-        this.#draw();
+        this.#frames.drawNext();
       },
     };
     this.#stage = this.#newStage();
@@ -60,14 +72,17 @@ class Page {
     window.addEventListener("error", ({ error }) => {
       if (error instanceof Error) this.#fail(error);
     });
-    document.addEventListener("visibilitychange", () => this.#draw());
+    document.addEventListener("visibilitychange", () => this.#frames.drawNext());
+    for (const input of ["pointermove", "pointerdown", "wheel", "keydown"]) {
+      window.addEventListener(input, () => this.#wake(), { capture: true, passive: true });
+    }
     keepPlace();
     tellOfFocus((hasFocus) => this.#host.postMessage({ kind: "focus", hasFocus }));
     this.#host.postMessage({ kind: "ready" });
   }
 
   #newStage(): StageView {
-    return new StageView(this.#surroundings, () => this.#draw());
+    return new StageView(this.#surroundings, () => this.#frames.drawNext());
   }
 
   /** Gives each run a new page, with its own time and its own visible part of the tape and the logs. */
@@ -98,7 +113,24 @@ class Page {
       this.#host.postMessage({ kind: "select", selection });
     }
     if (picture !== null) this.#clock.tell(picture.clock, performance.now());
-    this.#draw();
+    this.#attention.take(picture, performance.now());
+    this.#tellOfAttention();
+    const goesOn = before.picture?.clock.runs === true && picture?.clock.runs === true;
+    if (goesOn && update.kind === "changed") this.#frames.drawSoon();
+    else this.#frames.drawNext();
+  }
+
+  #wake(): void {
+    this.#attention.wake(performance.now());
+    this.#tellOfAttention();
+    if (this.#model.picture?.clock.runs === true) this.#frames.drawSoon();
+  }
+
+  #tellOfAttention(): void {
+    const isUnattended = this.#attention.levelAt(performance.now()) === "unattended";
+    if (isUnattended === this.#isUnattended) return;
+    this.#isUnattended = isUnattended;
+    this.#host.postMessage({ kind: "attention", isUnattended });
   }
 
   /** Does what the host needs from the page for an export, and answers. */
@@ -111,7 +143,7 @@ class Page {
     this.#model = { ...this.#model, selection };
     this.#keep();
     this.#host.postMessage({ kind: "select", selection });
-    this.#draw();
+    this.#frames.drawNext();
   }
 
   /** Saves what the page needs after a reload of the window. */
@@ -120,24 +152,8 @@ class Page {
     this.#host.setState({ run, selection, hadCluster: hadCluster || phase === "open" });
   }
 
-  /**
-   * Draws once at the next frame, however often it is called. While something moves, it then calls
-   * itself.
-   */
+  /** While something moves on a lively page, each frame asks for another one. */
   #draw(): void {
-    if (this.#isDue || document.hidden) return;
-    this.#isDue = true;
-    requestAnimationFrame(() => {
-      this.#isDue = false;
-      try {
-        this.#drawNow();
-      } catch (error) {
-        this.#fail(error);
-      }
-    });
-  }
-
-  #drawNow(): void {
     const { picture, phase } = this.#model;
     this.#stage.element.hidden = phase !== "open";
     this.#closed.element.hidden = phase !== "closed";
@@ -148,8 +164,8 @@ class Page {
     const time = this.#clock.at(isReduced ? Math.floor(now / hopMillis) * hopMillis : now);
     this.#stage.draw(this.#model, time);
     if (!picture.clock.runs) return;
-    if (isReduced) setTimeout(() => this.#draw(), hopMillis - (now % hopMillis));
-    else this.#draw();
+    if (isReduced) setTimeout(() => this.#frames.drawNext(), hopMillis - (now % hopMillis));
+    else if (this.#attention.levelAt(now) === "lively") this.#frames.drawSoon();
   }
 
   /** Shows what went wrong, because the page may now be incomplete or wrong. */

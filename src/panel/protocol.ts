@@ -378,5 +378,7 @@ export type PanelRequest =
       readonly ticket: number;
       readonly answer: string | { readonly from: Millis; readonly to: Millis } | null;
     }
+  /** An unattended page needs fewer updates; see `Attention`. */
+  | { readonly kind: "attention"; readonly isUnattended: boolean }
   /** The page got or lost the keyboard focus. The panel's keys work only while it has the focus. */
   | { readonly kind: "focus"; readonly hasFocus: boolean };

@@ -36,6 +36,6 @@ export class FollowPump extends Pump<FollowUpdate> {
       const followed = followedNow();
       return followed && { runs: followed.isPlaying, next: () => next(followed) };
     };
-    super({ ...page, restMillis, subject });
+    super({ ...page, restMillis: () => restMillis, subject });
   }
 }

@@ -2,7 +2,9 @@ import type { PanelUpdate } from "../panel/index.ts";
 import { Pump, type PumpOptions } from "./pump.ts";
 
 /** Thirty updates a second at most. */
-const restMillis = 33;
+const usualRestMillis = 33;
+/** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */
+const unattendedRestMillis = 100;
 /**
  * A step of a played past is at most this long. So the past does not jump ahead after the host was
  * busy.
@@ -23,11 +25,13 @@ export interface Pumped {
 
 export interface PanelPumpOptions extends Omit<PumpOptions<PanelUpdate>, "subject" | "restMillis"> {
   readonly session: () => Pumped | undefined;
+  /** True while the page says that nothing happens and nobody uses it. */
+  readonly isUnattended: () => boolean;
 }
 
 /** Sends the panel's updates to its page, and moves the time on while a past is played. */
 export class PanelPump extends Pump<PanelUpdate> {
-  constructor({ session: sessionNow, ...page }: PanelPumpOptions) {
+  constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
     let ticked = page.now();
     const next = (session: Pumped) => {
       const time = page.now();
@@ -39,6 +43,7 @@ export class PanelPump extends Pump<PanelUpdate> {
       const session = sessionNow();
       return session && { runs: session.runs, next: () => next(session) };
     };
+    const restMillis = () => (isUnattended() ? unattendedRestMillis : usualRestMillis);
     super({ ...page, restMillis, subject });
   }
 }

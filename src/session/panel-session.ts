@@ -213,6 +213,7 @@ export class PanelSession {
       }
       // These do not depend on the run, so the panel handles them and not its session.
       case "answered":
+      case "attention":
       case "focus":
         return undefined;
       default:

@@ -15,7 +15,7 @@ export interface PumpOptions<Update> {
   /** The update to send while there is nothing to show. */
   readonly closed: () => Update;
   /** The least time between two updates. */
-  readonly restMillis: number;
+  readonly restMillis: () => number;
   /** Sends an update to the page. Settles when the page has it or will never get it. */
   readonly post: (update: Update) => PromiseLike<unknown>;
   readonly isVisible: () => boolean;
@@ -73,7 +73,7 @@ export class Pump<Update> {
     if (this.#isEnded || this.#hasFailed) return;
     const { now, isVisible, restMillis } = this.#options;
     if (!isVisible()) return;
-    const wait = Math.max(0, this.#told + restMillis - now());
+    const wait = Math.max(0, this.#told + restMillis() - now());
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#pump().catch((error: unknown) => {

@@ -55,11 +55,13 @@ export async function framesOf(
   await page.evaluate(() => {
     const counter = { frames: 0 };
     Reflect.set(globalThis, "counter", counter);
-    const count = () => {
+    const request = window.requestAnimationFrame.bind(window);
+    window.requestAnimationFrame = (draw) => {
       counter.frames++;
-      requestAnimationFrame(count);
+      return request(draw);
     };
-    count();
+    // Without a user, the page would draw only for updates.
+    setInterval(() => dispatchEvent(new Event("pointermove")), 1000);
   });
   const frames = () => page.evaluate((): number => Reflect.get(globalThis, "counter").frames);
   const start = { spent: await read(), frames: await frames(), at: performance.now() };

@@ -9,6 +9,7 @@ function pumped(t: TestContext) {
   const state = {
     now: 0,
     isVisible: true,
+    isUnattended: false,
     pending: 0,
     isPlaying: false,
     isLive: false,
@@ -47,6 +48,7 @@ function pumped(t: TestContext) {
       });
     },
     isVisible: () => state.isVisible,
+    isUnattended: () => state.isUnattended,
     failed: () => void state.failures++,
     now: () => state.now,
   });
@@ -74,6 +76,21 @@ test("however much happens, there are at most thirty updates a second", async (t
   for (const [at, { at: time }] of state.posted.entries()) {
     if (at > 0) assert(time - (state.posted[at - 1]?.at ?? 0) >= 33);
   }
+});
+
+test("an unattended page gets ten updates a second, and thirty when the user is back", async (t) => {
+  const { state, pass, happen } = pumped(t);
+  const updatesInASecond = async () => {
+    for (let at = 0; at < 1000; at++) {
+      happen();
+      await pass(1);
+    }
+    return state.posted.splice(0).length;
+  };
+  state.isUnattended = true;
+  assert.equal(await updatesInASecond(), 10);
+  state.isUnattended = false;
+  assert((await updatesInASecond()) >= 28);
 });
 
 test("a first change after a rest is told at once", async (t) => {

@@ -1,0 +1,75 @@
+/** Tests the page of the panel in Chromium: it draws less often while nothing happens. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import type { Page } from "playwright-core";
+import { openSample } from "../support/sample-pictures.ts";
+import { drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
+
+let server: PreviewServer;
+before(async () => {
+  server = await PreviewServer.start();
+});
+after(() => server.stop());
+
+test("a page at rest draws only for an update, until the user points at it", async () => {
+  const preview = await openLive();
+  const { page } = preview;
+  assert(await drawsByItself(page));
+  await rest(preview, 10_000);
+  assert(!(await drawsByItself(page)));
+  await page.mouse.move(200, 200);
+  assert(await drawsByItself(page));
+  await page.close();
+});
+
+test("a page tells its host once that it is unattended, and once that the user is back", async () => {
+  const preview = await openLive();
+  const told = async () =>
+    (await preview.requests()).filter((request) => JSON.stringify(request).includes("attention"));
+  await rest(preview, 50_000);
+  assert.deepEqual(await told(), []);
+  await rest(preview, 20_000);
+  await rest(preview, 20_000);
+  await preview.page.keyboard.press("Shift");
+  await preview.page.keyboard.press("Shift");
+  assert.deepEqual(await told(), [
+    { kind: "attention", isUnattended: true },
+    { kind: "attention", isUnattended: false },
+  ]);
+  await preview.page.close();
+});
+
+/** Opens a live cluster in a page whose real time passes only in `rest`. */
+async function openLive(): Promise<Preview> {
+  const preview = await server.open({ theme: "dark", width: 800, height: 600 });
+  await preview.page.evaluate(() => {
+    performance.now = () => 0;
+  });
+  await showSample(preview, openSample("normal-live", null));
+  return preview;
+}
+
+/** Lets time pass, and sends an update without news. */
+async function rest({ page, tell }: Preview, millis: number): Promise<void> {
+  await page.evaluate((passed) => {
+    const now = performance.now() + passed;
+    performance.now = () => now;
+  }, millis);
+  await tell({ kind: "changed", change: {} });
+  await drawn(page);
+}
+
+/** Whether the page asks for a frame within the next five frames. */
+function drawsByItself(page: Page): Promise<boolean> {
+  return page.evaluate(async () => {
+    const request = window.requestAnimationFrame.bind(window);
+    let hasAsked = false;
+    window.requestAnimationFrame = (draw) => {
+      hasAsked = true;
+      return request(draw);
+    };
+    for (let frame = 0; frame < 5; frame++) await new Promise(request);
+    window.requestAnimationFrame = request;
+    return hasAsked;
+  });
+}

@@ -22,6 +22,7 @@ import { beginningAfter, nothingBefore } from "./log-file-beginning.ts";
 import { snapshotBeside } from "./node-paths.ts";
 import { InOrder } from "./in-order.ts";
 import { Looks } from "./looks.ts";
+import { paced } from "./pace.ts";
 import { readOpen } from "./read-wal.ts";
 import { openRegular, readAt, writeAt, writeDurably } from "./regular-file.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
@@ -30,8 +31,9 @@ import { joined, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.t
 import { walPieces } from "./wal-pieces.ts";
 import type { LogFileBeginning } from "./wal-record.ts";
 import {
-  encodeChanges,
+  encodingChanges,
   wholeLogFile,
+  type EncodedRecords,
   type RecoveredWal,
   type Recovery,
   type WalOwner,
@@ -291,7 +293,9 @@ export class WalFile implements FollowedWal {
     const confirmed = holdOver(this.#path)?.confirm();
     if (confirmed !== undefined) await confirmed;
     if (this.#looks.isDue()) await this.#mend();
-    const { text, nextNumber } = encodeChanges(changes, this.#nextNumber);
+    const steps = encodingChanges(changes, this.#nextNumber);
+    const first = steps.next();
+    const { text, nextNumber } = first.done === true ? first.value : await this.#encodeRest(steps);
     const start = this.#length;
     this.#length = await writeDurably(this.#file, start, text);
     // Another process may have taken the folder while we slept. Then the changes do not count as saved.
@@ -303,6 +307,13 @@ export class WalFile implements FollowedWal {
     this.#nextNumber = nextNumber;
     this.#saved = changes.reduce(savedAfter, this.#saved);
     follower.saved(changes);
+  }
+
+  /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
+  async #encodeRest(steps: Generator<void, EncodedRecords>): Promise<EncodedRecords> {
+    const encoded = await paced(steps);
+    await holdOver(this.#path)?.confirm();
+    return encoded;
   }
 
   /**

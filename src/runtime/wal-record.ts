@@ -112,11 +112,17 @@ export function encodeRecord(record: WalRecord): string {
 
 /** Writes any value as a line of the same format. */
 export function encodeJson(value: object): string {
-  const json = JSON.stringify(value).replace(
+  const json = inAscii(JSON.stringify(value));
+  return `${checksum(json)} ${json}\n`;
+}
+
+function inAscii(json: string): string {
+  // Nearly every text is ASCII already. In a long one, these two calls see that much sooner than a pattern.
+  if (Buffer.byteLength(json) === json.length && !json.includes("\u007f")) return json;
+  return json.replace(
     /[\u007f-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-  return `${checksum(json)} ${json}\n`;
 }
 
 /**

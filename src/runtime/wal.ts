@@ -1,3 +1,4 @@
+import { resultOf } from "../cluster/index.ts";
 import {
   append,
   emptyLog,
@@ -63,7 +64,19 @@ export interface EncodedRecords {
  * be a snapshot.
  */
 export function encodeChanges(changes: readonly Change[], firstNumber: number): EncodedRecords {
+  return resultOf(encodingChanges(changes, firstNumber));
+}
+
+/** One step of `encodingChanges` makes about this many characters. */
+const stepCharacters = 64 * 1024;
+
+/** Like `encodeChanges`, in short steps. A usual write needs only one. */
+export function* encodingChanges(
+  changes: readonly Change[],
+  firstNumber: number,
+): Generator<void, EncodedRecords> {
   let text = "";
+  let stepStart = 0;
   let n = firstNumber;
   const next = (): Place => {
     const write = n === firstNumber ? undefined : firstNumber;
@@ -76,7 +89,13 @@ export function encodeChanges(changes: readonly Change[], firstNumber: number): 
     }
     if (log === null) continue;
     let index = log.from;
-    for (const entry of log.entries) text += encodeRecord(entryRecord(next(), index++, entry));
+    for (const entry of log.entries) {
+      if (text.length - stepStart >= stepCharacters) {
+        yield;
+        stepStart = text.length;
+      }
+      text += encodeRecord(entryRecord(next(), index++, entry));
+    }
     if (log.entries.length === 0) {
       text += encodeRecord({ kind: "truncation", ...next(), from: log.from });
     }

@@ -15,7 +15,7 @@ import {
 } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { nothingSaved, type Persistent } from "../../../src/raft/index.ts";
+import { logOf, nothingSaved, type Persistent } from "../../../src/raft/index.ts";
 import { TornWrite } from "../../../src/runtime/torn-write.ts";
 import { WalFile, type OpenedWal } from "../../../src/runtime/wal-file.ts";
 import { removeLeftovers, writeAtomically } from "../../../src/runtime/write-atomically.ts";
@@ -65,6 +65,37 @@ test("what was appended is there after the next start", async (t) => {
   await second.wal.append([written(4, "1d")]);
   await second.wal.close();
   assert.deepEqual((await openWal(t, path)).saved.log, log("1 1b 1c 1d"));
+});
+
+test("other work runs while a long write is encoded, and the write is saved whole", async (t) => {
+  const path = await newWal(t);
+  const { wal } = await openWal(t, path);
+  // Each look at the clock ends a slice, however fast the machine is.
+  let now = performance.now();
+  t.mock.method(performance, "now", () => (now += 10));
+  let turn = 0;
+  let counting = setImmediate(function count() {
+    turn++;
+    counting = setImmediate(count);
+  });
+  t.after(() => clearImmediate(counting));
+  const turns = new Set<number>();
+  const command = `{"a": "${"a".repeat(40_000)}"}`;
+  const entries = Array.from({ length: 12 }, () => ({
+    kind: "command" as const,
+    term: 1,
+    get command() {
+      turns.add(turn);
+      return command;
+    },
+  }));
+  const appended = wal.append([voted(1, null), { vote: null, log: { from: 1, entries } }]);
+  await Promise.all([appended, wal.append([written(13, "1b")])]);
+  assert(turns.size >= 5, `encoded in ${turns.size} turns`);
+  await wal.close();
+  const last = { kind: "command", term: 1, command: '{"b": 1}' } as const;
+  const expected = logOf([...entries.map((entry) => ({ ...entry })), last]);
+  assert.deepEqual((await openWal(t, path)).saved.log, expected);
 });
 
 test("a write that is torn leaves its first half, and the next start goes on from there", async (t) => {

@@ -82,6 +82,8 @@ test("records are ASCII, and any command comes back as it was", () => {
       // In UTF-8, JSON cannot have half a surrogate pair, but it can escape one.
       assert.deepEqual(recovered(text).saved.log, logOf([entry]));
     }),
+    // DEL is ASCII, but not printable.
+    { examples: [["a\u007f"], ["aä"]] },
   );
 });
 

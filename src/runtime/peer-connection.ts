@@ -8,6 +8,8 @@ export interface PeerOptions {
   readonly token: string;
   /** The first frame on every connection. */
   readonly hello: HelloFrame;
+  /** Takes the place of `encodeFrame` for messages. */
+  readonly encode?: (frame: MessageFrame) => string;
   readonly onState?: (state: PeerState) => void;
   /** Called with the text of each frame that we have sent. */
   readonly onSent?: (frame: MessageFrame, text: string) => void;
@@ -67,7 +69,7 @@ export class PeerConnection {
     if (state.kind !== "open") return false;
     const { socket } = state;
     if (socket.readyState !== WebSocket.OPEN || socket.bufferedAmount > bufferLimit) return false;
-    const text = encodeFrame(frame);
+    const text = (this.#options.encode ?? encodeFrame)(frame);
     // The peer would close the connection because of this long frame, and close it again each time Raft
     // repeats the message.
     if (Buffer.byteLength(text) > frameLimit) return false;

@@ -1,6 +1,7 @@
 import type { Message, NodeId } from "../raft/index.ts";
 import { PeerConnection, type PeerState } from "./peer-connection.ts";
 import type { MessageFrame } from "./frames.ts";
+import { MessageEncoder } from "./message-encoder.ts";
 import type { Surroundings } from "./surroundings.ts";
 
 /** A node's connections to all its peers, during one life of the node. */
@@ -8,6 +9,7 @@ export class Peers {
   readonly #self: NodeId;
   readonly #around: Surroundings;
   readonly #ways = new Map<NodeId, PeerConnection>();
+  readonly #encoder = new MessageEncoder();
 
   constructor(self: NodeId, around: Surroundings) {
     this.#self = self;
@@ -56,6 +58,7 @@ export class Peers {
     };
     const hello = { kind: "hello", node: this.#self, cluster } as const;
     const port = (): number | null => portOf(peer);
-    return new PeerConnection({ port, token, hello, onState, onSent: network.sent });
+    const { encode } = this.#encoder;
+    return new PeerConnection({ port, token, hello, encode, onState, onSent: network.sent });
   }
 }

@@ -6,7 +6,6 @@ import {
   RaftNode,
   savedUpTo,
   unreachable,
-  type Change,
   type Effect,
   type Input,
   type MembershipOutcome,
@@ -41,6 +40,10 @@ import type { World } from "./world.ts";
 interface Waiting {
   readonly effect: Effect;
   readonly requests: readonly ClientRequest[];
+}
+
+function isSave(waiting: Waiting): waiting is Waiting & { effect: { kind: "save" } } {
+  return waiting.effect.kind === "save";
 }
 
 /**
@@ -305,13 +308,12 @@ export class Driver {
     if (!this.#running) return;
     this.#applyWhatIsSaved();
     if (this.#unsaved > 0 || this.#waiting.length === 0) return;
-    const firstSave = this.#waiting.findIndex(({ effect }) => effect.kind === "save");
+    const firstSave = this.#waiting.findIndex(isSave);
     if (firstSave === -1) return this.#release(this.#waiting.length);
     this.#release(firstSave);
 
-    const changes = this.#waiting.flatMap(({ effect }): Change[] =>
-      effect.kind === "save" ? [effect.change] : [],
-    );
+    // The trace keeps this list. `flatMap` would leave room for 17 changes in it.
+    const changes = this.#waiting.filter(isSave).map(({ effect }) => effect.change);
     const behind = this.#waiting.length;
     const saved = savedUpTo(this.#node.state);
     this.#unsaved = changes.length;

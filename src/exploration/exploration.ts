@@ -384,6 +384,8 @@ export class Exploration {
     if (spare <= 0) return;
     this.#chunks = this.#chunks.slice(spare);
     const { from } = this.#firstChunk;
+    // This scene would keep the logs of a forgotten moment in memory.
+    if (this.#looked !== undefined && this.#looked.seq < from.seq) this.#looked = undefined;
     this.#tape.forgetBefore(from.time);
     this.#commits.forgetBefore(from.seq);
     this.#rules.forgetBefore(from.seq);

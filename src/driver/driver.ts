@@ -312,7 +312,7 @@ export class Driver {
     if (firstSave === -1) return this.#release(this.#waiting.length);
     this.#release(firstSave);
 
-    // The trace keeps this list. `flatMap` would leave room for 17 changes in it.
+    // The trace keeps this list. A list from `flatMap` has spare room, which would waste memory.
     const changes = this.#waiting.filter(isSave).map(({ effect }) => effect.change);
     const behind = this.#waiting.length;
     const saved = savedUpTo(this.#node.state);

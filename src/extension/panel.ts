@@ -245,7 +245,7 @@ export class ClusterPanel implements Disposable {
   async #hear(raw: unknown): Promise<void> {
     this.#hearFocus(raw);
     if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
-    // A page that has just loaded does not know what the page before it has told us.
+    // A new page begins as attended, and does not send that.
     if (isRequest(raw, "ready")) this.#isUnattended = false;
     const { session } = this;
     if (session === undefined) return this.#hearClosed(raw);

@@ -1,7 +1,7 @@
 import { charactersOf, type Entry } from "../raft/index.ts";
 import { encodeFrame, type MessageFrame } from "./frames.ts";
 
-/** Shorter commands are encoded faster than they are compared and joined. */
+/** A message with fewer characters of commands is cheap to encode, so its text is not kept. */
 const leastCharacters = 1024;
 
 /**

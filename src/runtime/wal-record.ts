@@ -117,7 +117,7 @@ export function encodeJson(value: object): string {
 }
 
 function inAscii(json: string): string {
-  // Nearly every text is ASCII already. In a long one, these two calls see that much sooner than a pattern.
+  // Nearly every text is ASCII already. For a long text, this test is much faster than the pattern below.
   if (Buffer.byteLength(json) === json.length && !json.includes("\u007f")) return json;
   return json.replace(
     /[\u007f-\uffff]/g,

@@ -1,12 +1,6 @@
 import { invariant } from "../raft/index.ts";
-import {
-  depthLimit,
-  isDeeperThan,
-  membersOf,
-  objectText,
-  reformat,
-  stringText,
-} from "./python-json.ts";
+import { depthLimit, isDeeperThan, objectText, reformat, stringText } from "./python-json.ts";
+import { recentCommands } from "./recent-commands.ts";
 
 /** The longest command, in characters. Commands are ASCII, so this is also their length in bytes. */
 export const commandLimit = 64 * 1024;
@@ -45,7 +39,7 @@ export function commandOf(text: string): CommandText {
 
 /** Whether this text can be a command in a log: a JSON object that `reformat` accepts. */
 export function isCommand(text: string): boolean {
-  return membersOf(text) !== undefined;
+  return recentCommands.membersOf(text) !== undefined;
 }
 
 /**
@@ -58,7 +52,7 @@ export function nameOf(command: string): string {
 
 /** The values that a command sets, by name. */
 export function membersOfCommand(command: string): ReadonlyMap<string, string> {
-  const members = membersOf(command);
+  const members = recentCommands.membersOf(command);
   invariant(members !== undefined, "every command is a JSON object");
   return members;
 }

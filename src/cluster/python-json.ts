@@ -25,6 +25,7 @@ export const lengthLimit = 4 * 1024 * 1024;
  * length.
  */
 export function reformat(text: string): string | undefined {
+  if (isOneUsualMember(text)) return text;
   const reader = readerOf(text);
   const value = reader?.value();
   return reader?.overflowed === true ? undefined : value;
@@ -49,7 +50,7 @@ const usualMember =
 
 /**
  * The members of an object that is in Python's form already, if all its values are simple, as in nearly
- * every command. Every node reads each command, and this takes a seventh of the time of a `Reader`.
+ * every command. This takes a seventh of the time of a `Reader`.
  */
 function usualMembersOf(text: string): ReadonlyMap<string, string> | undefined {
   if (text.length > lengthLimit || !text.startsWith("{")) return undefined;
@@ -61,6 +62,16 @@ function usualMembersOf(text: string): ReadonlyMap<string, string> | undefined {
     members.set(found[1], found[2]);
   } while (usualMember.lastIndex < text.length);
   return members;
+}
+
+/**
+ * Whether the text is an object with one simple value, in Python's form. With several members, a name could
+ * appear twice.
+ */
+function isOneUsualMember(text: string): boolean {
+  if (text.length > lengthLimit || !text.startsWith("{")) return false;
+  usualMember.lastIndex = 1;
+  return usualMember.test(text) && usualMember.lastIndex === text.length;
 }
 
 /** Makes a JSON object from values that are JSON texts already. */

@@ -1,7 +1,8 @@
 import { readingMembers } from "./members-of-state.ts";
 import { resultOf } from "./result-of.ts";
 import { Sessions } from "./sessions.ts";
-import { isJson, membersOf, objectText, stringText } from "./python-json.ts";
+import { isJson, objectText, stringText } from "./python-json.ts";
+import { recentCommands } from "./recent-commands.ts";
 
 /**
  * The result of all commands that a node has applied: every name that was ever set, with its last value.
@@ -46,7 +47,7 @@ export class StateMachine {
    */
   apply(command: string): void {
     const values = this.#changes ?? this.#values;
-    for (const [name, value] of membersOf(command) ?? []) values.set(name, value);
+    for (const [name, value] of recentCommands.membersOf(command) ?? []) values.set(name, value);
   }
 
   /**

@@ -79,6 +79,7 @@ test("white space after a command changes nothing, whatever form the command has
     fc.property(command, (found) => {
       // Only commands exactly as Python writes them are read in the quick way.
       assert.deepEqual(listOfMembers(found), listOfMembers(`${found} `), found);
+      assert.equal(reformat(found), reformat(`${found} `), found);
     }),
     { numRuns: 10_000 },
   );

@@ -2,8 +2,8 @@ import type { FileHandle } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { entryAt, type Log, type LogIndex } from "../raft/index.ts";
 import { tellOfReading } from "./folder-holds.ts";
+import { linesFrom } from "./log-file-lines.ts";
 import { Pace } from "./pace.ts";
-import { logLine } from "./raftos-format.ts";
 import { readAt } from "./regular-file.ts";
 import type { LogFileBeginning } from "./wal-record.ts";
 
@@ -23,12 +23,14 @@ export async function beginningAfter(
 ): Promise<LogFileBeginning> {
   const pace = new Pace();
   const longer = { bytes, crc };
-  for (let index = log.start + 1; index <= start; index++) {
-    const entry = entryAt(log, index);
-    if (entry === undefined) break;
-    const line = logLine(entry);
-    longer.bytes += Buffer.byteLength(line);
-    longer.crc = crc32(line, longer.crc);
+  const lostEntryAt = (index: LogIndex) => (index <= start ? entryAt(log, index) : undefined);
+  for (let first = log.start + 1; ;) {
+    const lines = linesFrom(first, lostEntryAt);
+    if (lines.length === 0) break;
+    const piece = Buffer.from(lines.join(""));
+    longer.bytes += piece.length;
+    longer.crc = crc32(piece, longer.crc);
+    first += lines.length;
     if (pace.isOver) await pace.rest();
   }
   return { after, ...longer };

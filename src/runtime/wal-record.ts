@@ -176,8 +176,15 @@ export function decodeEnd(line: string): DecodedLine {
 
 const notPrintable = /[^ -~]/;
 
+/** The two hexadecimal digits of each byte. `toString(16)` takes longer than the checksum itself. */
+const digitsOfBytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+
 function checksum(json: string): string {
-  return crc32(json).toString(16).padStart(8, "0");
+  const crc = crc32(json);
+  let digits = "";
+  for (let shift = 24; shift >= 0; shift -= 8)
+    digits += digitsOfBytes[(crc >>> shift) & 0xff] ?? "";
+  return digits;
 }
 
 function recordIn(value: unknown): WalRecord | undefined {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { crc32 } from "node:zlib";
 import {
   append,
   compacted,
@@ -41,4 +42,12 @@ test("a log file is cut at the right line, although many entries before are gone
     assert.equal(await readFile(path, "utf8"), slice(whole, 1).map(logLine).join(""));
     assert(await file.isAsLeft());
   }
+});
+
+test("the beginning has the length and the checksum of all lines whose entries are gone", async () => {
+  const log = logOf(entriesOf(2500, "x"));
+  const first = await beginningAfter(wholeLogFile, log, 1234);
+  const second = await beginningAfter(first, compacted(log, 1234), 2001);
+  const text = slice(log, 1, 2001).map(logLine).join("");
+  assert.deepEqual(second, { after: 0, bytes: text.length, crc: crc32(text) });
 });

@@ -4,6 +4,9 @@ import {
   configurationAtStart,
   emptyLog,
   firstDifference,
+  lastIndex,
+  lastTerm,
+  logAfter,
   membersIn,
   paperTiming,
   slice,
@@ -88,7 +91,7 @@ export function seenAt({ seq, time, timing }: Moment, node: NodeView): SeenNode 
 
 /**
  * Shortens the logs of a node: they lose the entries that are forgotten. A log with another entry at that
- * place stays whole.
+ * place stays whole. The event `started` loses its entries, too.
  */
 export function withoutOld(node: SeenNode, committed: Log): SeenNode {
   const cut = (log: Log): Log =>
@@ -96,12 +99,35 @@ export function withoutOld(node: SeenNode, committed: Log): SeenNode {
   const { log, durable, unsaved } = node;
   const durableLog = cut(durable.log);
   return {
-    ...node,
+    ...withLightStart(node, committed.start),
     log: log === durable.log ? durableLog : cut(log),
     durable: { ...durable, log: durableLog },
     unsaved: unsaved.map(({ changes, after }) => {
       return { changes, after: { ...after, log: cut(after.log) } };
     }),
+  };
+}
+
+/**
+ * The event `started` has the whole log and the snapshot of that time. The event stays as long as the node
+ * runs, because it may be part of a proof. A proof shows only the term and the number of entries. So the
+ * entries and the snapshot go when the first of the entries is forgotten.
+ */
+function withLightStart(node: SeenNode, forgotten: LogIndex): SeenNode {
+  const { currentTerm, votedFor, log, snapshot } = node.started.saved;
+  if (log.start >= forgotten || (log.length === 0 && snapshot === undefined)) return node;
+  const saved = { currentTerm, votedFor, log: logAfter(lastIndex(log), lastTerm(log)) };
+  const started = { ...node.started, saved };
+  const light = (event: TraceEvent): TraceEvent => (event === node.started ? started : event);
+  return {
+    ...node,
+    started,
+    termSince: light(node.termSince),
+    roleSince: light(node.roleSince),
+    logSince: light(node.logSince),
+    commitSince: light(node.commitSince),
+    appliedSince: light(node.appliedSince),
+    durableSince: light(node.durableSince),
   };
 }
 

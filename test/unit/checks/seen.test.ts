@@ -191,3 +191,19 @@ test("long entries are forgotten after 4 million characters, but never in the co
   });
   assert.deepEqual(forgotten, [0, 0, 0, 5, 5]);
 });
+
+test("the start of a node loses its entries when they are forgotten, but still tells how many there were", () => {
+  const seen = new Seen(undefined, 2);
+  const disk = { term: 2, log: "1:a 1:b 1:c 1:d 2:e" };
+  const events = trace(n1.starts(disk), n2.starts(disk), n1.commits(4), n1.commits(5));
+  for (const event of events.slice(0, -1)) seen.take(event);
+  assert.equal(seen.nodes.get("n2")?.started, events[1]);
+
+  for (const event of events.slice(-1)) seen.take(event);
+  const node = seen.nodes.get("n2");
+  assert(node !== undefined);
+  const saved = { currentTerm: 2, votedFor: null, log: logAfter(5, 2) };
+  assert.deepEqual(node.started, { ...events[1], saved });
+  const holders = Object.entries(node).filter(([, value]) => value === events[1]);
+  assert.deepEqual(holders, []);
+});

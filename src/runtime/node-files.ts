@@ -35,23 +35,21 @@ export type OpenedNodeFiles =
 
 /** The files of a node during one life of the node: the wal, and the files that we write from it. */
 export class NodeFiles {
-  /** What the wal held when the node started. */
-  readonly saved: Persistent;
   readonly notices: readonly Notice[];
   readonly walName: string;
   readonly #wal: WalFile;
   readonly #raftos: RaftosFiles;
 
-  constructor(
-    about: Pick<NodeFiles, "saved" | "notices" | "walName">,
-    wal: WalFile,
-    raftos: RaftosFiles,
-  ) {
-    this.saved = about.saved;
+  constructor(about: Pick<NodeFiles, "notices" | "walName">, wal: WalFile, raftos: RaftosFiles) {
     this.notices = about.notices;
     this.walName = about.walName;
     this.#wal = wal;
     this.#raftos = raftos;
+  }
+
+  /** Everything that is durable. */
+  get saved(): Persistent {
+    return this.#wal.saved;
   }
 
   /**
@@ -116,7 +114,7 @@ export async function openNodeFiles(
     const torn: Notice = { kind: "tailCut", file: walName, bytes: tornBytes };
     const early = [tornBytes > 0 ? torn : undefined, notice].filter((each) => each !== undefined);
     const notices = [...early, ...raftos.notices];
-    return { kind: "opened", files: new NodeFiles({ saved, notices, walName }, wal, raftos.files) };
+    return { kind: "opened", files: new NodeFiles({ notices, walName }, wal, raftos.files) };
   } catch (error) {
     return { kind: "failed", failure: { kind: "disk", file: walName, error: errorText(error) } };
   }

@@ -60,7 +60,8 @@ interface Lines {
  * than the `.storage`.
  */
 export class RaftosFiles implements WalFollower {
-  readonly #options: RaftosFilesOptions;
+  /** Without the logs of the start, which would stay in memory as long as the node runs. */
+  readonly #options: Omit<RaftosFilesOptions, "earlierLog" | "saved">;
   readonly #failed = new Set<string>();
   readonly #storageFile: WholeFile;
   #logFile: RaftosLogFile | undefined;
@@ -83,7 +84,7 @@ export class RaftosFiles implements WalFollower {
   #later: NodeJS.Timeout | undefined;
   #closed = false;
 
-  private constructor(options: RaftosFilesOptions) {
+  private constructor({ saved: _saved, earlierLog: _earlierLog, ...options }: RaftosFilesOptions) {
     this.#options = options;
     this.#storageFile = new WholeFile(options.paths.storage, options.onNotice);
   }

@@ -131,6 +131,10 @@ export class WalFile implements FollowedWal {
     this.#logFile = logFile;
   }
 
+  get saved(): Persistent {
+    return this.#saved;
+  }
+
   get log(): Log {
     return this.#saved.log;
   }

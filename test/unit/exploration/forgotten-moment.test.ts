@@ -1,9 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setImmediate as nextTurn } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { Exploration } from "../../../src/exploration/index.ts";
+import { collectGarbage } from "../../support/collect-garbage.ts";
 
 test("a moment that the user has looked at leaves the memory when it is forgotten", async () => {
   const exploration = new Exploration({ keep: 1024 });
@@ -17,10 +15,7 @@ test("a moment that the user has looked at leaves the memory when it is forgotte
   happen(100);
   const looked = new WeakRef(exploration.moment(50).view);
   happen(3000);
-  // A weak reference holds its object until the end of the turn.
-  await nextTurn();
-  setFlagsFromString("--expose-gc");
-  runInNewContext("gc()");
+  await collectGarbage();
   assert.equal(looked.deref(), undefined);
   assert(exploration.start.seq > 50);
 });

@@ -64,6 +64,7 @@ export class WatchedCluster {
       now: () => performance.now(),
     });
     this.#keeper = new RunKeeper({
+      cluster,
       exploration,
       path: join(folder, "runs", "last.rafttrace"),
       previousPath: join(folder, "runs", "previous.rafttrace"),

@@ -17,6 +17,7 @@ export function keepRun(
 ): KeptRun {
   const { last, previous } = keptRuns(extension);
   const keeper = new RunKeeper({
+    cluster,
     exploration,
     path: last.fsPath,
     previousPath: previous.fsPath,

@@ -1,5 +1,6 @@
 import { mkdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
+import type { Cluster, Unsubscribe } from "../cluster/index.ts";
 import type { Exploration } from "../exploration/index.ts";
 import {
   isAbsence,
@@ -22,6 +23,7 @@ import {
 } from "./save-run.ts";
 
 export interface RunKeeperOptions {
+  readonly cluster: Pick<Cluster, "subscribe">;
   /** The exploration that gets every event of the cluster. */
   readonly exploration: Exploration;
   /** The file for the run. Its folder is created if it does not exist. */
@@ -37,8 +39,8 @@ export interface RunKeeperOptions {
 
 const usualLimit = 32 * 1024 * 1024;
 
-/** How often the keeper looks for something new. */
-const lookMillis = 1000;
+/** The keeper waits this long after an event, so that one write takes the next events, too. */
+const waitMillis = 1000;
 
 /** The file can be cut at about this many places. A cluster that does little has many more small writes. */
 const placeCount = 256;
@@ -59,7 +61,9 @@ const longestLastRest = 20_000;
  */
 export class RunKeeper {
   readonly #options: RunKeeperOptions;
-  readonly #timer: NodeJS.Timeout;
+  readonly #unsubscribe: Unsubscribe;
+  /** Is set while an event waits to be written. A cluster at rest needs no timer. */
+  #timer: NodeJS.Timeout | undefined;
   readonly #earlier: EarlierWork;
   #encoder = new TraceEncoder();
   #limit = 0;
@@ -68,8 +72,6 @@ export class RunKeeper {
   /** The first and the last moment of the run that are in the file. */
   #first = 0;
   #last = 0;
-  /** The moment of the last look. */
-  #seen = 0;
   #places: CutPlaces;
   #writing: Promise<void> = Promise.resolve();
   #isEnded = false;
@@ -78,11 +80,16 @@ export class RunKeeper {
     this.#options = options;
     this.#earlier = new EarlierWork(options.path);
     this.#places = this.#noPlaces();
-    this.#timer = setInterval(() => this.#look(), lookMillis).unref();
+    this.#unsubscribe = options.cluster.subscribe((event) => {
+      if (!isRoutine(event)) this.#keepSoon();
+    });
+    if (options.exploration.count > 0) this.#keepSoon();
   }
 
   /** Writes everything that has happened so far. */
   keep(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     return this.#inTurn(() => this.#write());
   }
 
@@ -99,19 +106,15 @@ export class RunKeeper {
 
   /** Writes the remaining events, and ends. Call this after the cluster has stopped. */
   async close(): Promise<void> {
-    clearInterval(this.#timer);
-    this.#look();
+    this.#unsubscribe();
+    if (this.#timer !== undefined) void this.keep();
     await this.settled();
     if (this.#options.exploration.count - this.#last <= longestLastRest) await this.keep();
     this.#isEnded = true;
   }
 
-  #look(): void {
-    const { exploration } = this.#options;
-    const { count } = exploration;
-    const isResting = exploration.events(this.#seen, count).every(isRoutine);
-    this.#seen = count;
-    if (!isResting) void this.keep();
+  #keepSoon(): void {
+    this.#timer ??= setTimeout(() => void this.keep(), waitMillis).unref();
   }
 
   /** Does the step after all earlier ones. If it fails, the keeper ends. */
@@ -120,7 +123,7 @@ export class RunKeeper {
       .then(() => (this.#isEnded ? undefined : step()))
       .catch((error: unknown) => {
         this.#isEnded = true;
-        clearInterval(this.#timer);
+        this.#unsubscribe();
         this.#options.failed(error);
       });
     return this.#writing;

@@ -28,8 +28,9 @@ async function storage(context: TestContext) {
     channel: { warn: (text: string) => void told.push(text) },
   };
   // The stand-ins have only what is used here.
+  const cluster = { members: [], subscribe: () => () => {} };
   const keep = (exploration: Exploration): ReturnType<typeof keepRun> =>
-    Reflect.apply(keepRun, undefined, [{ cluster: { members: [] }, exploration }, parts]);
+    Reflect.apply(keepRun, undefined, [{ cluster, exploration }, parts]);
   return { folder, told, keep };
 }
 

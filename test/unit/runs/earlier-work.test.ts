@@ -24,6 +24,7 @@ function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
   simulator.subscribe((event) => exploration.take(event));
   const path = join(folder, "last.rafttrace");
   const keeper = new RunKeeper({
+    cluster: simulator,
     exploration,
     path,
     previousPath: join(folder, "previous.rafttrace"),

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import type { Listener } from "../../../src/cluster/index.ts";
 import { Exploration } from "../../../src/exploration/index.ts";
 import { runSeed } from "../../../tools/hunt/index.ts";
 import { openRun, RunKeeper, saveRun, type RunAbout } from "../../../src/runs/index.ts";
@@ -223,8 +224,18 @@ test("a run that was saved as version 2 is opened for ever", async () => {
   assert([...verdicts.values()].every(({ kind }) => kind !== "broken"));
 });
 
-function keeperOf(exploration: Exploration, folder: string, limit?: number): RunKeeper {
+/** A keeper whose cluster has these listeners. */
+function keeperOf(
+  exploration: Exploration,
+  folder: string,
+  { limit, listeners = new Set() }: { limit?: number; listeners?: Set<Listener> } = {},
+): RunKeeper {
+  const subscribe = (listener: Listener) => {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  };
   return new RunKeeper({
+    cluster: { subscribe },
     exploration,
     path: join(folder, "run.rafttrace"),
     previousPath: join(folder, "run before.rafttrace"),
@@ -232,6 +243,13 @@ function keeperOf(exploration: Exploration, folder: string, limit?: number): Run
     ...(limit !== undefined && { limit }),
     failed: (error) => assert.fail(String(error)),
   });
+}
+
+/** Lets something happen to a node, and tells the listeners of its cluster. */
+function happen(run: Exploration, listeners: Set<Listener>, happening: NodeHappening): void {
+  const event = { seq: run.count, time: run.end, node: "n1", ...happening };
+  run.take(event);
+  for (const listener of listeners) listener(event);
 }
 
 test("a run that is kept can be opened at any time, and the one before it, too", async (context) => {
@@ -262,7 +280,7 @@ longTest(
     const path = join(folder, "run.rafttrace");
     const { events } = runOf(3, 200);
     const [run, limit] = [new Exploration(), 200_000];
-    const keeper = keeperOf(run, folder, limit);
+    const keeper = keeperOf(run, folder, { limit });
     let begins = 0;
     for (const event of events) {
       run.take(event);
@@ -303,7 +321,7 @@ longTest(
     const run = new Exploration();
     simulator.subscribe((event) => run.take(event));
     const limit = 400_000;
-    const keeper = keeperOf(run, folder, limit);
+    const keeper = keeperOf(run, folder, { limit });
     // The file has a long text once. All events with this text refer to it.
     const long = "a long text ".repeat(12_000);
     const starts = new Set<number>();
@@ -337,20 +355,19 @@ longTest(
 );
 
 test("what happens is written within a second, and heartbeats with what comes after them", async (context) => {
-  context.mock.timers.enable({ apis: ["setInterval"] });
+  context.mock.timers.enable({ apis: ["setTimeout"] });
   const folder = await folderOf(context);
   const path = join(folder, "run.rafttrace");
   const run = explorationOf(runOf(3, 20).events);
-  const keeper = keeperOf(run, folder);
+  const listeners = new Set<Listener>();
+  const keeper = keeperOf(run, folder, { listeners });
   const isWhole = async () => (await opened(path)).exploration.count === run.count;
   const isWrittenAfter = async (seconds: number): Promise<boolean> => {
     context.mock.timers.tick(seconds * 1000);
     await keeper.settled();
     return await isWhole();
   };
-  const take = (happening: NodeHappening): void => {
-    run.take({ seq: run.count, time: run.end, node: "n1", ...happening });
-  };
+  const take = (happening: NodeHappening): void => happen(run, listeners, happening);
   assert.equal(await isWrittenAfter(1), true);
   take({ kind: "woke" });
   assert.equal(await isWrittenAfter(60), false);
@@ -360,22 +377,28 @@ test("what happens is written within a second, and heartbeats with what comes af
   assert.equal(await isWrittenAfter(1), false);
   take({ kind: "leaderKnown", leaderId: null });
   assert.equal(await isWrittenAfter(1), true);
+  // A later event does not delay the write.
+  take({ kind: "leaderKnown", leaderId: null });
+  assert.equal(await isWrittenAfter(0.5), false);
+  take({ kind: "leaderKnown", leaderId: null });
+  assert.equal(await isWrittenAfter(0.5), true);
   take({ kind: "woke" });
+  assert.equal(await isWrittenAfter(1), false);
   await keeper.close();
   assert.equal(await isWhole(), true);
+  assert.equal(listeners.size, 0);
 });
 
 /** Keeps a run, lets it rest until the exploration has forgotten all work, and closes it after `last`. */
 async function keptOverLongRest(context: TestContext, last: NodeHappening) {
   const folder = await folderOf(context);
   const run = explorationOf(runOf(3, 20).events, 4096);
-  const keeper = keeperOf(run, folder);
+  const listeners = new Set<Listener>();
+  const keeper = keeperOf(run, folder, { listeners });
   await keeper.keep();
   const work = run.count;
-  for (let count = 0; count < 20_001; count++) {
-    run.take({ seq: run.count, time: run.end, node: "n1", kind: "woke" });
-  }
-  run.take({ seq: run.count, time: run.end, node: "n1", ...last });
+  for (let count = 0; count < 20_001; count++) happen(run, listeners, { kind: "woke" });
+  happen(run, listeners, last);
   await keeper.close();
   return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).exploration };
 }

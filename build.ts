@@ -7,7 +7,6 @@
  * needed.
  */
 import { chmod, cp, mkdir, readdir, rm, stat, writeFile } from "node:fs/promises";
-import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
 import { noticesFor, packagesOf } from "./tools/notices.mjs";
@@ -70,9 +69,7 @@ const icons = "node_modules/@vscode/codicons";
 
 async function buildExtension(): Promise<void> {
   await rm(join(root, "dist"), { recursive: true, force: true });
-  // Leaves out bundles whose entry does not exist yet.
-  const entries = Object.entries(bundles).filter(([, entry]) => existsSync(join(root, entry)));
-  const bundled = await buildBundles(Object.fromEntries(entries));
+  const bundled = await buildBundles(bundles);
   const pages = await buildPages();
   await writeNotices([...inputsOf(bundled), ...inputsOf(pages), `${icons}/package.json`]);
   await tellSizes();

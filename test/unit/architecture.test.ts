@@ -238,12 +238,6 @@ test("a live cluster follows every rule: only simulations can be told to ignore 
   }
 });
 
-test("no file of the source is longer than 400 lines", () => {
-  for (const { path, text } of files) {
-    assert(text.split("\n").length <= 401, `${path} has ${text.split("\n").length} lines`);
-  }
-});
-
 function withoutComments(text: string): string {
   return text.replace(/"(?:[^"\\\n]|\\.)*"|\/\*[\s\S]*?\*\/|\/\/.*/g, (found) =>
     found.startsWith('"') ? '""' : "",

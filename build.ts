@@ -18,24 +18,24 @@ const root = import.meta.dirname;
  * entry.
  */
 const bundles: Readonly<Record<string, string>> = {
-  extension: "src/extension/extension.ts",
-  cluster: "src/extension/node/cluster-entry.ts",
-  tour: "src/extension/node/tour-entry.ts",
-  moments: "src/extension/node/moments-entry.ts",
-  follow: "src/extension/node/follow-entry.ts",
-  simulation: "src/extension/node/simulation-entry.ts",
-  "drawing-worker": "src/extension/node/drawing-worker.ts",
-  scenario: "src/extension/node/scenario-entry.ts",
-  "scenario-worker": "src/extension/node/scenario-worker.ts",
-  "report-worker": "src/extension/node/report-worker.ts",
-  recording: "src/extension/node/recording-entry.ts",
-  "recorder-worker": "src/extension/node/recorder-worker.ts",
-  logs: "src/extension/node/logs-entry.ts",
-  marking: "src/extension/node/marking-entry.ts",
-  "mark-worker": "src/extension/node/mark-worker.ts",
-  "language-client": "src/extension/node/language-client-entry.ts",
-  "language-server": "src/language/server/server.ts",
-  "raft-lab": "src/cli/main.ts",
+  extension: "src/hosts/vscode/extension.ts",
+  cluster: "src/hosts/vscode/cluster/cluster-entry.ts",
+  tour: "src/hosts/vscode/tour/tour-entry.ts",
+  moments: "src/hosts/vscode/timeline/moments-entry.ts",
+  follow: "src/hosts/vscode/node-output/follow-entry.ts",
+  simulation: "src/hosts/vscode/simulation/simulation-entry.ts",
+  "drawing-worker": "src/hosts/vscode/timeline/node/drawing-worker.ts",
+  scenario: "src/hosts/vscode/scenarios/scenario-entry.ts",
+  "scenario-worker": "src/hosts/vscode/scenarios/node/scenario-worker.ts",
+  "report-worker": "src/hosts/vscode/report/node/report-worker.ts",
+  recording: "src/hosts/vscode/recording/recording-entry.ts",
+  "recorder-worker": "src/hosts/vscode/recording/node/recorder-worker.ts",
+  logs: "src/hosts/vscode/logs/logs-entry.ts",
+  marking: "src/hosts/vscode/marking/marking-entry.ts",
+  "mark-worker": "src/hosts/vscode/marking/node/mark-worker.ts",
+  "language-client": "src/hosts/vscode/logs/node/language-client-entry.ts",
+  "language-server": "src/hosts/language-server/server.ts",
+  "raft-lab": "src/hosts/cli/main.ts",
 };
 
 /** Turns the dynamic import of another bundle's entry into a load of that bundle. */
@@ -77,7 +77,7 @@ async function buildExtension(): Promise<void> {
 
 async function buildCommand(): Promise<void> {
   await rm(join(root, "dist"), { recursive: true, force: true });
-  await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/cli/main.ts" })));
+  await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/hosts/cli/main.ts" })));
   await tellSizes();
 }
 
@@ -131,9 +131,9 @@ async function buildPages(): Promise<Metafile> {
     // The Chromium of VS Code 1.100.
     target: "chrome132",
     entryPoints: {
-      panel: "src/panel/main.ts",
-      follow: "src/follow/main.ts",
-      marks: "src/marks/main.ts",
+      panel: "src/views/panel/main.ts",
+      follow: "src/views/node-output/main.ts",
+      marks: "src/views/marks/main.ts",
     },
     outdir: "dist",
     minify: true,

@@ -17,7 +17,7 @@ import {
   IPCMessageWriter,
   type PublishDiagnosticsParams,
 } from "vscode-languageserver/node";
-import { firstLookAt, firstLookRequest } from "../src/language/index.ts";
+import { firstLookAt, firstLookRequest } from "../src/sources/files/index.ts";
 import { figuresLine } from "../tools/hunt/figures.ts";
 import { median } from "./median.ts";
 
@@ -25,7 +25,7 @@ const megabytes = Number(process.argv[2] ?? 49);
 const rounds = Number(process.argv[3] ?? 3);
 const goal = 1_000;
 const languageId = "raft-output";
-const serverFile = join(import.meta.dirname, "../src/language/server/server.ts");
+const serverFile = join(import.meta.dirname, "../src/hosts/language-server/server.ts");
 
 const text = logOf(megabytes * 1e6);
 // An editor knows where its lines begin, so finding them is not measured.

@@ -7,8 +7,8 @@ import { mkdtemp, open, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { checks, Checker } from "../src/checks/index.ts";
-import { openCluster } from "../src/runtime/index.ts";
+import { checks, Checker } from "../src/rules/checks/index.ts";
+import { openCluster } from "../src/sources/live/index.ts";
 import { median } from "./median.ts";
 
 export interface LiveFigures {

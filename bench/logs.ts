@@ -11,8 +11,8 @@ import { setTimeout } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import type { SemanticTokens } from "vscode-languageserver";
 import { figuresLine } from "../tools/hunt/figures.ts";
-import { usualTiming } from "../src/language/server/followed-lab.ts";
-import { TestEditor, uriOf } from "../test/unit/language/server/test-editor.ts";
+import { usualTiming } from "../src/hosts/language-server/followed-lab.ts";
+import { TestEditor, uriOf } from "../test/unit/hosts/language-server/test-editor.ts";
 import { median } from "./median.ts";
 
 const nodes = 5;

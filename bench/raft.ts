@@ -4,7 +4,7 @@
  * Messages are handed over directly and every write is done at once. So `bare` measures the
  * algorithm alone, and `checked` the algorithm with every event recorded and every check on.
  */
-import { checks, Checker } from "../src/checks/index.ts";
+import { checks, Checker } from "../src/rules/checks/index.ts";
 import { beginWork, Driver, type World } from "../src/driver/index.ts";
 import {
   lastIndex,

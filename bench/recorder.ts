@@ -1,11 +1,11 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { findGo, findLab } from "../src/recorder/index.ts";
-import { writeOverlay } from "../src/recorder/overlay.ts";
-import { RecordDecoder } from "../src/recorder/records.ts";
-import { RecordingReader } from "../src/recorder/recording-reader.ts";
-import { runProcess } from "../src/recorder/run-process.ts";
+import { findGo, findLab } from "../src/sources/go-tests/index.ts";
+import { writeOverlay } from "../src/sources/go-tests/overlay.ts";
+import { RecordDecoder } from "../src/sources/go-tests/records.ts";
+import { RecordingReader } from "../src/sources/go-tests/recording-reader.ts";
+import { runProcess } from "../src/sources/go-tests/run-process.ts";
 
 export interface RecorderFigure {
   /** The size of everything that the nodes sent and saved. */

@@ -2,10 +2,10 @@ import { mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { Exploration } from "../src/exploration/index.ts";
+import { Exploration } from "../src/run/history/index.ts";
 import { paperTiming } from "../src/raft/index.ts";
-import { openRun, saveRun } from "../src/runs/index.ts";
-import { Chance, fairWeather, Simulator } from "../src/simulator/index.ts";
+import { openRun, saveRun } from "../src/sources/saved/index.ts";
+import { Chance, fairWeather, Simulator } from "../src/sources/simulator/index.ts";
 import { median } from "./median.ts";
 
 export interface RunFigures {

@@ -1,4 +1,4 @@
-import { checks } from "../src/checks/index.ts";
+import { checks } from "../src/rules/checks/index.ts";
 import { profiles, runSeed } from "../tools/hunt/index.ts";
 import { median } from "./median.ts";
 

@@ -2,12 +2,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ClientSessions } from "../src/cluster/index.ts";
-import { Exploration } from "../src/exploration/index.ts";
-import { submit, type Submitted } from "../src/extension/submit.ts";
-import type { PanelUpdate } from "../src/panel/index.ts";
-import { openCluster, type LiveCluster, type OpenOptions } from "../src/runtime/index.ts";
-import { RunKeeper } from "../src/runs/index.ts";
-import { PanelPump, PanelSession, Watch } from "../src/session/index.ts";
+import { Exploration } from "../src/run/history/index.ts";
+import { submit, type Submitted } from "../src/hosts/vscode/cluster/submit.ts";
+import type { PanelUpdate } from "../src/views/panel/index.ts";
+import { openCluster, type LiveCluster, type OpenOptions } from "../src/sources/live/index.ts";
+import { RunKeeper } from "../src/sources/saved/index.ts";
+import { PanelPump, PanelSession } from "../src/views/presenter/index.ts";
+import { Watch } from "../src/run/index.ts";
 import type { TraceEvent } from "../src/trace/index.ts";
 
 /** How many entries a node applies before it takes the next snapshot: the default of the setting. */

@@ -64,9 +64,11 @@ const stages = [
   // These tests use no clock, no socket and no file, so they can share one process.
   unitStage("unit, pure", "pure.tap", [
     "--test-isolation=none",
-    "test/unit/!(runtime|language)/**/*.test.ts",
-    "test/unit/language/dialects/*.test.ts",
-    "test/unit/language/*.test.ts",
+    "test/unit/!(sources|hosts)/**/*.test.ts",
+    "test/unit/sources/!(live|files)/**/*.test.ts",
+    "test/unit/hosts/vscode/**/*.test.ts",
+    "test/unit/sources/files/dialects/*.test.ts",
+    "test/unit/sources/files/*.test.ts",
     "test/unit/*.test.ts",
   ]),
   { name: "seeds", command: ["node", "tools/hunt/seeds.ts", "1000", "--profile", "all"] },
@@ -74,8 +76,8 @@ const stages = [
   // These tests spend most of their time waiting for sockets, disks and clocks, so many run at once.
   unitStage("unit, runtime", "runtime.tap", [
     "--test-concurrency=6",
-    "test/unit/runtime/**/*.test.ts",
-    "test/unit/language/server/*.test.ts",
+    "test/unit/sources/live/**/*.test.ts",
+    "test/unit/{hosts/language-server,sources/files/node}/*.test.ts",
   ]),
   unitStage("unit, commands", "commands.tap", [
     "--test-concurrency=2",

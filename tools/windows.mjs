@@ -39,13 +39,13 @@ const elsewhere = new Map([
  * line.
  */
 const short = [
-  "test/unit/runtime/append-file.test.ts",
-  "test/unit/runtime/wal-file.test.ts",
-  "test/unit/runtime/raftos-files.test.ts",
-  "test/unit/runtime/snapshot-file.test.ts",
-  "test/unit/runtime/folder-lock.test.ts",
-  "test/unit/runtime/held-files.test.ts",
-  "test/unit/runtime/socket-server.test.ts",
+  "test/unit/sources/live/append-file.test.ts",
+  "test/unit/sources/live/wal-file.test.ts",
+  "test/unit/sources/live/raftos-files.test.ts",
+  "test/unit/sources/live/snapshot-file.test.ts",
+  "test/unit/sources/live/folder-lock.test.ts",
+  "test/unit/sources/live/held-files.test.ts",
+  "test/unit/sources/live/socket-server.test.ts",
   "test/commands/cli/raft-lab.test.ts",
 ];
 
@@ -94,7 +94,12 @@ async function chosenRuns() {
   const named = process.argv.slice(2);
   if (named.includes("--short")) return short.map((file) => [file]);
   if (named.length > 0) return named.map((file) => [file]);
-  const folders = ["test/unit/runtime", "test/commands/cli", "test/unit/language/server"];
+  const folders = [
+    "test/unit/sources/live",
+    "test/commands/cli",
+    "test/unit/hosts/language-server",
+    "test/unit/sources/files/node",
+  ];
   const left = [...elsewhere.values()].flat();
   const alone = (await Promise.all(folders.map(testsIn)))
     .flat()
@@ -103,7 +108,7 @@ async function chosenRuns() {
     "Only run elsewhere",
     Array.from(elsewhere, ([why, names]) => `${names.join(", ")}: ${why}`),
   );
-  const together = await Promise.all(["test/unit/tools", "test/unit/language"].map(testsIn));
+  const together = await Promise.all(["test/unit/tools", "test/unit/sources/files"].map(testsIn));
   return [together.flat(), ...alone.map((file) => [file])];
 }
 

@@ -5,7 +5,7 @@ import { connect, type ClientHttp2Session } from "node:http2";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { freePorts } from "../../src/runtime/free-ports.ts";
+import { freePorts } from "../../src/sources/live/sockets/free-ports.ts";
 import { until } from "../../test/support/until.ts";
 import { install, mayInstall } from "../../tools/apt.mjs";
 import { firstCommit, timing, value, type Contender } from "./contender.ts";

@@ -5,9 +5,9 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Exploration } from "../../src/exploration/index.ts";
-import { openCluster } from "../../src/runtime/index.ts";
-import { Watch } from "../../src/session/index.ts";
+import { Exploration } from "../../src/run/history/index.ts";
+import { openCluster } from "../../src/sources/live/index.ts";
+import { Watch } from "../../src/run/index.ts";
 import { leaderIn, type ClusterView } from "../../src/trace/index.ts";
 import { quickElections, timing } from "./contender.ts";
 

@@ -5,7 +5,7 @@ interface RuleShape {
   readonly section: string;
   readonly says: string;
   /**
-   * The property that breaks if nodes ignore the rule. It is the id of a check in src/checks, or `progress`
+   * The property that breaks if nodes ignore the rule. It is the id of a check in src/rules/checks, or `progress`
    * if the cluster comes to a halt.
    */
   readonly keeps: string;

@@ -1,4 +1,4 @@
-import { kindOf, LabFolder, type Problem, type TokenKind } from "../../src/language/index.ts";
+import { kindOf, LabFolder, type Problem, type TokenKind } from "../../src/sources/files/index.ts";
 import type { Files } from "./written-cluster.ts";
 
 /** A problem, and the file in which it is reported. */

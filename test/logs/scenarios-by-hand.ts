@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseScenario, runScenario, type Scenario } from "../../src/scenario/index.ts";
+import { parseScenario, runScenario, type Scenario } from "../../src/sources/scenario/index.ts";
 import { WrittenCluster, type Files } from "./written-cluster.ts";
 
 /**

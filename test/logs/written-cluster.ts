@@ -13,9 +13,9 @@ import {
   type NodeId,
   type Persistent,
 } from "../../src/raft/index.ts";
-import { Account } from "../../src/account/index.ts";
-import { clusterFileName, fileStem } from "../../src/runtime/cluster-file.ts";
-import { logLine, storageText } from "../../src/runtime/raftos-format.ts";
+import { Account } from "../../src/run/node-output/index.ts";
+import { clusterFileName, fileStem } from "../../src/sources/live/cluster-file.ts";
+import { logLine, storageText } from "../../src/sources/live/raftos/raftos-format.ts";
 import type { NodeEvent, TraceEvent } from "../../src/trace/index.ts";
 
 /** The files of a folder: name → text. */

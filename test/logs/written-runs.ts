@@ -1,5 +1,5 @@
 import { runSeed } from "../../tools/hunt/index.ts";
-import { Chance } from "../../src/simulator/index.ts";
+import { Chance } from "../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "./written-cluster.ts";
 

@@ -1,6 +1,6 @@
 import { readdir, readFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { parseScenario, runScenario } from "../../src/scenario/index.ts";
+import { parseScenario, runScenario } from "../../src/sources/scenario/index.ts";
 import { beginning, TraceEncoder, type TraceEvent } from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "../logs/written-cluster.ts";
 import { zipOf, type Zipped } from "../support/zip-of.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Selection } from "../../src/panel/index.ts";
+import type { Selection } from "../../src/views/panel/index.ts";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";

@@ -1,4 +1,4 @@
-import type { FlightPicture, PanelUpdate, Picture } from "../../src/panel/index.ts";
+import type { FlightPicture, PanelUpdate, Picture } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import type { PreviewServer } from "./preview.ts";
 

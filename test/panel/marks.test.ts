@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import type { MarksUpdate } from "../../src/marks/index.ts";
+import type { MarksUpdate } from "../../src/views/marks/index.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";

@@ -1,7 +1,7 @@
 /** Tests the page of the panel in Chromium: its keys, a reload of the window, and errors. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import type { ClockPicture, PanelUpdate } from "../../src/panel/index.ts";
+import type { ClockPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { openSample, type Sample } from "../support/sample-pictures.ts";
 import {
   answering,

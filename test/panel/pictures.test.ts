@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { loadDrawing, type PictureKind } from "../../src/drawing/index.ts";
+import { loadDrawing, type PictureKind } from "../../src/views/pictures/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { PreviewServer, showSample, type Preview } from "./preview.ts";
 

@@ -7,9 +7,9 @@ import { createServer, type Server } from "node:http";
 import { join } from "node:path";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
-import type { FollowUpdate } from "../../src/follow/index.ts";
-import type { MarksUpdate } from "../../src/marks/index.ts";
-import type { PanelUpdate } from "../../src/panel/index.ts";
+import type { FollowUpdate } from "../../src/views/node-output/index.ts";
+import type { MarksUpdate } from "../../src/views/marks/index.ts";
+import type { PanelUpdate } from "../../src/views/panel/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
 import { themeVariables, type PreviewTheme } from "./themes.ts";
@@ -182,7 +182,7 @@ interface File {
 async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: [`src/${name}/main.ts`],
+    entryPoints: [`src/views/${name === "follow" ? "node-output" : name}/main.ts`],
     bundle: true,
     format: "esm",
     platform: "browser",

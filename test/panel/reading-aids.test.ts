@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
-import type { Selection } from "../../src/panel/index.ts";
+import type { Selection } from "../../src/views/panel/index.ts";
 import { answering, drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
 
 let server: PreviewServer;

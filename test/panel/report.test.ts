@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
-import { writeReport } from "../../src/report/index.ts";
+import { writeReport } from "../../src/teaching/report/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";

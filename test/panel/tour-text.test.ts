@@ -5,11 +5,11 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openSample } from "../support/sample-pictures.ts";
-import { standInForVscode } from "../unit/extension/vscode-stand-in.ts";
+import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
 import { PreviewServer, showSample } from "./preview.ts";
 
 standInForVscode();
-const { openTour } = await import("../../src/extension/open-tour.ts");
+const { openTour } = await import("../../src/hosts/vscode/tour/open-tour.ts");
 
 let server: PreviewServer;
 before(async () => {

@@ -4,9 +4,14 @@ import { chmod, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { before, test, type TestContext } from "node:test";
-import { Builds, findGo, recordTests, type RecordOptions } from "../../src/recorder/index.ts";
-import { runProcess } from "../../src/recorder/run-process.ts";
-import { longestRun } from "../../src/recorder/test-program.ts";
+import {
+  Builds,
+  findGo,
+  recordTests,
+  type RecordOptions,
+} from "../../src/sources/go-tests/index.ts";
+import { runProcess } from "../../src/sources/go-tests/run-process.ts";
+import { longestRun } from "../../src/sources/go-tests/test-program.ts";
 
 let go = "";
 

@@ -5,7 +5,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { openRun } from "../../src/runs/index.ts";
+import { openRun } from "../../src/sources/saved/index.ts";
 
 const root = join(import.meta.dirname, "../..");
 const lab = join(import.meta.dirname, "lab", "raft");
@@ -22,7 +22,7 @@ function run(
   words: readonly string[],
   { rule = "", until }: { readonly rule?: string; readonly until?: string } = {},
 ): Promise<Ended> {
-  const program = join(root, "src/cli/main.ts");
+  const program = join(root, "src/hosts/cli/main.ts");
   const env = { ...process.env, TMPDIR: folder, RAFT_BREAK: rule };
   const child = spawn(process.execPath, [program, "record", ...words], { env });
   let [out, err] = ["", ""];

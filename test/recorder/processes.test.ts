@@ -10,7 +10,7 @@ import {
   findLab,
   recordTests,
   type RecordOptions,
-} from "../../src/recorder/index.ts";
+} from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 const here = import.meta.dirname;

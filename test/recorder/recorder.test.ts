@@ -7,7 +7,12 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { before, test } from "node:test";
-import { findGo, findLab, recordTests, type RecordedTests } from "../../src/recorder/index.ts";
+import {
+  findGo,
+  findLab,
+  recordTests,
+  type RecordedTests,
+} from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 
 const lab = join(import.meta.dirname, "lab", "raft");

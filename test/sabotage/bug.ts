@@ -17,7 +17,7 @@ export interface Bug {
 
 export type Catcher =
   /**
-   * Random runs. The check of src/checks must find something within the first `limit` seeds.
+   * Random runs. The check of src/rules/checks must find something within the first `limit` seeds.
    *
    * Instead of a check there may be: `invariant`, a node contradicts itself; `agreement`, the nodes do not
    * agree in the fair weather after the storm; `reads`, a read answers another value than the log;

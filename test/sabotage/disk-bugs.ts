@@ -2,8 +2,8 @@ import { sentence, type Bug } from "./bug.ts";
 
 // Faults of a node's disk, and the mistakes that real systems made when they met them.
 
-const torn = (name: string) => sentence("runtime/torn-wal.test.ts", name);
-const cut = (name: string) => sentence("runtime/power-cut.test.ts", name);
+const torn = (name: string) => sentence("sources/live/torn-wal.test.ts", name);
+const cut = (name: string) => sentence("sources/live/power-cut.test.ts", name);
 
 const anyCallFails = cut(
   "whichever call to the disk fails, the node keeps what it promised, and stops if it cannot",
@@ -13,7 +13,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "a wal does not tell its last write from those before it",
     id: "",
-    file: "runtime/wal.ts",
+    file: "sources/live/wal/wal.ts",
     find: "n === firstNumber ? undefined : firstNumber",
     replace: "undefined",
     caughtBy: [
@@ -25,7 +25,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "damage to what was promised is cut off like a torn write",
     id: "",
-    file: "runtime/wal.ts",
+    file: "sources/live/wal/wal.ts",
     find: "return write <= this.#nextNumber && n > this.#nextNumber;",
     replace: "return write <= n;",
     caughtBy: [
@@ -35,7 +35,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "a node that starts again trusts what a failed sync has left in memory",
     id: "",
-    file: "runtime/wal-file.ts",
+    file: "sources/live/wal/wal-file.ts",
     find: "await writeAgain(file, lastWrite, length);",
     replace: "",
     caughtBy: [anyCallFails],
@@ -43,7 +43,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "after a failed sync a node goes on saving",
     id: "",
-    file: "runtime/in-order.ts",
+    file: "sources/live/wal/in-order.ts",
     find: "this.#last.then(work)",
     replace: "this.#last.catch(() => {}).then(work)",
     caughtBy: [anyCallFails],
@@ -51,23 +51,26 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "a save counts before it is on the disk",
     id: "",
-    file: "runtime/regular-file.ts",
+    file: "platform/node/regular-file.ts",
     find: "writesEndOnDisk ? constants.O_DSYNC : 0",
     replace: "0",
     caughtBy: [
-      sentence("runtime/wal-file.test.ts", "a batch is one write and one sync, whatever is in it"),
+      sentence(
+        "sources/live/wal-file.test.ts",
+        "a batch is one write and one sync, whatever is in it",
+      ),
       cut("whatever a power cut leaves at any step of the disk, the node goes on from it"),
     ],
   },
   {
     name: "a wal that is emptied between two looks is taken for whole",
     id: "",
-    file: "runtime/wal-file.ts",
+    file: "sources/live/wal/wal-file.ts",
     find: 'return end.toString() === "\\n";',
     replace: "return true;",
     caughtBy: [
       sentence(
-        "runtime/wal-file.test.ts",
+        "sources/live/wal-file.test.ts",
         "a wal that is emptied among quick appends loses nothing",
       ),
     ],
@@ -75,7 +78,7 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "the wal is cut before the snapshot is on the disk",
     id: "M54",
-    file: "runtime/wal-file.ts",
+    file: "sources/live/wal/wal-file.ts",
     find: "await writeSnapshot(snapshotBeside(this.#path), this.#owner, snapshot);",
     replace: "void writeSnapshot(snapshotBeside(this.#path), this.#owner, snapshot);",
     caughtBy: [cut("a snapshot is synced before it has its name, and the wal is cut after that")],
@@ -83,12 +86,12 @@ export const diskBugs: readonly Bug[] = [
   {
     name: "a node whose wal is gone begins anew under its old name",
     id: "M66",
-    file: "runtime/wal-file.ts",
+    file: "sources/live/wal/wal-file.ts",
     find: 'return { kind: "missing" };',
     replace: "return WalFile.make(path, owner).then(() => WalFile.open(path, owner));",
     caughtBy: [
       sentence(
-        "runtime/wal-file.test.ts",
+        "sources/live/wal-file.test.ts",
         "a wal that is gone, empty or another's is told, and left as it is",
       ),
     ],

@@ -53,12 +53,12 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a refusal is explained by whatever its node did last",
     id: "",
-    file: "exploration/behind.ts",
+    file: "run/history/behind.ts",
     find: "steps.findLast((step) => sends(step, event.message))",
     replace: "steps.at(-1)",
     caughtBy: [
       sentence(
-        "exploration/explain.test.ts",
+        "run/history/explain.test.ts",
         "a refusal is explained by the step that it was decided in, however late it left the node",
       ),
     ],

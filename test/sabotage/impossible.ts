@@ -11,7 +11,7 @@ export const impossible: readonly Impossible[] = [
     id: "M04",
     name: "term and vote are written one after the other, the vote first",
     because:
-      "they are one record of the wal, so that a power cut leaves both or none; what is left of a write that was cut is tried sector by sector in test/unit/runtime/torn-wal.test.ts",
+      "they are one record of the wal, so that a power cut leaves both or none; what is left of a write that was cut is tried sector by sector in test/unit/sources/live/torn-wal.test.ts",
   },
   {
     id: "M60",

@@ -1,6 +1,6 @@
 /**
  * `npm run mutants -- [--only PATH] [--sample N] [--seed S] [--json FILE]`: makes N small mistakes in
- * src/raft and src/checks, one at a time, and prints those that no test notices.
+ * src/raft and src/rules/checks, one at a time, and prints those that no test notices.
  *
  * Each printed mistake needs a new test, unless the program still does the same. The seed decides which
  * mistakes are made. `--only` takes the files with this text in their path. The exit code is 1 if the tests
@@ -26,9 +26,9 @@ const mostMillis = 60_000;
 const tests: Readonly<Record<string, readonly (readonly string[])[]>> = {
   raft: [
     ["test/unit/raft/*.test.ts", "test/unit/driver/*.test.ts"],
-    ["test/unit/scenario/scenario-files.test.ts"],
+    ["test/unit/sources/scenario/scenario-files.test.ts"],
   ],
-  checks: [["test/unit/checks/*.test.ts"]],
+  "rules/checks": [["test/unit/rules/checks/*.test.ts"]],
 };
 
 interface Planted extends Mutant {

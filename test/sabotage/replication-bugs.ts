@@ -184,7 +184,7 @@ export const replicationBugs: readonly Bug[] = [
   {
     name: "the disk forgets what it had synced",
     id: "",
-    file: "simulator/disk.ts",
+    file: "sources/simulator/disk.ts",
     find: "this.#keep(this.#unsynced.length);",
     replace: "this.#keep(Math.max(0, this.#unsynced.length - 1));",
     caughtBy: [seeds("promise-after-save")],

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { Checker, checks } from "../../src/checks/index.ts";
-import { Exploration } from "../../src/exploration/index.ts";
+import { Checker, checks } from "../../src/rules/checks/index.ts";
+import { Exploration } from "../../src/run/history/index.ts";
 import { drawClimate, runSeed } from "../../tools/hunt/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
@@ -10,7 +10,7 @@ import {
   recipeFrom,
   Simulator,
   type SimulatorOptions,
-} from "../../src/simulator/index.ts";
+} from "../../src/sources/simulator/index.ts";
 import { Replay, type TraceEvent } from "../../src/trace/index.ts";
 
 /** The result of all branches of one seed. */

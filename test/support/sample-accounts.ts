@@ -1,6 +1,6 @@
 /** Sample data for the page of the accounts outside VS Code, made by simulated clusters. */
-import { FollowSession } from "../../src/session/follow-session.ts";
-import type { FollowUpdate } from "../../src/follow/index.ts";
+import { FollowSession } from "../../src/views/presenter/follow-session.ts";
+import type { FollowUpdate } from "../../src/views/node-output/index.ts";
 import { SampleCluster } from "./sample-pictures.ts";
 
 /**

@@ -2,20 +2,20 @@
  * Sample pictures for the page of the panel outside VS Code. Simulated clusters make them, at moments that
  * are worth a look.
  */
-import { Checker, checks } from "../../src/checks/index.ts";
+import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
-import { Exploration } from "../../src/exploration/index.ts";
-import { LabFolder, runIn } from "../../src/language/index.ts";
-import type { PanelUpdate, Selection, Source, TourPicture } from "../../src/panel/index.ts";
+import { Exploration } from "../../src/run/history/index.ts";
+import { LabFolder, runIn } from "../../src/sources/files/index.ts";
+import type { PanelUpdate, Selection, Source, TourPicture } from "../../src/views/panel/index.ts";
 import type { NodeId } from "../../src/raft/index.ts";
-import { fairWeather, Simulator } from "../../src/simulator/index.ts";
-import type { OpenRun } from "../../src/session/index.ts";
+import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
+import type { OpenRun } from "../../src/views/presenter/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
 import { observedRun } from "./observed-run.ts";
-import { standInForVscode } from "../unit/extension/vscode-stand-in.ts";
+import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
 
 standInForVscode();
-const { PanelSession } = await import("../../src/session/panel-session.ts");
+const { PanelSession } = await import("../../src/views/presenter/panel-session.ts");
 
 /** The timing and the network of the preset `watch`. */
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };

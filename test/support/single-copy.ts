@@ -1,6 +1,6 @@
 import type { Operation } from "../../tools/hunt/index.ts";
 import { unreachable } from "../../src/raft/index.ts";
-import { Chance } from "../../src/simulator/index.ts";
+import { Chance } from "../../src/sources/simulator/index.ts";
 
 /** Applies an operation to a value. Answers the operation with its result, and the new value. */
 export function effectOf(

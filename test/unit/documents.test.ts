@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { checks, logKinds, type EventKind } from "../../src/checks/index.ts";
+import { checks, logKinds, type EventKind } from "../../src/rules/checks/index.ts";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
 

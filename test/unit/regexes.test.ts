@@ -86,7 +86,12 @@ test("of a grammar, a language configuration and the manifest every regular expr
 
 longTest("all kinds of places that have regular expressions of ours are looked at", () => {
   const { patterns } = ourPatterns();
-  for (const start of ["src/language/", "src/runtime/", "src/extension/", "package.json "]) {
+  for (const start of [
+    "src/sources/files/",
+    "src/sources/live/",
+    "src/hosts/vscode/",
+    "package.json ",
+  ]) {
     assert(
       patterns.some(({ where }) => where.startsWith(start)),
       `none is seen in ${start}`,

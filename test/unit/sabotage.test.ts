@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checks } from "../../src/checks/index.ts";
+import { checks } from "../../src/rules/checks/index.ts";
 import type { Catcher } from "../sabotage/bug.ts";
 import { bugs } from "../sabotage/bugs.ts";
 import { impossible } from "../sabotage/impossible.ts";

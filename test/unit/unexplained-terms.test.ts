@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { unexplainedTerms } from "../support/unexplained-terms.ts";
-import { outcomeOf } from "./scenario/texts.ts";
+import { outcomeOf } from "./sources/scenario/texts.ts";
 
 // Tests the function by which the tests in VS Code see whether an election failed without a reason.
 

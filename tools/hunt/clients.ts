@@ -1,6 +1,6 @@
 import type { Action } from "../../src/cluster/index.ts";
 import type { LogIndex, NodeId } from "../../src/raft/index.ts";
-import type { Chance, Simulator } from "../../src/simulator/index.ts";
+import type { Chance, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import { ClientHistory, judgeClients } from "./client-history.ts";
 import type { Operation } from "./history.ts";

@@ -10,7 +10,7 @@ import {
   type Range,
   type SimulatorOptions,
   type Weather,
-} from "../../src/simulator/index.ts";
+} from "../../src/sources/simulator/index.ts";
 
 /** The settings of a run, all drawn from its seed. */
 export interface Climate {

@@ -1,5 +1,5 @@
 import { unreachable, type NodeId } from "../../src/raft/index.ts";
-import type { Chance } from "../../src/simulator/index.ts";
+import type { Chance } from "../../src/sources/simulator/index.ts";
 
 export const shapes = ["isolated", "halves", "bridge", "ring", "oneWay"] as const;
 

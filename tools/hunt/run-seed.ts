@@ -1,5 +1,10 @@
 import type { Action } from "../../src/cluster/index.ts";
-import { Checker, checks as allChecks, type Check, type Finding } from "../../src/checks/index.ts";
+import {
+  Checker,
+  checks as allChecks,
+  type Check,
+  type Finding,
+} from "../../src/rules/checks/index.ts";
 import {
   entryAt,
   lastIndex,
@@ -8,7 +13,7 @@ import {
   type NodeId,
   type RuleId,
 } from "../../src/raft/index.ts";
-import { Chance, fairWeather, Simulator } from "../../src/simulator/index.ts";
+import { Chance, fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import { Clients } from "./clients.ts";
 import { drawClimate, type Profile, type Storm } from "./climate.ts";

@@ -8,7 +8,7 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
-import { parseScenario, runScenario, type Outcome } from "../../src/scenario/index.ts";
+import { parseScenario, runScenario, type Outcome } from "../../src/sources/scenario/index.ts";
 import { figuresLine, type Figures } from "./figures.ts";
 
 const folder = join(import.meta.dirname, "../../scenarios");

@@ -8,7 +8,7 @@
  */
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
-import { checks } from "../../src/checks/index.ts";
+import { checks } from "../../src/rules/checks/index.ts";
 import { rules, unreachable } from "../../src/raft/index.ts";
 import { profiles } from "./climate.ts";
 import { figuresLine, type Figures } from "./figures.ts";

@@ -1,6 +1,6 @@
 import type { Action } from "../../src/cluster/index.ts";
 import { configurationAt, membersIn, type Millis, type NodeId } from "../../src/raft/index.ts";
-import type { Chance, Simulator } from "../../src/simulator/index.ts";
+import type { Chance, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId } from "../../src/trace/index.ts";
 import type { Storm } from "./climate.ts";
 import type { FaultName } from "./fault-counts.ts";

@@ -1,5 +1,5 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { Chance } from "../../src/simulator/index.ts";
+import { Chance } from "../../src/sources/simulator/index.ts";
 import { timeWithoutLeader, type Conditions, type Timeouts } from "./trial.ts";
 
 /** The result of all trials with the same election timeouts. */

@@ -14,7 +14,7 @@ import {
   type Range,
   type Slowness,
   type Weather,
-} from "../../src/simulator/index.ts";
+} from "../../src/sources/simulator/index.ts";
 
 /** An election timeout is drawn from [min, max). */
 export type Timeouts = Timing["electionTimeoutMillis"];

@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/cli/run.ts";
-import { a, b, etcd, wins as winsOf } from "../../unit/language/dialects/operations.ts";
+import { run } from "../../../src/hosts/cli/run.ts";
+import { a, b, etcd, wins as winsOf } from "../../unit/sources/files/dialects/operations.ts";
 
 const dialects = join(import.meta.dirname, "../../fixtures/dialects");
 

@@ -3,7 +3,7 @@ import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { run as runHere } from "../../../src/cli/run.ts";
+import { run as runHere } from "../../../src/hosts/cli/run.ts";
 
 const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");
 const good = "b2_crash_task3_py39";

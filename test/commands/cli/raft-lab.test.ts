@@ -6,14 +6,14 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
-import { foldersFrom } from "../../../src/cli/folders.ts";
-import { run as runHere } from "../../../src/cli/run.ts";
+import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
+import { run as runHere } from "../../../src/hosts/cli/run.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
 // process of its own only where that makes a difference.
 
 const root = join(import.meta.dirname, "../../..");
-const program = join(root, "src/cli/main.ts");
+const program = join(root, "src/hosts/cli/main.ts");
 const fixtures = join(root, "test/fixtures/raftos-sets");
 
 const findingSchema = v.strictObject({

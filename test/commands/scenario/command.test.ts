@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { text } from "../../unit/scenario/texts.ts";
+import { text } from "../../unit/sources/scenario/texts.ts";
 
 const command = join(import.meta.dirname, "../../../tools/hunt/scenarios.ts");
 let folder = "";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ClientHistory, judgeClients, runSeed } from "../../../tools/hunt/index.ts";
 import { logOf, paperTiming } from "../../../src/raft/index.ts";
-import { n1, n2, trace, type Line } from "../checks/traces.ts";
+import { n1, n2, trace, type Line } from "../rules/checks/traces.ts";
 
 function historyOf(...lines: readonly Line[]): ClientHistory {
   const history = new ClientHistory();

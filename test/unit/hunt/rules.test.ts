@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checks } from "../../../src/checks/index.ts";
+import { checks } from "../../../src/rules/checks/index.ts";
 import { runSeed } from "../../../tools/hunt/index.ts";
 import { rules, type Rule } from "../../../src/raft/index.ts";
 

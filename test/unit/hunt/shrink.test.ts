@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { shrinkSeed, type Failing } from "../../../tools/hunt/index.ts";
 import { reduce } from "../../../tools/hunt/shrink/reduce.ts";
 import type { RuleId } from "../../../src/raft/index.ts";
-import { parseScenario, runScenario } from "../../../src/scenario/index.ts";
+import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 
 const failing: Failing = { seed: 1, profile: "mixed", ignoring: [], check: null };
 

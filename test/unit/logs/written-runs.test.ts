@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming } from "../../../src/raft/index.ts";
-import { fairWeather, Simulator } from "../../../src/simulator/index.ts";
+import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
 import { bugs } from "../../sabotage/bugs.ts";
 import {
   codeOf,

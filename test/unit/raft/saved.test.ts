@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { paperTiming, savedWith, slice, type Persistent } from "../../../src/raft/index.ts";
-import { fairWeather, Simulator } from "../../../src/simulator/index.ts";
+import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
 import { run as runWithDriver } from "../../embedding/list-of-words.ts";
 import { run } from "../../embedding/three-nodes.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Member } from "../../../src/cluster/index.ts";
 import { logOf, paperTiming, type Entry, type Message } from "../../../src/raft/index.ts";
-import { Account } from "../../../src/account/index.ts";
+import { Account } from "../../../src/run/node-output/index.ts";
 import type { Failure, NodeHappening, Notice } from "../../../src/trace/index.ts";
 import { grammarOf } from "./tokens.ts";
 

@@ -8,7 +8,7 @@ import {
   type Message,
   type RaftState,
 } from "../../../src/raft/index.ts";
-import { Chance, Simulator } from "../../../src/simulator/index.ts";
+import { Chance, Simulator } from "../../../src/sources/simulator/index.ts";
 import {
   emptyView,
   linkName,

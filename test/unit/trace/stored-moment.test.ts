@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Chance } from "../../../src/simulator/index.ts";
+import { Chance } from "../../../src/sources/simulator/index.ts";
 import {
   decodeTrace,
   TraceDecoder,
@@ -10,7 +10,7 @@ import {
   type TraceEvent,
 } from "../../../src/trace/index.ts";
 import { drawn } from "../../support/drawn.ts";
-import { explorationOf, grown, runOf } from "../exploration/runs.ts";
+import { explorationOf, grown, runOf } from "../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
 

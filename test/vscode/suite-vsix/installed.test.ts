@@ -7,7 +7,7 @@ import type {
   RaftLabApi,
   Started,
   Stored,
-} from "../../../src/extension/api.ts";
+} from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, leaderIn, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
 
 suite("the packaged extension", () => {

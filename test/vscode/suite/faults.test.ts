@@ -7,7 +7,7 @@ import type {
   RaftLabApi,
   Simulated,
   Started,
-} from "../../../src/extension/api.ts";
+} from "../../../src/hosts/vscode/ui/api.ts";
 import { lastIndex } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
 import { click, hasWindow, rightClick, screenshot, texts } from "../../support/rig.ts";

@@ -10,7 +10,7 @@ import type {
   RaftLabApi,
   Started,
   Stored,
-} from "../../../src/extension/api.ts";
+} from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
 import { hasWindow, press, resize, screenshot, texts, type } from "../../support/rig.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setup, suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { RaftLabApi, Started, Stored } from "../../../src/extension/api.ts";
+import type { RaftLabApi, Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
 import {
   click,
@@ -16,7 +16,7 @@ import {
 import { until } from "../../support/until.ts";
 
 // Tests what VS Code passes to a command from a key, a menu, a button above the panel, the palette and the
-// tree. test/unit/extension/live-first.test.ts tests what each command does with it.
+// tree. test/unit/hosts/vscode/window/live-first.test.ts tests what each command does with it.
 
 const settings = () => vscode.workspace.getConfiguration("raftLab");
 const global = vscode.ConfigurationTarget.Global;

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { LogsChecked, SameEntry } from "../../../src/extension/api.ts";
+import type { LogsChecked, SameEntry } from "../../../src/hosts/vscode/ui/api.ts";
 import { hasWindow, press, screenshot, texts } from "../../support/rig.ts";
 import {
   answered,

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { ClassMarked } from "../../../src/extension/api.ts";
+import type { ClassMarked } from "../../../src/hosts/vscode/ui/api.ts";
 import { until } from "../../support/until.ts";
 
 const { executeCommand } = vscode.commands;

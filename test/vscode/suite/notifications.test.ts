@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Started, Stored } from "../../../src/extension/api.ts";
+import type { Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import { hasWindow, screenshot, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

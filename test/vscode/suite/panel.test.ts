@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setup, suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { RaftLabApi, Started, Stored } from "../../../src/extension/api.ts";
+import type { RaftLabApi, Started, Stored } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, viewAfter, type ClusterView } from "../../../src/trace/index.ts";
 import { click, hasWindow, press, rightClick, screenshot, texts, type } from "../../support/rig.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { PictureExported } from "../../../src/extension/api.ts";
+import type { PictureExported } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, nameFile, rightClick } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { LogsPlayed } from "../../../src/extension/api.ts";
+import type { LogsPlayed } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, screenshot, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -10,8 +10,8 @@ import type {
   RunExplained,
   RunSaved,
   TestRecorded,
-} from "../../../src/extension/api.ts";
-import type { Refused } from "../../../src/extension/notifications.ts";
+} from "../../../src/hosts/vscode/ui/api.ts";
+import type { Refused } from "../../../src/hosts/vscode/ui/notifications.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { ReportWritten, Started } from "../../../src/extension/api.ts";
+import type { ReportWritten, Started } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, nameFile, press, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -3,7 +3,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Branched, RunOpened, RunSaved, Started, Stored } from "../../../src/extension/api.ts";
+import type {
+  Branched,
+  RunOpened,
+  RunSaved,
+  Started,
+  Stored,
+} from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, nameFile, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 

@@ -3,7 +3,7 @@ import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { Played, RaftLabApi, Started } from "../../../src/extension/api.ts";
+import type { Played, RaftLabApi, Started } from "../../../src/hosts/vscode/ui/api.ts";
 import { click, hasWindow, press, resize, screenshot, texts, type } from "../../support/rig.ts";
 import { wear } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";

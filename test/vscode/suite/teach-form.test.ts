@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import type { FormTaught, LogsPlayed } from "../../../src/extension/api.ts";
+import type { FormTaught, LogsPlayed } from "../../../src/hosts/vscode/ui/api.ts";
 import { until } from "../../support/until.ts";
 
 const source = `package raft

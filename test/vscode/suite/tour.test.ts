@@ -8,7 +8,7 @@ import type {
   RaftLabApi,
   Started,
   Stored,
-} from "../../../src/extension/api.ts";
+} from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../src/trace/index.ts";
 import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
 import { wear } from "../../support/themes.ts";

@@ -1,5 +1,5 @@
-import type { Finding } from "../../../src/checks/index.ts";
-import { parseScenario, runScenario } from "../../../src/scenario/index.ts";
+import type { Finding } from "../../../src/rules/checks/index.ts";
+import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 import { Lookout } from "./lookout.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { Checker, checks, type Check, type Finding } from "../../../src/checks/index.ts";
+import { Checker, checks, type Check, type Finding } from "../../../src/rules/checks/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 
 /**

@@ -1,7 +1,7 @@
-import type { Finding } from "../../../src/checks/index.ts";
+import type { Finding } from "../../../src/rules/checks/index.ts";
 import type { Action } from "../../../src/cluster/index.ts";
 import { invariant, unreachable, type NodeId } from "../../../src/raft/index.ts";
-import { fairWeather, Simulator, type Hand } from "../../../src/simulator/index.ts";
+import { fairWeather, Simulator, type Hand } from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { Post } from "./post.ts";
 import type { Deed, DeedId, Schedule, World } from "./schedule.ts";

@@ -1,4 +1,4 @@
-import { checks, type Check, type Finding } from "../../../src/checks/index.ts";
+import { checks, type Check, type Finding } from "../../../src/rules/checks/index.ts";
 import { paperTiming, rules, usualLimits, type RuleId } from "../../../src/raft/index.ts";
 import { textOf, type Line } from "./line.ts";
 import type { World } from "./schedule.ts";

@@ -1,6 +1,6 @@
 import type { ClientSession } from "../../../src/cluster/index.ts";
 import type { Extensions, Message, Millis, NodeId } from "../../../src/raft/index.ts";
-import type { SimulatorOptions } from "../../../src/simulator/index.ts";
+import type { SimulatorOptions } from "../../../src/sources/simulator/index.ts";
 
 /**
  * What was done to the nodes of a cluster from outside, in order. Everything else they did

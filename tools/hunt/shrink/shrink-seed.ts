@@ -1,4 +1,4 @@
-import type { Finding } from "../../../src/checks/index.ts";
+import type { Finding } from "../../../src/rules/checks/index.ts";
 import { paperOnly, type RuleId } from "../../../src/raft/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { drawClimate, type Profile } from "../climate.ts";

@@ -1,4 +1,4 @@
-import type { Finding } from "../../../src/checks/index.ts";
+import type { Finding } from "../../../src/rules/checks/index.ts";
 import { isAsTold, shownBy } from "./judge.ts";
 import type { Line } from "./line.ts";
 import { linesOf } from "./lines-of.ts";

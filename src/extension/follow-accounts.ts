@@ -1,7 +1,0 @@
-import { commands } from "vscode";
-import { accountsView } from "./manifest.ts";
-
-/** Brings the accounts of all nodes to the front. */
-export async function followAccounts(): Promise<void> {
-  await commands.executeCommand(`${accountsView}.focus`);
-}

@@ -1,0 +1,28 @@
+import type { JudgedCheck } from "../../sources/files/index.ts";
+import { visible } from "../../sources/files/node/index.ts";
+
+const words = { holds: "holds", broken: "broken", notJudged: "cannot be judged" } as const;
+
+/**
+ * Prints a line for each check: first the broken ones, then those that hold, then those that cannot be
+ * judged. The last line counts them.
+ */
+export function checksReport(judged: readonly JudgedCheck[]): string {
+  const width = Math.max(0, ...judged.map(({ id }) => id.length));
+  const of = (kind: JudgedCheck["verdict"]["kind"]) =>
+    judged.filter(({ verdict }) => verdict.kind === kind);
+  const lines = [...of("broken"), ...of("holds"), ...of("notJudged")].map((each) => {
+    const word = words[each.verdict.kind].padEnd(words.notJudged.length);
+    return `${word}  ${each.id.padEnd(width)}  ${visible(reasonOf(each))}`;
+  });
+  const counts = (["holds", "broken", "notJudged"] as const).map(
+    (kind) => `${words[kind]}: ${of(kind).length}`,
+  );
+  return [...lines, `${counts.join(", ")}.`, ""].join("\n");
+}
+
+function reasonOf({ claim, section, verdict }: JudgedCheck): string {
+  if (verdict.kind === "broken") return `${verdict.finding.text} (Raft ${section})`;
+  if (verdict.kind === "holds") return `${claim} (Raft ${section})`;
+  return `It needs events that these files do not record: ${verdict.missing.join(", ")}.`;
+}

@@ -1,0 +1,62 @@
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { errorName } from "../../cluster/index.ts";
+import { nodeOf } from "../../sources/files/index.ts";
+import { labFilesIn } from "../../sources/files/node/index.ts";
+import { isPassedOver } from "../../teaching/marking/index.ts";
+
+/** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
+export interface Unreadable {
+  readonly folder: string;
+  readonly error: string;
+}
+
+/** The search stops at this depth. Nobody's own files lie deeper. */
+const mostDepth = 64;
+
+/**
+ * Lists the folder and all folders below it, in order, as paths from `root`; no more than `most`. Links are
+ * not followed. Hidden folders, folders of packages, and folders that macOS adds to a zip are left out.
+ */
+export async function foldersFrom(
+  root: string,
+  most = Number.POSITIVE_INFINITY,
+): Promise<{ readonly folders: readonly string[]; readonly unreadable: readonly Unreadable[] }> {
+  const folders: string[] = [];
+  const unreadable: Unreadable[] = [];
+  const visit = async (folder: string, depth: number): Promise<void> => {
+    if (folders.length >= most) return;
+    folders.push(folder);
+    if (depth === mostDepth) return;
+    let below: readonly string[];
+    try {
+      const entries = await readdir(join(root, folder), { withFileTypes: true });
+      below = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+    } catch (error) {
+      unreadable.push({ folder, error: errorName(error) });
+      return;
+    }
+    for (const name of below.filter((each) => !isPassedOver(each)).toSorted()) {
+      await visit(folder === "" ? name : `${folder}/${name}`, depth + 1);
+    }
+  };
+  await visit("", 0);
+  return { folders, unreadable };
+}
+
+/**
+ * At most this many folders are searched for files of nodes. The search only tells the user where such
+ * files are.
+ */
+const mostLookedInto = 1_000;
+
+/** The folders below this one that hold files of nodes. */
+export async function labFoldersBelow(folder: string): Promise<readonly string[]> {
+  const { folders } = await foldersFrom(folder, mostLookedInto);
+  const found: string[] = [];
+  for (const below of folders.slice(1)) {
+    const { names } = await labFilesIn(join(folder, below)).catch(() => ({ names: [] }));
+    if (names.some((name) => nodeOf(name) !== null)) found.push(below);
+  }
+  return found;
+}

@@ -1,0 +1,228 @@
+import { readFile, stat, writeFile } from "node:fs/promises";
+import { basename, dirname, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { visible } from "../../sources/files/node/index.ts";
+import {
+  classroom50Text,
+  csvText,
+  exampleTask,
+  findTask,
+  gradescopeText,
+  isFull,
+  jsonText,
+  markClass,
+  markdownText,
+  markSubmission,
+  missingForClassroom50,
+  readTask,
+  singleText,
+  tableText,
+  usualTask,
+  type MarkedClass,
+  type MarkedSubmission,
+  type Task,
+} from "../../teaching/marking/index.ts";
+import { errorName } from "../../cluster/index.ts";
+import type { Terminal } from "./terminal.ts";
+import { unreadText } from "./unread.ts";
+
+const markHelp = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
+       raft-lab mark --single SUBMISSION [--task FILE] [--out FILE] ...
+       raft-lab mark --example > lab.jsonc
+
+mark compares each submission of a class with a task, and prints a table. A submission is
+a folder or a zip directly in FOLDER. It holds the files of the nodes, or a saved run.
+
+  --task FILE  the task: what to show, and the points for it. Without it, mark takes
+               lab.jsonc in FOLDER, or else the usual lab: a leader writes, it crashes,
+               and another node follows it
+  --example    print a task to begin with
+  --out FILE   write the marks to FILE, too. Its ending says how: .csv, .json or .md.
+               You can repeat --out
+  --single     mark one submission, as an autograder does. --out can then be
+               results.json, for Gradescope, or result.json, for Classroom 50
+
+The exit code is 0 if all have full marks, and 1 if somebody has not. It is 2 if the
+command is wrong, a file cannot be written, or no submission can be judged. It is 3 if
+FOLDER has no submissions. With results.json or result.json it is 0 once that is written.
+`;
+
+const wrong = 2;
+const nothingToMark = 3;
+
+interface Asked {
+  readonly path: string;
+  readonly isSingle: boolean;
+  readonly task: string | undefined;
+  readonly out: readonly string[];
+}
+
+/** Thrown when the command cannot be carried out. The message tells the user why. */
+class Refusal extends Error {}
+
+/** Runs `raft-lab mark` with the arguments after it. Returns the exit code. */
+export async function mark(words: readonly string[], terminal: Terminal): Promise<number> {
+  try {
+    const asked = read(words);
+    if (asked === "help" || asked === "example") {
+      terminal.out(asked === "help" ? markHelp : exampleTask);
+      return 0;
+    }
+    const { task, folder } = await taskFor(asked, terminal);
+    return asked.isSingle
+      ? await markOne(asked, task, terminal)
+      : await markAll(asked, task, folder, terminal);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    const lines = error.message.split("\n").map((line) => visible(line));
+    terminal.err(`raft-lab: ${lines.join("\n")}\nSee raft-lab mark --help.\n`);
+    return wrong;
+  }
+}
+
+function read(words: readonly string[]): Asked | "help" | "example" {
+  let parsed;
+  try {
+    parsed = parseArgs({
+      args: [...words],
+      allowPositionals: true,
+      options: {
+        task: { type: "string" },
+        out: { type: "string", multiple: true, default: [] },
+        single: { type: "boolean", default: false },
+        example: { type: "boolean", default: false },
+        help: { type: "boolean", short: "h", default: false },
+      },
+    });
+  } catch (error) {
+    throw new Refusal(error instanceof Error ? error.message : String(error));
+  }
+  const { values, positionals } = parsed;
+  if (values.help) return "help";
+  if (values.example) return "example";
+  const [path, ...more] = positionals;
+  const what = values.single
+    ? "SUBMISSION, a folder or a zip"
+    : "FOLDER that holds the submissions";
+  if (path === undefined || path === "") throw new Refusal(`name the ${what}`);
+  if (more.length > 0) throw new Refusal("name one folder only");
+  for (const file of values.out) checkForm(file, values.single);
+  return { path, isSingle: values.single, task: values.task, out: values.out };
+}
+
+function checkForm(file: string, isSingle: boolean): void {
+  const name = basename(file);
+  if (isForAutograder(name)) {
+    if (!isSingle) throw new Refusal(`${name} is about one submission: add --single`);
+  } else if (!/\.(?:csv|json|md)$/.test(name)) {
+    throw new Refusal(`${file} must end in .csv, .json or .md`);
+  }
+  const missing = name === "result.json" ? missingForClassroom50(process.env) : [];
+  if (missing.length > 0) {
+    const names = missing.join(", ");
+    throw new Refusal(
+      `result.json is for Classroom 50, whose runner sets ${names}. Here they are not set`,
+    );
+  }
+}
+
+function isForAutograder(name: string): boolean {
+  return name === "results.json" || name === "result.json";
+}
+
+/** The task, and the folder to which its paths are relative. */
+async function taskFor(
+  { path, task: file, isSingle }: Asked,
+  { err }: Terminal,
+): Promise<{ readonly task: Task; readonly folder: string }> {
+  const found =
+    file === undefined
+      ? isSingle
+        ? undefined
+        : await findTask(path)
+      : { path: file, text: await textOf(file) };
+  if (found === undefined) return { task: usualTask, folder: path };
+  const result = readTask(found.text);
+  if (result.kind === "problems") {
+    const lines = result.problems.map(({ line, text }) => `${found.path}:${line}: ${text}`);
+    throw new Refusal(`the task has mistakes\n${lines.join("\n")}`);
+  }
+  if (file === undefined) err(`The task is ${visible(found.path)}.\n`);
+  return { task: result.task, folder: dirname(found.path) };
+}
+
+async function textOf(file: string): Promise<string> {
+  try {
+    return await readFile(file, "utf8");
+  } catch (error) {
+    throw new Refusal(unreadText(file, errorName(error)));
+  }
+}
+
+async function markAll(
+  { path, out }: Asked,
+  task: Task,
+  taskFolder: string,
+  terminal: Terminal,
+): Promise<number> {
+  if (!(await statOf(path)).isDirectory()) {
+    throw new Refusal(`${path} is not a folder. Unpack it first, or add --single`);
+  }
+  const begun = performance.now();
+  let marked: MarkedClass;
+  try {
+    marked = await markClass(path, task, { taskFolder });
+  } catch (error) {
+    throw new Refusal(unreadText(path, errorName(error)));
+  }
+  const { submissions } = marked;
+  if (submissions.length === 0) {
+    const hint = "A submission is a folder or a zip in it. For one submission, add --single.";
+    terminal.err(`raft-lab: ${visible(path)} has no submissions. ${hint}\n`);
+    return nothingToMark;
+  }
+  terminal.out(tableText(marked));
+  const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+  terminal.err(`Marked in ${seconds} s.\n`);
+  for (const file of out) {
+    const text = file.endsWith(".csv") ? csvText : file.endsWith(".md") ? markdownText : jsonText;
+    await write(file, text(marked));
+  }
+  if (submissions.every(({ problem }) => problem !== null)) return wrong;
+  return submissions.every(isFull) ? 0 : 1;
+}
+
+async function markOne({ path, out }: Asked, task: Task, terminal: Terminal): Promise<number> {
+  await statOf(path);
+  const submission = await markSubmission(resolve(path), task);
+  terminal.out(singleText(submission));
+  for (const file of out) await write(file, singleFile(basename(file), submission, task));
+  // Autograders read any other code as a failure of the autograder itself.
+  if (out.some((file) => isForAutograder(basename(file)))) return 0;
+  if (submission.problem !== null) return wrong;
+  return isFull(submission) ? 0 : 1;
+}
+
+function singleFile(name: string, submission: MarkedSubmission, task: Task): string {
+  if (name === "results.json") return gradescopeText(submission, task);
+  if (name === "result.json") return classroom50Text(submission, task, process.env, new Date());
+  const marked = { task, submissions: [submission], likenesses: [], notes: [] };
+  if (name.endsWith(".csv")) return csvText(marked);
+  return name.endsWith(".md") ? markdownText(marked) : jsonText(marked);
+}
+
+async function statOf(path: string) {
+  try {
+    return await stat(path);
+  } catch (error) {
+    throw new Refusal(unreadText(path, errorName(error)));
+  }
+}
+
+async function write(file: string, text: string): Promise<void> {
+  try {
+    await writeFile(file, text);
+  } catch (error) {
+    throw new Refusal(`${file} cannot be written (${errorName(error)})`);
+  }
+}

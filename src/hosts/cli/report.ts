@@ -1,0 +1,57 @@
+import { join } from "node:path";
+import type { Severity } from "../../sources/files/index.ts";
+import { visible } from "../../sources/files/node/index.ts";
+import type { Finding } from "./check-folder.ts";
+
+export interface Report {
+  /** The names of their files are paths from the folder that the user named. */
+  readonly findings: readonly Finding[];
+  readonly files: number;
+  /** Undefined if the user named files. */
+  readonly folders?: number;
+}
+
+/**
+ * Prints each finding on a line, in the form of a compiler's message. Indented lines below it name the
+ * places that it refers to. A summary ends the text.
+ */
+export function textReport({ findings, files, folders }: Report, folder: string): string {
+  const at = (file: string, ...place: readonly (number | null)[]): string =>
+    [visible(join(folder, file)), ...place.filter((each) => each !== null)].join(":");
+  const lines = findings.flatMap((finding) => [
+    `${at(finding.file, finding.line, finding.character)} ${finding.severity} ${finding.code} ${finding.message}`,
+    ...finding.related.map(({ file, line, message }) => `    ${at(file, line)} ${message}`),
+  ]);
+  const counts = (["error", "warning"] as const)
+    .map((severity) => counted(countOf(findings, severity), severity))
+    .join(", ");
+  // "0 errors" would read as if all were well.
+  const said = files === 0 ? "nothing was judged" : counts;
+  const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
+  return [...lines, `${looked}: ${said}.`, ""].join("\n");
+}
+
+/** The findings as JSON, for other programs. */
+export function jsonReport({ findings }: Report): string {
+  const list = findings.map(({ file, line, code, severity, message, related }) => {
+    return { file, line, code, severity, message, related };
+  });
+  const json = JSON.stringify(list, undefined, 2);
+  // A file name may contain characters that move the cursor of a terminal. JSON escapes make them harmless,
+  // and programs still read the same name.
+  return `${json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, jsonEscapes)}\n`;
+}
+
+function jsonEscapes(character: string): string {
+  return Array.from({ length: character.length }, (_, at) => {
+    return `\\u${character.charCodeAt(at).toString(16).padStart(4, "0")}`;
+  }).join("");
+}
+
+export function countOf(findings: readonly Finding[], severity: Severity): number {
+  return findings.filter((finding) => finding.severity === severity).length;
+}
+
+export function counted(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? "" : "s"}`;
+}

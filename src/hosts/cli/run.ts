@@ -1,0 +1,245 @@
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { exampleNames } from "../../sources/files/index.ts";
+import { visible } from "../../sources/files/node/index.ts";
+import { checkFiles, checkFolder, checksOnFolder, type Finding } from "./check-folder.ts";
+import { checksReport } from "./checks-report.ts";
+import { errorName } from "../../cluster/index.ts";
+import { foldersFrom, labFoldersBelow } from "./folders.ts";
+import { standardInput } from "./given-logs.ts";
+import { leaders } from "./leaders.ts";
+import { mark } from "./mark.ts";
+import { record } from "./record.ts";
+import { report } from "./report-command.ts";
+import { countOf, jsonReport, textReport } from "./report.ts";
+import type { Terminal } from "./terminal.ts";
+import { unreadText } from "./unread.ts";
+
+const help = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text|json]
+       raft-lab checks FOLDER
+       raft-lab leaders FILE_OR_FOLDER…
+       raft-lab record FOLDER --run NAME
+       raft-lab mark FOLDER
+       raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.md
+
+check judges the files that the nodes of one Raft cluster left in FOLDER: their logs
+(127.0.0.1_8000.log), their storage, their state machines, and what they printed. It also
+judges the logs of etcd, Consul and other programs, whatever their names are. You can name
+the files themselves, in any folders, or - for the standard input.
+
+  --recursive    judge each folder below FOLDER, too, by itself; not hidden ones
+                 and not node_modules
+  --format FORM  text (one line for each finding) or json (a list of findings)
+  --help         show this
+  --version      show the version
+
+checks says of each check of a running cluster whether it holds by what the files
+in FOLDER tell, is broken, or cannot be judged by them.
+
+leaders tells from the logs of other programs, such as etcd, who led when. See
+raft-lab leaders --help.
+
+record runs the tests of MIT 6.5840 on your own Raft, and reports which rules of Raft
+it breaks. See raft-lab record --help.
+
+mark marks a class: each submission in FOLDER gets points for what its nodes did.
+See raft-lab mark --help.
+
+report writes a lab report about a saved run or about the files of nodes. See
+raft-lab report --help.
+
+Files of nodes are known by their names: ${exampleNames.join(", ")}.
+A renamed copy such as "127.0.0.1_8000 (1).log" counts as the original.
+
+Ends with 0 if there is no error, with 1 if there is one, and with 2 if the command
+is wrong or a folder cannot be read. check ends with 3 if it found nothing to judge.
+`;
+
+/** The exit code of the process. `record` returns that of `go test`, which may be any number. */
+export type ExitCode = number;
+
+type Asked =
+  | { readonly kind: "wrong"; readonly reason: string }
+  | { readonly kind: "help" | "version" }
+  | { readonly kind: "checks"; readonly folder: string }
+  | { readonly kind: "checkFiles"; readonly paths: readonly string[]; readonly format: Format }
+  | {
+      readonly kind: "check";
+      readonly folder: string;
+      readonly recursive: boolean;
+      readonly format: Format;
+    };
+
+const formats = ["text", "json"] as const;
+
+type Format = (typeof formats)[number];
+
+/** Runs `raft-lab` with the arguments after its name. */
+export async function run(words: readonly string[], terminal: Terminal): Promise<ExitCode> {
+  if (words[0] === "leaders") return leaders(words.slice(1), terminal);
+  if (words[0] === "record") return record(words.slice(1), terminal);
+  if (words[0] === "mark") return mark(words.slice(1), terminal);
+  if (words[0] === "report") return report(words.slice(1), terminal);
+  const asked = await read(words);
+  if (asked.kind === "check") return check(asked, terminal);
+  if (asked.kind === "checkFiles") return checkNamed(asked, terminal);
+  if (asked.kind === "checks") return tellChecks(asked.folder, terminal);
+  if (asked.kind === "wrong") {
+    terminal.err(`raft-lab: ${visible(asked.reason)}\nSee raft-lab --help.\n`);
+    return 2;
+  }
+  terminal.out(asked.kind === "help" ? help : `${await terminal.version()}\n`);
+  return 0;
+}
+
+async function read(words: readonly string[]): Promise<Asked> {
+  let parsed;
+  try {
+    parsed = parseArgs({
+      args: [...words],
+      allowPositionals: true,
+      options: {
+        recursive: { type: "boolean", short: "r", default: false },
+        format: { type: "string", default: "text" },
+        help: { type: "boolean", short: "h", default: false },
+        version: { type: "boolean", default: false },
+      },
+    });
+  } catch (error) {
+    return { kind: "wrong", reason: error instanceof Error ? error.message : String(error) };
+  }
+  const { values, positionals } = parsed;
+  if (values.help) return { kind: "help" };
+  if (values.version) return { kind: "version" };
+  const [command, folder, ...more] = positionals;
+  if (command === undefined) return { kind: "wrong", reason: "there is no command" };
+  if (command !== "check" && command !== "checks") {
+    return { kind: "wrong", reason: `there is no command ${command}` };
+  }
+  if (folder === undefined || folder === "") return { kind: "wrong", reason: "name a FOLDER" };
+  const oneFolder = { kind: "wrong", reason: "name one FOLDER only" } as const;
+  if (command === "checks") {
+    if (more.length > 0) return oneFolder;
+    if (!values.recursive && values.format === "text") return { kind: "checks", folder };
+    return { kind: "wrong", reason: "checks takes a FOLDER and no options" };
+  }
+  const format = formats.find((each) => each === values.format);
+  if (format === undefined) return { kind: "wrong", reason: `there is no format ${values.format}` };
+  const paths = [folder, ...more];
+  const folders = await Promise.all(paths.map(isFolderAt));
+  if (more.length > 0 && folders.includes(true)) return oneFolder;
+  if (more.length > 0 || folders[0] === false) {
+    if (!values.recursive) return { kind: "checkFiles", paths, format };
+    return { kind: "wrong", reason: "--recursive needs a FOLDER" };
+  }
+  return { kind: "check", folder, recursive: values.recursive, format };
+}
+
+/** Undefined if there is nothing with this path. */
+async function isFolderAt(path: string): Promise<boolean | undefined> {
+  if (path === standardInput) return false;
+  return (await stat(path).catch(() => undefined))?.isDirectory();
+}
+
+async function checkNamed(
+  { paths, format }: Extract<Asked, { kind: "checkFiles" }>,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const failures: string[] = [];
+  for (const path of paths) {
+    if (path === standardInput) continue;
+    await stat(path).catch((error: unknown) => {
+      failures.push(unreadText(path, errorName(error)));
+    });
+  }
+  if (failures.length > 0) return tell(failures, terminal);
+  const checked = await checkFiles(paths);
+  terminal.out(format === "json" ? jsonReport(checked) : textReport(checked, ""));
+  if (checked.files === 0) {
+    terminal.err(`raft-lab: ${nothingJudged(checked.findings, [])}\n`);
+    return 3;
+  }
+  return countOf(checked.findings, "error") > 0 ? 1 : 0;
+}
+
+async function check(
+  { folder, recursive, format }: Extract<Asked, { kind: "check" }>,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const failures: string[] = [];
+  const findings: Finding[] = [];
+  let files = 0;
+  if (!(await isFolder(folder, failures))) return tell(failures, terminal);
+  const { folders, unreadable } = recursive
+    ? await foldersFrom(folder)
+    : { folders: [""], unreadable: [] };
+  for (const below of folders) {
+    if (unreadable.some((each) => each.folder === below)) continue;
+    try {
+      const checked = await checkFolder(join(folder, below));
+      files += checked.files;
+      for (const finding of checked.findings) findings.push(moved(finding, below));
+    } catch (error) {
+      failures.push(unreadText(join(folder, below), errorName(error)));
+    }
+  }
+  for (const each of unreadable) {
+    failures.push(unreadText(join(folder, each.folder), each.error));
+  }
+  const judged = { findings, files, folders: folders.length };
+  terminal.out(format === "json" ? jsonReport(judged) : textReport(judged, folder));
+  if (failures.length > 0) return tell(failures, terminal);
+  if (files === 0) {
+    const below = recursive ? [] : await labFoldersBelow(folder);
+    terminal.err(`raft-lab: ${nothingJudged(findings, below)}\n`);
+    return 3;
+  }
+  return countOf(findings, "error") > 0 ? 1 : 0;
+}
+
+/** Why nothing was judged, and what to do about it. */
+function nothingJudged(findings: readonly Finding[], below: readonly string[]): string {
+  const why =
+    findings.length > 0
+      ? "nothing was judged, for the reasons above."
+      : `nothing was judged: no log here has lines about Raft that Raft Lab knows, and no file has a name of this kind: ${exampleNames.join(", ")}.`;
+  if (below.length === 0) return why;
+  const [first = ""] = below;
+  const others = below.length === 1 ? "" : ` and ${below.length - 1} more`;
+  return `${why} There are such files below, in ${visible(first)}${others}: add --recursive.`;
+}
+
+async function tellChecks(folder: string, terminal: Terminal): Promise<ExitCode> {
+  const failures: string[] = [];
+  if (!(await isFolder(folder, failures))) return tell(failures, terminal);
+  try {
+    const judged = await checksOnFolder(folder);
+    terminal.out(checksReport(judged));
+    return judged.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
+  } catch (error) {
+    return tell([unreadText(folder, errorName(error))], terminal);
+  }
+}
+
+async function isFolder(folder: string, failures: string[]): Promise<boolean> {
+  try {
+    if ((await stat(folder)).isDirectory()) return true;
+    failures.push(`${folder} is not a folder`);
+  } catch (error) {
+    failures.push(unreadText(folder, errorName(error)));
+  }
+  return false;
+}
+
+function tell(failures: readonly string[], { err }: Terminal): 2 {
+  for (const failure of failures) err(`raft-lab: ${visible(failure)}\n`);
+  return 2;
+}
+
+/** The same finding, but its files are named by their paths from the folder that the user named. */
+function moved(finding: Finding, below: string): Finding {
+  const path = (file: string): string => (below === "" ? file : `${below}/${file}`);
+  const related = finding.related.map((each) => ({ ...each, file: path(each.file) }));
+  return { ...finding, file: path(finding.file), related };
+}

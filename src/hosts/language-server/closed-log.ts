@@ -1,0 +1,91 @@
+import type { FileHandle } from "node:fs/promises";
+import { basename } from "node:path";
+import type { LabLog, LineForm } from "../../sources/files/index.ts";
+import {
+  mostBytes,
+  fewestStatements,
+  piecesOf,
+  readPieces,
+  withFile,
+  type ReadSoFar,
+} from "../../sources/files/node/index.ts";
+
+/** A log of another program that is not open in the editor, or another file with such a name. */
+export type ClosedLog =
+  | { readonly kind: "log"; readonly document: LabLog; readonly bytes: number }
+  /** The file is about Raft, but the editor cannot read it whole. */
+  | { readonly kind: "tooLong"; readonly bytes: number }
+  /** The beginning of the file says nothing of Raft, so the rest was not read. */
+  | { readonly kind: "notOfRaft"; readonly bytes: number }
+  /** A program is just writing the last line of the file. */
+  | { readonly kind: "unfinished" }
+  /** The file is gone, or it cannot be read. */
+  | { readonly kind: "missing" };
+
+/** What the editor can still read. */
+export interface Room {
+  readonly bytes: number;
+  readonly statements: number;
+}
+
+/** Enough to find a line about Raft in the log of a program that also does other things, such as Consul. */
+const firstBytes = 256 * 1024;
+
+/** A piece of a log is read in some milliseconds. */
+const pieceBytes = 32 * 1024;
+
+export interface ClosedLogOptions {
+  readonly forms: readonly LineForm[];
+  readonly room: Room;
+  /** A last line without an end counts as unfinished for this time, in milliseconds. */
+  readonly patience: number;
+  /** Called after each piece, so that other work can be done. */
+  readonly rest: () => Promise<void>;
+}
+
+/** Reads the first piece of a file, and the rest only if the file is a log about Raft that is not too long. */
+export async function readClosedLog(
+  path: string,
+  { forms, room, patience, rest }: ClosedLogOptions,
+): Promise<ClosedLog> {
+  const read = await withFile(path, async (file): Promise<ClosedLog> => {
+    const { size, mtimeMs } = await file.stat();
+    if (Date.now() - mtimeMs < patience && !(await isFinished(file, size))) {
+      return { kind: "unfinished" };
+    }
+    const soFar: { bytes: number; end: "notOfRaft" | "tooLong" | null } = { bytes: 0, end: null };
+    const most = Math.min(mostBytes, room.bytes);
+    const goesOn = async ({ statements, unread }: ReadSoFar): Promise<boolean> => {
+      await rest();
+      const isOfRaft = statements.length >= fewestStatements || unread !== null;
+      const isTooLong = Math.max(size, soFar.bytes) > most || statements.length > room.statements;
+      if (isOfRaft && isTooLong) soFar.end = "tooLong";
+      if (!isOfRaft && soFar.bytes >= firstBytes) soFar.end = "notOfRaft";
+      return soFar.end === null;
+    };
+    const pieces = counted(piecesOf(file, pieceBytes, size), (length) => (soFar.bytes += length));
+    const log = await readPieces(pieces, basename(path), forms, goesOn);
+    const { bytes, end } = soFar;
+    if (end !== null || log === null) return { kind: end ?? "notOfRaft", bytes };
+    return { kind: "log", document: log.document, bytes };
+  });
+  return read ?? { kind: "missing" };
+}
+
+async function* counted(
+  pieces: AsyncIterable<Uint8Array>,
+  count: (length: number) => void,
+): AsyncGenerator<Uint8Array> {
+  for await (const piece of pieces) {
+    count(piece.length);
+    yield piece;
+  }
+}
+
+/** False if the file is empty or ends in the middle of a line. */
+async function isFinished(file: FileHandle, size: number): Promise<boolean> {
+  if (size === 0) return false;
+  const last = Buffer.alloc(1);
+  await file.read(last, 0, 1, size - 1);
+  return last[0] === 0x0a;
+}

@@ -1,0 +1,250 @@
+import { join } from "node:path";
+import { setTimeout as startTimer } from "node:timers";
+import { setTimeout } from "node:timers/promises";
+import { namesUniqueNodes, type LabLog, type LabFolder } from "../../sources/files/index.ts";
+import { readClosedLog, type Room } from "./closed-log.ts";
+import {
+  isNewestPart,
+  isOtherLog,
+  mostFiles,
+  otherLogsIn,
+  type Notice,
+} from "../../sources/files/node/index.ts";
+
+// The folder may be /var/log, with thousands of files that grow all the time. So the editor reads only a part
+// of it. The notice about the rest names these limits.
+
+/** Together, at most this many bytes are read. That takes some seconds. */
+const mostBytes = 200 * 1024 * 1024;
+/** Together, at most this many statements are kept. They take about 200 MB of memory. */
+const mostStatements = 500_000;
+/** The pause between two looks at the files is this many times as long as a look, up to `longestPause`. */
+const pauseFactor = 10;
+/** In milliseconds. */
+const longestPause = 10_000;
+
+/** What `ClosedLogs` must know about the editor. */
+export interface ClosedLogsHost {
+  isOpen(file: string): boolean;
+  /** Resolves when no log is waiting that is open in the editor. Such a log is read first. */
+  idle(): Promise<void>;
+  /** A log in the folder has changed, or the notice. */
+  changed(): void;
+  failed(error: unknown): void;
+}
+
+/** The last look at a file. */
+interface Look {
+  readonly kind: "log" | "tooLong" | "notOfRaft";
+  readonly bytes: number;
+  readonly statements: number;
+}
+
+/**
+ * Follows the logs of other programs in a folder that are not open in the editor. They are read only while
+ * there is a log to compare them with.
+ */
+export class ClosedLogs {
+  readonly #path: string;
+  readonly #folder: LabFolder;
+  readonly #patience: number;
+  readonly #host: ClosedLogsHost;
+  /** The name of the log with which the others are compared; null if there is none. */
+  #compared: string | null = null;
+  readonly #looks = new Map<string, Look>();
+  /** The files that must be read again. */
+  readonly #changed = new Set<string>();
+  /** The files that were not looked at, because there are too many. */
+  readonly #unseen = new Set<string>();
+  /** The last notice, as text. */
+  #told = "null";
+  #isListed = false;
+  #timer: NodeJS.Timeout | undefined;
+  /** When the timer ends, by `performance.now()`. */
+  #due = 0;
+  #work: Promise<void> | undefined;
+  #pause = 0;
+
+  /**
+   * `folder` gets the logs that were read. After `patience` milliseconds, half a line at the end of a file
+   * counts.
+   */
+  constructor(path: string, folder: LabFolder, patience: number, host: ClosedLogsHost) {
+    this.#path = path;
+    this.#folder = folder;
+    this.#patience = patience;
+    this.#host = host;
+  }
+
+  /** From now on the logs are compared with this one. Null: they are not needed, and are forgotten. */
+  compareWith(file: string | null): void {
+    const before = this.#compared;
+    this.#compared = file;
+    if (file === null && before !== null) this.#forget();
+    if (file !== null && before === null) this.#ask(0);
+  }
+
+  /** True if this file is read here when it is not open. */
+  follows(file: string): boolean {
+    return this.#compared !== null && isOtherLog(file);
+  }
+
+  changedOnDisk(file: string): void {
+    if (!this.follows(file)) return;
+    this.#changed.add(file);
+    this.#ask(this.#pause);
+  }
+
+  /** Reads all logs again. */
+  readAnew(): void {
+    this.#isListed = false;
+    if (this.#compared !== null) this.#ask(0);
+  }
+
+  /** Resolves when all logs were read. Waits a short time for a log that is being written. */
+  async ready(): Promise<void> {
+    for (let turn = 0; turn < 2; turn++) {
+      await this.#work;
+      await this.#run();
+      if (this.#changed.size === 0) return;
+      await setTimeout(this.#patience);
+    }
+    await this.#run();
+  }
+
+  /** Names the logs that are not compared; null if all are, or if the folder has no other log about Raft. */
+  get notice(): Notice | null {
+    const looks = [...this.#looks].filter(([file]) => !this.#host.isOpen(file));
+    if (looks.every(([, { kind }]) => kind === "notOfRaft")) return null;
+    const logs = looks.flatMap(([file, { kind }]) => (kind === "tooLong" ? file : [])).toSorted();
+    const unseen = this.#unseen.size;
+    return logs.length + unseen === 0 ? null : { kind: "notCompared", logs, unseen };
+  }
+
+  close(): void {
+    this.#compared = null;
+    clearTimeout(this.#timer);
+  }
+
+  #forget(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const gone = [...this.#looks.keys(), ...this.#changed];
+    for (const each of [this.#looks, this.#changed, this.#unseen]) each.clear();
+    this.#isListed = false;
+    this.#take([], gone);
+  }
+
+  #take(read: readonly LabLog[], gone: readonly string[]): void {
+    const known = new Set(this.#folder.files);
+    const logs = read.filter(({ file }) => !this.#host.isOpen(file));
+    const forgotten = gone.filter((file) => known.has(file) && !this.#host.isOpen(file));
+    const told = JSON.stringify(this.notice);
+    if (logs.length + forgotten.length === 0 && told === this.#told) return;
+    this.#told = told;
+    for (const log of logs) this.#folder.put(log);
+    for (const file of forgotten) this.#folder.delete(file);
+    this.#host.changed();
+  }
+
+  /** Looks at the files after `delay` milliseconds, or earlier if that was asked before. */
+  #ask(delay: number): void {
+    const due = performance.now() + delay;
+    if (this.#timer !== undefined && this.#due <= due) return;
+    clearTimeout(this.#timer);
+    this.#due = due;
+    this.#timer = startTimer(() => {
+      this.#timer = undefined;
+      void this.#run();
+    }, delay).unref();
+  }
+
+  #run(): Promise<void> {
+    this.#work ??= this.#look()
+      .catch((error: unknown) => this.#host.failed(error))
+      .finally(() => {
+        this.#work = undefined;
+        if (this.#compared === null) return;
+        if (!this.#isListed) this.#ask(0);
+        else if (this.#changed.size > 0) this.#ask(Math.max(this.#pause, this.#patience));
+      });
+    return this.#work;
+  }
+
+  async #look(): Promise<void> {
+    const began = performance.now();
+    await this.#host.idle();
+    if (!this.#isListed) await this.#list();
+    const read: LabLog[] = [];
+    const gone: string[] = [];
+    const changed = [...this.#changed];
+    this.#changed.clear();
+    for (const file of changed) {
+      if (this.#host.isOpen(file)) this.#looks.delete(file);
+      else {
+        const document = await this.#read(file);
+        if (document === null) gone.push(file);
+        else if (document !== "unfinished") read.push(document);
+      }
+      if (this.#compared === null) return;
+    }
+    this.#pause = Math.min((performance.now() - began) * pauseFactor, longestPause);
+    this.#take(read, gone);
+  }
+
+  async #list(): Promise<void> {
+    this.#isListed = true;
+    this.#unseen.clear();
+    // If the folder cannot be read, that was already reported when the files of nodes were listed.
+    const names = await otherLogsIn(this.#path).catch(() => []);
+    const like = shapeOf(this.#compared ?? "");
+    // If not all can be read, the logs with similar names matter most, and then the newest parts of logs.
+    const rank = (name: string) => (shapeOf(name) === like ? 0 : isNewestPart(name) ? 1 : 2);
+    const inOrder = names.toSorted((one, other) => rank(one) - rank(other));
+    for (const file of [...inOrder, ...this.#looks.keys()]) this.#changed.add(file);
+  }
+
+  /** Reads one file. Returns null if it is no log about Raft, or if the editor cannot read it. */
+  async #read(file: string): Promise<LabLog | "unfinished" | null> {
+    const room = this.#roomFor(file);
+    this.#unseen.delete(file);
+    if (room === null) {
+      this.#unseen.add(file);
+      return null;
+    }
+    const { forms } = this.#folder;
+    const rest = () => this.#host.idle();
+    const options = { forms, room, patience: this.#patience, rest };
+    const found = await readClosedLog(join(this.#path, file), options);
+    if (found.kind === "unfinished") {
+      this.#changed.add(file);
+      return "unfinished";
+    }
+    this.#looks.delete(file);
+    if (found.kind === "missing") return null;
+    const { kind, bytes } = found;
+    if (kind !== "log") {
+      this.#looks.set(file, { kind, bytes, statements: 0 });
+      return null;
+    }
+    const { document } = found;
+    // In an older part of a log, `S1` is a node of another run.
+    const isOfRun = isNewestPart(file) || namesUniqueNodes(document);
+    const statements = isOfRun ? document.statements.length : 0;
+    this.#looks.set(file, { kind: isOfRun ? "log" : "notOfRaft", bytes, statements });
+    return isOfRun ? document : null;
+  }
+
+  /** How much of a file can still be read; null if nothing. */
+  #roomFor(file: string): Room | null {
+    const others = [...this.#looks].flatMap(([name, look]) => (name === file ? [] : look));
+    const bytes = others.reduce((left, look) => left - look.bytes, mostBytes);
+    const statements = others.reduce((left, look) => left - look.statements, mostStatements);
+    return others.length >= mostFiles || bytes <= 0 ? null : { bytes, statements };
+  }
+}
+
+/** The name with all numbers alike: the logs of several nodes often differ only in a number. */
+function shapeOf(name: string): string {
+  return name.replaceAll(/\d+/g, "0");
+}

@@ -1,0 +1,411 @@
+import { join } from "node:path";
+import { setTimeout as startTimer } from "node:timers";
+import { setTimeout } from "node:timers/promises";
+import {
+  copiesAmong,
+  isSameOriginal,
+  LabFolder,
+  type FileKind,
+  type Problem,
+} from "../../sources/files/index.ts";
+import { ClosedLogs } from "./closed-logs.ts";
+import {
+  type FoundLines,
+  isOfLab,
+  labFilesIn,
+  mostFiles,
+  readLabFile,
+  type Notice,
+  inSlices,
+  Slices,
+} from "../../sources/files/node/index.ts";
+import { Settling, type Text } from "./settling.ts";
+import { shownProblems } from "./shown-problems.ts";
+
+/** All times are in milliseconds. */
+export interface Timing {
+  /** Files are judged again when nothing has changed for this long. */
+  readonly quiet: number;
+  /** If changes never stop, files are judged after this time anyway. */
+  readonly most: number;
+  /** If a file disappears or its text becomes shorter, this counts only after this time. */
+  readonly patience: number;
+}
+
+export const usualTiming: Timing = { quiet: 150, most: 600, patience: 1_000 };
+
+/** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
+export type FindLines = (path: string) => Promise<FoundLines | null>;
+
+export interface LabListener {
+  /** The folder's `raft-lines.json` was read. */
+  learned(lines: FoundLines): void;
+  /** Reports the problems of one file, and the notice about it. A deleted file has neither. */
+  judged(file: string, problems: readonly Problem[], notice: Notice | null): void;
+  /** All files were judged. A change in one file can also change the highlighting in the others. */
+  judgedAll(): void;
+  failed(error: unknown): void;
+}
+
+interface OpenDocument {
+  readonly kind: FileKind | undefined;
+  text: string;
+  readonly settling: Settling;
+  /** Until this time, by `performance.now()`, the text counts as unfinished. */
+  waitUntil: number;
+}
+
+/**
+ * Follows the files of one folder. An open document counts as the editor has it, any other file as it is on
+ * disk. When a file has changed and is complete, all files are judged together.
+ */
+export class FollowedLab {
+  readonly folder = new LabFolder();
+  /** The folder's path on disk; null for unsaved documents. */
+  readonly #path: string | null;
+  readonly #timing: Timing;
+  readonly #findLines: FindLines;
+  /** The text of `raft-lines.json` when it was last read; empty if there is no such file. */
+  #taught = "";
+  readonly #listener: LabListener;
+  readonly #documents = new Map<string, OpenDocument>();
+  readonly #onDisk = new Map<string, Settling>();
+  readonly #notices = new Map<string, Notice>();
+  /** The logs of other programs; null for unsaved documents, which have no folder. */
+  readonly #closedLogs: ClosedLogs | null;
+  /** True if the user asked to check the folder. Then the problems of all files are shown. */
+  #isChecked = false;
+  /** Files that must be read again. */
+  #changed = new Set<string>();
+  #isListed = false;
+  /** Files that look unfinished on disk. Their earlier text counts until they are complete. */
+  readonly #unfinished = new Set<string>();
+  readonly #applying = new Map<string, Promise<void>>();
+  #judging: Promise<void> | undefined;
+  #told = new Set<string>();
+  /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
+  #edition = 0;
+  #timer: NodeJS.Timeout | undefined;
+  /** When the next look at the files was first asked for; undefined if none is due. */
+  #asked: number | undefined;
+  #isAskedAgain = false;
+  #work: Promise<void> | undefined;
+  #isClosed = false;
+
+  constructor(path: string | null, timing: Timing, findLines: FindLines, listener: LabListener) {
+    this.#path = path;
+    this.#timing = timing;
+    this.#findLines = findLines;
+    this.#listener = listener;
+    this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
+    this.#ask(0);
+  }
+
+  /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
+  open(file: string, text: string, kind: FileKind | undefined): void {
+    const settling = new Settling(text, this.#timing.patience);
+    this.#documents.set(file, { kind, text, settling, waitUntil: 0 });
+    this.#notices.delete(file);
+    this.#lookAtCopies(file);
+    this.#apply(file, text, kind);
+    this.#ask(0);
+  }
+
+  change(file: string, text: string): void {
+    const document = this.#documents.get(file);
+    if (document === undefined) return;
+    document.text = text;
+    this.#apply(file, text, document.kind);
+    this.#wait(document, text);
+    this.#ask(this.#timing.quiet);
+  }
+
+  /** From now on the text on disk counts, and no longer the editor's. */
+  closeDocument(file: string): void {
+    this.#documents.delete(file);
+    this.#onDisk.delete(file);
+    this.changedOnDisk(file);
+    this.#ask(this.#timing.quiet);
+  }
+
+  changedOnDisk(file: string): void {
+    if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
+    if (!isOfLab(file) && !this.folder.files.includes(file)) return;
+    this.#changed.add(file);
+    this.#ask(this.#timing.quiet);
+  }
+
+  /** Reads `raft-lines.json` again, because it may have changed. */
+  learnAnew(): void {
+    this.#isListed = false;
+    this.#ask(this.#timing.quiet);
+  }
+
+  /** Reads and judges all files again, and shows all their problems from now on. */
+  async check(): Promise<void> {
+    this.#isChecked = true;
+    this.#closedLogs?.readAnew();
+    await this.#checkFiles();
+    await this.#closedLogs?.ready();
+    await this.#work;
+    await this.#run();
+  }
+
+  /** Waits a short time for files that look unfinished. */
+  async #checkFiles(): Promise<void> {
+    for (let turn = 0; turn < 2; turn++) {
+      this.#isListed = false;
+      await this.#work;
+      await this.#run();
+      if (this.#unfinished.size === 0 && this.#waiting === 0) return;
+      await setTimeout(this.#timing.patience);
+    }
+    await this.#run();
+  }
+
+  /** Judges the files now, without waiting for further changes. */
+  judgeNow(): Promise<void> {
+    clearTimeout(this.#timer);
+    return this.#run();
+  }
+
+  /** Resolves when `folder` has the current text of every document and has judged all files. */
+  async ready(): Promise<void> {
+    let edition: number;
+    do {
+      edition = this.#edition;
+      await Promise.all(this.#applying.values());
+      this.#judging ??= inSlices(this.folder.judgeInSteps()).finally(() => {
+        this.#judging = undefined;
+      });
+      await this.#judging;
+    } while (edition !== this.#edition && !this.#isClosed);
+  }
+
+  /** Ends all reports to the listener. Returns the reported files, so that their problems can be cleared. */
+  close(): ReadonlySet<string> {
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+    this.#closedLogs?.close();
+    return this.#told;
+  }
+
+  #ask(quiet: number): void {
+    if (this.#isClosed) return;
+    const now = performance.now();
+    this.#asked ??= now;
+    this.#runAfter(Math.max(Math.min(quiet, this.#asked + this.#timing.most - now), 0));
+  }
+
+  #runAfter(delay: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = startTimer(() => {
+      if (this.#work === undefined) void this.#run();
+      else this.#isAskedAgain = true;
+    }, delay);
+  }
+
+  #run(): Promise<void> {
+    this.#work ??= this.#look().finally(() => {
+      this.#work = undefined;
+      if (this.#isAskedAgain) this.#ask(0);
+    });
+    return this.#work;
+  }
+
+  async #look(): Promise<void> {
+    this.#asked = undefined;
+    this.#isAskedAgain = false;
+    try {
+      if (!this.#isListed) await this.#list();
+      const slices = new Slices();
+      const changed = this.#changed;
+      this.#changed = new Set();
+      for (const file of changed) {
+        await this.#read(file);
+        await slices.rest();
+      }
+      await this.#judge();
+    } catch (error) {
+      this.#listener.failed(error);
+    }
+  }
+
+  /** Keeps the earlier text of an unfinished file, and reads the file again after `delay` milliseconds. */
+  #lookAgain(file: string, delay: number): void {
+    this.#unfinished.add(file);
+    startTimer(() => {
+      if (this.#unfinished.has(file)) this.changedOnDisk(file);
+    }, delay).unref();
+  }
+
+  async #list(): Promise<void> {
+    this.#isListed = true;
+    if (this.#path === null) return;
+    await this.#learn(this.#path);
+    const { names, left } = await labFilesIn(this.#path).catch((error: unknown) => {
+      this.#listener.failed(error);
+      return { names: [], left: [] };
+    });
+    // `folder.files` also has files that were deleted since. Reading them again removes them.
+    for (const file of [...names, ...this.folder.files]) this.#changed.add(file);
+    for (const { name, notice } of left) {
+      if (!this.#documents.has(name)) this.#notices.set(name, notice);
+    }
+  }
+
+  /** Reads `raft-lines.json`. If it has changed, all logs are read again with its new forms. */
+  async #learn(path: string): Promise<void> {
+    const lines = await this.#findLines(path);
+    if (this.#isClosed) return;
+    if (lines !== null) this.#listener.learned(lines);
+    const text = lines?.text ?? "";
+    if (text === this.#taught) return;
+    this.#taught = text;
+    this.folder.forms = lines?.forms ?? [];
+    for (const [file, document] of this.#documents) this.#apply(file, document.text, document.kind);
+    this.#closedLogs?.readAnew();
+  }
+
+  #closedLogsIn(path: string): ClosedLogs {
+    return new ClosedLogs(path, this.folder, this.#timing.patience, {
+      isOpen: (file) => this.#documents.has(file),
+      idle: async () => {
+        await Promise.all(this.#applying.values());
+        await this.#work;
+      },
+      changed: () => {
+        this.#edition++;
+        this.#ask(0);
+      },
+      failed: (error) => this.#listener.failed(error),
+    });
+  }
+
+  async #read(file: string): Promise<void> {
+    if (this.#path === null || !isOfLab(file)) {
+      const isFollowed = this.#documents.has(file) || this.#closedLogs?.follows(file) === true;
+      if (!isFollowed) this.#forget(file);
+      return;
+    }
+    if (this.#documents.has(file) || this.#isBeyond(file) || this.#isCopy(file)) return;
+    const found = await readLabFile(join(this.#path, file));
+    // If the user has opened the file meanwhile, the editor's text counts.
+    if (this.#documents.has(file) || this.#isClosed) return;
+    if (found.kind === "notice") {
+      this.#forget(file);
+      this.#notices.set(file, found.notice);
+      return;
+    }
+    this.#notices.delete(file);
+    const text = found.kind === "text" ? found.text : null;
+    const modified = found.kind === "text" ? found.modified : undefined;
+    const left = this.#settle(file, text, modified);
+    if (left > 0) return this.#lookAgain(file, left);
+    this.#unfinished.delete(file);
+    if (text === null) this.#forget(file);
+    else this.#apply(file, text, undefined);
+    if (found.kind === "text" && found.notice !== null) this.#notices.set(file, found.notice);
+  }
+
+  #settle(file: string, text: Text, modified: number | undefined): number {
+    let settling = this.#onDisk.get(file);
+    if (settling === undefined) {
+      // The editor has just closed this file. Its text on disk counts at once.
+      if (this.folder.files.includes(file) && text !== null) return this.#begin(file, text);
+      settling = new Settling(null, this.#timing.patience);
+      this.#onDisk.set(file, settling);
+      this.#lookAtCopies(file);
+    }
+    return settling.see(text, Date.now(), modified);
+  }
+
+  #begin(file: string, text: Text): 0 {
+    this.#onDisk.set(file, new Settling(text, this.#timing.patience));
+    return 0;
+  }
+
+  /** Checks if another copy of this file is read instead. If so, this one is forgotten and gets a notice. */
+  #isCopy(file: string): boolean {
+    const instead = copiesAmong([file, ...this.#onDisk.keys(), ...this.#documents.keys()]).get(
+      file,
+    );
+    if (instead === undefined) return false;
+    this.#forget(file);
+    this.#notices.set(file, { kind: "copy", instead });
+    return true;
+  }
+
+  /** Reads the copies of a file again. Only one copy is read, and `file` may have changed which one. */
+  #lookAtCopies(file: string): void {
+    const known = [...this.#onDisk.keys(), ...this.#notices.keys()];
+    const copies = known.filter((each) => each !== file && isSameOriginal(each, file));
+    for (const copy of copies) this.changedOnDisk(copy);
+  }
+
+  #forget(file: string): void {
+    if (this.#onDisk.has(file)) this.#lookAtCopies(file);
+    this.#edition++;
+    this.#notices.delete(file);
+    this.#unfinished.delete(file);
+    this.#onDisk.delete(file);
+    this.folder.delete(file);
+  }
+
+  /** True if the file is new and the folder already has `mostFiles` files. Then it is not read. */
+  #isBeyond(file: string): boolean {
+    const isNew = !this.#onDisk.has(file) && !this.folder.files.includes(file);
+    if (!isNew || this.#onDisk.size < mostFiles) return false;
+    this.#notices.set(file, { kind: "tooMany", limit: mostFiles });
+    return true;
+  }
+
+  #apply(file: string, text: string, kind: FileKind | undefined): void {
+    this.#edition++;
+    const applied = inSlices(this.folder.setInSteps(file, text, kind))
+      .catch((error: unknown) => this.#listener.failed(error))
+      .finally(() => {
+        if (this.#applying.get(file) === applied) this.#applying.delete(file);
+      });
+    this.#applying.set(file, applied);
+  }
+
+  #wait(document: OpenDocument, text: string): void {
+    const left = document.settling.see(text, Date.now());
+    document.waitUntil = left > 0 ? performance.now() + left : 0;
+  }
+
+  /** How many milliseconds to wait until no open document counts as unfinished. */
+  get #waiting(): number {
+    const now = performance.now();
+    return Math.max(0, ...[...this.#documents.values()].map(({ waitUntil }) => waitUntil - now));
+  }
+
+  async #judge(): Promise<void> {
+    const waiting = this.#waiting;
+    if (waiting > 0) {
+      if (this.#asked === undefined && !this.#isClosed) this.#runAfter(waiting);
+      return;
+    }
+    await this.ready();
+    if (!this.#isClosed) this.#tell();
+  }
+
+  #tell(): void {
+    const logs = this.folder.view().labLogs.filter(({ statements }) => statements.length > 0);
+    const open = logs.find(({ file }) => this.#documents.has(file));
+    const isOpen = (file: string): boolean => this.#documents.has(file);
+    const judged = this.#isChecked ? this.folder.allProblems() : shownProblems(this.folder, isOpen);
+    const notices = new Map(this.#notices);
+    const notice = this.#closedLogs?.notice ?? null;
+    const log = open ?? logs[0];
+    if (notice !== null && log !== undefined) notices.set(log.file, notice);
+    const told = new Set([...judged.keys(), ...notices.keys()]);
+    for (const file of new Set([...told, ...this.#told])) {
+      this.#listener.judged(file, judged.get(file) ?? [], notices.get(file) ?? null);
+    }
+    this.#told = told;
+    this.#listener.judgedAll();
+    this.#closedLogs?.compareWith(open?.file ?? (this.#isChecked ? "" : null));
+  }
+}

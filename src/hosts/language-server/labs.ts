@@ -1,0 +1,163 @@
+import type { Diagnostic } from "vscode-languageserver";
+import type { FileKind, FolderChecked } from "../../sources/files/index.ts";
+import { addressOfDocument, folderUri, pathOf, uriIn } from "./addresses.ts";
+import { FollowedLab, type Timing } from "./followed-lab.ts";
+import {
+  findLines,
+  isWithin,
+  linesFileName,
+  type LinesProblem,
+} from "../../sources/files/node/index.ts";
+import { noticeToDiagnostic, toDiagnostic } from "./to-lsp.ts";
+
+/** The functions of the editor that `Labs` uses. */
+export interface Editor {
+  publish(uri: string, diagnostics: Diagnostic[]): void;
+  /** Asks the editor to report file changes in this folder. Call the returned function to end this. */
+  watch(folder: string): () => void;
+  /** All files of a folder were judged, so the highlighting in open files may be out of date. */
+  judgedAll(): void;
+  failed(error: unknown): void;
+  /** The folders that are open in the editor. */
+  readonly roots: readonly string[];
+  /** A `raft-lines.json` was read. `problems` are the mistakes in it. */
+  learned(uri: string, problems: readonly LinesProblem[]): void;
+}
+
+/** An open document, with the lab of its folder. */
+export interface Found {
+  readonly lab: FollowedLab;
+  readonly uri: string;
+  readonly file: string;
+  readonly uriOf: (file: string) => string;
+}
+
+interface Held {
+  readonly lab: FollowedLab;
+  readonly unwatch: () => void;
+  /** The URI of each open document, as the editor writes it, by file name. */
+  readonly uris: Map<string, string>;
+  readonly uriOf: (file: string) => string;
+}
+
+/** At most this many folders are followed without an open document: those that were checked last. */
+const mostChecked = 8;
+
+/** Follows the folders of open documents, and the folders that the user last checked with the command. */
+export class Labs {
+  readonly #editor: Editor;
+  readonly #timing: Timing;
+  readonly #held = new Map<string, Held>();
+  /** The folders that the user checked with the command, the latest last. */
+  #checked: readonly string[] = [];
+
+  constructor(editor: Editor, timing: Timing) {
+    this.#editor = editor;
+    this.#timing = timing;
+  }
+
+  /** Takes the current text of a document that the editor has opened or changed. */
+  show(uri: string, text: string, kind: FileKind | undefined): void {
+    const { folder, file } = addressOfDocument(uri);
+    const { lab, uris } = this.#hold(folder);
+    if (uris.has(file)) return lab.change(file, text);
+    uris.set(file, uri);
+    lab.open(file, text, kind);
+  }
+
+  hide(uri: string): void {
+    const { folder, file } = addressOfDocument(uri);
+    const held = this.#held.get(folder);
+    if (held === undefined || !held.uris.has(file)) return;
+    held.lab.closeDocument(file);
+    held.uris.delete(file);
+    this.#letGo(folder);
+  }
+
+  changedOnDisk(uri: string): void {
+    const { folder, file } = addressOfDocument(uri);
+    if (file === linesFileName) {
+      for (const { lab } of this.#held.values()) lab.learnAnew();
+    }
+    this.#held.get(folder)?.lab.changedOnDisk(file);
+  }
+
+  /** Finds an open document; undefined if the editor has not opened it. */
+  find(uri: string): Found | undefined {
+    const { folder, file } = addressOfDocument(uri);
+    const held = this.#held.get(folder);
+    if (held?.uris.has(file) !== true) return undefined;
+    return { lab: held.lab, uri, file, uriOf: held.uriOf };
+  }
+
+  /** Judges a folder now, and follows it from now on. */
+  async check(uri: string): Promise<FolderChecked> {
+    const folder = folderUri(uri);
+    const others = this.#checked.filter((each) => each !== folder);
+    this.#checked = [...others, folder].slice(-mostChecked);
+    const { lab } = this.#hold(folder);
+    for (const other of others) this.#letGo(other);
+    await lab.check();
+    const problems = [...lab.folder.allProblems().values()].flat();
+    return {
+      files: lab.folder.judged.length,
+      errors: problems.filter(({ severity }) => severity === "error").length,
+      warnings: problems.filter(({ severity }) => severity === "warning").length,
+    };
+  }
+
+  /** Stops following all folders, because the editor ends. The editor removes the shown problems itself. */
+  close(): void {
+    for (const { lab } of this.#held.values()) lab.close();
+    this.#held.clear();
+  }
+
+  #hold(folder: string): Held {
+    const known = this.#held.get(folder);
+    if (known !== undefined) return known;
+    const uris = new Map<string, string>();
+    const uriOf = (file: string): string => uris.get(file) ?? uriIn(folder, file);
+    const path = pathOf(folder);
+    const lab = new FollowedLab(path, this.#timing, (at) => findLines(at, this.#topOf(at)), {
+      learned: ({ up, problems }) => {
+        const above = folder.split("/").slice(0, folder.split("/").length - up);
+        this.#editor.learned(uriIn(above.join("/"), linesFileName), problems);
+      },
+      judged: (file, problems, notice) => {
+        const diagnostics = problems.map((problem) => toDiagnostic(problem, uriOf));
+        if (notice !== null) diagnostics.push(noticeToDiagnostic(notice));
+        this.#editor.publish(uriOf(file), diagnostics);
+      },
+      judgedAll: () => this.#editor.judgedAll(),
+      failed: (error) => this.#editor.failed(error),
+    });
+    const unwatch = path === null ? (): void => {} : this.#editor.watch(folder);
+    const held = { lab, unwatch, uris, uriOf };
+    this.#held.set(folder, held);
+    return held;
+  }
+
+  /** The folders that may contain the source code of the program that wrote this log. */
+  sourcesOf(uri: string): readonly string[] {
+    const path = pathOf(addressOfDocument(uri).folder);
+    const roots = this.#editor.roots.flatMap((root) => pathOf(folderUri(root)) ?? []);
+    if (path === null) return [];
+    const around = roots.filter((root) => isWithin(path, root));
+    return around.length > 0 ? around : [path, ...roots];
+  }
+
+  /** The highest folder in which to look for the `raft-lines.json` of the logs in `path`. */
+  #topOf(path: string): string {
+    const tops = this.#editor.roots.flatMap((root) => pathOf(folderUri(root)) ?? []);
+    const above = tops.filter((top) => isWithin(path, top));
+    return above.toSorted((one, other) => one.length - other.length)[0] ?? path;
+  }
+
+  #letGo(folder: string): void {
+    const held = this.#held.get(folder);
+    if (held === undefined || held.uris.size > 0 || this.#checked.includes(folder)) return;
+    this.#held.delete(folder);
+    held.unwatch();
+    for (const file of held.lab.close()) this.#editor.publish(held.uriOf(file), []);
+  }
+}

@@ -1,0 +1,48 @@
+import { DiagnosticSeverity, type Diagnostic } from "vscode-languageserver";
+import {
+  linesFileName,
+  linesProblemCode,
+  readLines,
+  type LinesProblem,
+  visible,
+} from "../../sources/files/node/index.ts";
+
+/** Reports mistakes in `raft-lines.json` files. Open files are checked while the user types. */
+export class LinesDiagnostics {
+  readonly #publish: (uri: string, diagnostics: Diagnostic[]) => void;
+  readonly #open = new Set<string>();
+
+  constructor(publish: (uri: string, diagnostics: Diagnostic[]) => void) {
+    this.#publish = publish;
+  }
+
+  look(uri: string, text: string): void {
+    this.#open.add(uri);
+    this.#tell(uri, readLines(text).problems);
+  }
+
+  close(uri: string): void {
+    this.#open.delete(uri);
+    this.#tell(uri, []);
+  }
+
+  /** Takes the mistakes of a file on disk. They are ignored while the file is open in the editor. */
+  learned(uri: string, problems: readonly LinesProblem[]): void {
+    if (!this.#open.has(uri)) this.#tell(uri, problems);
+  }
+
+  #tell(uri: string, problems: readonly LinesProblem[]): void {
+    const diagnostics = problems.map(({ range, message }) => ({
+      range,
+      severity: DiagnosticSeverity.Error,
+      source: "Raft Lab",
+      code: linesProblemCode,
+      message: visible(message),
+    }));
+    this.#publish(uri, diagnostics);
+  }
+}
+
+export function isLinesFile(uri: string): boolean {
+  return uri.endsWith(`/${linesFileName}`);
+}

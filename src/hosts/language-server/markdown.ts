@@ -1,0 +1,68 @@
+import { unreachable } from "../../raft/index.ts";
+import type { HoverPart } from "../../sources/files/index.ts";
+import { sectionText, visible } from "../../sources/files/node/index.ts";
+
+// Text from files may contain links, HTML or commands. Show them as plain characters: they must have no
+// effect.
+
+/** The lines of a hover as Markdown. */
+export function markdownOf(
+  lines: readonly (readonly HoverPart[])[],
+  uriOf: (file: string) => string,
+): string {
+  return lines.map((parts) => parts.map((part) => markdownPart(part, uriOf)).join("")).join("  \n");
+}
+
+/** The lines of a hover as plain text, for an editor that shows no Markdown. */
+export function plainTextOf(lines: readonly (readonly HoverPart[])[]): string {
+  return lines.map((parts) => parts.map(plainPart).join("")).join("\n");
+}
+
+function markdownPart(part: HoverPart, uriOf: (file: string) => string): string {
+  switch (part.kind) {
+    case "text":
+      // In Markdown, a backslash before a punctuation mark shows the mark itself.
+      return escaped(part.text);
+    case "code":
+      return codeSpan(visible(part.text));
+    case "section":
+      return `*${escaped(sectionText(part.section))}*`;
+    case "place": {
+      const { file, range } = part.place;
+      // Spaces, brackets and the like would end the link.
+      const uri = uriOf(file).replace(/[\s()<>[\]\\"`]/g, percentEncoded);
+      return `[${escaped(part.text)}](${uri}#L${range.start.line + 1})`;
+    }
+    default:
+      return unreachable(part);
+  }
+}
+
+function escaped(text: string): string {
+  return visible(text).replace(/[!-/:-@[-`{-~]/g, "\\$&");
+}
+
+function percentEncoded(character: string): string {
+  return `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`;
+}
+
+/** Writes inline code. Its fence has more backticks than any row of backticks in the text. */
+function codeSpan(text: string): string {
+  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
+  const fence = "`".repeat(longest + 1);
+  // Markdown removes one space on each side.
+  return `${fence} ${text} ${fence}`;
+}
+
+function plainPart(part: HoverPart): string {
+  switch (part.kind) {
+    case "text":
+    case "code":
+    case "place":
+      return visible(part.text);
+    case "section":
+      return sectionText(visible(part.section));
+    default:
+      return unreachable(part);
+  }
+}

@@ -1,0 +1,306 @@
+import { pathToFileURL } from "node:url";
+import {
+  DidChangeWatchedFilesNotification,
+  LSPErrorCodes,
+  MarkupKind,
+  ResponseError,
+  TextDocuments,
+  TextDocumentSyncKind,
+  type CancellationToken,
+  type Connection,
+  type InitializeParams,
+  type InitializeResult,
+  type Location,
+  type Range,
+  type SemanticTokens,
+} from "vscode-languageserver";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import {
+  checkFolderRequest,
+  firstLookRequest,
+  type FileKind,
+  type FirstLook,
+} from "../../sources/files/index.ts";
+import { usualTiming, type Timing } from "./followed-lab.ts";
+import { Labs, type Editor, type Found } from "./labs.ts";
+import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
+import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
+import { Publisher } from "./publisher.ts";
+import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
+import { legend, toFoldingRange, toHover, TokenNumbers, toLocation, toSymbol } from "./to-lsp.ts";
+
+/** What the editor told about itself at the start. */
+interface Abilities {
+  readonly watches: boolean;
+  readonly refreshesTokens: boolean;
+  readonly hoverFormat: MarkupKind;
+  /** The folders that are open in the editor. */
+  readonly roots: readonly string[];
+}
+
+/** Answers an editor's requests about the files of labs. The caller must start the connection. */
+export function serve(connection: Connection, timing: Timing = usualTiming): void {
+  let abilities: Abilities = {
+    watches: false,
+    refreshesTokens: false,
+    hoverFormat: MarkupKind.PlainText,
+    roots: [],
+  };
+  const editor = editorBehind(connection, () => abilities);
+  const labs = new Labs(editor, timing);
+  connection.onInitialize((parameters) => {
+    abilities = abilitiesOf(parameters);
+    return whatWeDo;
+  });
+  connection.onShutdown(() => labs.close());
+  const documents = followDocuments(connection, labs, editor);
+  answerQuestions({ connection, labs, documents, abilities: () => abilities });
+}
+
+function followDocuments(
+  connection: Connection,
+  labs: Labs,
+  editor: EditorBehind,
+): TextDocuments<TextDocument> {
+  const documents = new TextDocuments(TextDocument);
+  const scenarios = new ScenarioDiagnostics((uri, found) => editor.publish(uri, found));
+  // This event also comes when a document is opened.
+  documents.onDidChangeContent(({ document: { uri, languageId }, document }) => {
+    if (isLinesFile(uri)) editor.lines.look(uri, document.getText());
+    else if (languageId === scenarioLanguage) {
+      scenarios.look(document).catch((error: unknown) => editor.failed(error));
+    } else labs.show(uri, document.getText(), kinds[languageId]);
+  });
+  connection.onRequest(firstLookRequest, async (raw: unknown) => {
+    const look = firstLookIn(raw);
+    if (look === undefined || documents.get(look.uri) !== undefined) return;
+    if (look.text === null) return labs.hide(look.uri);
+    labs.show(look.uri, look.text, kinds[look.languageId]);
+    await labs.find(look.uri)?.lab.judgeNow();
+  });
+  documents.onDidClose(({ document: { uri, languageId } }) => {
+    if (isLinesFile(uri)) {
+      editor.lines.close(uri);
+      labs.changedOnDisk(uri);
+    } else if (languageId === scenarioLanguage) scenarios.close(uri);
+    else labs.hide(uri);
+  });
+  documents.listen(connection);
+  connection.onDidChangeWatchedFiles(({ changes }) => {
+    for (const { uri } of changes) {
+      // Clears the old mistakes, because the file may be deleted. If it exists, reading it reports them
+      // again.
+      if (isLinesFile(uri)) editor.lines.learned(uri, []);
+      labs.changedOnDisk(uri);
+    }
+  });
+  return documents;
+}
+
+interface Server {
+  readonly connection: Connection;
+  readonly labs: Labs;
+  readonly documents: TextDocuments<TextDocument>;
+  readonly abilities: () => Abilities;
+}
+
+function answerQuestions({ connection, labs, documents, abilities }: Server): void {
+  /**
+   * Answers a request about a document's current text. If `answer` fails, logs the error and returns null.
+   */
+  const about = async <T>(
+    uri: string,
+    cancelled: CancellationToken,
+    answer: (found: Found) => T | Promise<T>,
+  ): Promise<T | null> => {
+    const found = labs.find(uri);
+    if (found === undefined) return null;
+    await found.lab.ready();
+    if (cancelled.isCancellationRequested) throw cancellation();
+    try {
+      return await answer(found);
+    } catch (error) {
+      if (error instanceof ResponseError) throw error;
+      connection.console.error(errorText(error));
+      return null;
+    }
+  };
+  connection.onHover(({ textDocument: { uri }, position }, cancelled) =>
+    about(uri, cancelled, ({ lab, file, uriOf }) => {
+      const hover = lab.folder.hover(file, position);
+      return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
+    }),
+  );
+  connection.onDocumentSymbol(({ textDocument: { uri } }, cancelled) =>
+    about(uri, cancelled, ({ lab, file }) => lab.folder.outline(file).map(toSymbol)),
+  );
+  connection.onFoldingRanges(({ textDocument: { uri } }, cancelled) =>
+    about(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
+  );
+  /** Finds the call in the user's Go source that printed this line of a log. */
+  const printAt = async (uri: string, line: number): Promise<Location | null> => {
+    const document = documents.get(uri);
+    if (document === undefined || kinds[document.languageId] !== "labLog") return null;
+    const text = document.getText(wholeLine(line)).trimEnd();
+    const print = await printOfLine(text, labs.sourcesOf(uri));
+    return print && { uri: pathToFileURL(print.path).href, range: wholeLine(print.line) };
+  };
+  connection.onDefinition(({ textDocument: { uri }, position }, cancelled) =>
+    about(uri, cancelled, ({ lab, file, uriOf }) => {
+      const place = lab.folder.sameEntry(file, position);
+      return place === null ? printAt(uri, position.line) : toLocation(place, uriOf);
+    }),
+  );
+  connection.onImplementation(({ textDocument: { uri }, position }, cancelled) =>
+    about(uri, cancelled, () => printAt(uri, position.line)),
+  );
+  connection.onReferences(({ textDocument: { uri }, position }, cancelled) =>
+    about(uri, cancelled, ({ lab, file, uriOf }) =>
+      lab.folder.allPlaces(file, position).map((place) => toLocation(place, uriOf)),
+    ),
+  );
+  const { semanticTokens } = connection.languages;
+  semanticTokens.on(async ({ textDocument: { uri } }, cancelled) => {
+    const answer = (found: Found): Promise<SemanticTokens> =>
+      tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, cancelled, documents);
+    return (await about(uri, cancelled, answer)) ?? { data: [] };
+  });
+  semanticTokens.onRange(async ({ textDocument: { uri }, range }, cancelled) => {
+    const lines = { from: range.start.line, to: range.end.line + 1 };
+    const answer = (found: Found): Promise<SemanticTokens> =>
+      tokensIn(found, lines, cancelled, documents);
+    return (await about(uri, cancelled, answer)) ?? { data: [] };
+  });
+  connection.onRequest(checkFolderRequest, (raw: unknown) => {
+    const folder = folderIn(raw);
+    return folder === undefined
+      ? new ResponseError(LSPErrorCodes.RequestFailed, "no folder was named")
+      : labs.check(folder);
+  });
+}
+
+function wholeLine(line: number): Range {
+  return { start: { line, character: 0 }, end: { line: line + 1, character: 0 } };
+}
+
+const linesAtATime = 1_000;
+
+/** Works in slices, because a file may be long. Stops if the request is cancelled or the file changes. */
+async function tokensIn(
+  { lab, file, uri }: Found,
+  { from, to }: { readonly from: number; readonly to: number },
+  cancelled: CancellationToken,
+  documents: TextDocuments<TextDocument>,
+): Promise<SemanticTokens> {
+  const document = documents.get(uri);
+  const numbers = new TokenNumbers();
+  const slices = new Slices();
+  const end = Math.min(to, document?.lineCount ?? 0);
+  for (let line = from; line < end; line += linesAtATime) {
+    numbers.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
+    const { version } = document ?? {};
+    await slices.rest();
+    if (cancelled.isCancellationRequested) throw cancellation();
+    if (documents.get(uri)?.version !== version) {
+      throw new ResponseError(LSPErrorCodes.ContentModified, "the document has changed");
+    }
+  }
+  return { data: numbers.all };
+}
+
+interface EditorBehind extends Editor {
+  readonly lines: LinesDiagnostics;
+}
+
+function editorBehind(connection: Connection, abilities: () => Abilities): EditorBehind {
+  const publisher = new Publisher((uri, diagnostics) => {
+    void connection.sendDiagnostics({ uri, diagnostics }).catch(ignoreGone);
+  });
+  const lines = new LinesDiagnostics((uri, diagnostics) => publisher.publish(uri, diagnostics));
+  return {
+    lines,
+    learned: (uri, problems) => lines.learned(uri, problems),
+    get roots() {
+      return abilities().roots;
+    },
+    publish: (uri, diagnostics) => publisher.publish(uri, diagnostics),
+    watch(folder) {
+      if (!abilities().watches) return () => {};
+      const watching = connection.client.register(DidChangeWatchedFilesNotification.type, {
+        watchers: [
+          { globPattern: { baseUri: folder, pattern: "*" } },
+          // This file may also be in a folder above.
+          { globPattern: `**/${linesFileName}` },
+        ],
+      });
+      watching.catch(ignoreGone);
+      return () => void watching.then((each) => each.dispose()).catch(ignoreGone);
+    },
+    judgedAll() {
+      if (!abilities().refreshesTokens) return;
+      void connection.languages.semanticTokens.refresh().catch(ignoreGone);
+    },
+    failed: (error) => connection.console.error(errorText(error)),
+  };
+}
+
+/** Ignores a failed message. The editor may have ended, and then nobody needs the message. */
+function ignoreGone(): void {}
+
+const whatWeDo: InitializeResult = {
+  serverInfo: { name: "Raft Lab" },
+  capabilities: {
+    textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
+    hoverProvider: true,
+    documentSymbolProvider: true,
+    foldingRangeProvider: true,
+    definitionProvider: true,
+    implementationProvider: true,
+    referencesProvider: true,
+    semanticTokensProvider: { legend, full: true, range: true },
+  },
+};
+
+function abilitiesOf({ capabilities, workspaceFolders }: InitializeParams): Abilities {
+  const { workspace, textDocument } = capabilities;
+  const files = workspace?.didChangeWatchedFiles;
+  const showsMarkdown = textDocument?.hover?.contentFormat?.includes(MarkupKind.Markdown);
+  return {
+    watches: files?.dynamicRegistration === true && files.relativePatternSupport === true,
+    refreshesTokens: workspace?.semanticTokens?.refreshSupport === true,
+    hoverFormat: showsMarkdown === true ? MarkupKind.Markdown : MarkupKind.PlainText,
+    roots: workspaceFolders?.map(({ uri }) => uri) ?? [],
+  };
+}
+
+/** The language of scenarios. A scenario does not belong to a lab, so it is checked alone. */
+const scenarioLanguage = "raft-scenario";
+
+/** The kind of file for each of our languages. For other languages the file name tells the kind. */
+const kinds: Readonly<Record<string, FileKind | undefined>> = {
+  "raft-log": "log",
+  "raft-account": "account",
+  "raft-output": "labLog",
+};
+
+function folderIn(raw: unknown): string | undefined {
+  if (typeof raw !== "object" || raw === null || !("folder" in raw)) return undefined;
+  return typeof raw.folder === "string" ? raw.folder : undefined;
+}
+
+function firstLookIn(raw: unknown): FirstLook | undefined {
+  if (typeof raw !== "object" || raw === null) return undefined;
+  if (!("uri" in raw && "languageId" in raw && "text" in raw)) return undefined;
+  const { uri, languageId, text } = raw;
+  const areTexts = typeof uri === "string" && typeof languageId === "string";
+  const isText = typeof text === "string" || text === null;
+  return areTexts && isText ? { uri, languageId, text } : undefined;
+}
+
+function cancellation(): ResponseError {
+  return new ResponseError(LSPErrorCodes.RequestCancelled, "cancelled");
+}
+
+function errorText(error: unknown): string {
+  return error instanceof Error ? (error.stack ?? error.message) : String(error);
+}

@@ -1,0 +1,56 @@
+import {
+  problemLimit,
+  type LabFolder,
+  type Problem,
+  type RelatedPlace,
+} from "../../sources/files/index.ts";
+
+/**
+ * Chooses the problems that the editor shows if some logs of other programs are not open.
+ *
+ * Somebody who opens the log of one node wants to know what is wrong with its cluster. But the folder may hold
+ * the output of a hundred runs, each with its own problems. So of a closed log only these count:
+ * - A problem that a line of an open log helps to prove. It is shown at that line.
+ * - A broken rule that only several logs show, such as two leaders. It is shown in its own file.
+ */
+export function shownProblems(
+  folder: LabFolder,
+  isOpen: (file: string) => boolean,
+): ReadonlyMap<string, readonly Problem[]> {
+  const all = folder.allProblems();
+  const logs = new Set(folder.view().labLogs.map(({ file }) => file));
+  const isClosedLog = (file: string): boolean => logs.has(file) && !isOpen(file);
+  const shown = new Map<string, readonly Problem[]>();
+  const add = (file: string, problem: Problem) => {
+    const others = shown.get(file) ?? [];
+    if (others.length < problemLimit) shown.set(file, [...others, problem]);
+  };
+  for (const [file, problems] of all) if (!isClosedLog(file)) shown.set(file, problems);
+  for (const [file, problems] of all) {
+    if (!isClosedLog(file)) continue;
+    for (const problem of problems) {
+      const { related, severity } = problem;
+      const place = related.find((each) => isOpen(each.file));
+      if (place !== undefined) add(place.file, shownAt(place, file, problem));
+      else if (severity === "error" && related.some((each) => each.file !== file)) {
+        add(file, problem);
+      }
+    }
+  }
+  return shown;
+}
+
+/** The same problem, at one of its related lines. */
+function shownAt({ file, range }: RelatedPlace, from: string, problem: Problem): Problem {
+  const line = problem.range.start.line + 1;
+  return {
+    ...problem,
+    range,
+    // The message may name other lines of its own file by their numbers alone.
+    message: `Line ${line} of ${from}: ${problem.message}`,
+    related: [
+      { file: from, range: problem.range, message: "The problem was found in this line." },
+      ...problem.related.filter((each) => each.file !== file || each.range !== range),
+    ],
+  };
+}

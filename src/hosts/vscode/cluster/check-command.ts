@@ -1,0 +1,65 @@
+import { l10n } from "vscode";
+import { inNames } from "../../../views/presenter/index.ts";
+import type { Checked } from "../ui/api.ts";
+import { checkSummary, fileText, lineOf } from "./check-summary.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { notify } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import { differenceText } from "./difference-text.ts";
+import { nodesText } from "../ui/nodes-text.ts";
+import { writeFinding } from "./write-finding.ts";
+
+/**
+ * Compares every file with what its node wrote, and with the files of the other nodes. Tells the user the
+ * differences and what the checks have found.
+ */
+export async function checkCluster(
+  _raw: unknown,
+  { cluster, files, watch, words }: RunningCluster,
+  { channel }: Parts,
+): Promise<Checked | undefined> {
+  const comparing = l10n.t("Comparing the files of {0}", nodesText(cluster.members.length));
+  const differences = await withProgressIfLong(comparing, async (signal) => {
+    try {
+      return (await files?.compareFiles(signal)) ?? [];
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  });
+  if (differences === undefined) return undefined;
+  const { findings, eventCount: events } = watch;
+  for (const finding of findings) writeFinding(channel, finding, words);
+  const told = differences.map(({ node, file, difference }) => {
+    const firstEntry = watch.logFileBeginsAfter(node) + 1;
+    const text = differenceText(difference, words);
+    return { node, file, text, line: lineOf(difference), firstEntry };
+  });
+  for (const each of told) channel.warn(fileText(each, words));
+  if (told.length > 0) channel.info(whatFollows());
+  const found = findings.map(({ check, text }) => ({ check, text: inNames(text, words) }));
+  const { severity, text, offers } = checkSummary(
+    {
+      findings: found.map((finding) => finding.text),
+      differences: told,
+      events,
+      nodes: cluster.members.length,
+    },
+    words,
+  );
+  if (severity === "information") channel.info(text);
+  notify(severity, text, offers);
+  return {
+    findings: found,
+    differences: told.map(({ node, file, text: what }) => ({ node, file, text: what })),
+    events,
+  };
+}
+
+/** Tells when a changed file is written anew. Until then, the user can look at the change. */
+function whatFollows(): string {
+  return l10n.t(
+    "A .log, .storage or .state_machine that somebody has changed stays as it is until its node next writes to it. Then that version is kept under a name with .differs at its end, and the file is written anew.",
+  );
+}

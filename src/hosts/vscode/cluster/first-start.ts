@@ -1,0 +1,32 @@
+import { commands, Uri, window, workspace } from "vscode";
+import { startFile } from "../ui/manifest.ts";
+
+/**
+ * Shows the user where to begin after `npm start`, and does nothing after any other start. For a new lab,
+ * it opens Getting Started, and the lab's README behind it. Later it opens the README if nothing else is
+ * open.
+ */
+export async function showWhereToBegin(): Promise<void> {
+  const folder = workspace.workspaceFolders?.[0]?.uri;
+  if (folder === undefined) return;
+  const isFirst = await takeWord(Uri.joinPath(folder, startFile));
+  if (isFirst === undefined) return;
+  const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
+  if (!isFirst && !isEmpty) return;
+  await commands.executeCommand("markdown.showPreview", Uri.joinPath(folder, "README.md"));
+  if (isFirst) await commands.executeCommand("raftLab.openWalkthrough");
+}
+
+/**
+ * Reads from a file of `npm start` whether the lab is new, and deletes the file, so that this happens once.
+ * Undefined if there is no such file.
+ */
+async function takeWord(file: Uri): Promise<boolean | undefined> {
+  try {
+    const word = new TextDecoder().decode(await workspace.fs.readFile(file));
+    await workspace.fs.delete(file);
+    return word === "first";
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,183 @@
+import { l10n } from "vscode";
+import { isolationOf } from "../../../cluster/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import { cutLinksAmong, linkName } from "../../../trace/index.ts";
+import type { NetworkStanding } from "../ui/api.ts";
+import { hasJustReturned } from "../ui/arguments.ts";
+import { groupsArgument, linkArgument, sideArgument, troubleArgument } from "./fault-arguments.ts";
+import { pickLink, pickWay, waysOf, type Link } from "./link-choice.ts";
+import { allNodes, nodeNamed, pickNodes } from "../window/node-choice.ts";
+import { chosenNode, isStillWanted } from "./node-commands.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import { performAll, type Change } from "../window/perform-action.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { chosenTrouble } from "./trouble-choice.ts";
+
+type Answer = Promise<NetworkStanding | Refused | undefined>;
+
+/**
+ * Splits the network into the given groups, or cuts some nodes off from all others. In the second case, the
+ * links that are cut already stay cut, so a user can split the network into more than two parts.
+ */
+export async function partition(raw: unknown, running: RunningCluster): Answer {
+  const members = running.cluster.members.map(({ id }) => id);
+  const named = (names: readonly string[]) => names.map((name) => nodeNamed(name, running));
+  const given = groupsArgument(raw)?.map(named);
+  if (given !== undefined) return change([{ kind: "partition", groups: given }], running);
+  const side = sideArgument(raw);
+  const title = l10n.t("Partition Network");
+  const placeholder = l10n.t("Which nodes should be cut off? On the panel, Shift+click them.");
+  const nodes =
+    side === null ? await pickNodes({ title, placeholder, running }) : [...new Set(named(side))];
+  if (nodes === undefined) return undefined;
+  const others = members.filter((id) => !nodes.includes(id));
+  if (nodes.length === 0 || others.length === 0) {
+    return refuse(
+      l10n.t("A partition has two sides. Choose some of the nodes, but not all of them."),
+    );
+  }
+  if (side !== null && hasJustReturned(raw)) {
+    const names = nodes.map(running.words.nameOf).join(", ");
+    if (!(await isStillWanted(title, l10n.t("Cut Off {0}", names)))) return undefined;
+  }
+  const actions = cutsAround(nodes, running);
+  return actions.length > 0
+    ? change(actions, running)
+    : refuse(l10n.t("These nodes are cut off from the others already."));
+}
+
+/** Cuts all links of a node. The other links stay as they are. */
+export async function isolateNode(raw: unknown, running: RunningCluster): Answer {
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Isolate Node"),
+    among: allNodes,
+    none: l10n.t("The cluster has no nodes."),
+    wish: (name) => l10n.t("Isolate {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const actions = cutsAround([node], running);
+  if (actions.length > 0) return change(actions, running);
+  const name = running.words.nameOf(node);
+  return refuse(
+    running.cluster.members.length === 1
+      ? l10n.t("{0} is the only node, so there is nothing to cut it off from.", name)
+      : l10n.t("{0} is isolated already.", name),
+  );
+}
+
+/** The changes that cut these nodes off from all others. Empty if they are cut off already. */
+function cutsAround(nodes: readonly NodeId[], { cluster, watch }: RunningCluster) {
+  const members = cluster.members.map(({ id }) => id);
+  return nodes.every((node) => members.includes(node))
+    ? isolationOf(nodes, members, watch.view)
+    : // The cluster does not know one of the nodes. It refuses the action, and the user is told.
+      [{ kind: "partition", groups: [nodes] } as const];
+}
+
+/** Heals all cut links, and ends all delay and loss. */
+export function healEverything(_raw: unknown, running: RunningCluster): Answer {
+  return change([{ kind: "healAll" }], running);
+}
+
+export function cutLink(raw: unknown, running: RunningCluster): Answer {
+  return changeLink(raw, running, {
+    kind: "cutLink",
+    title: l10n.t("Cut Link"),
+    none: l10n.t("Every link is cut already."),
+    wish: (name) => l10n.t("Cut {0}", name),
+  });
+}
+
+export function healLink(raw: unknown, running: RunningCluster): Answer {
+  return changeLink(raw, running, {
+    kind: "healLink",
+    title: l10n.t("Heal Link"),
+    none: l10n.t("No link is cut."),
+    wish: (name) => l10n.t("Heal {0}", name),
+  });
+}
+
+/** Delays or loses messages, on one link or on all. */
+export async function disturbNetwork(raw: unknown, running: RunningCluster): Answer {
+  const title = l10n.t("Delay or Lose Messages");
+  const given = linkArgument(raw);
+  const trouble = troubleArgument(raw);
+  const all = l10n.t("All links");
+  const link =
+    given ?? (trouble === null ? await pickLink({ title, running, among: () => true, all }) : null);
+  if (link === undefined) return undefined;
+  const chosen = trouble ?? (await chosenTrouble(title, running));
+  if (chosen === undefined) return undefined;
+  const ways = link === null ? [{ from: null, to: null }] : waysOf(namedLink(link, running));
+  return change(
+    ways.map((way) => ({ kind: "disturb", ...way, ...chosen })),
+    running,
+  );
+}
+
+interface LinkChange {
+  readonly kind: "cutLink" | "healLink";
+  readonly title: string;
+  /** Tells the user that there is no link to choose. */
+  readonly none: string;
+  /** Says what the command would do to the link. */
+  readonly wish: (name: string) => string;
+}
+
+/** Cuts or heals a link. It does so in both directions, unless only one is meant. */
+async function changeLink(raw: unknown, running: RunningCluster, options: LinkChange): Answer {
+  const { kind, title, none, wish } = options;
+  const isLeft = ({ from, to }: Link) => {
+    return running.watch.view.cutLinks.has(linkName(from, to)) === (kind === "healLink");
+  };
+  const given = linkArgument(raw);
+  if (given !== null) {
+    const link = namedLink(given, running);
+    if (hasJustReturned(raw) && !(await isStillWanted(title, wish(linkText(link, running))))) {
+      return undefined;
+    }
+    const ways = waysOf(link);
+    const left = ways.filter(isLeft);
+    // If there is nothing left to change, the cluster still gets the request. It refuses it, and the user
+    // learns the reason.
+    return change((left.length === 0 ? ways.slice(0, 1) : left).map(withKind(kind)), running);
+  }
+  const isOpen = (link: Link) => waysOf(link).some(isLeft);
+  const { members } = running.cluster;
+  const hasAny = members.some((one) =>
+    members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
+  );
+  if (!hasAny) return refuse(none);
+  const link = await pickLink({ title, running, among: isOpen });
+  if (link === undefined || link === null) return undefined;
+  const ways = waysOf(link).filter(isLeft);
+  const chosen = ways.length < 2 ? ways : await pickWay({ title, running, link });
+  return chosen && change(chosen.map(withKind(kind)), running);
+}
+
+function withKind(kind: LinkChange["kind"]): (link: Link) => Change {
+  return ({ from, to }) => ({ kind, from, to });
+}
+
+function namedLink<Given extends Link>(link: Given, running: RunningCluster): Given {
+  return { ...link, from: nodeNamed(link.from, running), to: nodeNamed(link.to, running) };
+}
+
+function linkText(
+  { from, to, isOneWay }: Link & { readonly isOneWay: boolean },
+  { words }: RunningCluster,
+): string {
+  return `${words.nameOf(from)} ${isOneWay ? "→" : "–"} ${words.nameOf(to)}`;
+}
+
+/** Makes these changes, and answers which links are cut or disturbed afterwards. */
+async function change(actions: readonly Change[], running: RunningCluster): Answer {
+  const refused = await performAll(running, actions, l10n.t("Changing the network"));
+  return refused ?? standingOf(running);
+}
+
+function standingOf({ cluster, watch }: RunningCluster): NetworkStanding {
+  const { view } = watch;
+  const cutLinks = cutLinksAmong(cluster.members, view);
+  return { cutLinks, disturbances: view.disturbances };
+}

@@ -1,0 +1,162 @@
+import { l10n } from "vscode";
+import type { NodeId } from "../../../raft/index.ts";
+import type { NodeView } from "../../../trace/index.ts";
+import type { NodeChanged } from "../ui/api.ts";
+import { hasJustReturned, nodeArgument } from "../ui/arguments.ts";
+import { pickOne } from "../ui/ask.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { crashedNodes, nodeNamed, pickNode, runningNodes } from "../window/node-choice.ts";
+import { refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { performAction } from "../window/perform-action.ts";
+
+export async function crashNode(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Crash Node"),
+    among: runningNodes,
+    none: l10n.t("No node is running. Restart one first."),
+    wish: (name) => l10n.t("Crash {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = l10n.t("Crashing {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "crash", node }, title)) ?? { node };
+}
+
+export async function restartNode(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Restart Node"),
+    among: crashedNodes,
+    none: l10n.t("Every node is running. Crash one first."),
+    wish: (name) => l10n.t("Restart {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = l10n.t("Restarting {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "restart", node }, title)) ?? { node };
+}
+
+/** Makes a node crash in the middle of a write, so that only half of it is on the disk. */
+export async function crashMidWrite(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Crash Node in the Middle of a Write"),
+    among: runningNodes,
+    none: l10n.t("No node is running. Restart one first."),
+    wish: (name) => l10n.t("Crash {0} in Its Next Write", name),
+  });
+  if (typeof node !== "string") return node;
+  const name = running.words.nameOf(node);
+  const action = { kind: "crash", node, midWrite: true } as const;
+  const refused = await performAction(running, action, l10n.t("Crashing {0}", name));
+  if (refused !== undefined) return refused;
+  if (running.watch.view.nodes.get(node)?.life.kind === "running") {
+    sayDone(l10n.t("{0} will crash in its next write. Submit an entry to make it write.", name));
+  }
+  return { node };
+}
+
+/** Lets the election timeout of a node run out now, so that it stands for election. */
+export async function timeOutNode(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const leader = running.bundle.leaderIn(running.watch.view)?.id;
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Let Election Timeout Run Out"),
+    among: (other) => runningNodes(other) && other.id !== leader,
+    none: l10n.t("No other node is running. Restart one first."),
+    wish: (name) => l10n.t("Time Out {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = l10n.t("Ending the election timeout of {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "timeOut", node }, title)) ?? { node };
+}
+
+/** Makes the leader hand the leadership over to another node. */
+export async function transferLeadership(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const leader = running.bundle.leaderIn(running.watch.view)?.id;
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Transfer Leadership"),
+    among: (other) => runningNodes(other) && other.id !== leader,
+    none: l10n.t("No other node is running. Restart one first."),
+    wish: (name) => l10n.t("Make {0} the Leader", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = l10n.t("Handing the leadership over to {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "transfer", to: node }, title)) ?? { node };
+}
+
+/** Makes a node save its state machine as a snapshot and cut its log (§7). */
+export async function takeSnapshot(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, {
+    title: l10n.t("Take Snapshot"),
+    among: runningNodes,
+    none: l10n.t("No node is running. Restart one first."),
+    wish: (name) => l10n.t("Take Snapshot of {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = l10n.t("Taking a snapshot of {0}", running.words.nameOf(node));
+  const refused = await performAction(running, { kind: "compact", node }, title);
+  if (refused !== undefined) return refused;
+  const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
+  const said = l10n.t(
+    "{0} has a snapshot; its log begins after entry {1}.",
+    running.words.nameOf(node),
+    start,
+  );
+  sayDone(said);
+  return { node };
+}
+
+interface Choice {
+  readonly title: string;
+  readonly among: (node: NodeView) => boolean;
+  /** Tells the user that there is no node to choose. */
+  readonly none: string;
+  /** Says what the command would do to the node. Given for commands that change it. */
+  readonly wish?: (name: string) => string;
+}
+
+/** The given node, or one that the user chooses. */
+export async function chosenNode(
+  raw: unknown,
+  running: RunningCluster,
+  { title, among, none, wish }: Choice,
+): Promise<NodeId | Refused | undefined> {
+  const nodes = [...running.watch.view.nodes.values()].filter(among);
+  const named = nodeArgument(raw);
+  if (named === null && nodes.length === 0) return refuse(none);
+  if (wish !== undefined && hasJustReturned(raw)) {
+    const [only, ...others] = nodes;
+    const node = named === null ? only?.id : nodeNamed(named, running);
+    // A list shows the nodes as they are now, so a choice from it is clear. If the given node cannot be
+    // changed now, the cluster refuses it.
+    const isClear = named === null ? others.length === 0 : nodes.some(({ id }) => id === node);
+    if (node !== undefined && isClear) {
+      return (await isStillWanted(title, wish(running.words.nameOf(node)))) ? node : undefined;
+    }
+  }
+  return named === null ? pickNode({ title, running, among }) : nodeNamed(named, running);
+}
+
+/**
+ * Asks the user whether to go on, because the panel has only now returned to the present. This is a list
+ * with one row and no notification, because a notification would stay when it is no longer true.
+ */
+export async function isStillWanted(title: string, wish: string): Promise<boolean> {
+  const row = { label: wish };
+  const placeholder = l10n.t("The panel is live again.");
+  return (await pickOne({ title, placeholder, items: [row], active: row })) !== undefined;
+}

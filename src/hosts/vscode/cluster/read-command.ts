@@ -1,0 +1,97 @@
+import { l10n, type QuickPickItem } from "vscode";
+import { membersOf, valueText } from "../../../cluster/index.ts";
+import { lastIndex, slice, type NodeId } from "../../../raft/index.ts";
+import type { ValueRead } from "../ui/api.ts";
+import { readArgument } from "../ui/arguments.ts";
+import { pickOrType } from "../ui/ask.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { nodeNamed, pickNode, runningNodes } from "../window/node-choice.ts";
+import { notify, type Refused } from "../ui/notifications.ts";
+import { refusedBy } from "../window/perform-action.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+
+/** The names to choose from are taken from this many of the newest entries. */
+const entriesWithNames = 1000;
+
+/** At most this many characters of a value are shown. */
+const shownLength = 200;
+
+/** What the user wants to read. If `name` is null, all values are meant; if `node` is null, the leader. */
+interface Wish {
+  readonly name: string | null;
+  readonly node: NodeId | null;
+}
+
+/** Reads a value from a node. The answer includes everything that was acknowledged before. */
+export async function readValue(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<ValueRead | Refused | undefined> {
+  const wish = await askWish(raw, running);
+  if (wish === undefined) return undefined;
+  const { node, name } = wish;
+  const title = l10n.t("Reading: waiting for a leader to confirm the newest value");
+  const outcome = await withProgressIfLong(title, (signal) =>
+    running.perform({ kind: "read", node, name }, signal),
+  );
+  if (outcome.kind !== "answered" || outcome.answer.kind !== "read") {
+    return refusedBy(outcome, running);
+  }
+  const { index, value } = outcome.answer;
+  const read = { node: outcome.node, name, index, value };
+  notify("information", readText(read, running), []);
+  return read;
+}
+
+/**
+ * Finds out what to read. If the argument names a value but no node, the leader is meant. If it names no
+ * value, the user chooses the value and the node.
+ */
+async function askWish(raw: unknown, running: RunningCluster): Promise<Wish | undefined> {
+  const argument = readArgument(raw);
+  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  if (argument.name !== undefined) return { name: argument.name, node: named };
+  const title =
+    named === null
+      ? l10n.t("Read Value")
+      : l10n.t("Read Value from {0}", running.words.nameOf(named));
+  const choice = await pickOrType<NameItem>({
+    title,
+    placeholder: l10n.t("Which name? Choose one, or type another."),
+    items: [...namesIn(running), { label: l10n.t("All values"), name: null }],
+    typed: (name) => ({ label: name, name }),
+  });
+  if (choice === undefined) return undefined;
+  const { name } = choice;
+  if (named !== null) return { name, node: named };
+  const node = await pickNode({ title, running, among: runningNodes });
+  return node === undefined ? undefined : { name, node };
+}
+
+interface NameItem extends QuickPickItem {
+  readonly name: string | null;
+}
+
+/** The names in the newest committed entries, the newest first. */
+function namesIn({ watch, bundle }: RunningCluster): readonly NameItem[] {
+  const { nodes } = watch.view;
+  const teller = bundle.leaderIn(watch.view) ?? [...nodes.values()][0];
+  if (teller === undefined) return [];
+  const last = Math.min(teller.commitIndex, lastIndex(teller.log));
+  const entries = slice(teller.log, Math.max(1, last - entriesWithNames + 1), last);
+  const names = entries.flatMap((entry) =>
+    entry.kind === "command" ? [...(membersOf(entry.command)?.keys() ?? [])] : [],
+  );
+  return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
+}
+
+function readText({ node, name, index, value }: ValueRead, { words }: RunningCluster): string {
+  const from = words.nameOf(node);
+  if (name !== null && value === null) {
+    return l10n.t("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
+  }
+  const shown = valueText(value ?? "{}", shownLength);
+  return name === null
+    ? l10n.t("The values are {0} (linearizable read at entry {1}, from {2})", shown, index, from)
+    : l10n.t("{0} is {1} (linearizable read at entry {2}, from {3})", name, shown, index, from);
+}

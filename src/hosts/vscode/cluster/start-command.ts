@@ -1,0 +1,348 @@
+import { l10n, workspace, type LogOutputChannel } from "vscode";
+import type { NodeId } from "../../../raft/index.ts";
+import type {
+  FolderContents,
+  FolderProblem,
+  FoundCluster,
+  OpenOptions,
+} from "../../../sources/live/index.ts";
+import type { Started } from "../ui/api.ts";
+import { startArgument, type StartArgument } from "../ui/arguments.ts";
+import { pickOne } from "../ui/ask.ts";
+import { refuseBusy } from "../window/busy.ts";
+import type { ClusterBundle } from "../window/cluster-bundle.ts";
+import { folderFailureText } from "./folder-failure.ts";
+import { closeUnseen, leftTabs } from "./left-tabs.ts";
+import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgress, withProgressIfLong } from "../ui/progress.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { readSettings, type LabFolder } from "../ui/settings.ts";
+import { sizeChoices, sizes, startsAnew } from "../ui/size-choices.ts";
+import { nodesText } from "../ui/nodes-text.ts";
+
+/** VS Code keeps the size that was chosen last under this key, for all workspaces. */
+const rememberedSize = "raftLab.size";
+
+/** Starts a cluster in the lab's folder. Asks for its size and for nothing else. */
+export async function startCluster(
+  raw: unknown,
+  bundle: ClusterBundle,
+  parts: Parts,
+): Promise<Started | Refused | undefined> {
+  if (!workspace.isTrusted) return refuseUntrusted();
+  if (parts.lab.started.kind !== "idle") return refuseBusy(parts);
+  const settings = readSettings(parts.extension);
+  if (settings.kind === "bad") {
+    const argument = settings.setting;
+    const label = l10n.t("Open Settings");
+    return refuse(settings.text, { label, command: "workbench.action.openSettings", argument });
+  }
+  const { folder: usual, preset, extensions, quickElections, snapshotAfter } = settings;
+  const looking = l10n.t("Reading the folder {0}", usual.shown);
+  const argument = startArgument(raw);
+  let contents: FolderContents;
+  let elsewhere: readonly FoundCluster[] = [];
+  try {
+    contents = await withProgressIfLong(looking, () => bundle.inspectFolder(usual.path));
+    // The lab's folder may have another name now, or the user has opened that folder itself.
+    if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
+      elsewhere = await bundle.clustersWithin(settings.workspace);
+    }
+  } catch (error) {
+    return refuseAccess(usual, error, parts.channel);
+  }
+  if (contents.kind === "unusable" && !argument.startAnew) {
+    return refuseFiles(usual, contents.problems, argument, parts.channel);
+  }
+
+  const choice = await chosenSize(argument, contents, elsewhere, usual, parts);
+  if (choice === undefined) return undefined;
+  const { size, startAnew, folder } = choice;
+  if (!sizes.includes(size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
+  await parts.extension.globalState.update(rememberedSize, size);
+
+  const left = parts.panel.isOpen ? [] : leftTabs();
+  const isFirst = parts.lab.explored === undefined;
+  const started = await start(parts, folder, bundle, {
+    size,
+    startAnew,
+    preset,
+    extensions,
+    quickElections,
+    snapshotAfter,
+    folder: folder.path,
+    fileFailed: (node, file, error) => tellOfFile({ node, file, error }, parts),
+    folderLost: (error) => void stopWithout(folder, error, parts),
+    waitsFor: (file) => tellOfWaiting(file, parts.channel),
+    wroteAgain: (file, keptAs) => tellOfWal(file, keptAs, parts.channel),
+  });
+  if (started === undefined || "refused" in started) return started;
+  if (parts.panel.isOpen) await closeUnseen(left);
+  // The first time, the user learns where the tree of the nodes is. Later it would only take room again
+  // that the user has given to something else.
+  if (argument.size === null && isFirst) await parts.nodes.show();
+  return { members: started.cluster.members, folder: folder.path };
+}
+
+async function start(
+  { lab, channel }: Parts,
+  folder: LabFolder,
+  bundle: ClusterBundle,
+  options: Omit<OpenOptions, "listener" | "signal">,
+): Promise<RunningCluster | Refused | undefined> {
+  const title = l10n.t("Starting {0} in {1}", nodesText(options.size), folder.shown);
+  let signal: AbortSignal | undefined;
+  try {
+    return await withProgress(title, async (cancelling, tell) => {
+      // Another cluster may have been started while the user was asked.
+      if (lab.started.kind !== "idle") return refuseBusy({ lab });
+      signal = cancelling;
+      const progress = (share: number): void => tell(progressText(share));
+      return await lab.start({
+        bundle,
+        signal,
+        open: async (listener, closing) => {
+          const opening = { ...options, progress, listener, signal: closing };
+          const cluster = await bundle.openCluster(opening);
+          return { cluster, files: cluster };
+        },
+      });
+    });
+  } catch (error) {
+    if (signal?.aborted === true) return undefined;
+    const { OpenFailure, FolderInUse, FolderLost, FileIsHeld } = bundle;
+    if (error instanceof OpenFailure) {
+      const [first] = error.problems;
+      // The folder itself is a link. Starting anew moves bad files away, but it cannot move the folder.
+      return first?.file === folder.path
+        ? refuseFolder(folder, first)
+        : refuseFiles(folder, error.problems, options, channel);
+    }
+    if (error instanceof FolderInUse) return refuseUsed(folder, error);
+    if (error instanceof FolderLost) return refuse(lostText(folder, error));
+    if (error instanceof FileIsHeld) return refuseHeld(error, channel);
+    return refuseAccess(folder, error, channel);
+  }
+}
+
+function progressText(share: number): string {
+  return share < 1
+    ? l10n.t("{0} % of the saved entries read", Math.round(100 * share))
+    : l10n.t("comparing the other files with what was read");
+}
+
+interface Choice {
+  readonly size: number;
+  readonly startAnew: boolean;
+  readonly folder: LabFolder;
+}
+
+async function chosenSize(
+  { size, startAnew }: StartArgument,
+  contents: FolderContents,
+  elsewhere: readonly FoundCluster[],
+  folder: LabFolder,
+  { extension }: Parts,
+): Promise<Choice | undefined> {
+  if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
+  const items = sizeChoices(contents, folder.shown, startAnew, elsewhere);
+  const remembered = extension.globalState.get<unknown>(rememberedSize) ?? 3;
+  const hasPresent = items.length > sizes.length;
+  const choice = await pickOne({
+    title: l10n.t("Start Raft Cluster"),
+    placeholder: l10n.t("How many nodes?"),
+    items,
+    active: hasPresent ? items[0] : items.find((item) => item.size === remembered),
+  });
+  if (choice === undefined) return undefined;
+  const { elsewhere: found } = choice;
+  return {
+    size: choice.size,
+    startAnew: choice.startAnew,
+    folder: found === undefined ? folder : { path: found.path, shown: found.name },
+  };
+}
+
+function refuseUntrusted(): Refused {
+  const text = l10n.t(
+    "Starting a cluster writes files here and opens sockets on this computer. Trust this workspace first.",
+  );
+  const label = l10n.t("Manage Workspace Trust");
+  return refuse(text, { label, command: "workbench.trust.manage" });
+}
+
+/** Tells the user the first bad file and the reason. The output lists all bad files. */
+function refuseFiles(
+  { shown }: LabFolder,
+  problems: readonly FolderProblem[],
+  { startAnew }: Pick<StartArgument, "startAnew">,
+  channel: LogOutputChannel,
+): Refused {
+  for (const problem of problems) channel.error(problemText(problem));
+  const [first] = problems;
+  const what = first === undefined ? "" : problemText(first);
+  const text =
+    problems.length > 1
+      ? l10n.t(
+          "The files in {0} cannot be used. {1} (And {2} more.)",
+          shown,
+          what,
+          problems.length - 1,
+        )
+      : l10n.t("The files in {0} cannot be used. {1}", shown, what);
+  const anew: Offer = {
+    label: l10n.t("Start Anew"),
+    command: "raftLab.startCluster",
+    argument: { startAnew: true },
+  };
+  // If the files could not be moved away this time, another try would fail, too.
+  return refuse(text, ...(startAnew ? [] : [anew]), offerOutput());
+}
+
+function refuseFolder({ shown }: LabFolder, { reason }: FolderProblem): Refused {
+  const text = l10n.t("The folder {0} cannot be used: {1}.", shown, reason);
+  return refuse(text, offerFolderSetting());
+}
+
+/**
+ * Tells the user why the folder cannot be read or written.
+ *
+ * @throws the error if it is about something else
+ */
+function refuseAccess({ shown }: LabFolder, error: unknown, channel: LogOutputChannel): Refused {
+  const text = folderFailureText(error, shown);
+  if (text === undefined) throw error;
+  channel.error(error instanceof Error ? error : String(error));
+  return refuse(text, offerFolderSetting(), offerOutput());
+}
+
+function offerFolderSetting(): Offer {
+  const argument = "raftLab.folder";
+  return { label: l10n.t("Open Settings"), command: "workbench.action.openSettings", argument };
+}
+
+function problemText({ file, line, reason }: FolderProblem): string {
+  return line === null
+    ? l10n.t("{0}: {1}", file, reason)
+    : l10n.t("{0}, line {1}: {2}", file, line, reason);
+}
+
+function refuseUsed(
+  { shown }: LabFolder,
+  { processId, file, host, isUncertain }: InstanceType<ClusterBundle["FolderInUse"]>,
+): Refused {
+  if (host !== null) {
+    return refuse(
+      l10n.t(
+        "The cluster in {0} runs on another computer or in a container ({1}). Stop it there. If it was switched off, try again in a minute.",
+        shown,
+        host,
+      ),
+    );
+  }
+  if (!isUncertain) {
+    return refuse(
+      l10n.t(
+        "Another window runs the cluster in {0} (process {1}). Stop it there.",
+        shown,
+        processId,
+      ),
+    );
+  }
+  return refuse(
+    l10n.t(
+      "Another window runs the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
+      shown,
+      processId,
+      file,
+    ),
+  );
+}
+
+/** No file was moved: see `moveToEarlier`. */
+function refuseHeld(
+  error: InstanceType<ClusterBundle["FileIsHeld"]>,
+  channel: LogOutputChannel,
+): Refused {
+  channel.error(error);
+  const text = l10n.t(
+    "Another program keeps {0} open, so it cannot be replaced. Close that program, then try again.",
+    error.file,
+  );
+  return refuse(text, offerOutput());
+}
+
+/** Two clusters that write to one folder would damage its files, so this one ends. */
+async function stopWithout(
+  folder: LabFolder,
+  error: InstanceType<ClusterBundle["FolderLost"]>,
+  { lab, channel }: Parts,
+): Promise<void> {
+  const text = lostText(folder, error);
+  channel.error(text);
+  // Start Raft Cluster finds the folder under its new name.
+  const again: Offer = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" };
+  notify("error", text, error.loss.kind === "moved" ? [again] : [offerOutput()]);
+  await lab.stopStarted();
+}
+
+function lostText(
+  { shown }: LabFolder,
+  { loss }: InstanceType<ClusterBundle["FolderLost"]>,
+): string {
+  if (loss.kind === "moved") {
+    return l10n.t(
+      "The folder {0} was moved, renamed or deleted, so its cluster has been stopped.",
+      shown,
+    );
+  }
+  return loss.host === null
+    ? l10n.t("The cluster in {0} was started elsewhere, so it has been stopped here.", shown)
+    : l10n.t(
+        "The cluster in {0} was started on {1}, so it has been stopped here.",
+        shown,
+        loss.host,
+      );
+}
+
+function tellOfWaiting(file: string, channel: LogOutputChannel): void {
+  const text = l10n.t(
+    "Another program keeps {0} open. Raft Lab tries to replace it for a minute.",
+    file,
+  );
+  channel.warn(text);
+  notify("warning", text, [offerOutput()]);
+}
+
+function tellOfWal(file: string, keptAs: string | null, channel: LogOutputChannel): void {
+  const text =
+    keptAs === null
+      ? l10n.t("{0} was deleted while its node runs. The node has written it again.", file)
+      : l10n.t(
+          "{0} was changed by another program while its node runs. The node has written it again; the other version is kept as {1}.",
+          file,
+          keptAs,
+        );
+  channel.warn(text);
+  notify("warning", text, [offerOutput()]);
+}
+
+interface FailedFile {
+  readonly node: NodeId;
+  readonly file: string;
+  readonly error: unknown;
+}
+
+/**
+ * Tells the user that a file can no longer be written. The node runs on, because it does not need this
+ * file.
+ */
+function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: Parts): void {
+  // While the cluster is being opened, the names of its nodes are not known here yet.
+  const name = lab.latestStarted?.words.nameOf(node) ?? node.replace("n", "node");
+  const reason = error instanceof Error ? error.message : String(error);
+  const text = l10n.t("{0} can no longer write {1}: {2}", name, file, reason);
+  channel.error(text);
+  notify("warning", text, [offerOutput()]);
+}

@@ -1,0 +1,214 @@
+import { InputBoxValidationSeverity, l10n, ThemeIcon } from "vscode";
+import { valueText } from "../../../cluster/index.ts";
+import { unreachable, type NodeId } from "../../../raft/index.ts";
+import { answerText, refusalText } from "../../../views/presenter/index.ts";
+import type { Stored } from "../ui/api.ts";
+import { nodeArgument, submitArgument } from "../ui/arguments.ts";
+import { askText, type Judgement } from "../ui/ask.ts";
+import type { ClusterBundle } from "../window/cluster-bundle.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { crashedNodes, runningNodes, nodeNamed, pickNode } from "../window/node-choice.ts";
+import { refuse, sayDone, type Offer, type Refused } from "../ui/notifications.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import type { Submitted } from "./submit.ts";
+
+/** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
+const patienceMillis = 10_000;
+
+/** Submits an entry to the given node, or else to the leader. */
+export async function submitEntry(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<Stored | Refused | undefined> {
+  const argument = submitArgument(raw);
+  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  if (argument.text === null && ![...running.watch.view.nodes.values()].some(runningNodes)) {
+    return refuse(l10n.t("No node is running. Restart one first."), ...restarting(running));
+  }
+  const wish =
+    argument.text === null ? await askEntry(named, running) : { node: named, text: argument.text };
+  if (wish === undefined) return undefined;
+  const { node, text } = wish;
+
+  const { commandOf, submit } = running.bundle;
+  const read = commandOf(text);
+  if (read.kind !== "command") return refuse(problemText(read));
+  const title = l10n.t("Submitting an entry: waiting for a leader and a majority of the nodes");
+  const submitted = await withProgressIfLong(title, (signal) =>
+    submit(running, { node, command: read.command, signal, patienceMillis }),
+  );
+  const stored = answer(submitted, text, running);
+  if (stored !== undefined && "index" in stored) {
+    const said = l10n.t("Entry {0} is committed in term {1}.", stored.index, stored.term);
+    sayDone(said);
+  }
+  return stored;
+}
+
+/** Submits an entry to the node that was chosen in the tree. */
+export async function submitEntryToNode(
+  raw: unknown,
+  running: RunningCluster,
+): Promise<Stored | Refused | undefined> {
+  const named = nodeArgument(raw);
+  const node =
+    named === null
+      ? await pickNode({ title: l10n.t("Submit Entry to Node"), running, among: runningNodes })
+      : nodeNamed(named, running);
+  if (node === undefined) return undefined;
+  const wish = await askEntry(node, running);
+  return wish && submitEntry(wish, running);
+}
+
+/** Asks the user for an entry. With a button, they can choose the node that gets it. */
+async function askEntry(
+  node: NodeId | null,
+  running: RunningCluster,
+): Promise<{ readonly node: NodeId | null; readonly text: string } | undefined> {
+  let [to, value] = [node, ""];
+  for (;;) {
+    const given = await askText({
+      title: titleOf(to, running),
+      prompt: l10n.t("An entry gives a value to a name: x=1, city=Bern or list=[1, 2]."),
+      placeholder: "x=1",
+      value,
+      judge: (text) => judgementOf(text, running.bundle),
+      button: {
+        iconPath: new ThemeIcon("server"),
+        tooltip: l10n.t("Give It to a Chosen Node"),
+      },
+    });
+    if (given === undefined) return undefined;
+    value = given.text;
+    if (given.kind === "text") return { node: to, text: value };
+    const title = l10n.t("Submit Entry to Node");
+    to = (await pickNode({ title, running, among: runningNodes })) ?? to;
+  }
+}
+
+function titleOf(node: NodeId | null, { words }: RunningCluster): string {
+  return node === null
+    ? l10n.t("Submit Entry to the Leader")
+    : l10n.t("Submit Entry to {0}", words.nameOf(node));
+}
+
+/** Shows what would be stored, while the user types. */
+function judgementOf(text: string, { commandOf }: ClusterBundle): Judgement {
+  const read = commandOf(text);
+  switch (read.kind) {
+    case "command": {
+      const message = l10n.t("Stored as {0}", valueText(read.command, 200));
+      return {
+        isAcceptable: true,
+        message: { message, severity: InputBoxValidationSeverity.Info },
+      };
+    }
+    case "empty":
+      return { isAcceptable: false, message: undefined, refusal: problemText(read) };
+    case "tooLong":
+    case "tooDeep": {
+      const message = problemText(read);
+      return {
+        isAcceptable: false,
+        message: { message, severity: InputBoxValidationSeverity.Error },
+      };
+    }
+    default:
+      return unreachable(read);
+  }
+}
+
+type NoCommand = Exclude<ReturnType<ClusterBundle["commandOf"]>, { readonly kind: "command" }>;
+
+function problemText(problem: NoCommand): string {
+  switch (problem.kind) {
+    case "empty":
+      return l10n.t("An entry needs a text, such as x=1.");
+    case "tooLong":
+      return l10n.t("The entry is too long: at most {0} characters.", problem.limit);
+    case "tooDeep":
+      return l10n.t("The value is nested too deeply.");
+    default:
+      return unreachable(problem);
+  }
+}
+
+/** Tells the user how the submission of `text` has ended, and makes the answer for programs. */
+function answer(
+  submitted: Submitted,
+  text: string,
+  running: RunningCluster,
+): Stored | Refused | undefined {
+  const { words } = running;
+  switch (submitted.kind) {
+    case "committed": {
+      const { node, index, term } = submitted;
+      return { node, index, term };
+    }
+    case "cancelled":
+      return undefined;
+    case "notLeader": {
+      const { node, leaderId } = submitted;
+      if (leaderId === null) {
+        const toLeader = submitAgain(l10n.t("Submit to the Leader"), { text });
+        return refuse(
+          l10n.t("{0} does not lead, and does not know who does.", words.nameOf(node)),
+          toLeader,
+        );
+      }
+      const label = l10n.t("Submit to {0}", words.nameOf(leaderId));
+      const said = l10n.t(
+        "{0} does not lead; {1} does.",
+        words.nameOf(node),
+        words.nameOf(leaderId),
+      );
+      return refuse(said, submitAgain(label, { text, node: leaderId }));
+    }
+    case "busy":
+      return refuse(answerText(submitted, words), submitAgain(l10n.t("Submit Again"), { text }));
+    case "unanswered":
+      return refuse(
+        l10n.t(
+          "{0} stopped before it could answer, and no other node leads yet. The entry may still be committed later, or never. Look at the logs before you submit it again.",
+          words.nameOf(submitted.node),
+        ),
+        { label: l10n.t("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
+      );
+    case "nothingYet":
+      return refuse(
+        l10n.t(
+          "The entry is not committed yet. It will be once a majority of the nodes has stored it, unless another leader's entry takes its place.",
+        ),
+      );
+    case "stopped":
+      return refuse(
+        l10n.t(
+          "The cluster was stopped before the entry was committed. It may still be committed when the cluster is started again, or never.",
+        ),
+      );
+    case "noLeaderWhilePaused":
+      return refuse(
+        l10n.t("No node leads, and none will be elected while the cluster is paused."),
+        { label: l10n.t("Resume"), command: "raftLab.resumeCluster" },
+      );
+    case "noLeader":
+      return refuse(refusalText(submitted, words), ...restarting(running));
+    case "refused":
+      return refuse(refusalText(submitted.reason, words));
+    default:
+      return unreachable(submitted);
+  }
+}
+
+/** Offers to restart a node, if one is down. */
+function restarting({ watch }: RunningCluster): readonly Offer[] {
+  const isOneDown = [...watch.view.nodes.values()].some(crashedNodes);
+  return isOneDown ? [{ label: l10n.t("Restart Node"), command: "raftLab.restartNode" }] : [];
+}
+
+function submitAgain(
+  label: string,
+  argument: { readonly text: string; readonly node?: NodeId },
+): Offer {
+  return { label, command: "raftLab.submitEntry", argument };
+}

@@ -1,0 +1,251 @@
+import {
+  afterAnswer,
+  type Action,
+  type ClientAnswer,
+  type ClientSession,
+  type ClientSessions,
+} from "../../../cluster/index.ts";
+import {
+  InvariantViolation,
+  unreachable,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../../raft/index.ts";
+import type { Outcome, Watch } from "../../../run/index.ts";
+import { leaderIn, type Refusal } from "../../../trace/index.ts";
+
+/** The part of a running cluster that a submission needs. */
+export interface SubmitTarget {
+  readonly watch: Watch;
+  readonly sessions: ClientSessions;
+  perform(action: Action, signal: AbortSignal): Promise<Outcome>;
+}
+
+export interface Submission {
+  /** The node that gets the command; null for the leader. */
+  readonly node: NodeId | null;
+  readonly command: string;
+  /** Cancels the submission. */
+  readonly signal: AbortSignal;
+  /** If there is no leader, the submission waits this long for one. */
+  readonly patienceMillis: number;
+}
+
+/** The outcome of a submission. */
+export type Submitted =
+  | {
+      readonly kind: "committed";
+      readonly node: NodeId;
+      readonly index: LogIndex;
+      readonly term: Term;
+    }
+  /** The given node does not lead. */
+  | { readonly kind: "notLeader"; readonly node: NodeId; readonly leaderId: NodeId | null }
+  /** The leader takes no more commands for now. */
+  | { readonly kind: "busy" }
+  /**
+   * A node got the command and stopped, and no other node has led since. The command may still be
+   * committed, or never.
+   */
+  | { readonly kind: "unanswered"; readonly node: NodeId }
+  /** The cluster was stopped after a node had got the command. It may still be committed, or never. */
+  | { readonly kind: "stopped" }
+  /** The submission was cancelled after a node had got the command. It may still be committed. */
+  | { readonly kind: "nothingYet" }
+  /** The submission was cancelled before a node got the command. */
+  | { readonly kind: "cancelled" }
+  /** No leader was elected within `patienceMillis`. */
+  | { readonly kind: "noLeader" }
+  /** There is no leader, and none can be elected while the cluster is paused. */
+  | { readonly kind: "noLeaderWhilePaused" }
+  | { readonly kind: "refused"; readonly reason: Refusal };
+
+/** The pause before the next try, if the node that was asked no longer leads. */
+const lookAgainMillis = 100;
+
+/**
+ * Submits a command until it is committed. If its leader stops, steps down or is cut off from the others,
+ * the next leader gets the command. The client's session makes sure that it is stored only once (§8,
+ * dissertation §6.3). If a given node does not lead, the submission ends and says so.
+ */
+export async function submit(target: SubmitTarget, submission: Submission): Promise<Submitted> {
+  const client = new Client(target, submission);
+  try {
+    return await client.submit();
+  } finally {
+    client.end();
+  }
+}
+
+/** A client with one command. */
+class Client {
+  readonly #target: SubmitTarget;
+  readonly #submission: Submission;
+  #session: ClientSession;
+  /** The node that gets the command next; null for the leader. */
+  #node: NodeId | null;
+  /**
+   * Set when a node has got the command and has not answered. The submission ends with this if nothing more
+   * becomes known.
+   */
+  #doubt: Submitted | undefined;
+  /** The time at which the wait for a leader ends, on the clock of `performance.now`. */
+  #patienceEnd: number;
+
+  constructor(target: SubmitTarget, submission: Submission) {
+    this.#target = target;
+    this.#submission = submission;
+    this.#session = target.sessions.begin();
+    this.#node = submission.node;
+    this.#patienceEnd = this.#newPatienceEnd();
+  }
+
+  end(): void {
+    this.#target.sessions.end(this.#session);
+  }
+
+  async submit(): Promise<Submitted> {
+    const { watch } = this.#target;
+    for (;;) {
+      const obstacle = this.#node === null ? await this.#withoutLeader() : undefined;
+      if (obstacle !== undefined) return this.#doubt ?? obstacle;
+      if (watch.isEnded) return this.#doubt ?? { kind: "refused", reason: { kind: "stopped" } };
+      const end = await this.#after(await this.#ask());
+      if (end !== undefined) return end;
+    }
+  }
+
+  /** Submits the command once. Stops waiting for a silent leader when another node leads. */
+  async #ask(): Promise<Outcome> {
+    const { watch } = this.#target;
+    const { command, signal } = this.#submission;
+    const node = this.#node;
+    const asked = leaderIn(watch.view)?.id;
+    const action = { kind: "submit", node, command, session: this.#session } as const;
+    return await stoppable(signal, async (waiting, stop) => {
+      const forget = watch.onLeader((leader) => {
+        if (node === null && leader !== undefined && leader !== asked) stop();
+      });
+      try {
+        return await this.#target.perform(action, waiting);
+      } finally {
+        forget();
+      }
+    });
+  }
+
+  /** The outcome of the submission; undefined if the command must be submitted again. */
+  async #after(outcome: Outcome): Promise<Submitted | undefined> {
+    switch (outcome.kind) {
+      case "unanswered":
+      case "nothingYet":
+        if (this.#submission.signal.aborted) return outcome;
+        this.#doubt = outcome;
+        this.#node = null;
+        // First another leader must be elected, so the wait begins anew.
+        this.#patienceEnd = this.#newPatienceEnd();
+        return undefined;
+      case "answered":
+        return await this.#afterAnswer(outcome.answer, outcome.node);
+      case "refused":
+        return await this.#afterAnswer(outcome, "");
+      case "stopped":
+        return outcome;
+      case "done":
+      case "failed":
+      case "notTransferred":
+      case "membersNotChanged":
+        throw new InvariantViolation("a submission is answered, refused or left unanswered");
+      default:
+        return unreachable(outcome);
+    }
+  }
+
+  async #afterAnswer(answer: ClientAnswer, node: NodeId): Promise<Submitted | undefined> {
+    if (answer.kind === "committed") return { ...answer, node };
+    const next = afterAnswer(answer, this.#doubt !== undefined);
+    if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
+    if (answer.kind === "superseded") this.#patienceEnd = this.#newPatienceEnd();
+    if (answer.kind === "notLeader" && this.#node !== null) return { ...answer, node };
+    if (next.kind === "end" || this.#isImpatient) return this.#doubt ?? submitted(answer);
+    if (next.kind === "again") await this.#patiently((signal) => pause(lookAgainMillis, signal));
+    return undefined;
+  }
+
+  /** Waits for a leader. Answers why there is none. */
+  async #withoutLeader(): Promise<Submitted | undefined> {
+    const { watch } = this.#target;
+    if (leaderIn(watch.view) === undefined) {
+      if (watch.view.paused) return { kind: "noLeaderWhilePaused" };
+      await this.#patiently((signal) =>
+        watch.until((view) => leaderIn(view) !== undefined, signal),
+      );
+    }
+    if (watch.isEnded) return { kind: "refused", reason: { kind: "stopped" } };
+    if (this.#submission.signal.aborted) return { kind: "cancelled" };
+    return this.#isImpatient ? { kind: "noLeader" } : undefined;
+  }
+
+  get #isImpatient(): boolean {
+    return this.#submission.signal.aborted || performance.now() >= this.#patienceEnd;
+  }
+
+  /** If the cluster's time passes more slowly, an election takes longer, and the wait must be longer, too. */
+  #newPatienceEnd(): number {
+    const { speed } = this.#target.watch.view;
+    return performance.now() + this.#submission.patienceMillis / Math.min(1, speed);
+  }
+
+  /** Waits until the patience ends at most. Most submissions need no wait, and so no timer. */
+  async #patiently(wait: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    await stoppable(this.#submission.signal, async (signal, stop) => {
+      const timer = setTimeout(() => {
+        // A timer can be a little early on this clock.
+        this.#patienceEnd = Math.min(this.#patienceEnd, performance.now());
+        stop();
+      }, this.#patienceEnd - performance.now());
+      await wait(signal);
+      clearTimeout(timer);
+    });
+  }
+}
+
+/**
+ * Waits with a signal that aborts when `signal` does, or when `stop` is called. AbortSignal.any would do
+ * the same, but it leaves weak references behind. After thousands of submissions, they hold up the process
+ * for 100 ms at each major garbage collection.
+ */
+async function stoppable<T>(
+  signal: AbortSignal,
+  wait: (waiting: AbortSignal, stop: () => void) => Promise<T>,
+): Promise<T> {
+  const stopping = new AbortController();
+  const stop = () => stopping.abort();
+  if (signal.aborted) stop();
+  signal.addEventListener("abort", stop);
+  try {
+    return await wait(stopping.signal, stop);
+  } finally {
+    signal.removeEventListener("abort", stop);
+  }
+}
+
+/** The outcome if no node has taken the command and no other node is tried. */
+function submitted(answer: Exclude<ClientAnswer, { kind: "committed" }>): Submitted {
+  if (answer.kind === "refused" || answer.kind === "busy") return answer;
+  return { kind: "noLeader" };
+}
+
+function pause(millis: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const timer = setTimeout(end, millis);
+    signal.addEventListener("abort", end);
+    if (signal.aborted) end();
+  });
+}

@@ -1,0 +1,104 @@
+import { InputBoxValidationSeverity, l10n, type QuickPickItem } from "vscode";
+import { longestDelay } from "../../../cluster/index.ts";
+import { paperTiming } from "../../../raft/index.ts";
+import { refusalText } from "../../../views/presenter/index.ts";
+import { askText, pickOne, type Judgement } from "../ui/ask.ts";
+import type { Trouble } from "./fault-arguments.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+
+interface TroubleItem extends QuickPickItem {
+  /** Null for the item with which the user types another delay and loss. */
+  readonly trouble: Trouble | null;
+}
+
+const none = { min: 0, max: 0 };
+
+/**
+ * Lets the user choose how late messages arrive and how many are lost. The delays to choose from depend on
+ * the timing of the cluster.
+ */
+export async function chosenTrouble(
+  title: string,
+  running: RunningCluster,
+): Promise<Trouble | undefined> {
+  const { exploration } = running;
+  const { timing } = exploration.moment(exploration.count);
+  const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
+  const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
+  const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
+  const later = ({ min, max }: Trouble["delay"]) => l10n.t("{0} to {1} ms later", min, max);
+  const items: readonly TroubleItem[] = [
+    { label: l10n.t("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
+    {
+      label: l10n.t("Too slow for elections"),
+      description: later(verySlow),
+      trouble: { delay: verySlow, loss: 0 },
+    },
+    {
+      label: l10n.t("Lossy"),
+      description: l10n.t("1 of 5 messages is lost"),
+      trouble: { delay: none, loss: 0.2 },
+    },
+    {
+      label: l10n.t("Very lossy"),
+      description: l10n.t("every second message is lost"),
+      trouble: { delay: none, loss: 0.5 },
+    },
+    {
+      label: l10n.t("As usual again"),
+      description: l10n.t("no delay and no loss"),
+      trouble: { delay: none, loss: 0 },
+    },
+    { label: l10n.t("Other Delay and Loss…"), trouble: null },
+  ];
+  const placeholder = l10n.t("What should happen to messages on this way from now on?");
+  const choice = await pickOne({ title, placeholder, items, active: items[0] });
+  return choice?.trouble === null ? askTrouble(title, running) : choice?.trouble;
+}
+
+async function askTrouble(title: string, running: RunningCluster): Promise<Trouble | undefined> {
+  const delay = await askText({
+    title,
+    prompt: l10n.t("The extra delay of messages in ms: one number, or a lower and an upper end."),
+    placeholder: "200-800",
+    value: "",
+    judge: (text) => {
+      const reason = { kind: "badDelay", longest: longestDelay } as const;
+      return judgementOf(text, delayIn(text) !== undefined, refusalText(reason, running.words));
+    },
+    button: null,
+  });
+  const longer = delay && delayIn(delay.text);
+  if (longer === undefined) return undefined;
+  const loss = await askText({
+    title,
+    prompt: l10n.t("How many of 100 messages are lost."),
+    placeholder: "20",
+    value: "0",
+    judge: (text) =>
+      judgementOf(text, lossIn(text) !== undefined, l10n.t("The number must be from 0 to 100.")),
+    button: null,
+  });
+  const lost = loss && lossIn(loss.text);
+  return lost === undefined ? undefined : { delay: longer, loss: lost };
+}
+
+function judgementOf(text: string, isAcceptable: boolean, message: string): Judgement {
+  if (isAcceptable || text.trim() === "") return { isAcceptable, message: undefined };
+  return { isAcceptable, message: { message, severity: InputBoxValidationSeverity.Error } };
+}
+
+/** Reads `200` or `200-800`; undefined for any other text. */
+export function delayIn(text: string): Trouble["delay"] | undefined {
+  const [, least, most = least] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
+  if (least === undefined || most === undefined) return undefined;
+  const delay = { min: Number(least), max: Number(most) };
+  return delay.min <= delay.max && delay.max <= longestDelay ? delay : undefined;
+}
+
+/** Reads a number in per cent, and answers the share of messages that are lost, from 0 to 1. */
+export function lossIn(text: string): number | undefined {
+  const [, digits] = /^(\d{1,3}) ?%?$/.exec(text.trim()) ?? [];
+  const loss = Number(digits) / 100;
+  return loss >= 0 && loss <= 1 ? loss : undefined;
+}

@@ -1,0 +1,31 @@
+import { l10n, type LogOutputChannel } from "vscode";
+import { checks, type Finding } from "../../../rules/checks/index.ts";
+import { eventText, inNames, type Words } from "../../../views/presenter/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { timeText } from "../../../views/wording/index.ts";
+
+/**
+ * Writes a finding to the output, with a line for each event that proves it, and with what the broken rule
+ * leads to.
+ */
+export function writeFinding(channel: ErrorOutput, finding: Finding, words: Words): void {
+  const { check, text, because, at } = finding;
+  const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
+  const told = inNames(text, words);
+  const head = l10n.t("Finding ({0}): {1} The events that prove it:", check, told);
+  channel.error(`${head}${proof}${consequenceOf(check)}`);
+}
+
+function consequenceOf(check: string): string {
+  const broken = checks.find(({ id }) => id === check);
+  if (broken === undefined) return "";
+  return `\n    ${l10n.t("What it leads to ({0}): {1}", broken.section, broken.otherwise)}`;
+}
+
+/** The part of the output that takes errors. */
+type ErrorOutput = Pick<LogOutputChannel, "error">;
+
+function proofText(event: TraceEvent, words: Words): string {
+  const time = timeText(event.time);
+  return l10n.t("event {0}, at {1}: {2}", event.seq, time, eventText(event, words));
+}

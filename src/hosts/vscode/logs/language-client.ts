@@ -1,0 +1,144 @@
+import { l10n, workspace } from "vscode";
+import type { Disposable, ExtensionContext, LogOutputChannel, TextDocument } from "vscode";
+import type { FolderChecked } from "../../../sources/files/index.ts";
+import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
+import { notify, offerOutput } from "../ui/notifications.ts";
+
+/**
+ * The documents that the language server reads. Documents of other schemes, as in a diff, have the same
+ * file names but are only copies.
+ */
+const documents = ["file", "untitled", "vscode-vfs"].flatMap((scheme) => [
+  { scheme, language: "raft-log" },
+  { scheme, language: "raft-account" },
+  { scheme, language: "raft-output" },
+  { scheme, language: "raft-scenario" },
+  { scheme, language: "jsonc", pattern: "**/raft-lines.json" },
+  { scheme, language: "json", pattern: "**/*.{storage,state_machine}" },
+]);
+
+/** The longest time that VS Code must wait for the server when it ends. */
+const patienceMillis = 400;
+
+/** The pause before a server that has crashed too often is started again. */
+const pauseMillis = 60_000;
+
+/**
+ * Starts the language server, which reads the files of nodes. Its bundle is only loaded when the first such
+ * file is opened, so users who open none pay nothing.
+ */
+export class LanguageClient implements Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #channel: LogOutputChannel;
+  readonly #opening: Disposable;
+  readonly #load: (options: ServerOptions) => Promise<LanguageServer>;
+  #server: Promise<LanguageServer> | undefined;
+  #pause: NodeJS.Timeout | undefined;
+  #isClosed = false;
+  /** True if the user has been told that the server crashes again and again. */
+  #isTold = false;
+
+  constructor(extension: ExtensionContext, channel: LogOutputChannel, load = loadServer) {
+    this.#extension = extension;
+    this.#channel = channel;
+    this.#load = load;
+    this.#opening = workspace.onDidOpenTextDocument((document) => this.#see(document));
+    this.#seeAll();
+  }
+
+  /** Resolves when the server is ready. */
+  async started(): Promise<void> {
+    await this.#start();
+  }
+
+  /** Judges the files of this folder and shows what is found. */
+  async checkFolder(uri: string): Promise<FolderChecked> {
+    const server = await this.#start();
+    return server.checkFolder(uri);
+  }
+
+  /** Ends the server, if there is one, and starts another. */
+  async restart(): Promise<void> {
+    const old = this.#server;
+    this.#server = undefined;
+    this.#isTold = false;
+    await old?.then((server) => server.stop(patienceMillis)).catch(() => {});
+    await this.#start();
+  }
+
+  /** Ends the server. */
+  async close(): Promise<void> {
+    this.dispose();
+    const stopped = this.#server?.then((server) => server.stop(patienceMillis)).catch(() => {});
+    // A server that does not answer in time ends by itself after VS Code has ended.
+    const patience = new Promise((resolve) => setTimeout(resolve, patienceMillis));
+    if (stopped !== undefined) await Promise.race([stopped, patience]);
+  }
+
+  dispose(): void {
+    this.#isClosed = true;
+    clearTimeout(this.#pause);
+    this.#opening.dispose();
+  }
+
+  #seeAll(): void {
+    for (const document of workspace.textDocuments) this.#see(document);
+  }
+
+  #see(document: TextDocument): void {
+    if (this.#server !== undefined || !isOurs(document)) return;
+    // `#start` has written the error to the output. No notification: the user opened a file and did not ask
+    // for a server.
+    this.#start().catch(() => {});
+  }
+
+  #start(): Promise<LanguageServer> {
+    clearTimeout(this.#pause);
+    if (this.#server !== undefined) return this.#server;
+    const server = this.#load({
+      extension: this.#extension,
+      channel: this.#channel,
+      documents,
+      onGone: () => {
+        if (this.#server === server) this.#startLater();
+      },
+    }).catch((error: unknown) => {
+      if (this.#server === server) this.#server = undefined;
+      this.#channel.error(error instanceof Error ? error : String(error));
+      throw error;
+    });
+    this.#server = server;
+    return server;
+  }
+
+  /**
+   * Starts a new server when the next file is opened. For files that are open already, it starts one after
+   * a pause.
+   */
+  #startLater(): void {
+    if (this.#isClosed) return;
+    this.#server = undefined;
+    this.#pause = setTimeout(() => this.#seeAll(), pauseMillis);
+    const text = l10n.t(
+      "The language server of Raft Lab crashed five times in a row. Until it starts again, in a minute, the files of nodes are not checked.",
+    );
+    this.#channel.warn(text);
+    if (this.#isTold) return;
+    this.#isTold = true;
+    const now = { label: l10n.t("Start Now"), command: "raftLab.restartLanguageServer" } as const;
+    notify("warning", text, [now, offerOutput()]);
+  }
+}
+
+async function loadServer(options: ServerOptions): Promise<LanguageServer> {
+  return (await import("./node/language-client-entry.ts")).startLanguageServer(options);
+}
+
+function isOurs({ languageId, fileName, uri }: TextDocument): boolean {
+  return documents.some(
+    ({ scheme, language, pattern }) =>
+      scheme === uri.scheme &&
+      language === languageId &&
+      (pattern === undefined || /(?:\.storage|\.state_machine|raft-lines\.json)$/.test(fileName)),
+  );
+}

@@ -1,0 +1,114 @@
+import {
+  Disposable,
+  Range,
+  TextEditorRevealType,
+  TextEditorSelectionChangeKind,
+  ThemeColor,
+  window,
+  type TextEditor,
+  type Uri,
+} from "vscode";
+import type { LoggedRun } from "../../../sources/files/index.ts";
+import type { ClusterPanel, Explored } from "../window/panel.ts";
+
+/**
+ * Connects the panel with the lines of the logs that it plays. The line of the moment on the panel is
+ * marked. If the user clicks a line or moves the cursor to it, the panel shows its moment. This ends when
+ * the panel shows another run.
+ */
+export class LinesOfRun implements Disposable {
+  readonly #panel: ClusterPanel;
+  readonly #explored: Explored;
+  readonly #run: LoggedRun;
+  /** The URIs of the logs, by the names of the files. */
+  readonly #uris: ReadonlyMap<string, Uri>;
+  readonly #marking = window.createTextEditorDecorationType({
+    isWholeLine: true,
+    backgroundColor: new ThemeColor("editor.stackFrameHighlightBackground"),
+    overviewRulerColor: new ThemeColor("editor.stackFrameHighlightBackground"),
+  });
+  readonly #watching: Disposable;
+  #seq = -1;
+
+  /** Connects the lines with the panel until it shows another run. */
+  static follow(
+    panel: ClusterPanel,
+    explored: Explored,
+    run: LoggedRun,
+    uris: ReadonlyMap<string, Uri>,
+  ): Disposable {
+    return new LinesOfRun(panel, explored, run, uris);
+  }
+
+  private constructor(
+    panel: ClusterPanel,
+    explored: Explored,
+    run: LoggedRun,
+    uris: ReadonlyMap<string, Uri>,
+  ) {
+    this.#panel = panel;
+    this.#explored = explored;
+    this.#run = run;
+    this.#uris = uris;
+    this.#watching = Disposable.from(
+      this.#marking,
+      panel.onDidChange(() => this.#follow()),
+      window.onDidChangeVisibleTextEditors(() => this.#mark(false)),
+      window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
+        // Only a click or a key of the user shows another moment. Commands move the cursor, too.
+        const isByHand =
+          kind === TextEditorSelectionChangeKind.Mouse ||
+          kind === TextEditorSelectionChangeKind.Keyboard;
+        if (isByHand) this.#travelTo(textEditor);
+      }),
+    );
+  }
+
+  dispose(): void {
+    this.#watching.dispose();
+  }
+
+  #follow(): void {
+    if (this.#panel.explored !== this.#explored) return this.dispose();
+    const seq = this.#panel.session?.seq ?? -1;
+    if (seq === this.#seq) return;
+    this.#seq = seq;
+    this.#mark(true);
+  }
+
+  #mark(isMoved: boolean): void {
+    const statement = this.#run.lines.slice(0, this.#seq).findLast((each) => each !== undefined);
+    for (const editor of window.visibleTextEditors) {
+      const file = this.#fileIn(editor);
+      if (file === undefined) continue;
+      if (statement === undefined || statement.log.file !== file) {
+        editor.setDecorations(this.#marking, []);
+        continue;
+      }
+      const range = new Range(statement.line, 0, statement.line, 0);
+      editor.setDecorations(this.#marking, [range]);
+      const isOutOfSight = !editor.visibleRanges.some((each) => each.contains(range));
+      if (isMoved && isOutOfSight) editor.revealRange(range, TextEditorRevealType.InCenter);
+    }
+  }
+
+  #travelTo(editor: TextEditor): void {
+    const file = this.#fileIn(editor);
+    if (file === undefined || this.#panel.explored !== this.#explored) return;
+    const { line } = editor.selection.active;
+    const isThere = (statement: LoggedRun["lines"][number]) =>
+      statement !== undefined && statement.log.file === file && statement.line === line;
+    const seq = this.#run.lines.findLastIndex(isThere);
+    if (seq === -1 || seq + 1 === this.#seq) return;
+    this.#seq = seq + 1;
+    this.#panel.session?.seek(seq + 1);
+    this.#mark(false);
+    this.#panel.refresh();
+  }
+
+  #fileIn({ document }: TextEditor): string | undefined {
+    const uri = document.uri.toString();
+    for (const [file, each] of this.#uris) if (each.toString() === uri) return file;
+    return undefined;
+  }
+}

@@ -1,0 +1,87 @@
+import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
+import type { LogsChecked, SameEntry } from "../ui/api.ts";
+import { uriArgument } from "../ui/arguments.ts";
+import { notify, refuse, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+
+/** Checks the files of nodes in the given folder, or in one that the user chooses. */
+export async function checkLogs(
+  raw: unknown,
+  { language }: Parts,
+): Promise<LogsChecked | Refused | undefined> {
+  const folder = await folderOf(raw);
+  if (folder === undefined) return undefined;
+  if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be checked."));
+  const name = workspace.asRelativePath(folder);
+  const title = l10n.t("Checking the files of nodes in {0}", name);
+  const checked = await withProgressIfLong(title, () => language.checkFolder(folder.toString()));
+  const { files, errors, warnings } = checked;
+  if (files === 0) return refuse(l10n.t("There are no files of nodes in {0}.", name));
+  const text = l10n.t(
+    "{0}: files: {1}, errors: {2}, warnings: {3}.",
+    name,
+    files,
+    errors,
+    warnings,
+  );
+  if (errors + warnings > 0) {
+    await commands.executeCommand("workbench.actions.view.problems");
+    notify("warning", text, []);
+  } else notify("information", text, []);
+  return { folder: folder.fsPath, ...checked };
+}
+
+/** Takes the entry at the cursor, and shows the same entry in the log of the next node. */
+export async function goToSameEntry(
+  _raw: unknown,
+  { language }: Parts,
+): Promise<SameEntry | Refused> {
+  const editor = window.activeTextEditor;
+  if (editor === undefined) return refuse(l10n.t("Open the log of a node first."));
+  await language.started();
+  const { document, selection } = editor;
+  const found: unknown = await commands.executeCommand(
+    "vscode.executeDefinitionProvider",
+    document.uri,
+    selection.active,
+  );
+  const place = Array.isArray(found) ? found.find((each) => each instanceof Location) : undefined;
+  if (place === undefined) return refuse(l10n.t("No other node has this entry in its log."));
+  const { uri, range } = place;
+  await window.showTextDocument(uri, { selection: range });
+  return { file: uri.fsPath, line: range.start.line + 1 };
+}
+
+/** Treats the given document, or the one in front, as the log of a node, whatever its name. */
+export async function treatAsRaftLog(raw: unknown, { detection }: Parts): Promise<void | Refused> {
+  const uri = uriArgument(raw);
+  const document =
+    uri === null
+      ? window.activeTextEditor?.document
+      : await workspace.openTextDocument(Uri.parse(uri));
+  if (document === undefined) return refuse(l10n.t("Open the log of a node first."));
+  await detection.treat(document);
+}
+
+/** The given folder, the folder of the given file, or a folder that the user chooses. */
+async function folderOf(raw: unknown): Promise<Uri | undefined> {
+  const given = uriArgument(raw);
+  if (given === null) {
+    const defaultUri = workspace.workspaceFolders?.[0]?.uri;
+    const chosen = await window.showOpenDialog({
+      canSelectFiles: false,
+      canSelectFolders: true,
+      openLabel: l10n.t("Check"),
+      ...(defaultUri === undefined ? {} : { defaultUri }),
+    });
+    return chosen?.[0];
+  }
+  return await folderAt(Uri.parse(given));
+}
+
+/** The folder itself, or the folder of a file. */
+export async function folderAt(uri: Uri): Promise<Uri> {
+  const { type } = await workspace.fs.stat(uri);
+  return (type & FileType.Directory) === 0 ? Uri.joinPath(uri, "..") : uri;
+}

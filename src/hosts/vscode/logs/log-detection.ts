@@ -1,0 +1,179 @@
+import {
+  ConfigurationTarget,
+  l10n,
+  languages,
+  Range,
+  window,
+  workspace,
+  type Disposable,
+  type ExtensionContext,
+  type TextDocument,
+} from "vscode";
+import { looksLike } from "../../../sources/files/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { isDetection, settingDefaults, type Detection } from "../ui/manifest.ts";
+import { choose } from "../ui/notifications.ts";
+
+/** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
+const memoryKey = "raftLab.detectedLogs";
+const mostRemembered = 500;
+
+type Answer = "yes" | "no";
+
+/**
+ * Recognises the logs of nodes by their text if their names tell nothing, as with many `.log` and `.txt`
+ * files. The setting `raftLab.detectLogs` decides whether it asks the user first.
+ *
+ * It only looks at a document that the user has in front, and only if VS Code has found no language for it.
+ * It never overrules `files.associations`.
+ */
+export class LogDetection implements Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #watching: readonly Disposable[];
+  /** The files that the user has been asked about. The question comes once while this window is open. */
+  readonly #asked = new Set<string>();
+  /** The open files whose language we have set. */
+  readonly #taken = new Set<string>();
+
+  constructor(extension: ExtensionContext) {
+    this.#extension = extension;
+    this.#watching = [
+      window.onDidChangeActiveTextEditor((editor) => {
+        if (editor !== undefined) void this.#look(editor.document);
+      }),
+      workspace.onDidCloseTextDocument((document) => void this.#seeClosed(document)),
+    ];
+    const { activeTextEditor } = window;
+    if (activeTextEditor !== undefined) void this.#look(activeTextEditor.document);
+  }
+
+  dispose(): void {
+    for (const each of this.#watching) each.dispose();
+  }
+
+  /**
+   * Sets the language of a document because the user has asked for it. If the text does not show which
+   * language is right, the document counts as a log.
+   */
+  async treat(document: TextDocument): Promise<void> {
+    await this.#remember(document, "yes");
+    await this.#take(document, (await languageOf(document, true)) ?? "raft-log");
+  }
+
+  async #look(document: TextDocument): Promise<void> {
+    const detection = currentDetection(document);
+    if (detection === "never" || !isUnclaimed(document)) return;
+    const answer = this.#answers[document.uri.toString()];
+    if (answer === "no") return;
+    const language = await languageOf(document);
+    if (language === undefined || isAssociated(document)) return;
+    if (answer === "yes" || detection === "always") {
+      await this.#take(document, language);
+    } else await this.#ask(document, language);
+  }
+
+  async #ask(document: TextDocument, language: string): Promise<void> {
+    const key = document.uri.toString();
+    if (this.#asked.has(key)) return;
+    this.#asked.add(key);
+    const name = workspace.asRelativePath(document.uri);
+    const answers = [
+      { means: "yes", label: l10n.t("Yes") },
+      { means: "always", label: l10n.t("Always") },
+      { means: "no", label: l10n.t("Not This File") },
+      { means: "never", label: l10n.t("Never") },
+    ] as const;
+    const text = l10n.t("{0} looks like the log of a Raft node. Open it as one?", name);
+    const chosen = (await choose("information", text, answers))?.means;
+    if (chosen === "no" || chosen === "yes") await this.#remember(document, chosen);
+    if (chosen === "never" || chosen === "always") await setDetection(chosen);
+    const isWanted = chosen === "yes" || chosen === "always";
+    if (isWanted) await this.#take(document, language);
+  }
+
+  async #take(document: TextDocument, language: string): Promise<void> {
+    // The user may have closed the file while its text was judged, or before they answered.
+    if (document.isClosed) return;
+    await languages.setTextDocumentLanguage(document, language);
+    this.#taken.add(document.uri.toString());
+  }
+
+  /**
+   * To change the language of a document, VS Code closes it and opens it again at once. If the user has
+   * taken back our language in this way, we do not set it again.
+   */
+  async #seeClosed({ uri }: TextDocument): Promise<void> {
+    if (!this.#taken.delete(uri.toString())) return;
+    await Promise.resolve();
+    const now = workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
+    if (now !== undefined && isUnclaimed(now)) await this.#remember(now, "no");
+  }
+
+  get #answers(): Readonly<Record<string, unknown>> {
+    const kept: unknown = this.#extension.workspaceState.get(memoryKey);
+    return typeof kept === "object" && kept !== null ? { ...kept } : {};
+  }
+
+  async #remember({ uri }: TextDocument, answer: Answer): Promise<void> {
+    const others = Object.entries(this.#answers).filter(([key]) => key !== uri.toString());
+    const kept = [...others, [uri.toString(), answer] as const].slice(-mostRemembered);
+    await this.#extension.workspaceState.update(memoryKey, Object.fromEntries(kept));
+  }
+}
+
+function currentDetection({ uri }: TextDocument): Detection {
+  const value: unknown = workspace.getConfiguration("raftLab", uri).get("detectLogs");
+  return isDetection(value) ? value : settingDefaults["raftLab.detectLogs"];
+}
+
+async function setDetection(detection: Detection): Promise<void> {
+  await workspace
+    .getConfiguration("raftLab")
+    .update("detectLogs", detection, ConfigurationTarget.Global);
+}
+
+/** True if VS Code only knows that the file is a log or a text. */
+function isUnclaimed({ languageId, fileName, uri }: TextDocument): boolean {
+  return (
+    uri.scheme === "file" &&
+    (languageId === "log" || languageId === "plaintext") &&
+    /\.(?:log|txt)$/i.test(fileName)
+  );
+}
+
+const linesLookedAt = 100;
+const charactersLookedAt = 20_000;
+
+async function languageOf(document: TextDocument, isAsked = false): Promise<string | undefined> {
+  const start = document.getText(new Range(0, 0, linesLookedAt, 0)).slice(0, charactersLookedAt);
+  const likeness = looksLike(start);
+  switch (likeness) {
+    case "log":
+      return "raft-log";
+    case "account":
+      return "raft-account";
+    case null: {
+      // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
+      if (!isAsked && !/\b(?:leader|candidate|votes?)\b/i.test(start)) return undefined;
+      const { isLabLog } = await import("./logs-entry.ts");
+      return (await isLabLog(document.uri, start, isAsked)) ? "raft-output" : undefined;
+    }
+    default:
+      return unreachable(likeness);
+  }
+}
+
+/**
+ * True if the user's `files.associations` set the language of this file. A pattern without a `/` applies to
+ * file names in any folder.
+ */
+function isAssociated(document: TextDocument): boolean {
+  const associations: unknown = workspace
+    .getConfiguration("files", document.uri)
+    .get("associations");
+  const patterns = Object.keys(Object(associations));
+  return patterns.some((pattern) => {
+    const whole = pattern.includes("/") ? pattern : `**/${pattern}`;
+    return languages.match({ pattern: whole }, document) > 0;
+  });
+}

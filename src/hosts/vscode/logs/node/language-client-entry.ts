@@ -1,0 +1,113 @@
+/** Entry of the bundle that is loaded when a file of a lab is first opened: it starts the server. */
+import { join } from "node:path";
+import { Range, type ExtensionContext, type LogOutputChannel, type TextDocument } from "vscode";
+import {
+  CloseAction,
+  ErrorAction,
+  LanguageClient,
+  RevealOutputChannelOn,
+  TransportKind,
+  type DocumentSelector,
+  type ErrorHandler,
+} from "vscode-languageclient/node";
+import {
+  checkFolderRequest,
+  firstLookAt,
+  firstLookRequest,
+  type CheckFolderParameters,
+  type FirstLook,
+  type FolderChecked,
+} from "../../../../sources/files/index.ts";
+import { Crashes } from "../crashes.ts";
+
+/** A running language server. */
+export interface LanguageServer {
+  checkFolder(uri: string): Promise<FolderChecked>;
+  /** Ends the server within `millis`. */
+  stop(millis: number): Promise<void>;
+}
+
+export interface ServerOptions {
+  readonly extension: ExtensionContext;
+  readonly channel: LogOutputChannel;
+  readonly documents: DocumentSelector;
+  /** Called when the server has crashed too often and is not started again. */
+  readonly onGone: () => void;
+}
+
+/** Starts the server in a process of its own. Starts it again after a crash, unless it crashes too often. */
+export async function startLanguageServer({
+  extension,
+  channel,
+  documents,
+  onGone,
+}: ServerOptions): Promise<LanguageServer> {
+  const module = extension.asAbsolutePath(join("dist", "language-server.cjs"));
+  const run = { module, transport: TransportKind.ipc };
+  const client = new LanguageClient(
+    "raftLab",
+    "Raft Lab",
+    { run, debug: run },
+    {
+      documentSelector: documents,
+      outputChannel: channel,
+      revealOutputChannelOn: RevealOutputChannelOn.Never,
+      // A hover shows text from files, and a link in a file must not run a command.
+      markdown: { isTrusted: false, supportHtml: false },
+      errorHandler: errorHandler(onGone),
+      middleware: {
+        async didOpen(document, next) {
+          const look = firstLook(document);
+          if (look !== null) await judged(client, look);
+          if (look === null || !document.isClosed) return next(document);
+          await judged(client, { ...look, text: null });
+        },
+      },
+    },
+  );
+  await client.start();
+  return {
+    checkFolder: (folder) =>
+      client.sendRequest<FolderChecked>(checkFolderRequest, {
+        folder,
+      } satisfies CheckFolderParameters),
+    stop: (millis) => client.stop(millis),
+  };
+}
+
+/**
+ * The part of a long log that the server judges first; null if it gets the whole log at once. VS Code needs
+ * about a second to hand over 50 MB, and the user would see nothing until then.
+ */
+function firstLook(document: TextDocument): FirstLook | null {
+  const { languageId, lineCount, uri } = document;
+  if (languageId !== "raft-output") return null;
+  const textOf = (from: number, to: number) => document.getText(new Range(from, 0, to, 0));
+  const text = firstLookAt({ lineCount, textOf });
+  return text === null ? null : { uri: uri.toString(), languageId, text };
+}
+
+/** Resolves when the server has judged the first look, but after a second at the latest. */
+async function judged(client: LanguageClient, look: FirstLook): Promise<void> {
+  const patience = new Promise<void>((resolve) => setTimeout(resolve, 1_000));
+  await Promise.race([client.sendRequest(firstLookRequest, look).catch(() => {}), patience]);
+}
+
+/** How many messages in a row may fail before the connection counts as broken. */
+const mostErrors = 3;
+
+function errorHandler(onGone: () => void): ErrorHandler {
+  const crashes = new Crashes();
+  return {
+    error(_error, _message, count) {
+      if (count !== undefined && count <= mostErrors) return { action: ErrorAction.Continue };
+      onGone();
+      return { action: ErrorAction.Shutdown, handled: true };
+    },
+    closed() {
+      if (!crashes.add(Date.now())) return { action: CloseAction.Restart, handled: true };
+      onGone();
+      return { action: CloseAction.DoNotRestart, handled: true };
+    },
+  };
+}

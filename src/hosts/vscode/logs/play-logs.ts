@@ -1,0 +1,189 @@
+import { FileType, l10n, Uri, ViewColumn, workspace, type FileStat } from "vscode";
+import { textOfBytes } from "../../../cluster/index.ts";
+import { Exploration, momentWorthSeeing } from "../../../run/history/index.ts";
+import {
+  LabFolder,
+  runIn,
+  tellsOfRaft,
+  type LineForm,
+  type LoggedRun,
+} from "../../../sources/files/index.ts";
+import type { SavedRunPicture } from "../../../views/panel/index.ts";
+import { Pace, paced } from "../../../platform/index.ts";
+import { PanelSession } from "../../../views/presenter/index.ts";
+import type { LogsPlayed } from "../ui/api.ts";
+import { uriArgument } from "../ui/arguments.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import { uriInFront } from "../ui/uri-in-front.ts";
+import { uriOf } from "../ui/uri-of.ts";
+import { LinesOfRun } from "./lines-of-run.ts";
+import { formsFor } from "./taught-forms.ts";
+
+/** A log of another program. The text is that of the editor if the file is open, else that on disk. */
+interface Log {
+  readonly uri: Uri;
+  readonly text: string;
+}
+
+/** Plays logs on the panel: the given file, the logs in the given folder, or the file in front. */
+export async function playLogs(
+  raw: unknown,
+  { panel }: Pick<Parts, "panel">,
+): Promise<LogsPlayed | Refused | undefined> {
+  const given = uriArgument(raw);
+  const uri = given === null ? uriInFront() : uriOf(given);
+  if (uri === undefined) return refuse(l10n.t("Open a log first, or choose a folder with logs."));
+  const name = workspace.asRelativePath(uri);
+  const files = await filesAt(uri);
+  const megabytes = Math.round(files.reduce((sum, { size }) => sum + size, 0) / 1_000_000);
+  if (megabytes > mostMegabytes) {
+    return refuse(
+      l10n.t(
+        "{0} has {1} MB of logs, and the panel can play {2} MB. Choose fewer logs, or judge them with raft-lab check in a terminal.",
+        name,
+        megabytes,
+        mostMegabytes,
+      ),
+    );
+  }
+  const played = await withProgressIfLong(l10n.t("Reading {0}", name), async (signal) => {
+    try {
+      const forms = await formsFor(uri);
+      const logs = await logsAmong(files, forms);
+      return logs.length === 0 ? null : { logs, ...(await read(logs, forms, signal)) };
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  });
+  if (played === null) {
+    return refuse(
+      l10n.t(
+        "No line of {0} says what a Raft node does, in a form that Raft Lab knows. It reads logs of MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.",
+        name,
+      ),
+      { label: l10n.t("Teach the Form"), command: "raftLab.teachForm" },
+    );
+  }
+  if (played === undefined) return undefined;
+  const { logs, run, exploration } = played;
+  const source: SavedRunPicture = {
+    kind: "run",
+    name: nameOf(uri),
+    of: { kind: "logs" },
+    date: null,
+    without: [],
+    problem: null,
+  };
+  const bundle = { PanelSession };
+  const saved = { date: null, run: { kind: "recording", test: nameOf(uri) } } as const;
+  const explored = { exploration, members: [], bundle, source: () => source, saved };
+  // The log stays in sight, because its lines and the panel follow each other.
+  if (given === null && !panel.isOpen) panel.show(ViewColumn.Beside);
+  panel.explore(explored);
+  panel.session?.seek(momentWorthSeeing(exploration));
+  const uris = new Map(logs.map((log) => [nameOf(log.uri), log.uri]));
+  LinesOfRun.follow(panel, explored, run, uris);
+  panel.refresh();
+  return {
+    files: logs.map((log) => log.uri.fsPath),
+    events: run.events.length,
+    findings: run.findings.map(({ code, message }) => ({ check: code, text: message })),
+  };
+}
+
+async function read(
+  logs: readonly Log[],
+  forms: readonly LineForm[],
+  signal: AbortSignal,
+): Promise<{ readonly run: LoggedRun; readonly exploration: Exploration }> {
+  const pace = new Pace();
+  const folder = new LabFolder();
+  folder.forms = forms;
+  for (const { uri, text } of logs) {
+    await paced(folder.setInSteps(nameOf(uri), text, "labLog"), pace);
+    signal.throwIfAborted();
+  }
+  const run = await paced(runIn(folder), pace);
+  const exploration = new Exploration();
+  for (const event of run.events) {
+    exploration.take(event);
+    if (pace.isOver) await pace.rest();
+    signal.throwIfAborted();
+  }
+  for (const { code, message, section, at, because } of run.findings) {
+    const event = run.events[at];
+    if (event === undefined) continue;
+    const proof = because.flatMap((seq) => run.events[seq] ?? []);
+    exploration.note({
+      check: code,
+      text: message,
+      section: section && `§${section}`,
+      at: event,
+      because: proof,
+    });
+  }
+  return { run, exploration };
+}
+
+/** At most this many files of a folder are read. */
+const mostFiles = 400;
+
+/** The panel keeps the whole run in memory. */
+const mostMegabytes = 50;
+
+interface FoundFile {
+  readonly uri: Uri;
+  readonly size: number;
+}
+
+/** The file itself, or the files of a folder that may be logs. */
+async function filesAt(uri: Uri): Promise<readonly FoundFile[]> {
+  const { type, size } = await statOf(uri);
+  if ((type & FileType.Directory) === 0) return [{ uri, size }];
+  const files = await filesIn(uri);
+  return Promise.all(files.map(async (each) => ({ uri: each, size: (await statOf(each)).size })));
+}
+
+async function statOf(uri: Uri): Promise<Pick<FileStat, "type" | "size">> {
+  return workspace.fs.stat(uri).then(
+    (found) => found,
+    // A document that was never saved has no file.
+    () => ({ type: FileType.File, size: 0 }),
+  );
+}
+
+/** The files that are logs about Raft, with their texts. */
+async function logsAmong(
+  files: readonly FoundFile[],
+  forms: readonly LineForm[],
+): Promise<readonly Log[]> {
+  const logs: Log[] = [];
+  for (const { uri } of files) {
+    const text = await textOf(uri);
+    if (tellsOfRaft(text, forms)) logs.push({ uri, text });
+  }
+  return logs;
+}
+
+async function filesIn(folder: Uri): Promise<readonly Uri[]> {
+  const entries = await workspace.fs.readDirectory(folder);
+  return entries
+    .filter(
+      ([name, type]) => (type & FileType.File) !== 0 && /^[^.].*\.(?:log|txt|out)$/i.test(name),
+    )
+    .map(([name]) => Uri.joinPath(folder, name))
+    .toSorted((one, other) => one.path.localeCompare(other.path, "en", { numeric: true }))
+    .slice(0, mostFiles);
+}
+
+async function textOf(uri: Uri): Promise<string> {
+  const open = workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
+  return open?.getText() ?? textOfBytes(await workspace.fs.readFile(uri));
+}
+
+function nameOf({ path }: Uri): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}

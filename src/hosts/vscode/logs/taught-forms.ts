@@ -1,0 +1,38 @@
+import { l10n, Uri, workspace } from "vscode";
+import { tellsOfRaft, unreadIn, type LineForm } from "../../../sources/files/index.ts";
+import { findLines, type FoundLines } from "../../../sources/files/node/index.ts";
+import { notify } from "../ui/notifications.ts";
+
+/**
+ * The forms of lines that the user has taught for a log, or for the logs of a folder. If their file has a
+ * mistake, the user is told.
+ */
+export async function formsFor(uri: Uri): Promise<readonly LineForm[]> {
+  const lines = await linesFor(uri);
+  const [problem] = lines?.problems ?? [];
+  if (lines !== null && problem !== undefined) {
+    const name = workspace.asRelativePath(lines.path);
+    const line = problem.range.start.line + 1;
+    notify("warning", l10n.t("{0}, line {1}: {2}", name, line, problem.message), []);
+  }
+  return lines?.forms ?? [];
+}
+
+/**
+ * Finds the file with the forms that apply to a log or a folder. It looks in the log's folder first, then
+ * in the folders above, within the workspace.
+ */
+export async function linesFor(uri: Uri): Promise<FoundLines | null> {
+  if (uri.scheme !== "file") return null;
+  const top = workspace.getWorkspaceFolder(uri)?.uri ?? Uri.joinPath(uri, "..");
+  return findLines(uri.fsPath, top.fsPath);
+}
+
+/**
+ * Whether the text of a file is a log about Raft, also by the forms that the user has taught. A log that we
+ * recognise but cannot read counts only if the user has asked about it.
+ */
+export async function isLabLog(uri: Uri, text: string, isAsked: boolean): Promise<boolean> {
+  if (!isAsked && unreadIn(text) !== null) return false;
+  return tellsOfRaft(text, (await linesFor(uri))?.forms);
+}

@@ -1,0 +1,88 @@
+import { FileType, l10n, Uri, window, workspace } from "vscode";
+import type { ClassMarked } from "../ui/api.ts";
+import { fileArgument } from "../ui/arguments.ts";
+import { markInThread } from "./node/mark-in-thread.ts";
+import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import { uriOf } from "../ui/uri-of.ts";
+import { MarksPanel, type ClassMarks } from "./marks-panel.ts";
+import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+
+/** Marks the submissions in the given folder, or in one that the user chooses, and shows the marks. */
+export async function markClass(
+  raw: unknown,
+  parts: Parts,
+): Promise<ClassMarked | Refused | undefined> {
+  const given = fileArgument(raw);
+  const folder = given === null ? await chosenFolder() : uriOf(given);
+  if (folder === undefined) return undefined;
+  if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be marked."));
+  const marks = await marksOf(folder, parts);
+  if (marks === undefined || "refused" in marks) return marks;
+  MarksPanel.show(marks, parts, () => marksOf(folder, parts));
+  return {
+    submissions: marks.marked.submissions.map(({ name, folder: own, points, most, problem }) => {
+      return { name, folder: own, points, most, problem };
+    }),
+  };
+}
+
+async function marksOf(
+  folder: Uri,
+  { extension }: Parts,
+): Promise<ClassMarks | Refused | undefined> {
+  const name = workspace.asRelativePath(folder);
+  const isFolder = await workspace.fs.stat(folder).then(
+    ({ type }) => (type & FileType.Directory) !== 0,
+    () => false,
+  );
+  if (!isFolder) return refuse(l10n.t("There is no folder {0}.", name));
+  const module = extension.asAbsolutePath("dist/mark-worker.cjs");
+  const marking = await withProgressIfLong(l10n.t("Marking {0}", name), (signal, tell) =>
+    markInThread(module, { folder: folder.fsPath }, signal, (done, all) => {
+      tell(l10n.t("{0} of {1}", done, all));
+    }),
+  );
+  if (marking === undefined) return undefined;
+  if (marking.kind === "wrongTask") {
+    const [problem] = marking.problems;
+    return refuseTask(Uri.file(marking.task), problem?.line ?? 1, problem?.text ?? "");
+  }
+  const { marked, task } = marking;
+  if (marked.submissions.length === 0) {
+    const text = l10n.t(
+      "{0} has no submissions. Choose the folder in which each submission is a folder or a zip.",
+      name,
+    );
+    return refuse(text);
+  }
+  return { folder, marked, task: task === null ? null : Uri.file(task) };
+}
+
+/**
+ * Tells the user about a mistake in the task. A button opens the file at the mistake. This does not wait
+ * for the user.
+ */
+function refuseTask(task: Uri, line: number, problem: string): Refused {
+  const name = workspace.asRelativePath(task);
+  const text = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, problem);
+  void choose("warning", text, [{ label: l10n.t("Open") }]).then(async (button) => {
+    if (button === undefined) return;
+    const editor = await window.showTextDocument(task);
+    editor.revealRange(editor.document.lineAt(line - 1).range);
+  });
+  return { refused: text };
+}
+
+async function chosenFolder(): Promise<Uri | undefined> {
+  const defaultUri = workspaceOnDisk();
+  const chosen = await window.showOpenDialog({
+    title: l10n.t("Choose the Folder with All Submissions"),
+    openLabel: l10n.t("Mark"),
+    canSelectFiles: false,
+    canSelectFolders: true,
+    ...(defaultUri && { defaultUri }),
+  });
+  return chosen?.[0];
+}

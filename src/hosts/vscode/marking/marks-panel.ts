@@ -1,0 +1,212 @@
+import {
+  commands,
+  l10n,
+  Range,
+  Uri,
+  ViewColumn,
+  window,
+  workspace,
+  type TextDocumentShowOptions,
+  type WebviewPanel,
+} from "vscode";
+import {
+  csvText,
+  exampleTask,
+  jsonText,
+  markdownText,
+  type MarkedClass,
+} from "../../../teaching/marking/index.ts";
+import {
+  decodeMarksRequest,
+  type MarksRequest,
+  type MarksUpdate,
+} from "../../../views/marks/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { runExtension } from "../ui/manifest.ts";
+import { notify, refuse, refuseFailed, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { panelIcon, showPage } from "../ui/show-page.ts";
+import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
+
+type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
+
+/** The marks of a class, and where they come from. */
+export interface ClassMarks {
+  readonly folder: Uri;
+  readonly marked: MarkedClass;
+  /** The file with the task; null for the usual task. */
+  readonly task: Uri | null;
+}
+
+/** The editor with the marks of a class. There is one for each folder. */
+export class MarksPanel {
+  static readonly #open = new Map<string, MarksPanel>();
+  static #files: SubmissionFiles | undefined;
+  readonly #parts: Parts;
+  readonly #panel: WebviewPanel;
+  readonly #again: MarkAgain;
+  #marks: ClassMarks;
+
+  static show(marks: ClassMarks, parts: Parts, again: MarkAgain): void {
+    if (this.#files === undefined) {
+      this.#files = new SubmissionFiles();
+      parts.extension.subscriptions.push(this.#files);
+    }
+    const key = marks.folder.toString();
+    const known = this.#open.get(key);
+    if (known === undefined) this.#open.set(key, new MarksPanel(marks, parts, again));
+    else known.#renew(marks);
+  }
+
+  private constructor(marks: ClassMarks, parts: Parts, again: MarkAgain) {
+    this.#marks = marks;
+    this.#parts = parts;
+    this.#again = again;
+    const { extensionUri } = parts.extension;
+    const title = l10n.t("Marks: {0}", nameOf(marks.folder));
+    this.#panel = window.createWebviewPanel("raftLab.marks", title, ViewColumn.Active, {
+      enableFindWidget: true,
+    });
+    this.#panel.iconPath = panelIcon(extensionUri);
+    this.#panel.onDidDispose(() => MarksPanel.#open.delete(marks.folder.toString()));
+    const { webview } = this.#panel;
+    webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
+    showPage(webview, extensionUri, {
+      script: "marks.js",
+      styles: ["page.css", "marks.css"],
+      title,
+    });
+  }
+
+  #renew(marks: ClassMarks): void {
+    this.#marks = marks;
+    this.#panel.reveal();
+    void this.#panel.webview.postMessage(updateOf(marks));
+  }
+
+  async #hear(raw: unknown): Promise<void> {
+    const request = decodeMarksRequest(raw);
+    if (request === undefined) return;
+    try {
+      await this.#do(request);
+    } catch (error) {
+      refuseFailed(error, this.#parts.channel);
+    }
+  }
+
+  async #do(request: MarksRequest): Promise<void> {
+    switch (request.kind) {
+      case "ready":
+        await this.#panel.webview.postMessage(updateOf(this.#marks));
+        return;
+      case "look": {
+        const { name } = this.#submission(request.folder) ?? {};
+        if (name === undefined) return;
+        const file = await chosenFileIn(this.#uri(request.folder), name);
+        if (file !== undefined) await this.#openFile(request.folder, file, null);
+        return;
+      }
+      case "open": {
+        const { requirements = [] } = this.#submission(request.folder) ?? {};
+        const place = requirements.find(({ id }) => id === request.id)?.place ?? null;
+        if (place !== null) await this.#openFile(request.folder, place.file, place.line);
+        return;
+      }
+      case "task":
+        return await this.#openTask();
+      case "again": {
+        const marks = await this.#again();
+        if (marks !== undefined && !("refused" in marks)) this.#renew(marks);
+        return;
+      }
+      case "export":
+        return await exportMarks(this.#marks);
+      default:
+        return unreachable(request);
+    }
+  }
+
+  #submission(name: string): MarkedClass["submissions"][number] | undefined {
+    return this.#marks.marked.submissions.find(({ folder }) => folder === name);
+  }
+
+  #uri(folder: string): Uri {
+    return Uri.joinPath(this.#marks.folder, folder);
+  }
+
+  /** Opens a file beside the marks, because the teacher goes through these row by row. */
+  async #openFile(folder: string, file: string, line: number | null): Promise<void> {
+    const uri = await MarksPanel.#files?.uriOf(this.#uri(folder), file);
+    if (uri === undefined) return;
+    if (uri.scheme === "file" && uri.path.endsWith(runExtension)) {
+      await commands.executeCommand("raftLab.openRun", uri);
+      return;
+    }
+    const at = (line ?? 1) - 1;
+    const options: TextDocumentShowOptions = {
+      viewColumn: ViewColumn.Beside,
+      preview: true,
+      ...(line !== null && { selection: new Range(at, 0, at, 0) }),
+    };
+    await commands.executeCommand("vscode.open", uri, options);
+  }
+
+  /**
+   * Opens the task of the class. A class without one gets an example with comments, which the teacher can
+   * change.
+   */
+  async #openTask(): Promise<void> {
+    const { folder, task } = this.#marks;
+    const uri = task ?? Uri.joinPath(folder, "lab.jsonc");
+    const isThere = await workspace.fs.stat(uri).then(
+      () => true,
+      () => false,
+    );
+    if (!isThere) await workspace.fs.writeFile(uri, new TextEncoder().encode(exampleTask));
+    await commands.executeCommand("vscode.open", uri, { viewColumn: ViewColumn.Beside });
+  }
+}
+
+function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
+  const { nodes, entries, requirements } = marked.task;
+  return {
+    kind: "marked",
+    marks: {
+      folder: nameOf(folder),
+      task: task && nameOf(task),
+      nodes,
+      entries,
+      requirements: requirements.map(({ id, points: most }) => ({ id, most })),
+      submissions: marked.submissions,
+      likenesses: marked.likenesses,
+      notes: marked.notes,
+    },
+    strings: { ...l10n.bundle },
+  };
+}
+
+const writers = [
+  { ending: ".csv", write: csvText },
+  { ending: ".json", write: jsonText },
+  { ending: ".md", write: markdownText },
+] as const;
+
+async function exportMarks({ folder, marked }: ClassMarks): Promise<void> {
+  const uri = await window.showSaveDialog({
+    title: l10n.t("Export Marks"),
+    filters: { CSV: ["csv"], JSON: ["json"], Markdown: ["md"] },
+    defaultUri: Uri.joinPath(folder, "marks.csv"),
+  });
+  if (uri === undefined) return;
+  const write = writers.find(({ ending }) => uri.path.endsWith(ending))?.write;
+  if (write === undefined) {
+    refuse(l10n.t("Give the file a name that ends in .csv, .json or .md."));
+    return;
+  }
+  await workspace.fs.writeFile(uri, new TextEncoder().encode(write(marked)));
+  notify("information", l10n.t("The marks are in {0}.", nameOf(uri)), []);
+}
+
+function nameOf({ path }: Uri): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}

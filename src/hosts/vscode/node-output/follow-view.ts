@@ -1,0 +1,161 @@
+import {
+  commands,
+  l10n,
+  window,
+  workspace,
+  type Disposable,
+  type ExtensionContext,
+  type LogOutputChannel,
+  type WebviewView,
+  type WebviewViewProvider,
+} from "vscode";
+import type {
+  FollowRequest,
+  FollowUpdate,
+  NothingBecause,
+} from "../../../views/node-output/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import type { Followed, FollowPump, FollowSession } from "../../../views/presenter/index.ts";
+import { loadFollowBundle, type FollowBundle } from "./follow-bundle.ts";
+import type { Lab } from "../window/lab.ts";
+import { accountsView } from "../ui/manifest.ts";
+import { notify, offerOutput } from "../ui/notifications.ts";
+import type { ClusterPanel, Explored } from "../window/panel.ts";
+import { showPage } from "../ui/show-page.ts";
+
+/**
+ * The view below the editors that follows the accounts of all nodes side by side, like terminals with
+ * `tail -f`. It shows the same run and the same moment as the cluster panel.
+ */
+export class FollowView implements WebviewViewProvider, Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #lab: Lab;
+  readonly #panel: ClusterPanel;
+  readonly #channel: LogOutputChannel;
+  readonly #disposables: Disposable[];
+  #view: WebviewView | undefined;
+  #pump: FollowPump | undefined;
+  #session: FollowSession | undefined;
+  /** The run that the session shows. */
+  #explored: Explored | undefined;
+
+  constructor(
+    extension: ExtensionContext,
+    lab: Lab,
+    panel: ClusterPanel,
+    channel: LogOutputChannel,
+  ) {
+    this.#extension = extension;
+    this.#lab = lab;
+    this.#panel = panel;
+    this.#channel = channel;
+    const ask = () => this.#pump?.ask();
+    this.#disposables = [
+      window.registerWebviewViewProvider(accountsView, this),
+      lab.onDidHappen(ask),
+      lab.onDidChange(ask),
+      panel.onDidChange(ask),
+    ];
+  }
+
+  async resolveWebviewView(view: WebviewView): Promise<void> {
+    const bundle = await loadFollowBundle();
+    this.#view = view;
+    this.#pump?.dispose();
+    const pump = new bundle.FollowPump({
+      followed: () => this.#followed(bundle),
+      closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: { ...l10n.bundle } }),
+      post: (update) => this.#post(update),
+      isVisible: () => view.visible,
+      failed: (error) => {
+        this.#channel.error(error instanceof Error ? error : String(error));
+        const text = l10n.t("The accounts came to a stop. Close their view and open it again.");
+        notify("error", text, [offerOutput()]);
+      },
+      now: () => performance.now(),
+    });
+    this.#pump = pump;
+    view.onDidChangeVisibility(() => pump.ask());
+    view.onDidDispose(() => {
+      pump.dispose();
+      if (this.#view === view) this.#view = undefined;
+    });
+    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, bundle, pump));
+    showPage(view.webview, this.#extension.extensionUri, {
+      script: "follow.js",
+      styles: ["page.css", "follow.css"],
+      title: l10n.t("Raft Accounts"),
+    });
+  }
+
+  dispose(): void {
+    this.#pump?.dispose();
+    for (const disposable of this.#disposables) disposable.dispose();
+  }
+
+  #followed(bundle: FollowBundle): Followed | undefined {
+    const explored = this.#panel.guest ?? this.#lab.explored;
+    if (explored !== this.#explored) {
+      this.#explored = explored;
+      this.#session =
+        explored &&
+        new bundle.FollowSession({
+          exploration: explored.exploration,
+          members: explored.members,
+          hasFiles: explored === this.#lab.explored,
+          strings: { ...l10n.bundle },
+        });
+    }
+    const look = this.#panel.session;
+    if (this.#session === undefined || look === undefined) return undefined;
+    const { seq, isPast, isPlaying } = look;
+    return { session: this.#session, moment: { seq, isPast }, isPlaying };
+  }
+
+  async #hear(raw: unknown, bundle: FollowBundle, pump: FollowPump): Promise<void> {
+    const request = bundle.decodeFollowRequest(raw);
+    if (request === undefined) return;
+    this.#session?.hear(request);
+    if (request.kind === "ready") return pump.reset();
+    await this.#do(request);
+    pump.ask();
+  }
+
+  async #do(request: FollowRequest): Promise<void> {
+    switch (request.kind) {
+      case "travel":
+        // Open the panel, because the user must see the moment.
+        if (!this.#panel.isVisible) this.#panel.show();
+        this.#panel.session?.seek(request.seq + 1);
+        return this.#panel.refresh();
+      case "newest":
+        this.#panel.session?.goLive();
+        return this.#panel.refresh();
+      case "open":
+        await commands.executeCommand("raftLab.openNodeAccount", { node: request.node });
+        return;
+      case "run":
+        await commands.executeCommand(`raftLab.${request.command}`);
+        return;
+      case "ready":
+      case "look":
+        return;
+      default:
+        return unreachable(request);
+    }
+  }
+
+  async #post(update: FollowUpdate): Promise<void> {
+    try {
+      await this.#view?.webview.postMessage(update);
+    } catch {
+      // The view was closed meanwhile.
+    }
+  }
+
+  #whyClosed(): NothingBecause {
+    const { kind } = this.#lab.state;
+    if (kind === "starting" || kind === "stopping") return kind;
+    return workspace.isTrusted ? "noCluster" : "untrusted";
+  }
+}

@@ -1,0 +1,49 @@
+import { codeOnly } from "../../../sources/go-tests/index.ts";
+
+/** A function in a Go file, with the place of its name. Lines and characters count from 0. */
+export interface GoFunction {
+  readonly name: string;
+  readonly line: number;
+  readonly character: number;
+}
+
+/** The tests of a file, as `go test` finds them. */
+export function testsIn(text: string): readonly GoFunction[] {
+  return functionsIn(text, /^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm);
+}
+
+/** The first method with this name, of any type; undefined if the file has none. */
+export function methodIn(text: string, name: string): GoFunction | undefined {
+  for (const [line, code] of codeOnly(text).split("\n").entries()) {
+    if (!/^func[ \t]*\(/.test(code)) continue;
+    // The name follows the receiver, as in `(rf *Raft) RequestVote`.
+    const from = code.indexOf(")") + 1;
+    const [before = "", found] = /^[ \t]*(\w+)/.exec(code.slice(from)) ?? [];
+    if (found === name) return { name, line, character: from + before.length - name.length };
+  }
+  return undefined;
+}
+
+function functionsIn(text: string, pattern: RegExp): readonly GoFunction[] {
+  const found: GoFunction[] = [];
+  const code = codeOnly(text);
+  let [line, lineStart] = [0, 0];
+  for (const { 0: head, 1: name = "", index } of code.matchAll(pattern)) {
+    for (let end = code.indexOf("\n", lineStart); end !== -1 && end < index; line++) {
+      lineStart = end + 1;
+      end = code.indexOf("\n", lineStart);
+    }
+    found.push({ name, line, character: index - lineStart + head.lastIndexOf(name) });
+  }
+  return found;
+}
+
+/** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */
+export function partOf(test: string): string {
+  return /\d[A-D]$/.exec(test)?.[0] ?? "";
+}
+
+/** A pattern for `go test -run` that matches exactly these tests. */
+export function runPattern(tests: readonly string[]): string {
+  return `^(?:${tests.join("|")})$`;
+}

@@ -1,0 +1,71 @@
+import { l10n, ViewColumn, window, type Location } from "vscode";
+import type { HandlerShown } from "../ui/api.ts";
+import { fieldsOf } from "../ui/arguments.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { ClusterPanel } from "../window/panel.ts";
+import { handlerIn } from "./handlers.ts";
+import type { StudentLab } from "./labs.ts";
+
+/**
+ * Opens a method of the student: the named `{ method }`, or the method that handles the named
+ * `{ message }`. By default, it opens the method for the message or finding selected on the panel.
+ */
+export async function goToCode(
+  raw: unknown,
+  panel: Pick<ClusterPanel, "explored" | "hasFocus" | "session">,
+  labs: readonly StudentLab[],
+): Promise<HandlerShown | Refused> {
+  const method =
+    methodNamed(raw) ?? methodOf(messageMeant(raw, panel), panel) ?? methodOfFinding(panel);
+  if (method === undefined) {
+    return refuse(
+      l10n.t("Select a message or a finding of a recorded test on the cluster panel first."),
+    );
+  }
+  for (const lab of labs) {
+    const found = await handlerIn(lab, method);
+    if (found !== undefined) return await show(found, panel.hasFocus);
+  }
+  return refuse(l10n.t("No method {0} was found in the Go files of the lab.", method));
+}
+
+function methodNamed(raw: unknown): string | undefined {
+  const { method } = fieldsOf(raw);
+  return typeof method === "string" ? method : undefined;
+}
+
+function messageMeant(raw: unknown, { session }: Pick<ClusterPanel, "session">): number | null {
+  const { message } = fieldsOf(raw);
+  if (typeof message === "number") return message;
+  const selection = session?.selection;
+  return selection?.kind === "message" ? selection.id : null;
+}
+
+/** The student's method that handles a message: `RequestVote` if it calls `Raft.RequestVote`. */
+function methodOf(
+  message: number | null,
+  { explored }: Pick<ClusterPanel, "explored">,
+): string | undefined {
+  const journey = message === null ? undefined : explored?.exploration.journey(message);
+  return journey?.original?.method.replace(/^.*\./, "");
+}
+
+/** The method that the selected finding is about. */
+function methodOfFinding({
+  explored,
+  session,
+}: Pick<ClusterPanel, "explored" | "session">): string | undefined {
+  const selection = session?.selection;
+  if (selection?.kind !== "finding") return undefined;
+  const finding = explored?.exploration.findings.find(
+    ({ at, check }) => at.seq + 1 === selection.seq && check === selection.check,
+  );
+  return finding?.method ?? undefined;
+}
+
+/** If the user works on the panel, the file opens beside it, so that both can be seen. */
+async function show({ uri, range }: Location, isOnPanel: boolean): Promise<HandlerShown> {
+  const viewColumn = isOnPanel ? ViewColumn.Beside : ViewColumn.Active;
+  await window.showTextDocument(uri, { selection: range, viewColumn });
+  return { file: uri.fsPath, line: range.start.line + 1 };
+}

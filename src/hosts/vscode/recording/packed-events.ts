@@ -1,0 +1,94 @@
+import type { Entry } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+
+// A leader sends its log again and again to a node that does not answer, and every event is copied on
+// its way to another thread. So each entry is sent once, and later events name it by its number.
+
+/** An event without its entries, and the numbers of these entries. */
+export interface PackedEvent {
+  readonly event: TraceEvent;
+  readonly entries: Uint32Array | null;
+}
+
+export interface Pack {
+  readonly events: readonly PackedEvent[];
+  /** The entries that no earlier pack contained. */
+  readonly entries: readonly Entry[];
+}
+
+/** Packs events in the thread that records them. */
+export class Packer {
+  readonly #numbers = new Map<Entry, number>();
+  #fresh: Entry[] = [];
+  #events: PackedEvent[] = [];
+  #weight = 0;
+
+  /** How much work the waiting events and entries will be for the other thread. */
+  get weight(): number {
+    return this.#weight;
+  }
+
+  add(event: TraceEvent): void {
+    const entries = entriesOf(event);
+    this.#weight += 1 + entries.length / entriesPerEvent;
+    const isBare = entries.length === 0;
+    this.#events.push({
+      event: isBare ? event : withEntries(event, []),
+      entries: isBare ? null : Uint32Array.from(entries, (entry) => this.#numberOf(entry)),
+    });
+  }
+
+  /** The events that were added since the last call, and their new entries. */
+  take(): Pack {
+    const pack = { events: this.#events, entries: this.#fresh };
+    this.#events = [];
+    this.#fresh = [];
+    this.#weight = 0;
+    return pack;
+  }
+
+  #numberOf(entry: Entry): number {
+    const known = this.#numbers.get(entry);
+    if (known !== undefined) return known;
+    const number = this.#numbers.size;
+    this.#numbers.set(entry, number);
+    this.#fresh.push(entry);
+    return number;
+  }
+}
+
+/** This number of entries costs as much work as one event. */
+const entriesPerEvent = 50;
+
+/** Unpacks events in the thread that shows them. It needs every pack, in order. */
+export class Unpacker {
+  readonly #entries: Entry[] = [];
+
+  *unpack({ events, entries }: Pack): Iterable<TraceEvent> {
+    for (const entry of entries) this.#entries.push(entry);
+    for (const { event, entries: numbers } of events) {
+      yield numbers === null ? event : withEntries(event, this.#named(numbers));
+    }
+  }
+
+  #named(numbers: Uint32Array): readonly Entry[] {
+    const found: Entry[] = [];
+    for (const number of numbers) {
+      const entry = this.#entries[number];
+      if (entry !== undefined) found.push(entry);
+    }
+    return found;
+  }
+}
+
+function entriesOf(event: TraceEvent): readonly Entry[] {
+  if (event.kind === "appended" || event.kind === "applied") return event.entries;
+  if (event.kind !== "sent" || event.message.kind !== "AppendEntries") return [];
+  return event.message.entries;
+}
+
+function withEntries(event: TraceEvent, entries: readonly Entry[]): TraceEvent {
+  if (event.kind === "appended" || event.kind === "applied") return { ...event, entries };
+  if (event.kind !== "sent" || event.message.kind !== "AppendEntries") return event;
+  return { ...event, message: { ...event.message, entries } };
+}

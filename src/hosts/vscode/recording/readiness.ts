@@ -1,0 +1,82 @@
+import { l10n, workspace, type Uri } from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import { findLab, goFor, type GoForLab } from "../../../sources/go-tests/index.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { StudentLab } from "./labs.ts";
+
+/** Saves the open files of a lab and finds Go for its tests, or says why the tests cannot run. */
+export async function readyFor(known: StudentLab): Promise<{ readonly go: string } | Refused> {
+  if (!workspace.isTrusted) {
+    return refuse(
+      l10n.t("A test runs the code of this workspace. Trust the workspace to record its tests."),
+      { label: l10n.t("Manage Workspace Trust"), command: "workbench.trust.manage" },
+    );
+  }
+  // The lab's go.mod may have changed since the lab was found.
+  const lab = { ...known, ...(await findLab(known.folder)) };
+  const found = await goFor(lab, namedGo(lab.uri));
+  if (found.kind !== "found") return refuseFor(found, lab);
+  if (!(await areSaved(lab))) {
+    return refuse(l10n.t("A file of the lab could not be saved. Save it, then try again."));
+  }
+  return { go: found.go.path };
+}
+
+function refuseFor(
+  found: Exclude<GoForLab, { readonly kind: "found" }>,
+  { minimumGo }: StudentLab,
+): Refused {
+  const settings = {
+    label: l10n.t("Open Settings"),
+    command: openSettings,
+    argument: "go.goroot",
+  } as const;
+  switch (found.kind) {
+    case "windows":
+      return refuse(
+        l10n.t("This edition of the lab does not run directly on Windows. Open its folder in WSL."),
+      );
+    case "missing":
+      return refuse(
+        l10n.t(
+          "Go was not found. Install it from go.dev, or name its folder in the setting go.goroot.",
+        ),
+        settings,
+      );
+    case "old":
+      return refuse(
+        l10n.t(
+          "This lab needs Go {0}, and {1} is version {2}. Install a newer Go, or name its folder in the setting go.goroot.",
+          minimumGo,
+          found.go.path,
+          found.go.version,
+        ),
+        settings,
+      );
+    default:
+      return unreachable(found);
+  }
+}
+
+const openSettings = "workbench.action.openSettings";
+
+/** Saves the changed files of the lab, because Go reads the files on disk. */
+async function areSaved({ root }: StudentLab): Promise<boolean> {
+  const unsaved = workspace.textDocuments.filter(
+    ({ isDirty, uri }) => isDirty && uri.scheme === "file" && uri.fsPath.startsWith(root),
+  );
+  const saved = await Promise.all(unsaved.map((document) => document.save()));
+  return saved.every(Boolean);
+}
+
+/** The Go program, or its folder, that the settings of the Go extension name. */
+function namedGo(lab: Uri): string | undefined {
+  const settings = workspace.getConfiguration("go", lab);
+  const tools: unknown = settings.get("alternateTools");
+  const tool = typeof tools === "object" && tools !== null && "go" in tools ? tools.go : undefined;
+  const named = [tool, settings.get("goroot")].find(
+    (each): each is string => typeof each === "string" && each !== "",
+  );
+  const folder = workspace.getWorkspaceFolder(lab)?.uri.fsPath ?? "";
+  return named?.replaceAll(/\$\{workspace(?:Folder|Root)\}/g, () => folder);
+}

@@ -1,0 +1,72 @@
+import { l10n } from "vscode";
+import { fieldsOf } from "../ui/arguments.ts";
+import { pickOrType } from "../ui/ask.ts";
+import { runsAtOnce } from "./node/go-program.ts";
+import type { Repeat } from "./node/recorder-worker.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+
+const millisPerMinute = 60_000;
+const longestMinutes = 24 * 60;
+const mostTimes = 100_000;
+
+/** Asks the user how often or how long to repeat a test. Answers undefined if the user cancels. */
+export async function chosenRepeat(): Promise<Repeat | Refused | undefined> {
+  const items = [
+    ...[20, 100, 500].map((times) => timesItem(times)),
+    ...[10, 60].map((minutes) => minutesItem(minutes)),
+  ];
+  const chosen = await pickOrType({
+    title: l10n.t("Repeat Until It Fails"),
+    placeholder: l10n.t("How often or how long? Type a number of runs, or a time such as 30 min"),
+    items,
+    typed: itemOf,
+  });
+  if (chosen === undefined) return undefined;
+  return (
+    chosen.repeat ??
+    refuse(l10n.t("{0} is neither a number of runs nor a time such as 30 min.", chosen.label))
+  );
+}
+
+/** Reads `{ times, minutes, atOnce }` from a command's arguments; undefined if they are not valid. */
+export function repeatNamed(raw: unknown): Repeat | undefined {
+  const { times, minutes, atOnce } = fieldsOf(raw);
+  if (times === undefined && minutes === undefined) return undefined;
+  const isGood =
+    isWithin(times ?? 1, mostTimes) &&
+    isWithin(minutes ?? 1, longestMinutes) &&
+    isWithin(atOnce ?? 1, 64);
+  if (!isGood) return undefined;
+  return {
+    times: times === undefined ? mostTimes : Number(times),
+    millis: Number(minutes ?? longestMinutes) * millisPerMinute,
+    atOnce: atOnce === undefined ? runsAtOnce() : Number(atOnce),
+  };
+}
+
+function isWithin(value: unknown, most: number): boolean {
+  return typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= most;
+}
+
+interface RepeatItem {
+  readonly label: string;
+  /** Null if the text is neither a number of runs nor a time. */
+  readonly repeat: Repeat | null;
+}
+
+/** Reads the text that a user types, such as `200` or `30 min`. */
+export function itemOf(text: string): RepeatItem {
+  const [, number, unit] = /^(\d{1,6})\s*(m|min|minutes?)?$/i.exec(text) ?? [];
+  const amount = unit === undefined ? { times: Number(number) } : { minutes: Number(number) };
+  const repeat = number === undefined ? undefined : repeatNamed(amount);
+  if (repeat === undefined) return { label: text, repeat: null };
+  return unit === undefined ? timesItem(Number(number)) : minutesItem(Number(number));
+}
+
+function timesItem(times: number): RepeatItem {
+  return { label: l10n.t("{0} times", times), repeat: repeatNamed({ times }) ?? null };
+}
+
+function minutesItem(minutes: number): RepeatItem {
+  return { label: l10n.t("{0} minutes", minutes), repeat: repeatNamed({ minutes }) ?? null };
+}

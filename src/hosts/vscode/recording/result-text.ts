@@ -1,0 +1,53 @@
+import { l10n } from "vscode";
+import type { TestRecorded } from "../ui/api.ts";
+import { notify, sayDone, type Offer } from "../ui/notifications.ts";
+
+export interface Told {
+  /** The name of the test, or of the lab if several tests ran. */
+  readonly name: string;
+  readonly recorded: TestRecorded;
+  readonly isRepeated: boolean;
+  /** Whether the panel still shows the recording: only the run on the panel can be explained. */
+  readonly isShown: boolean;
+}
+
+/** Tells the user the result of a recording. */
+export function tellResult({ name, recorded, isRepeated, isShown }: Told): void {
+  const { exitCode, findings, run, tests } = recorded;
+  const explain: readonly Offer[] = isShown
+    ? [{ label: l10n.t("Explain"), command: "raftLab.explainRun" }]
+    : [];
+  const certain = findings.filter(({ isHint }) => !isHint);
+  const [first] = certain;
+  if (first !== undefined) {
+    const text =
+      exitCode === 0
+        ? l10n.t("{0} passed, but breaks a rule of Raft: {1}", name, first.text)
+        : l10n.t("{0} failed, and breaks a rule of Raft: {1}", name, first.text);
+    const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
+    return notify("warning", text, [problems, ...explain]);
+  }
+  if (exitCode !== 0 && tests.length === 0) {
+    const output: Offer = { label: l10n.t("Show Test Output"), command: showTestOutput };
+    return notify("warning", l10n.t("Go could not build or start {0}.", name), [output]);
+  }
+  if (exitCode !== 0) {
+    const how = isRepeated
+      ? l10n.t("{0} failed in run {1}.", name, run)
+      : l10n.t("{0} failed.", name);
+    // The last hint is the one about the tester's complaint.
+    const hint = findings.at(-1);
+    const why =
+      hint === undefined
+        ? l10n.t("The recorded messages break no rule of Raft.")
+        : l10n.t("A hint: {0}", hint.text);
+    return notify("warning", `${how} ${why}`, explain);
+  }
+  if (isRepeated) {
+    return notify("information", l10n.t("{0} did not fail in {1} runs.", name, run), []);
+  }
+  sayDone(l10n.t("{0} passed", name));
+}
+
+const showProblems = "workbench.actions.view.problems";
+const showTestOutput = "testing.showMostRecentOutput";

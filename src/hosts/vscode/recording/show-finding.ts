@@ -1,0 +1,21 @@
+import { l10n } from "vscode";
+import type { FindingShown } from "../ui/api.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { ClusterPanel } from "../window/panel.ts";
+import type { Problem } from "./problems.ts";
+
+/** Shows on the panel the moment in which a problem was found. */
+export function showFinding(
+  problem: Problem | undefined,
+  panel: Pick<ClusterPanel, "explore" | "refresh" | "session">,
+): FindingShown | Refused {
+  const explored = problem?.explored.deref();
+  if (problem === undefined || explored === undefined) {
+    return refuse(l10n.t("This recording is no longer kept. Record the test again."));
+  }
+  const seq = problem.finding.at.seq + 1;
+  panel.explore(explored);
+  panel.session?.seek(seq);
+  panel.refresh();
+  return { event: seq };
+}

@@ -1,0 +1,50 @@
+import { l10n, type QuickPickItem, type Uri } from "vscode";
+import { fieldsOf, uriArgument } from "../ui/arguments.ts";
+import { pickOne } from "../ui/ask.ts";
+import { uriOf } from "../ui/uri-of.ts";
+import { partOf } from "./go-tests.ts";
+import { groupsOf, type LabTest } from "./test-tree.ts";
+
+interface TestsItem extends QuickPickItem {
+  readonly tests: readonly LabTest[];
+}
+
+/** Asks the user for one test, or for all tests of a part of a lab. */
+export async function chosenTests(
+  all: readonly LabTest[],
+): Promise<readonly LabTest[] | undefined> {
+  const parts = groupsOf(all, ({ lab, name }) => `${lab.name}\n${partOf(name)}`);
+  const items = parts.flatMap((tests): readonly TestsItem[] => {
+    const [first] = tests;
+    if (first === undefined) return [];
+    const description = first.lab.name;
+    const part = partOf(first.name);
+    const each = tests.map((test) => ({ label: test.name, description, tests: [test] }));
+    if (part === "" || tests.length === 1) return each;
+    return [{ label: l10n.t("All tests of part {0}", part), description, tests }, ...each];
+  });
+  const [title, placeholder] = [l10n.t("Record Test"), l10n.t("Which test?")];
+  return (await pickOne({ title, placeholder, items, active: undefined }))?.tests;
+}
+
+/**
+ * The tests that the arguments `{ folder, test }` of a command name; null if they name nothing.
+ * `folder` is the folder of a lab; without it, we take the first lab. `test` is the name of a test, or
+ * a part such as `3B`; without it, we take all tests of the lab.
+ */
+export function testsNamed(raw: unknown, all: readonly LabTest[]): readonly LabTest[] | null {
+  const { test } = fieldsOf(raw);
+  const path = folderNamed(raw)?.fsPath ?? null;
+  if (path === null && typeof test !== "string") return null;
+  const [only] = all;
+  return all.filter(({ lab, name }) => {
+    const isInLab = path === null ? lab === only?.lab : lab.uri.fsPath === path;
+    return isInLab && (test === undefined || name === test || partOf(name) === test);
+  });
+}
+
+/** The folder that the arguments of a command name. */
+export function folderNamed(raw: unknown): Uri | null {
+  const place = uriArgument(fieldsOf(raw)["folder"]);
+  return place === null ? null : uriOf(place);
+}

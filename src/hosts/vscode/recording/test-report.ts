@@ -1,0 +1,68 @@
+import { Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
+import type { ToldTests } from "./node/recorder-worker.ts";
+import { failureOf, Lines, placeIn } from "./go-output.ts";
+import { goFilesOf } from "./labs.ts";
+import type { LabTest } from "./test-tree.ts";
+
+/** How many characters of the output are kept to find out why a test failed. */
+const mostLookedAt = 100_000;
+
+/** Reports the tests of one `go test` to the Test Explorer. */
+export class TestReport {
+  readonly #run: TestRun;
+  readonly #tests: readonly LabTest[];
+  readonly #files: ReadonlyMap<string, Uri>;
+  readonly #lines = new Lines((line) => this.#print(line));
+  #output = "";
+
+  private constructor(run: TestRun, tests: readonly LabTest[], files: ReadonlyMap<string, Uri>) {
+    this.#run = run;
+    this.#tests = tests;
+    this.#files = files;
+    for (const { item } of tests) run.started(item);
+  }
+
+  static async of(run: TestRun, tests: readonly LabTest[]): Promise<TestReport> {
+    const folder = tests[0]?.lab.uri;
+    const files = folder === undefined ? [] : await goFilesOf(folder);
+    return new TestReport(run, tests, new Map(files.map(({ name, uri }) => [name, uri])));
+  }
+
+  /** Takes the output of `go test`. */
+  print(text: string): void {
+    this.#output = (this.#output + text).slice(-mostLookedAt);
+    this.#lines.add(text);
+  }
+
+  /** `result` is null if the tests were stopped. */
+  end(result: ToldTests | null): void {
+    this.#lines.end();
+    for (const { item, name } of this.#tests) {
+      const told = result?.tests.find((each) => each.name === name);
+      if (result === null || (told === undefined && result.exitCode === 0)) this.#run.skipped(item);
+      else if (told?.outcome === "passed") this.#run.passed(item, told.millis);
+      // The test has no outcome: the program was not built, or it ended before the test did.
+      else if (told === undefined) this.#run.errored(item, this.#messageFor(name));
+      else this.#run.failed(item, this.#messageFor(name), told.millis);
+    }
+  }
+
+  #messageFor(test: string): TestMessage {
+    const text = failureOf(test, this.#output);
+    const message = new TestMessage(text);
+    const locations = text.split("\n").map((line) => this.#locationIn(line));
+    const location = locations.find((each) => each !== undefined);
+    if (location !== undefined) message.location = location;
+    return message;
+  }
+
+  #print(line: string): void {
+    this.#run.appendOutput(`${line}\r\n`, this.#locationIn(line));
+  }
+
+  #locationIn(line: string): Location | undefined {
+    const place = placeIn(line);
+    const uri = place && this.#files.get(place.file);
+    return uri && new Location(uri, new Position(Math.max(0, place.line - 1), 0));
+  }
+}

@@ -1,0 +1,145 @@
+import { commands, l10n, Uri, window, workspace } from "vscode";
+import { pickOne } from "../ui/ask.ts";
+import { invariant } from "../../../raft/index.ts";
+import { saveRun as write } from "../../../sources/saved/index.ts";
+import { earlierWorkItems } from "../window/earlier-work-items.ts";
+import { keptRuns } from "../window/keep-run.ts";
+import { hasLastRun } from "../window/last-run.ts";
+import { runExtension, type CommandId } from "../ui/manifest.ts";
+import { forget } from "./node/report-in-thread.ts";
+import type { Parts } from "../window/parts.ts";
+import { aboutOf } from "../saved/save-run.ts";
+import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+
+/** The files from which a report is made. The thread that writes the report can read them. */
+export interface ReportSource {
+  /** A saved run, or a folder with the files of nodes. */
+  readonly path: string;
+  /** The folder in which the nodes of that run have their files now; null if there is none. */
+  readonly folder: string | null;
+  /** Must be called when the report is written. */
+  readonly release: () => Promise<void>;
+}
+
+/**
+ * Finds the files for a report: the chosen file, or the run on the panel, which is first saved for the
+ * thread.
+ */
+export async function sourceOf(
+  subject: Subject,
+  { extension, lab, panel }: Parts,
+  signal: AbortSignal,
+): Promise<ReportSource> {
+  if (subject.kind === "file") {
+    return { path: subject.uri.fsPath, folder: null, release: () => Promise.resolve() };
+  }
+  const { explored } = panel;
+  invariant(explored !== undefined, "a report is about a run");
+  const { storageUri, globalStorageUri } = extension;
+  const folder = Uri.joinPath(storageUri ?? globalStorageUri, "reports");
+  await workspace.fs.createDirectory(folder);
+  const path = Uri.joinPath(folder, `${crypto.randomUUID()}${runExtension}`).fsPath;
+  const release = (): Promise<void> => forget(path);
+  try {
+    // Only the cluster that the user started has files. They are as new as its run.
+    const { latestStarted } = lab;
+    const files = latestStarted?.explored === explored ? latestStarted.files : null;
+    await write(explored.exploration, path, aboutOf(explored), { signal });
+    await files?.settled();
+    return { path, folder: files?.folder ?? null, release };
+  } catch (error) {
+    await release();
+    throw error;
+  }
+}
+
+/** What a user wants a report about. */
+export type Subject = { readonly kind: "shown" } | { readonly kind: "file"; readonly uri: Uri };
+
+/** Asks what the report is to be about. */
+export async function chooseSubject({
+  extension,
+  lastRun,
+  panel,
+}: Parts): Promise<Subject | undefined> {
+  const shown = panel.explored && {
+    label: l10n.t("The run on the panel"),
+    detail: nameOfShown(panel),
+    choose: () => Promise.resolve({ kind: "shown" } as const),
+  };
+  const last = {
+    label: l10n.t("The last run"),
+    detail: l10n.t("What happened to the cluster that ran here last"),
+    choose: async () => {
+      await lastRun.settled();
+      return { kind: "file", uri: keptRuns(extension).last } as const;
+    },
+  };
+  const { previous } = keptRuns(extension);
+  const hasPrevious = await workspace.fs.stat(previous).then(
+    () => true,
+    () => false,
+  );
+  // Who closes VS Code in the middle of a lab has its first half in this run.
+  const before = {
+    label: l10n.t("The run before"),
+    detail: l10n.t("What happened before the cluster was last started"),
+    choose: async () => {
+      await lastRun.settled();
+      return { kind: "file", uri: previous } as const;
+    },
+  };
+  const nothingYet = {
+    label: l10n.t("Start Raft Cluster"),
+    detail: l10n.t("Nothing has run here yet. The report tells what a cluster does."),
+    choose: async () => {
+      const start: CommandId = "raftLab.startCluster";
+      await commands.executeCommand(start);
+      return undefined;
+    },
+  };
+  const run = {
+    label: l10n.t("A saved run…"),
+    detail: l10n.t("A file that Save Run has written"),
+    choose: () => opened({ filters: { [l10n.t("Raft runs")]: [runExtension.slice(1)] } }),
+  };
+  const folder = {
+    label: l10n.t("A folder with files of nodes…"),
+    detail: l10n.t("Files of Raft Lab or of raftos. A run tells more than they do."),
+    choose: () => opened({ canSelectFolders: true, canSelectFiles: false }),
+  };
+  const earlier = (await earlierWorkItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
+    ...texts,
+    choose: () => Promise.resolve({ kind: "file", uri } as const),
+  }));
+  const first = shown ?? (hasLastRun(extension) ? last : nothingYet);
+  const chosen = await pickOne({
+    title: l10n.t("Write Lab Report"),
+    placeholder: l10n.t("What is the report about?"),
+    items: [first, ...earlier, ...(hasPrevious ? [before] : []), run, folder],
+    active: undefined,
+  });
+  return await chosen?.choose();
+}
+
+function nameOfShown({ explored }: Parts["panel"]): string {
+  const source = explored?.source();
+  if (source?.kind === "run") return source.name;
+  if (source?.kind === "scenario") return source.title;
+  if (source?.kind === "recording") return source.test;
+  return explored?.exploration.start.seq === 0
+    ? l10n.t("From its beginning until now")
+    : l10n.t("Only its newest part: the panel has forgotten the beginning");
+}
+
+async function opened(options: {
+  readonly canSelectFolders?: boolean;
+  readonly canSelectFiles?: boolean;
+  readonly filters?: { [name: string]: string[] };
+}): Promise<Subject | undefined> {
+  const defaultUri = workspaceOnDisk();
+  const title = l10n.t("Write Lab Report");
+  const [uri] =
+    (await window.showOpenDialog({ title, ...options, ...(defaultUri && { defaultUri }) })) ?? [];
+  return uri && { kind: "file", uri };
+}

@@ -1,0 +1,83 @@
+import { l10n, Range, window, workspace, type TextDocument, type Uri } from "vscode";
+import type { Problem } from "../../../sources/scenario/index.ts";
+import type { Played } from "../ui/api.ts";
+import { uriArgument } from "../ui/arguments.ts";
+import { chooseScenario } from "./choose-scenario.ts";
+import { scenarioLanguage } from "../ui/manifest.ts";
+import { openScenario } from "./node/open-scenario.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import { exploredOf, play } from "./show-scenario.ts";
+import { uriOf } from "../ui/uri-of.ts";
+
+/** Runs the scenario of a file and plays it on the panel, up to where something first goes wrong. */
+export async function playScenario(
+  raw: unknown,
+  { extension, panel, failedLines }: Parts,
+): Promise<Played | Refused | undefined> {
+  const document = await documentOf(raw, extension.extensionUri);
+  if (document === undefined) return undefined;
+  const name = workspace.asRelativePath(document.uri);
+  const text = document.getText();
+  const module = extension.asAbsolutePath("dist/scenario-worker.cjs");
+  const title = l10n.t("Running {0}", name);
+  const opened = await withProgressIfLong(title, async (signal) => {
+    try {
+      return await openScenario({ module, text, signal });
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  });
+  if (opened === undefined) return undefined;
+  if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
+  panel.explore(exploredOf(opened, text));
+  if (panel.session !== undefined) play(opened, panel.session);
+  panel.refresh();
+  const { scenario, outcome } = opened;
+  // If the text was changed meanwhile, the numbers of the lines may be wrong.
+  if (document.getText() === text) failedLines.show(document, outcome.failures);
+  return {
+    title: scenario.title,
+    events: outcome.events,
+    failures: outcome.failures.map(({ line, text: what }) => ({ line, text: what })),
+    findings: [...outcome.findings, ...outcome.expected].map(({ check, text: what }) => {
+      return { check, text: what };
+    }),
+  };
+}
+
+async function refuseUnread(
+  document: TextDocument,
+  name: string,
+  problems: readonly Problem[],
+): Promise<Refused> {
+  const [first = { line: 1, column: 1, text: "" }] = problems;
+  const [line, column] = [first.line - 1, first.column - 1];
+  await window.showTextDocument(document, { selection: new Range(line, column, line, column) });
+  return refuse(
+    l10n.t(
+      "{0} cannot be played. Line {1}, column {2}: {3}.",
+      name,
+      first.line,
+      first.column,
+      first.text,
+    ),
+  );
+}
+
+/** The given file; else the scenario in an open editor; else one that the user chooses. */
+async function documentOf(raw: unknown, extensionUri: Uri): Promise<TextDocument | undefined> {
+  const given = uriArgument(raw);
+  if (given !== null) return workspace.openTextDocument(uriOf(given));
+  const editors = [window.activeTextEditor, ...window.visibleTextEditors];
+  const editor = editors.find((each) => each?.document.languageId === scenarioLanguage);
+  if (editor !== undefined) return editor.document;
+  const chosen = await chooseScenario(extensionUri);
+  if (chosen === undefined) return undefined;
+  // The user then sees the text beside the panel.
+  const document = await workspace.openTextDocument(chosen);
+  await window.showTextDocument(document);
+  return document;
+}

@@ -1,0 +1,171 @@
+import { l10n } from "vscode";
+import type { Action } from "../../../cluster/index.ts";
+import type { Exploration, Journey } from "../../../run/history/index.ts";
+import type { Source } from "../../../views/panel/index.ts";
+import { paperTiming } from "../../../raft/index.ts";
+import {
+  fairWeather,
+  pastOf,
+  recipeFrom,
+  recipeUntil,
+  Told,
+  type Recipe,
+  type Weather,
+} from "../../../sources/simulator/index.ts";
+import type { Branched } from "../ui/api.ts";
+import { goOnArgument } from "../ui/arguments.ts";
+import type { ClusterBundle } from "../window/cluster-bundle.ts";
+import { hostSimulation } from "./host-simulation.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { OpenRuns, ShownRun } from "../window/open-runs.ts";
+import type { ClusterPanel, Explored } from "../window/panel.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgressIfLong } from "../ui/progress.ts";
+import { drawnSeed } from "./simulation-choices.ts";
+
+/** The part of the panel that this command uses. */
+type PanelToBranch = Pick<ClusterPanel, "explore" | "explored" | "session" | "show">;
+
+/** The most branches that can be open at a time. Each keeps its own events in memory. */
+const mostBranches = 20;
+
+/**
+ * Makes a simulation that begins at the moment that the panel shows. It is paused there, so that the user
+ * can act before anything else happens. The original run stays as it is.
+ */
+export async function goOnFromHere(
+  raw: unknown,
+  bundle: ClusterBundle,
+  { lab, panel }: Pick<Parts, "lab"> & { readonly panel: PanelToBranch },
+): Promise<Branched | Refused | undefined> {
+  const { explored, session } = panel;
+  if (explored === undefined || session === undefined) {
+    return refuse(l10n.t("There is no run to go on from. Start a cluster or a simulation first."), {
+      label: l10n.t("Start Simulation"),
+      command: "raftLab.startSimulation",
+    });
+  }
+  const { runs } = lab;
+  if (runs.all.filter(({ origin }) => origin !== null).length >= mostBranches) {
+    return refuse(
+      l10n.t("{0} branches are open; there cannot be more. Close one first.", mostBranches),
+    );
+  }
+  const { exploration } = explored;
+  if (exploration.isObserved) {
+    return refuse(
+      l10n.t(
+        "You cannot go on from a recording: Raft Lab does not know the whole state of its nodes.",
+      ),
+    );
+  }
+  const { event, seed = drawnSeed() } = goOnArgument(raw);
+  const { start, count } = exploration;
+  const seq = event ?? session.seq;
+  if (seq < start.seq || seq > count) {
+    const text = l10n.t("The run can go on from the events {0} to {1}.", start.seq, count);
+    return refuse(text);
+  }
+  const origin = runs.of(exploration) ?? addOrigin(explored, runs);
+  const running = await withProgressIfLong(
+    l10n.t("Going on from event {0}", seq),
+    async (signal) => {
+      try {
+        return await hostSimulation(
+          {
+            recipe: await recipeAt(origin, seq, seed),
+            bundle,
+            before: { exploration: exploration.fork(seq), members: explored.members },
+            first: isPausedAt(exploration, seq) ? [] : [pause],
+            signal,
+          },
+          lab,
+        );
+      } catch (error) {
+        if (signal.aborted) return undefined;
+        throw error;
+      }
+    },
+  );
+  if (running === undefined) return undefined;
+  const name = l10n.t("Branch {0}", nextNumber(runs));
+  runs.add({ name, explored: running.explored, running, origin: { of: origin, seq } });
+  panel.explore(undefined);
+  lab.toFront(running);
+  panel.show();
+  return { name, event: seq, members: running.cluster.members };
+}
+
+/** This many events are read at a time. In between, the extension host can do other work. */
+const atOnce = 10_000;
+
+const pause: Action = { kind: "pause" };
+
+/**
+ * Describes the cluster at this moment, so that it can go on from there. A simulation is run again up to
+ * the moment; if the user does nothing, it goes on exactly as it did. For any other run, the trace tells
+ * the state of the nodes, and what happens next is random.
+ */
+async function recipeAt(
+  { running, explored }: ShownRun,
+  seq: number,
+  seed: number,
+): Promise<Recipe> {
+  const recipe = running?.cluster.recipe;
+  if (recipe !== undefined) return recipeUntil(recipe, seq);
+  const { exploration, members } = explored;
+  const told = new Told();
+  for (let at = exploration.start.seq; at < seq; at += atOnce) {
+    told.take(exploration.events(at, Math.min(at + atOnce, seq)));
+    await new Promise((goOn) => setTimeout(goOn, 0));
+  }
+  const known = exploration.knownMembers(members);
+  const past = pastOf(
+    exploration,
+    seq,
+    { members: exploration.membersAt(seq, members), known },
+    told,
+  );
+  const timing = exploration.moment(seq).timing ?? paperTiming;
+  return recipeFrom(past, { seed, timing, weather: weatherAt(exploration, seq) });
+}
+
+/** This many messages are enough to see how long a message takes. */
+const enoughMessages = 200;
+
+/** Messages take as long as they did in the original run, and none is lost by chance. */
+function weatherAt(exploration: Exploration, seq: number): Weather {
+  const journeys = exploration.sentBetween(exploration.start.seq, seq, enoughMessages);
+  const delays = journeys.flatMap(delayOf).toSorted((one, other) => one - other);
+  const [min, max] = [0.1, 0.9].map((share) => delays[Math.floor(share * delays.length)]);
+  if (min === undefined || max === undefined) return fairWeather;
+  return { ...fairWeather, delay: { min, max } };
+}
+
+function delayOf({ sent, end }: Journey): readonly number[] {
+  return end?.how === "received" ? [end.time - sent] : [];
+}
+
+function isPausedAt(exploration: Exploration, seq: number): boolean {
+  return exploration.moment(seq).view.paused;
+}
+
+/**
+ * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
+ * saved run.
+ */
+function addOrigin(explored: Explored, runs: OpenRuns): ShownRun {
+  return runs.add({ name: nameOf(explored.source()), explored, running: null, origin: null });
+}
+
+function nameOf(source: Source): string {
+  if (source.kind === "scenario") return source.title;
+  return source.kind === "run" ? source.name : l10n.t("The Run Before");
+}
+
+function nextNumber(runs: OpenRuns): number {
+  const taken = new Set(runs.all.map(({ name }) => name));
+  let number = 1;
+  while (taken.has(l10n.t("Branch {0}", number))) number++;
+  return number;
+}

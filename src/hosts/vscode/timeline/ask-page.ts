@@ -1,0 +1,43 @@
+import type { WebviewPanel } from "vscode";
+import {
+  decodePanelRequest,
+  type PageOrder,
+  type PanelRequest,
+} from "../../../views/panel/index.ts";
+
+type Answer = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
+/**
+ * An order without its ticket. Each kind is treated alone, because `Omit` on all kinds together would drop
+ * the fields that only one kind has.
+ */
+type Untold<Order> = Order extends PageOrder ? Omit<Order, "ticket"> : never;
+
+/** The page must load and answer within this time. */
+const patienceMillis = 10_000;
+let tickets = 0;
+
+/**
+ * Asks the panel's page for something that only a page can do. A hidden page loads anew when it is shown,
+ * so it is asked again once it is ready. Answers undefined if the page does not answer in time.
+ */
+export function askPage(
+  { webview }: Pick<WebviewPanel, "webview">,
+  order: Untold<PageOrder>,
+): Promise<Answer | undefined> {
+  const ticket = ++tickets;
+  const ask = () => void webview.postMessage({ ...order, ticket });
+  return new Promise((resolve) => {
+    const end = (answer: Answer | undefined) => {
+      clearTimeout(patience);
+      listening.dispose();
+      resolve(answer);
+    };
+    const patience = setTimeout(() => end(undefined), patienceMillis);
+    const listening = webview.onDidReceiveMessage((raw: unknown) => {
+      const request = decodePanelRequest(raw);
+      if (request?.kind === "ready") ask();
+      if (request?.kind === "answered" && request.ticket === ticket) end(request.answer);
+    });
+    ask();
+  });
+}

@@ -1,0 +1,141 @@
+import { l10n } from "vscode";
+import type { Member } from "../../../cluster/index.ts";
+import type { Condition } from "../../../run/history/index.ts";
+import { unreachable, type NodeId, type Term } from "../../../raft/index.ts";
+import type { ConditionArgument } from "../ui/arguments.ts";
+import { askText, pickOne } from "../ui/ask.ts";
+import { isCalled } from "../window/node-choice.ts";
+
+/** The conditions that Run Until can wait for. Programs use these names. */
+const conditionKinds = [
+  "election",
+  "leader",
+  "commit",
+  "crash",
+  "restart",
+  "finding",
+  "term",
+  "role",
+] as const satisfies readonly Condition["kind"][];
+
+/** Reads the condition that a program wants to wait for. Answers a text if something is wrong with it. */
+export function conditionNamed(
+  { until, term, index, node }: ConditionArgument,
+  members: readonly Member[],
+): Condition | string {
+  const kind = conditionKinds.find((each) => each === until);
+  switch (kind) {
+    case undefined:
+      return l10n.t("Run Until can wait for one of these: {0}.", conditionKinds.join(", "));
+    case "term":
+      return term === null ? l10n.t("Which term? Give its number as “term”.") : { kind, term };
+    case "role": {
+      const member = members.find((each) => isCalled(node ?? "", each));
+      return member === undefined
+        ? l10n.t("Which node? Give its name as “node”.")
+        : { kind, node: member.id };
+    }
+    case "commit":
+      return { kind, index };
+    default:
+      return { kind };
+  }
+}
+
+/** The condition as a part of a sentence. */
+export function conditionText(condition: Condition, members: readonly Member[]): string {
+  switch (condition.kind) {
+    case "election":
+      return l10n.t("a node becomes a candidate");
+    case "leader":
+      return l10n.t("a node becomes the leader");
+    case "commit":
+      return condition.index === null
+        ? l10n.t("an entry is committed")
+        : l10n.t("entry {0} is committed", condition.index);
+    case "crash":
+      return l10n.t("a node crashes");
+    case "restart":
+      return l10n.t("a node starts");
+    case "finding":
+      return l10n.t("a check finds a violation");
+    case "term":
+      return l10n.t("term {0} begins", condition.term);
+    case "role": {
+      const member = members.find(({ id }) => id === condition.node);
+      return l10n.t("the role of {0} changes", member?.name ?? condition.node);
+    }
+    default:
+      return unreachable(condition);
+  }
+}
+
+/**
+ * Asks the user for a condition. If a node is selected, the list offers a change of its role. `term` is the
+ * newest term.
+ */
+export async function chosenCondition(
+  selected: NodeId | null,
+  members: readonly Member[],
+  term: Term,
+): Promise<Condition | undefined> {
+  const simple: readonly Condition[] = [
+    { kind: "election" },
+    { kind: "leader" },
+    { kind: "commit", index: null },
+    { kind: "crash" },
+    { kind: "restart" },
+    { kind: "finding" },
+  ];
+  const itemOf = (condition: Condition) => ({
+    label: capital(conditionText(condition, members)),
+    condition,
+    asks: null,
+  });
+  const node = members.find(({ id }) => id === selected);
+  const items = [
+    ...(node === undefined ? [] : [itemOf({ kind: "role", node: node.id })]),
+    ...simple.map((condition) => itemOf(condition)),
+    { label: l10n.t("A term begins…"), condition: null, asks: "term" } as const,
+    ...(node === undefined
+      ? [{ label: l10n.t("The role of a node changes…"), condition: null, asks: "node" } as const]
+      : []),
+  ];
+  const choice = await pickOne({
+    title: l10n.t("Run Until"),
+    placeholder: l10n.t("What should happen?"),
+    items,
+    active: undefined,
+  });
+  if (choice === undefined || choice.condition !== null) return choice?.condition ?? undefined;
+  return choice.asks === "term" ? askTerm(term + 1) : askNode(members);
+}
+
+async function askTerm(next: Term): Promise<Condition | undefined> {
+  const isTerm = (text: string) => /^\d{1,15}$/.test(text.trim()) && Number(text) >= next;
+  const answer = await askText({
+    title: l10n.t("Run Until"),
+    prompt: l10n.t("Which term? The next one is {0}.", next),
+    placeholder: String(next),
+    value: String(next),
+    judge: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
+    button: null,
+  });
+  return answer && { kind: "term", term: Number(answer.text) };
+}
+
+async function askNode(members: readonly Member[]): Promise<Condition | undefined> {
+  const items = members.map(({ id, name, address }) => ({ label: name, description: address, id }));
+  const title = l10n.t("Run Until");
+  const choice = await pickOne({
+    title,
+    placeholder: l10n.t("Which node?"),
+    items,
+    active: undefined,
+  });
+  return choice && { kind: "role", node: choice.id };
+}
+
+function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,38 @@
+import { commands } from "vscode";
+import type { PanelSession } from "../../../views/presenter/index.ts";
+import type { Parts } from "../window/parts.ts";
+
+export function showPanel(_raw: unknown, { panel }: Parts): void {
+  panel.show();
+}
+
+/**
+ * Plays or pauses what the panel shows. If that is the live cluster, the cluster itself goes on or is
+ * paused.
+ */
+export async function playOrPause(_raw: unknown, { panel, lab, tours }: Parts): Promise<void> {
+  const { session } = panel;
+  // A tour plays to its next stop, even if the user has stepped to another moment.
+  const isOnTour = session?.isPlaying === false && tours.tour?.play() === true;
+  if (isOnTour || session?.playOrPause() === true) return panel.refresh();
+  if (lab.running === undefined || panel.guest !== undefined) return;
+  const isPaused = lab.view?.paused === true;
+  await commands.executeCommand(isPaused ? "raftLab.resumeCluster" : "raftLab.pauseCluster");
+}
+
+export const stepForward = inTime((session) => session.step(1));
+export const stepBack = inTime((session) => session.step(-1));
+export const nextEvent = inTime((session) => session.jump(1));
+export const previousEvent = inTime((session) => session.jump(-1));
+export const goLive = inTime((session) => session.goLive());
+
+function inTime(move: (session: PanelSession) => void): (raw: unknown, parts: Parts) => void {
+  return (_raw, { panel }) => {
+    const { session } = panel;
+    if (session === undefined) return;
+    // Open the panel, because the user must see the moment.
+    if (!panel.isOpen) panel.show();
+    move(session);
+    panel.refresh();
+  };
+}

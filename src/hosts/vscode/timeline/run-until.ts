@@ -1,0 +1,194 @@
+import { l10n } from "vscode";
+import {
+  Awaited,
+  holdsAlready,
+  newestTerm,
+  type Condition,
+  type Exploration,
+} from "../../../run/history/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import type { PanelSession } from "../../../views/presenter/index.ts";
+import type { Reached } from "../ui/api.ts";
+import { conditionArgument } from "../ui/arguments.ts";
+import { refuseWithoutRun } from "./bookmark-commands.ts";
+import { chosenCondition, conditionNamed, conditionText } from "./condition-choice.ts";
+import type { Lab } from "../window/lab.ts";
+import { refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import type { Parts } from "../window/parts.ts";
+import { withProgress, withProgressIfLong } from "../ui/progress.ts";
+import type { RunningCluster } from "../window/running-cluster.ts";
+import { selectedNode } from "../ui/selected.ts";
+
+/** This many events are searched at a time. That takes a millisecond or two. */
+const sliceLength = 8192;
+/** A moment in the past is reached by playing the run. That takes at most this much real time. */
+const longestPlayMillis = 5000;
+
+/** The current wait. A new one takes its place. */
+let current: AbortController | undefined;
+/** Settles when the last wait is over. */
+let over: Promise<unknown> = Promise.resolve();
+
+/**
+ * Goes to the next moment at which a condition holds. If that has not happened yet, the cluster runs until
+ * it does, and is then paused. A program gets its answer at that moment.
+ */
+export async function runUntil(
+  raw: unknown,
+  { panel, lab }: Pick<Parts, "panel" | "lab">,
+): Promise<Reached | Refused | undefined> {
+  const { session, explored } = panel;
+  if (session === undefined || explored === undefined) {
+    return refuseWithoutRun();
+  }
+  const { exploration } = explored;
+  const members = exploration.membersAt(session.seq, explored.members);
+  const moment = exploration.moment(session.seq);
+  const given = conditionArgument(raw);
+  const condition =
+    given === null
+      ? await chosenCondition(selectedNode(session), members, newestTerm(moment))
+      : conditionNamed(given, members);
+  if (condition === undefined) return undefined;
+  if (typeof condition === "string") return refuse(condition);
+  const text = conditionText(condition, members);
+  if (holdsAlready(condition, moment)) {
+    return refuse(l10n.t("This has happened already: {0}.", text));
+  }
+  current?.abort();
+  const stopping = (current = new AbortController());
+  // The wait before may pause the cluster again when it ends. That must not end the new one.
+  await over;
+  if (stopping.signal.aborted) return undefined;
+  if (!panel.isOpen) panel.show();
+  const found = await withProgressIfLong(l10n.t("Searching the run: {0}", text), (signal) =>
+    search(condition, session.seq, exploration, AbortSignal.any([signal, stopping.signal])),
+  );
+  if (found === "cancelled") return undefined;
+  if (found !== undefined) {
+    travel(found, session, given === null);
+    panel.refresh();
+    return { seq: found, time: exploration.timeAt(found) };
+  }
+  const { running } = lab;
+  if (running?.exploration !== exploration) {
+    return refuse(l10n.t("This does not happen in the rest of the run: {0}.", text));
+  }
+  session.goLive();
+  panel.refresh();
+  const waiting = wait({ condition, text, running, lab, stopping });
+  over = waiting.catch(() => {});
+  return await waiting;
+}
+
+/**
+ * Searches for the first moment after `seq` at which the condition holds; undefined if the run has none so
+ * far.
+ */
+async function search(
+  condition: Condition,
+  seq: number,
+  exploration: Exploration,
+  signal: AbortSignal,
+): Promise<number | "cancelled" | undefined> {
+  const awaited = new Awaited(condition, exploration.moment(seq));
+  const found = new Set(exploration.findings.map(({ at }) => at.seq));
+  for (let from = seq; from < exploration.count; from += sliceLength) {
+    const to = Math.min(from + sliceLength, exploration.count);
+    const event = exploration
+      .events(from, to)
+      .find((each) => awaited.take(each, found.has(each.seq)));
+    if (event !== undefined) return event.seq + 1;
+    // Lets the extension host do other work.
+    await new Promise((next) => setTimeout(next));
+    if (signal.aborted) return "cancelled";
+  }
+  return undefined;
+}
+
+/**
+ * For a user, the run is played to the moment, so that they see how it comes about. For a program, the
+ * panel jumps there.
+ */
+function travel(to: number, session: PanelSession, isByHand: boolean): void {
+  const span = session.timeAt(to) - session.timeAt(session.seq);
+  if (!isByHand || span <= 0) return session.seek(to);
+  session.playTo(to, Math.max(session.speed, span / longestPlayMillis));
+}
+
+interface Waiting {
+  readonly condition: Condition;
+  readonly text: string;
+  readonly running: RunningCluster;
+  readonly lab: Lab;
+  readonly stopping: AbortController;
+}
+
+/** The end of a wait: the moment that was reached, or the reason why the wait ended without it. */
+type End =
+  | {
+      readonly kind: "reached";
+      readonly seq: number;
+      readonly time: number;
+      /** Settles when the cluster is paused. */
+      readonly paused: Promise<unknown>;
+    }
+  | { readonly kind: "cancelled" | "paused" | "stopped" };
+
+async function wait(waiting: Waiting): Promise<Reached | Refused | undefined> {
+  const { running, text, stopping } = waiting;
+  const never = new AbortController().signal;
+  const wasPaused = running.watch.view.paused;
+  // The wait must begin before the cluster goes on. Otherwise it could miss an event.
+  const ending = endOf(waiting);
+  if (wasPaused) await running.perform({ kind: "resume" }, never);
+  const title = l10n.t("The cluster runs until this happens: {0}", text);
+  const end = await withProgress(title, (signal) => {
+    signal.addEventListener("abort", () => stopping.abort());
+    return ending;
+  });
+  switch (end.kind) {
+    case "reached":
+      await end.paused;
+      sayDone(l10n.t("The cluster is paused: {0}", text));
+      return { seq: end.seq, time: end.time };
+    case "cancelled":
+      // The cluster is paused again, as it was before.
+      if (wasPaused) await running.perform({ kind: "pause" }, never);
+      return undefined;
+    case "paused":
+      return refuse(l10n.t("The cluster was paused before this happened: {0}.", text));
+    case "stopped":
+      return refuse(l10n.t("The cluster was stopped before this happened: {0}.", text));
+    default:
+      return unreachable(end);
+  }
+}
+
+function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
+  const { exploration, watch } = running;
+  const awaited = new Awaited(condition, exploration.moment(exploration.count));
+  return new Promise((resolve) => {
+    const end = (how: End) => {
+      for (const each of listening) each.dispose();
+      resolve(how);
+    };
+    const listening = [
+      lab.onDidHappen(({ running: other, what }) => {
+        if (other !== running) return;
+        const isFound = exploration.findings.at(-1)?.at === what;
+        if (awaited.take(what, isFound)) {
+          // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
+          const paused = running.perform({ kind: "pause" }, new AbortController().signal);
+          end({ kind: "reached", seq: what.seq + 1, time: what.time, paused });
+        } else if (what.kind === "paused") end({ kind: "paused" });
+      }),
+      lab.onDidChange(() => {
+        if (watch.isEnded) end({ kind: "stopped" });
+      }),
+    ];
+    stopping.signal.addEventListener("abort", () => end({ kind: "cancelled" }));
+    if (stopping.signal.aborted) end({ kind: "cancelled" });
+    else if (watch.isEnded) end({ kind: "stopped" });
+  });
+}

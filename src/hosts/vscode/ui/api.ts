@@ -1,0 +1,317 @@
+import type { Event } from "vscode";
+import type { Member } from "../../../cluster/index.ts";
+import type { LogIndex, NodeId, Term } from "../../../raft/index.ts";
+import type { Disturbance, MessageId, TraceEvent } from "../../../trace/index.ts";
+
+/**
+ * `activate` returns this to other extensions and to the tests. With it, they can watch the cluster of this
+ * window. To change the cluster, they call commands.
+ */
+export interface RaftLabApi {
+  /** Fires for every event of every cluster that is started from now on, in order. */
+  readonly onEvent: Event<TraceEvent>;
+  /** The members of the cluster that runs now; empty while no cluster runs. */
+  readonly members: readonly Member[];
+}
+
+// The answers of the commands to the program that calls them. A command may also answer `Refused`, if it
+// did nothing and has told the user why, or `undefined`, if the user cancelled it.
+
+/** `raftLab.startCluster`, called with `{ size?, startAnew? }`. */
+export interface Started {
+  readonly members: readonly Member[];
+  /** The absolute path of the folder with the cluster's files. */
+  readonly folder: string;
+}
+
+/**
+ * `raftLab.startSimulation`, called with `{ size, seed?, speed?, timing?, isUnreliable?, without? }`.
+ * `timing` is a value of the setting `raftLab.timing`. `without` lists the ids of the rules of Raft that
+ * the nodes leave out.
+ */
+export interface Simulated {
+  readonly seed: number;
+  readonly members: readonly Member[];
+}
+
+/**
+ * `raftLab.goOnFromHere`, called with `{ event?, seed? }`. The new run begins after the first `event`
+ * events of the run that the panel shows. `seed` is the seed of its random numbers.
+ */
+export interface Branched {
+  readonly name: string;
+  readonly event: number;
+  readonly members: readonly Member[];
+}
+
+/** `raftLab.showRun`, called with the name of a run. */
+export interface RunShown {
+  readonly name: string;
+}
+
+/**
+ * The commands for bookmarks answer the bookmark. `raftLab.addBookmark`, called with the note or
+ * `{ text, seq? }`, sets one after `seq` events, or else at the moment shown. `raftLab.removeBookmark` and
+ * `raftLab.goToBookmark` are called with `seq` or `{ seq }`, `raftLab.nextBookmark` and
+ * `raftLab.previousBookmark` without an argument.
+ */
+export type { Bookmark } from "../../../views/presenter/index.ts";
+
+/**
+ * `raftLab.runUntil`, called with `{ until, term?, index?, node? }`: `until` is `election`, `leader`,
+ * `commit`, `crash`, `restart`, `finding`, `term` or `role`. It answers the moment that was reached.
+ */
+export interface Reached {
+  /** The number of events up to this moment. */
+  readonly seq: number;
+  /** The time on the cluster's own clock, in milliseconds. */
+  readonly time: number;
+}
+
+/** `raftLab.submitEntry`, called with the text or `{ text, node? }`. */
+export interface Stored {
+  /** The leader that answered. */
+  readonly node: NodeId;
+  readonly index: LogIndex;
+  readonly term: Term;
+}
+
+/**
+ * `raftLab.readValue`, called with the name or `{ name?, node? }`. If the name is null, all values are
+ * read.
+ */
+export interface ValueRead {
+  /** The node that answered. */
+  readonly node: NodeId;
+  readonly name: string | null;
+  /** The index of the last entry that the node had applied when it read the value. */
+  readonly index: LogIndex;
+  /** As JSON; null if the name was never set. */
+  readonly value: string | null;
+}
+
+/**
+ * `raftLab.crashNode`, `raftLab.crashMidWrite`, `raftLab.restartNode`, `raftLab.timeOutNode`,
+ * `raftLab.transferLeadership` and `raftLab.takeSnapshot`, called with a node's id, name or address;
+ * `raftLab.addNode`, called with `voter` or `learner`; and `raftLab.removeNode`, called with
+ * `{ node, isConfirmed? }`.
+ */
+export interface NodeChanged {
+  readonly node: NodeId;
+}
+
+/**
+ * The cut and disturbed links of the network, as these commands answer them:
+ *
+ * - `raftLab.partition`, called with `{ groups }`, or with `{ nodes }` to cut these off from all others;
+ * - `raftLab.isolateNode`, called with a node;
+ * - `raftLab.healEverything`;
+ * - `raftLab.cutLink` and `raftLab.healLink`, called with `{ from, to, isOneWay? }`;
+ * - `raftLab.disturbNetwork`, called with `{ delay?, loss? }` for all links, or with `from` and `to` as
+ *   well for one link. `delay` is in milliseconds, one number or `{ min, max }`; `loss` is a probability
+ *   from 0 to 1.
+ */
+export interface NetworkStanding {
+  /** No message passes over these links. A link has one direction; the opposite direction is another link. */
+  readonly cutLinks: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  /** If several of them name the same link, the last one counts. Null stands for every node. */
+  readonly disturbances: readonly Disturbance[];
+}
+
+/**
+ * `raftLab.dropMessage`, `raftLab.duplicateMessage` and `raftLab.holdMessage`, called with the number of a
+ * message or `{ message }`. `raftLab.holdMessage` also takes `millis`.
+ */
+export interface MessageChanged {
+  readonly message: MessageId;
+}
+
+/**
+ * `raftLab.openNodeAccount` and `raftLab.openReplicatedLog`, called with a node's id, name or address.
+ * `raftLab.openReplicatedLog` also takes `{ node, index }`, to show an entry.
+ */
+export interface Opened {
+  /** An absolute path. */
+  readonly file: string;
+}
+
+/** `raftLab.setSpeed`, called with the speed or `{ speed }`. */
+export interface SpeedSet {
+  readonly speed: number;
+}
+
+/** `raftLab.checkLogs`, called with the URI of a folder or of a file in it. */
+export interface LogsChecked {
+  /** An absolute path. */
+  readonly folder: string;
+  readonly files: number;
+  readonly errors: number;
+  readonly warnings: number;
+}
+
+/** `raftLab.goToSameEntry`. */
+export interface SameEntry {
+  /** The absolute path of the log that is shown now. */
+  readonly file: string;
+  readonly line: number;
+}
+
+/** `raftLab.checkCluster`. The cluster is as it should be if both lists are empty. */
+export interface Checked {
+  /** What the checks have found since the cluster was started. */
+  readonly findings: readonly { readonly check: string; readonly text: string }[];
+  /** The places where a file differs from what its node wrote, or from the file of another node. */
+  readonly differences: readonly {
+    readonly node: NodeId;
+    readonly file: string;
+    readonly text: string;
+  }[];
+  /** How many events were checked. */
+  readonly events: number;
+}
+
+/** `raftLab.playScenario`, called with the URI or the path of a file. */
+export interface Played {
+  readonly title: string;
+  /** The number of events in the run. The panel may show only some of them. */
+  readonly events: number;
+  /** The lines of the scenario that failed. */
+  readonly failures: readonly { readonly line: number; readonly text: string }[];
+  /** Everything that the checks found, also what the scenario expects. */
+  readonly findings: readonly { readonly check: string; readonly text: string }[];
+}
+
+/** `raftLab.saveRun`, called with the URI or the path of a file, or with `{ uri }`. */
+export interface RunSaved {
+  /** An absolute path. */
+  readonly file: string;
+  readonly events: number;
+}
+
+/**
+ * `raftLab.writeReport`, called with `{ out, from?, title?, name?, replaces? }`. `out` is the file to
+ * write, `.html` or `.md`. `from` is a saved run or a folder with the files of nodes; without it, the
+ * report is about the run on the panel. An existing file is replaced only if `replaces` is true.
+ */
+export interface ReportWritten {
+  /** An absolute path. */
+  readonly file: string;
+  readonly figures: number;
+}
+
+/**
+ * `raftLab.exportPicture`, called with the URI or the path of a file that ends with `.svg` or `.png`, or
+ * with `{ uri, picture? }`: `cluster`, `logs` or `time`.
+ */
+export interface PictureExported {
+  /** An absolute path. */
+  readonly file: string;
+  /** In CSS pixels; a PNG has twice as many. */
+  readonly width: number;
+  readonly height: number;
+}
+
+/**
+ * `raftLab.openRun`, called with the URI or the path of a file, or with `{ uri }`, and
+ * `raftLab.openLastRun`, called without an argument. If earlier parts of a long run are kept,
+ * `raftLab.openLastRun` asks the user to choose a part.
+ */
+export interface RunOpened {
+  /** An absolute path. */
+  readonly file: string;
+  readonly events: number;
+  /** What the checks found. */
+  readonly findings: readonly { readonly check: string; readonly text: string }[];
+  /** Why the rest of the file could not be read; null if the file is whole. */
+  readonly problem: string | null;
+}
+
+/** `raftLab.playLogs`, called with the URI of a log, or of a folder with logs. */
+export interface LogsPlayed {
+  /** The absolute paths of the logs. */
+  readonly files: readonly string[];
+  readonly events: number;
+  readonly findings: readonly { readonly check: string; readonly text: string }[];
+}
+
+/** `raftLab.teachForm`, called with the URI of the folder that holds the Go source and the logs. */
+export interface FormTaught {
+  /** The absolute path of the file that was written. */
+  readonly file: string;
+  /** How many forms of line were added. */
+  readonly lines: number;
+}
+
+/**
+ * `raftLab.recordTest`, called with `{ folder?, test?, isRace?, repeat? }`. `folder` is the package
+ * folder that holds the tests of the lab. `test` is the name of a test, or a part such as `3B`.
+ * `repeat: { times?, minutes?, atOnce? }` runs the test until it fails.
+ */
+export interface TestRecorded {
+  readonly tests: readonly {
+    readonly name: string;
+    readonly outcome: "passed" | "failed" | "unfinished";
+    readonly millis: number;
+  }[];
+  /** The exit code of `go test`. */
+  readonly exitCode: number | null;
+  /** The number of the run that failed, counted from 1. If no run failed, the number of runs. */
+  readonly run: number;
+  readonly messages: number;
+  /** The things that could not be recorded: one sentence for each, with the reason. */
+  readonly missing: readonly string[];
+  readonly findings: readonly {
+    readonly check: string;
+    readonly text: string;
+    readonly section: string;
+    /** The finding is likely, not certain. */
+    readonly isHint: boolean;
+    /** The student's method that the finding is about; null if it is about no method. */
+    readonly method: string | null;
+  }[];
+}
+
+/** `raftLab.goToCode`, called with `{ message }` or `{ method }`. */
+export interface HandlerShown {
+  /** The absolute path of the file. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+}
+
+/** `raftLab.showFinding`, called with the number of a problem. The problem's quick fix passes it. */
+export interface FindingShown {
+  /** The number of events up to the moment that the panel shows. */
+  readonly event: number;
+}
+
+/** `raftLab.explainRun`. */
+export interface RunExplained {
+  /** Markdown. */
+  readonly text: string;
+}
+
+/** `raftLab.markClass`, called with the folder of a class: its path or URI, or `{ uri }`. */
+export interface ClassMarked {
+  readonly submissions: readonly {
+    /** The name of the person, or of the folder if the person is not known. */
+    readonly name: string;
+    readonly folder: string;
+    readonly points: number;
+    readonly most: number;
+    /** Why the submission could not be judged; null if it could. */
+    readonly problem: string | null;
+  }[];
+}
+
+/**
+ * `raftLab.startTour`, `raftLab.tourNext` and `raftLab.tourBack`. They answer undefined if there is no
+ * tour.
+ */
+export interface TourStanding {
+  /** From 0 to `count - 1`. */
+  readonly stop: number;
+  readonly count: number;
+  readonly title: string;
+  readonly isEnd: boolean;
+}

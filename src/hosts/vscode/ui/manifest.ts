@@ -1,0 +1,179 @@
+import type { PresetName } from "../../../sources/live/index.ts";
+
+// These names also stand in package.json. A test compares the two.
+
+/** Every command. */
+export const commandIds = [
+  "raftLab.startCluster",
+  "raftLab.stopCluster",
+  "raftLab.startSimulation",
+  "raftLab.closeSimulation",
+  "raftLab.goOnFromHere",
+  "raftLab.showRun",
+  "raftLab.crashNode",
+  "raftLab.restartNode",
+  "raftLab.transferLeadership",
+  "raftLab.takeSnapshot",
+  "raftLab.submitEntry",
+  "raftLab.submitEntryToNode",
+  "raftLab.pauseCluster",
+  "raftLab.resumeCluster",
+  "raftLab.setSpeed",
+  "raftLab.openNodeAccount",
+  "raftLab.openReplicatedLog",
+  "raftLab.followAccounts",
+  "raftLab.checkCluster",
+  "raftLab.checkLogs",
+  "raftLab.playLogs",
+  "raftLab.teachForm",
+  "raftLab.goToSameEntry",
+  "raftLab.treatAsRaftLog",
+  "raftLab.restartLanguageServer",
+  "raftLab.showOutput",
+  "raftLab.showPanel",
+  "raftLab.playOrPause",
+  "raftLab.stepForward",
+  "raftLab.stepBack",
+  "raftLab.nextEvent",
+  "raftLab.previousEvent",
+  "raftLab.goLive",
+  "raftLab.addBookmark",
+  "raftLab.removeBookmark",
+  "raftLab.nextBookmark",
+  "raftLab.previousBookmark",
+  "raftLab.goToBookmark",
+  "raftLab.runUntil",
+  "raftLab.copyNodeState",
+  "raftLab.copyEntry",
+  "raftLab.startTour",
+  "raftLab.tourNext",
+  "raftLab.tourBack",
+  "raftLab.endTour",
+  "raftLab.openWalkthrough",
+  "raftLab.breakFile",
+  "raftLab.readValue",
+  "raftLab.addNode",
+  "raftLab.removeNode",
+  "raftLab.partition",
+  "raftLab.isolateNode",
+  "raftLab.healEverything",
+  "raftLab.cutLink",
+  "raftLab.healLink",
+  "raftLab.disturbNetwork",
+  "raftLab.dropMessage",
+  "raftLab.duplicateMessage",
+  "raftLab.holdMessage",
+  "raftLab.timeOutNode",
+  "raftLab.crashMidWrite",
+  "raftLab.playScenario",
+  "raftLab.closeScenario",
+  "raftLab.saveRun",
+  "raftLab.writeReport",
+  "raftLab.openRun",
+  "raftLab.openLastRun",
+  "raftLab.closeRun",
+  "raftLab.exportPicture",
+  "raftLab.recordTest",
+  "raftLab.goToCode",
+  "raftLab.showFinding",
+  "raftLab.explainRun",
+  "raftLab.markClass",
+] as const;
+
+export type CommandId = (typeof commandIds)[number];
+
+/** The view of the nodes. */
+export const nodesView = "raftLab.nodes";
+
+/** The view in which the accounts of all nodes are followed. */
+export const accountsView = "raftLab.accounts";
+
+/** The webview of the cluster. */
+export const panelView = "raftLab.panel";
+
+/** The editor of saved runs, which hands them to the panel. */
+export const runEditor = "raftLab.run";
+
+/** The ending of the files of saved runs. */
+export const runExtension = ".rafttrace";
+
+/** The language of scenarios. */
+export const scenarioLanguage = "raft-scenario";
+
+/** The states of a node. Menus in the tree and on the panel depend on them. */
+export const nodeStates = ["running", "crashed", "failed"] as const;
+
+export type NodeState = (typeof nodeStates)[number];
+
+/** The contexts from which VS Code decides which commands to show. */
+export const contextKeys = [
+  "raftLab.busy",
+  "raftLab.running",
+  "raftLab.paused",
+  "raftLab.hasRunning",
+  "raftLab.hasCrashed",
+  "raftLab.hasFaults",
+  "raftLab.hasFiles",
+  "raftLab.panel.focused",
+  "raftLab.panel.hasRun",
+  "raftLab.panel.hadRun",
+  "raftLab.panel.past",
+  "raftLab.panel.nodeIsDown",
+  "raftLab.tour",
+  "raftLab.scenario",
+  "raftLab.simulation",
+  "raftLab.savedRun",
+] as const;
+
+export type ContextKey = (typeof contextKeys)[number];
+
+/** Each of these contexts completes a step of the walkthrough. They stand in the order of the steps. */
+export const progressKeys = [
+  "raftLab.tourEnded",
+  "raftLab.hasLeader",
+  "raftLab.nextLeads",
+  "raftLab.entryRead",
+  "raftLab.findingSeen",
+] as const;
+
+export type ProgressKey = (typeof progressKeys)[number];
+
+/** The walkthrough. */
+export const walkthroughId = "raftLab.start";
+
+/** `npm start` leaves this file in the lab that it opens. If VS Code finds it, it starts the extension. */
+export const startFile = ".raft-lab-start";
+
+/** Every setting, with its default. */
+export const settingDefaults = {
+  "raftLab.folder": "raft-lab",
+  "raftLab.timing": "watch",
+  "raftLab.preVote": false,
+  "raftLab.quickElections": false,
+  "raftLab.snapshotAfterEntries": 10_000,
+  "raftLab.detectLogs": "ask",
+  "raftLab.panel.openWithCluster": true,
+} as const;
+
+/** Every value of the setting `raftLab.detectLogs`. */
+export const detections = ["never", "ask", "always"] as const;
+
+export type Detection = (typeof detections)[number];
+
+export function isDetection(value: unknown): value is Detection {
+  return detections.some((each) => each === value);
+}
+
+const timings: Readonly<Record<PresetName, true>> = { watch: true, raftos: true, paper: true };
+
+/** Every value of the setting `raftLab.timing`. */
+export const timingNames: readonly string[] = Object.keys(timings);
+
+export function isTiming(value: unknown): value is PresetName {
+  return typeof value === "string" && timingNames.includes(value);
+}
+
+/** Whether a value fits the setting `raftLab.snapshotAfterEntries`. */
+export function isEntryCount(value: unknown): value is number {
+  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+}

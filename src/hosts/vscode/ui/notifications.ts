@@ -1,0 +1,137 @@
+import {
+  commands,
+  l10n,
+  window,
+  type Disposable,
+  type LogOutputChannel,
+  type MessageOptions,
+} from "vscode";
+import { inNames } from "../../../views/presenter/index.ts";
+import { Announcer, type Severity } from "./announcer.ts";
+import type { Lab } from "../window/lab.ts";
+import type { CommandId } from "./manifest.ts";
+import { plainText } from "./plain-text.ts";
+import { unreachable } from "../../../raft/index.ts";
+
+// All notifications are shown from here. Text from outside, such as a file name, is always shown as plain
+// text.
+
+/** The status bar shows a confirmation for this time. */
+const saidMillis = 4000;
+
+/** A button of a notification. */
+export interface Offer {
+  readonly label: string;
+  readonly command: CommandId | BuiltInCommand;
+  readonly argument?: unknown;
+}
+
+type BuiltInCommand =
+  | "workbench.trust.manage"
+  | "workbench.action.openSettings"
+  | "workbench.actions.view.problems"
+  | "testing.showMostRecentOutput";
+
+/** A command answers this if it did nothing. The text tells why, and the user has seen it. */
+export interface Refused {
+  readonly refused: string;
+}
+
+/**
+ * Tells the user why nothing was done. The buttons offer what they can do. This does not wait for an
+ * answer.
+ */
+export function refuse(text: string, ...offers: readonly Offer[]): Refused {
+  notify("warning", text, offers);
+  return { refused: text };
+}
+
+/** Tells the user that a command has failed: the disk, a socket or VS Code itself did not do its part. */
+export function refuseFailed(error: unknown, channel: Pick<LogOutputChannel, "error">): Refused {
+  channel.error(error instanceof Error ? error : String(error));
+  const reason = error instanceof Error ? error.message : String(error);
+  const text = l10n.t("Raft Lab could not do this: {0}", reason);
+  notify("error", text, [offerOutput()]);
+  return { refused: text };
+}
+
+export function notify(
+  severity: Severity | "information",
+  text: string,
+  offers: readonly Offer[],
+): void {
+  void choose(severity, text, offers).then((offer) => {
+    // If one of our commands fails, it tells the user itself.
+    if (offer !== undefined) void commands.executeCommand(offer.command, offer.argument);
+  });
+}
+
+/**
+ * Shows a text with buttons. Answers the button that the user pressed, or undefined if they closed the
+ * text.
+ */
+export async function choose<Button extends { readonly label: string }>(
+  severity: Severity | "information",
+  text: string,
+  buttons: readonly Button[],
+  options: MessageOptions = {},
+): Promise<Button | undefined> {
+  const labels = buttons.map(({ label }) => plainText(label));
+  const { detail } = options;
+  const plain = detail === undefined ? options : { ...options, detail: plainText(detail) };
+  const label = await show(severity, plainText(text), plain, labels);
+  return label === undefined ? undefined : buttons[labels.indexOf(label)];
+}
+
+/**
+ * Confirms for a moment in the status bar that something was done. This is for results that the user does
+ * not see.
+ */
+export function sayDone(text: string): void {
+  window.setStatusBarMessage(`$(check) ${plainText(text)}`, saidMillis);
+}
+
+export function offerOutput(): Offer {
+  return { label: l10n.t("Show Output"), command: "raftLab.showOutput" };
+}
+
+/** Notifies the user of problems that the nodes report, and of what the checks find. */
+export function announce(lab: Lab): Disposable {
+  const announcer = new Announcer((severity, text, more) => {
+    const whole = more === 0 ? text : l10n.t("{0} (And {1} more.)", text, more);
+    notify(severity, whole, [offerOutput()]);
+  });
+  lab.onDidHappen(({ running, what }) => {
+    if (what.kind !== "noticed" && what.kind !== "failed") return;
+    // If an action made the node fail, the command for this action tells the user.
+    if (what.kind === "failed" && what.action !== null) return;
+    const { eventText, levelOf } = running.bundle;
+    const level = levelOf(what);
+    if (level === "warning" || level === "error") {
+      announcer.tell(level, eventText(what, running.words));
+    }
+  });
+  lab.onDidFind(({ running, what }) => {
+    const told = inNames(what.text, running.words);
+    announcer.tell("error", l10n.t("A property of Raft is violated: {0}", told));
+  });
+  return { dispose: () => announcer.clear() };
+}
+
+function show(
+  severity: Severity | "information",
+  text: string,
+  options: MessageOptions,
+  labels: readonly string[],
+): Thenable<string | undefined> {
+  switch (severity) {
+    case "information":
+      return window.showInformationMessage(text, options, ...labels);
+    case "warning":
+      return window.showWarningMessage(text, options, ...labels);
+    case "error":
+      return window.showErrorMessage(text, options, ...labels);
+    default:
+      return unreachable(severity);
+  }
+}

@@ -1,0 +1,100 @@
+import { l10n } from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
+import { nodesText } from "./nodes-text.ts";
+
+/** An answer to the question how many nodes a cluster has. */
+export interface SizeChoice {
+  readonly label: string;
+  readonly description: string;
+  readonly size: number;
+  /** True if the present files in the folder are moved away first. */
+  readonly startAnew: boolean;
+  /** The cluster to continue, if it is not in the lab's folder. */
+  readonly elsewhere?: FoundCluster;
+}
+
+/** The sizes that a cluster can have. */
+export const sizes: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/**
+ * The answers to choose from. If the folder holds files of nodes, the first answer goes on with them. If it
+ * holds none, the first answers go on with the clusters `elsewhere`. They must stay the first when the user
+ * types a size: then VS Code sorts the answers by their labels.
+ */
+export function sizeChoices(
+  contents: FolderContents,
+  folder: string,
+  startAnew: boolean,
+  elsewhere: readonly FoundCluster[] = [],
+): readonly SizeChoice[] {
+  const hasFiles = contents.kind !== "nothing";
+  const present = startAnew
+    ? []
+    : hasFiles
+      ? presentChoice(contents, folder)
+      : elsewhere.map((found) => ({ ...continued(found.size, found.name), elsewhere: found }));
+  const others = sizes.map((size) => ({
+    label:
+      hasFiles || present.length > 0
+        ? l10n.t("Start anew with {0}", nodesText(size))
+        : nodesText(size),
+    description: hasFiles
+      ? l10n.t("the present files move to {0}", `${folder}/earlier/`)
+      : crashesText(size),
+    size,
+    startAnew: hasFiles,
+  }));
+  return [...present, ...others];
+}
+
+/**
+ * True if a cluster of this size must start anew, because the files in the folder are of another size. This
+ * is for programs, which are not asked.
+ */
+export function startsAnew(contents: FolderContents, size: number): boolean {
+  switch (contents.kind) {
+    case "nothing":
+      return false;
+    case "cluster":
+    case "raftosFiles":
+      return contents.size !== size;
+    case "unusable":
+      // Files that cannot be read are not moved away here. The user is told and decides.
+      return false;
+    default:
+      return unreachable(contents);
+  }
+}
+
+function presentChoice(contents: FolderContents, folder: string): readonly SizeChoice[] {
+  switch (contents.kind) {
+    case "nothing":
+    case "unusable":
+      return [];
+    case "cluster":
+      return [continued(contents.size, folder)];
+    case "raftosFiles": {
+      const { size } = contents;
+      const label = l10n.t("Import {0}", nodesText(size));
+      const description = l10n.t("the files of raftos in {0}", folder);
+      return [{ label, description, size, startAnew: false }];
+    }
+    default:
+      return unreachable(contents);
+  }
+}
+
+function continued(size: number, folder: string): SizeChoice {
+  const label = l10n.t("Continue with {0}", nodesText(size));
+  return { label, description: l10n.t("the cluster in {0}", folder), size, startAnew: false };
+}
+
+/** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
+export function crashesText(size: number): string {
+  const crashes = Math.floor((size - 1) / 2);
+  if (crashes === 0) return l10n.t("survives no crash");
+  return crashes === 1
+    ? l10n.t("survives the crash of 1 node")
+    : l10n.t("survives the crash of {0} nodes", crashes);
+}

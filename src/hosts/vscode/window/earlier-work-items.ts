@@ -1,0 +1,32 @@
+import { env, l10n, Uri, type QuickPickItem } from "vscode";
+import { earlierCopies } from "../../../sources/saved/index.ts";
+import { keptRuns } from "./keep-run.ts";
+import type { Parts } from "./parts.ts";
+
+export interface RunItem extends QuickPickItem {
+  readonly uri: Uri;
+}
+
+/** The parts of long runs that the panel has forgotten, as items of a list, newest first. */
+export async function earlierWorkItems({
+  extension,
+  lastRun,
+}: Pick<Parts, "extension" | "lastRun">): Promise<readonly RunItem[]> {
+  await lastRun.keepForgotten();
+  // A broken folder must not prevent a report on another run. The keeper warns when it cannot use the folder.
+  const copies = await earlierCopies(keptRuns(extension).folder.fsPath).catch(() => []);
+  return copies.map(({ path, until }) => ({
+    label: l10n.t("Work until {0}", dayAndTimeText(until)),
+    detail: l10n.t("An earlier part of a long run"),
+    uri: Uri.file(path),
+  }));
+}
+
+function dayAndTimeText(time: number): string {
+  return new Date(time).toLocaleString(env.language, {
+    month: "short",
+    day: "numeric",
+    hour: "numeric",
+    minute: "2-digit",
+  });
+}

@@ -1,0 +1,50 @@
+import { l10n, Uri, type ExtensionContext } from "vscode";
+import { RunKeeper } from "../../../sources/saved/index.ts";
+import type { Parts } from "./parts.ts";
+import type { RunningCluster } from "./running-cluster.ts";
+
+/** A run that is saved while it goes on. */
+export type KeptRun = Pick<RunKeeper, "close" | "keepForgotten" | "settled">;
+
+/**
+ * Saves the run of a live cluster in the storage of the extension while it goes on. If that fails, the
+ * cluster runs on, but the run is no longer saved.
+ */
+export function keepRun(
+  { cluster, exploration }: RunningCluster,
+  { extension, channel }: Pick<Parts, "channel" | "extension">,
+  before: Promise<void> = Promise.resolve(),
+): KeptRun {
+  const { last, previous } = keptRuns(extension);
+  const keeper = new RunKeeper({
+    cluster,
+    exploration,
+    path: last.fsPath,
+    previousPath: previous.fsPath,
+    about: { members: cluster.members, date: Date.now(), run: { kind: "live" } },
+    failed: (error) => {
+      const reason = error instanceof Error ? error.message : String(error);
+      channel.warn(l10n.t("This run is not kept any more, but the cluster goes on. {0}", reason));
+    },
+  });
+  // The file of the run before must be complete before it makes room for this one.
+  void before.then(() => keeper.keep());
+  return keeper;
+}
+
+export interface KeptRuns {
+  readonly folder: Uri;
+  /** The run of the cluster that runs now, or of the last one. */
+  readonly last: Uri;
+  /** The run before it. */
+  readonly previous: Uri;
+}
+
+export function keptRuns({ storageUri, globalStorageUri }: ExtensionContext): KeptRuns {
+  const folder = Uri.joinPath(storageUri ?? globalStorageUri, "runs");
+  return {
+    folder,
+    last: Uri.joinPath(folder, "last.rafttrace"),
+    previous: Uri.joinPath(folder, "previous.rafttrace"),
+  };
+}

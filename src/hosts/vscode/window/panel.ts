@@ -1,0 +1,328 @@
+import {
+  commands,
+  EventEmitter,
+  l10n,
+  ViewColumn,
+  window,
+  workspace,
+  type Disposable,
+  type ExtensionContext,
+  type LogOutputChannel,
+  type WebviewPanel,
+} from "vscode";
+import type { Member } from "../../../cluster/index.ts";
+import type { Exploration } from "../../../run/history/index.ts";
+import type {
+  ClosedBecause,
+  PanelRequest,
+  PanelUpdate,
+  Source,
+  Target,
+  TourPicture,
+} from "../../../views/panel/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import type { RunAbout } from "../../../sources/saved/index.ts";
+import { PanelPump, type Bookmark, type PanelSession } from "../../../views/presenter/index.ts";
+import type { ClusterBundle } from "./cluster-bundle.ts";
+import type { Lab } from "./lab.ts";
+import { hasLastRun } from "./last-run.ts";
+import { panelView } from "../ui/manifest.ts";
+import { notify, offerOutput } from "../ui/notifications.ts";
+import { PanelFocus } from "./panel-focus.ts";
+import { say } from "../ui/say.ts";
+import { showRun } from "./show-run.ts";
+import { panelIcon, showPage } from "../ui/show-page.ts";
+
+/** A run that the panel can show. */
+export interface Explored {
+  readonly exploration: Exploration;
+  /** The members of the cluster before its first event. */
+  readonly members: readonly Member[];
+  readonly bundle: Pick<ClusterBundle, "PanelSession">;
+  readonly source: () => Source;
+  /** The present time of a running cluster. A run that is over has none; its last event tells the time. */
+  readonly now?: () => Millis;
+  readonly tour?: () => TourPicture | null;
+  /**
+   * The cluster's time that passes in a second of real time when the run is played. Without it, the run is
+   * played as fast as it went.
+   */
+  readonly speed?: number;
+  /** The bookmarks that were saved with the run. */
+  readonly bookmarks?: readonly Bookmark[];
+  /** When the run began, in milliseconds since 1970. Left out if the date tells the user nothing. */
+  readonly date?: number;
+  /** What the file of a saved run says about the run. */
+  readonly saved?: Pick<RunAbout, "date" | "run">;
+}
+
+/**
+ * The panel of the cluster. Its webview shows the cluster of this window, the last one that ran, the guided
+ * tour, a scenario, or a saved run. It can only call the commands in `panelCommands`.
+ */
+export class ClusterPanel implements Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #lab: Lab;
+  readonly #changed = new EventEmitter<void>();
+  readonly #pump: PanelPump;
+  readonly #disposables: Disposable[] = [];
+  #panel: WebviewPanel | undefined;
+  #session: PanelSession | undefined;
+  readonly #sessions = new WeakMap<Explored, PanelSession>();
+  /** The run that the session shows. */
+  #explored: Explored | undefined;
+  readonly #focus = new PanelFocus();
+  #isUnattended = false;
+  /** The run that is shown in place of the lab's cluster. */
+  #guest: Explored | undefined;
+
+  /** Fires when the panel opens or closes, shows another moment, or has another selection. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(extension: ExtensionContext, lab: Lab, channel: LogOutputChannel) {
+    this.#extension = extension;
+    this.#lab = lab;
+    this.#pump = new PanelPump({
+      session: () => this.session,
+      closed: () => ({
+        kind: "closed",
+        why: this.#whyClosed(),
+        hasLastRun: hasLastRun(extension),
+        strings: stringsOfPage(),
+      }),
+      post: (update) => this.#post(update),
+      isVisible: () => this.isVisible,
+      isUnattended: () => this.#isUnattended,
+      failed: (error) => {
+        channel.error(error instanceof Error ? error : String(error));
+        const text = l10n.t("The cluster panel came to a stop. Close it and open it again.");
+        notify("error", text, [offerOutput()]);
+      },
+      now: () => performance.now(),
+    });
+    this.#disposables.push(
+      this.#changed,
+      this.#pump,
+      lab.onDidHappen(() => this.#pump.ask()),
+      lab.onDidFind(() => this.#pump.ask()),
+      lab.onDidChange(() => this.#labChanged()),
+      window.registerWebviewPanelSerializer(panelView, {
+        deserializeWebviewPanel: (panel) => Promise.resolve(this.#adopt(panel)),
+      }),
+    );
+  }
+
+  /** The session of the run that is shown; undefined if there is no run. */
+  get session(): PanelSession | undefined {
+    const { explored } = this;
+    if (explored !== this.#explored) {
+      this.#explored = explored;
+      this.#session = explored && this.#sessionOf(explored);
+    }
+    return this.#session;
+  }
+
+  /** The run that is shown in place of the lab's cluster: the guided tour, a scenario, or a saved run. */
+  get guest(): Explored | undefined {
+    return this.#guest;
+  }
+
+  /** True if the page has the focus, so that keys are meant for it. */
+  get hasFocus(): boolean {
+    return this.#focus.isHere;
+  }
+
+  /** Resolves when the page has the focus that VS Code gives back to it; see `PanelFocus`. */
+  focusReturned(): Promise<void> {
+    return this.#focus.returned();
+  }
+
+  get isOpen(): boolean {
+    return this.#panel !== undefined;
+  }
+
+  /** True if the user sees the panel. It may be open behind another editor. */
+  get isVisible(): boolean {
+    return this.#panel?.visible === true;
+  }
+
+  /** The webview with the page; undefined while the panel is closed. */
+  get page(): WebviewPanel | undefined {
+    return this.#panel;
+  }
+
+  show(column = ViewColumn.Active): void {
+    if (this.#panel !== undefined) return this.#panel.reveal();
+    const options = { enableFindWidget: false };
+    const panel = window.createWebviewPanel(panelView, titleOfPanel(), column, options);
+    this.#adopt(panel);
+  }
+
+  /** Shows another run in place of the lab's cluster; undefined returns to the cluster. */
+  explore(guest: Explored | undefined): void {
+    this.#guest = guest;
+    if (guest !== undefined) this.show();
+    this.refresh();
+  }
+
+  /** The run that is shown: that of the lab's cluster, or another one in its place. */
+  get explored(): Explored | undefined {
+    return this.#guest ?? this.#lab.explored;
+  }
+
+  /** Updates the page. Call this after a change of the session. */
+  refresh(): void {
+    this.#pump.ask();
+    this.#changed.fire();
+  }
+
+  dispose(): void {
+    for (const disposable of this.#disposables) disposable.dispose();
+    this.#panel?.dispose();
+  }
+
+  /**
+   * The session of a run. A run that was shown before keeps its session. For example, the user closes a
+   * scenario, and the cluster is shown as they left it.
+   */
+  #sessionOf(explored: Explored): PanelSession {
+    const known = this.#sessions.get(explored);
+    known?.reset();
+    if (known !== undefined) return known;
+    const { bundle, ...options } = explored;
+    const session = new bundle.PanelSession({
+      ...options,
+      say,
+      strings: stringsOfPage(),
+      runs: () => this.#lab.runs.all,
+    });
+    this.#sessions.set(explored, session);
+    return session;
+  }
+
+  #labChanged(): void {
+    // When a cluster starts, the user wants to see it.
+    if (this.#lab.state.kind === "running") {
+      this.#guest = undefined;
+      if (opensWithCluster()) this.show();
+    }
+    this.refresh();
+  }
+
+  #adopt(panel: WebviewPanel): void {
+    this.#panel?.dispose();
+    this.#panel = panel;
+    const { webview } = panel;
+    const { extensionUri } = this.#extension;
+    panel.iconPath = panelIcon(extensionUri);
+    panel.title = titleOfPanel();
+    webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
+    panel.onDidChangeViewState(() => {
+      if (panel.visible) this.#forget();
+      if (!panel.active) this.#setFocus(false);
+    });
+    panel.onDidDispose(() => {
+      if (this.#panel === panel) this.#panel = undefined;
+      // When the user opens the panel the next time, they want to see the present.
+      this.#session?.goLive();
+      this.#setFocus(false);
+      this.#changed.fire();
+    });
+    showPage(webview, extensionUri, {
+      script: "panel.js",
+      styles: ["page.css", "panel.css", "panel-views.css"],
+      title: titleOfPanel(),
+    });
+    this.#changed.fire();
+  }
+
+  /** Sends everything to the page again. While it was hidden, it got no updates. */
+  #forget(): void {
+    this.session?.reset();
+    this.#pump.reset();
+  }
+
+  async #hear(raw: unknown): Promise<void> {
+    this.#hearFocus(raw);
+    if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
+    // A new page begins as attended, and does not send that.
+    if (isRequest(raw, "ready")) this.#isUnattended = false;
+    const { session } = this;
+    if (session === undefined) return this.#hearClosed(raw);
+    const answer = session.request(raw);
+    if (answer?.kind === "run") await this.#run(answer.command, answer.target);
+    else if (answer?.kind === "showRun") this.#showRun(answer.id);
+    else if (answer !== undefined) await this.#post(answer);
+    // The page has loaded.
+    else if (isRequest(raw, "ready")) this.#pump.reset();
+    this.refresh();
+  }
+
+  #hearFocus(raw: unknown): void {
+    if (typeof raw !== "object" || raw === null || !("hasFocus" in raw)) return;
+    this.#setFocus(raw.hasFocus === true);
+  }
+
+  #setFocus(hasFocus: boolean): void {
+    const isActive = this.#panel?.active === true;
+    if (this.#focus.take(hasFocus, isActive)) this.#changed.fire();
+  }
+
+  async #hearClosed(raw: unknown): Promise<void> {
+    const command = isRequest(raw, "run") ? raw["command"] : undefined;
+    const offered = offeredWhenClosed.find((each) => each === command);
+    if (offered !== undefined) await this.#run(offered, {});
+    this.#pump.reset();
+  }
+
+  #showRun(id: number): void {
+    const run = this.#lab.runs.byId(id);
+    if (run !== undefined) showRun(run, { lab: this.#lab, panel: this });
+  }
+
+  async #run(command: string, target: Target): Promise<void> {
+    await (Object.keys(target).length === 0
+      ? commands.executeCommand(`raftLab.${command}`)
+      : // Marks the call as one of the panel. A call with a node and no mark would count as one of a program.
+        commands.executeCommand(`raftLab.${command}`, { webviewSection: "button", ...target }));
+  }
+
+  async #post(update: PanelUpdate): Promise<void> {
+    try {
+      await this.#panel?.webview.postMessage(update);
+    } catch {
+      // The panel was closed meanwhile.
+    }
+  }
+
+  #whyClosed(): ClosedBecause {
+    const { kind } = this.#lab.state;
+    if (kind === "starting" || kind === "stopping") return kind;
+    return workspace.isTrusted ? "noCluster" : "untrusted";
+  }
+}
+
+/** The commands that the page may call while there is no run to show. */
+const offeredWhenClosed = ["startCluster", "startTour", "playScenario", "openLastRun"] as const;
+
+/** True for a request of this kind. Its other fields are not checked yet. */
+function isRequest(
+  raw: unknown,
+  kind: PanelRequest["kind"],
+): raw is Readonly<Record<string, unknown>> {
+  return typeof raw === "object" && raw !== null && "kind" in raw && raw.kind === kind;
+}
+
+function titleOfPanel(): string {
+  return l10n.t("Raft Cluster");
+}
+
+function opensWithCluster(): boolean {
+  const chosen: unknown = workspace.getConfiguration("raftLab").get("panel.openWithCluster");
+  return chosen !== false;
+}
+
+/** The translations of all texts. The page looks up those that it needs. */
+function stringsOfPage(): Readonly<Record<string, string>> {
+  return { ...l10n.bundle };
+}

@@ -1,0 +1,1 @@
+export { Pace, paced } from "./pace.ts";

@@ -1,0 +1,23 @@
+import { NotAFile } from "./regular-file.ts";
+
+/** The result of opening or reading a file. */
+export type Found<T> =
+  | { readonly kind: "found"; readonly value: T }
+  | { readonly kind: "absent" }
+  /** The name belongs to a link, a folder or the like. */
+  | { readonly kind: "notAFile" };
+
+export async function find<T>(looking: Promise<T>): Promise<Found<T>> {
+  try {
+    return { kind: "found", value: await looking };
+  } catch (error) {
+    if (isAbsence(error)) return { kind: "absent" };
+    if (error instanceof NotAFile) return { kind: "notAFile" };
+    throw error;
+  }
+}
+
+/** Whether the file system reports with this error that a file or a folder does not exist. */
+export function isAbsence(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "ENOENT";
+}

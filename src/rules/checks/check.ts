@@ -1,0 +1,239 @@
+import { invariant } from "../../raft/index.ts";
+import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
+import { Seen } from "./seen.ts";
+
+/**
+ * A property that every trace must have. It is checked one event at a time, so it also works while a cluster
+ * runs.
+ */
+export interface Check {
+  readonly id: string;
+  /** A sentence that is true of every trace of a correct cluster. */
+  readonly claim: string;
+  /** The section of the paper that says so, such as `§5.2`. */
+  readonly section: string;
+  /** Says what goes wrong without this property, for readers who meet it for the first time. */
+  readonly otherwise: string;
+  /** Without these events the check would miss violations or report false ones. */
+  readonly needs: readonly EventKind[];
+  /**
+   * True if the check needs data that no single moment contains, such as earlier votes, or what disks have
+   * confirmed. It then cannot judge a trace that begins after event 0.
+   */
+  readonly needsBeginning?: boolean;
+  /** Starts to check one trace. `seen` is the state of the cluster after the current event. */
+  watch(seen: Seen): Handlers;
+}
+
+/** These events together tell the whole log of a node, from its start on. */
+export const logKinds = ["started", "appended", "truncated", "compacted"] as const;
+
+/** One function for each kind of event that a check looks at. The check is not called for other events. */
+export type Handlers = { readonly [K in EventKind]?: Handler<K> };
+
+export type EventKind = TraceEvent["kind"];
+type Handler<K extends EventKind> = (event: EventOf<K>, found: Found) => void;
+export type Found = (violation: Violation) => void;
+
+/** A violation that a check reports at the current event. */
+export interface Violation {
+  /**
+   * The term, index or node that the violation is about. Only the first violation about each is kept as a
+   * finding.
+   */
+  readonly about: string | number;
+  readonly text: string;
+  /** Earlier events that prove it. */
+  readonly because: readonly TraceEvent[];
+}
+
+/** A violation in the form in which users see it. */
+export interface Finding {
+  /** The id of the check. */
+  readonly check: string;
+  readonly text: string;
+  /** The event at which the check noticed the violation. */
+  readonly at: TraceEvent;
+  /** The earlier events that prove it, oldest first. */
+  readonly because: readonly TraceEvent[];
+}
+
+/**
+ * The kinds of events that a source records completely. A trace that comes from a `Recorder` has everything.
+ */
+export type Recorded = "everything" | ReadonlySet<EventKind>;
+
+/**
+ * The kinds of events that a recording of a student's program has without gaps. Changes of a log and
+ * applied entries are recorded only if the program saves or sends them, so no check can rely on those.
+ */
+export const observedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
+  "appeared",
+  "crashed",
+  "linkCut",
+  "linkHealed",
+  "sent",
+  "received",
+  "dropped",
+  "roleChanged",
+  "testBegan",
+  "testEnded",
+]);
+
+/** The result of a check after the events so far. */
+export type Verdict =
+  | { readonly kind: "holds" }
+  /** `finding` is the first one of this check. */
+  | { readonly kind: "broken"; readonly finding: Finding }
+  /** The check needs the events in `missing`, but the source does not record them. */
+  | { readonly kind: "notJudged"; readonly missing: readonly EventKind[] };
+
+/** At most this many findings of one check are kept. The others are only counted. */
+export const findingLimit = 100;
+
+/**
+ * Runs checks over a trace, live or stored, and keeps what they find. A check is not run if the trace lacks
+ * events that it needs. If the trace does not begin with event 0, `from` is the moment before its first
+ * event. In a long run, only the newest `kept` committed entries are compared, or up to twice as many.
+ */
+export class Checker {
+  #seen: Seen;
+  readonly #kept: number | undefined;
+  /** The `seq` of the first event. */
+  readonly #first: number;
+  /** For each check, by its id, the kinds of events that it needs and the trace lacks. */
+  readonly #missing: ReadonlyMap<string, readonly EventKind[]>;
+  readonly #judged: readonly Check[];
+  #watchers: readonly Watcher[];
+  readonly #calls = new Map<EventKind, Call>();
+  readonly #onFinding: (finding: Finding) => void;
+  readonly #findings: Finding[] = [];
+  readonly #counts = new Map<string, number>();
+  #event: TraceEvent | undefined;
+
+  constructor(
+    checks: readonly Check[],
+    onFinding: (finding: Finding) => void = () => {},
+    recorded: Recorded = "everything",
+    from = beginning,
+    kept?: number,
+  ) {
+    this.#kept = kept;
+    this.#seen = new Seen(from, kept);
+    this.#first = from.seq;
+    this.#onFinding = onFinding;
+    this.#missing = new Map(checks.map((check) => [check.id, missingIn(recorded, from, check)]));
+    this.#judged = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
+    this.#watchers = this.#watching();
+  }
+
+  #watching(): readonly Watcher[] {
+    return this.#judged.map((check) => {
+      const about = new Set<string | number>();
+      const found = (violation: Violation) => this.#note(check, violation, about);
+      return { handlers: check.watch(this.#seen), found };
+    });
+  }
+
+  /**
+   * The findings, in the order of the trace. There is only one for each term, index or node that a check
+   * complains about.
+   */
+  get findings(): readonly Finding[] {
+    return this.#findings;
+  }
+
+  /** How many violations each check has reported, including those that are not among the findings. */
+  get counts(): ReadonlyMap<string, number> {
+    return this.#counts;
+  }
+
+  /** The result of each check so far, by the id of the check. */
+  get verdicts(): ReadonlyMap<string, Verdict> {
+    return new Map([...this.#missing].map(([id, missing]) => [id, this.#verdict(id, missing)]));
+  }
+
+  /** Gives the next event of the trace to the checks. */
+  take(event: TraceEvent): void {
+    this.#event = event;
+    // Each test has a new cluster, in which the same term may have another leader. So the checks begin anew.
+    if (event.kind === "testBegan") {
+      this.#seen = new Seen(beginning, this.#kept);
+      this.#watchers = this.#watching();
+      this.#calls.clear();
+    }
+    this.#seen.take(event);
+    this.#callFor(event.kind)(event);
+  }
+
+  #verdict(id: string, missing: readonly EventKind[]): Verdict {
+    if (missing.length > 0) return { kind: "notJudged", missing };
+    const finding = this.#findings.find(({ check }) => check === id);
+    return finding === undefined ? { kind: "holds" } : { kind: "broken", finding };
+  }
+
+  #callFor(kind: EventKind): Call {
+    let call = this.#calls.get(kind);
+    if (call === undefined) {
+      const listeners = this.#watchers.flatMap((watcher) => listenersIn(kind, watcher));
+      this.#calls.set(kind, (call = callOf(kind, listeners)));
+    }
+    return call;
+  }
+
+  #note(check: Check, { about, text, because }: Violation, known: Set<string | number>): void {
+    const at = this.#event;
+    invariant(at !== undefined, "a check speaks about an event only");
+    this.#counts.set(check.id, (this.#counts.get(check.id) ?? 0) + 1);
+    if (known.has(about) || known.size >= findingLimit) return;
+    known.add(about);
+    // If the trace begins in the middle of a run, the state before it has no real events. Such events are no
+    // proof.
+    const told = because.filter(({ seq }) => seq >= this.#first);
+    const proof = [...new Set(told)].toSorted((one, other) => one.seq - other.seq);
+    const finding = { check: check.id, text, at, because: proof };
+    this.#findings.push(finding);
+    this.#onFinding(finding);
+  }
+}
+
+function missingIn(
+  recorded: Recorded,
+  from: Moment,
+  { needs, needsBeginning = false }: Check,
+): readonly EventKind[] {
+  if (needsBeginning && from.seq > 0) return ["started"];
+  return recorded === "everything" ? [] : needs.filter((kind) => !recorded.has(kind));
+}
+
+interface Watcher {
+  readonly handlers: Handlers;
+  readonly found: Found;
+}
+
+type Call = (event: TraceEvent) => void;
+
+interface Listener<K extends EventKind> {
+  readonly handler: Handler<K>;
+  readonly found: Found;
+}
+
+/** The watcher's handler for events of `kind`. Empty if it does not look at them. */
+function listenersIn<K extends EventKind>(
+  kind: K,
+  { handlers, found }: Watcher,
+): readonly Listener<K>[] {
+  const handler: Handler<K> | undefined = handlers[kind];
+  return handler === undefined ? [] : [{ handler, found }];
+}
+
+function callOf<K extends EventKind>(kind: K, listeners: readonly Listener<K>[]): Call {
+  return (event) => {
+    if (!isOfKind(event, kind)) return;
+    for (const { handler, found } of listeners) handler(event, found);
+  };
+}
+
+function isOfKind<K extends EventKind>(event: TraceEvent, kind: K): event is EventOf<K> {
+  return event.kind === kind;
+}

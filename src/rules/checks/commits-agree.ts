@@ -1,0 +1,50 @@
+import { entryAt, lastIndex, sameEntry, type LogIndex } from "../../raft/index.ts";
+import { logKinds, type Check } from "./check.ts";
+import { entryText } from "./entry-text.ts";
+import { lastAgreement } from "./agreement.ts";
+
+/**
+ * Figure 3 says this about applied entries. But nodes apply only what they have committed. So this check
+ * notices a mistake earlier, even if a node never applies the entry.
+ */
+export const commitsAgree: Check = {
+  id: "commits-agree",
+  claim: "No two nodes commit different entries at the same index.",
+  section: "§5.4.3",
+  otherwise:
+    "A committed entry is final. With two final entries in one place, the same seat could be sold to two people.",
+  needs: [...logKinds, "committed"],
+  watch(seen) {
+    return {
+      committed({ node, index }, found) {
+        const { now, committed, newEntries } = seen;
+        if (now === undefined) return;
+        // The entries after this index are new to the cluster. They were taken from this node's log, so they
+        // cannot differ from it.
+        const known = Math.min(index, lastIndex(committed) - newEntries.length);
+        if (agreeAt(known)) return;
+        const first = Math.min(lastAgreement(now.log, committed) + 1, known);
+        const [ours, theirs] = [entryAt(now.log, first), entryAt(committed, first)];
+        const commit = seen.commitOf(first);
+        if (ours === undefined || theirs === undefined || commit === undefined) return;
+        found({
+          about: first,
+          text: `${node} committed ${entryText(ours)} at index ${first}, where ${commit.node} committed ${entryText(theirs)}.`,
+          because: [commit.event],
+        });
+      },
+    };
+
+    /**
+     * Whether the current node holds the committed entry at `index`. True if one of the two logs has
+     * forgotten the entry.
+     */
+    function agreeAt(index: LogIndex): boolean {
+      const [ours, theirs] = [
+        seen.now && entryAt(seen.now.log, index),
+        entryAt(seen.committed, index),
+      ];
+      return ours === undefined || theirs === undefined || sameEntry(ours, theirs);
+    }
+  },
+};

@@ -1,0 +1,41 @@
+import { lastIndex } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { logKinds, type Check, type Found } from "./check.ts";
+
+/**
+ * Figure 2: a node applies only committed entries, and commits only entries that are in its log.
+ *
+ * This is checked whenever lastApplied, commitIndex or the log changes. So the check notices both a log that
+ * becomes too short and a commitIndex that goes too far.
+ */
+export const indicesInOrder: Check = {
+  id: "indices-in-order",
+  claim: "A node applies only what it has committed, and commits only what is in its log.",
+  section: "§5.3",
+  otherwise:
+    "An entry that is not committed can still be replaced by another one. A node that had applied it already could not take back its effect.",
+  needs: [...logKinds, "committed", "applied", "restored"],
+  watch(seen) {
+    function look(event: TraceEvent, found: Found): void {
+      const { now } = seen;
+      if (now === undefined) return;
+      const { id, lastApplied, appliedSince, commitIndex, commitSince, log, logSince } = now;
+      if (lastApplied > commitIndex) {
+        found({
+          about: `${id} applied`,
+          text: `${id} applied entry ${lastApplied}, but it has committed only up to ${commitIndex}.`,
+          because: [appliedSince, commitSince].filter((since) => since !== event),
+        });
+      }
+      if (commitIndex > lastIndex(log)) {
+        found({
+          about: `${id} committed`,
+          text: `${id} committed up to ${commitIndex}, but its log ends at ${lastIndex(log)}.`,
+          because: [commitSince, logSince].filter((since) => since !== event),
+        });
+      }
+    }
+
+    return { applied: look, restored: look, committed: look, truncated: look, compacted: look };
+  },
+};

@@ -1,0 +1,34 @@
+import { entryAt } from "../../raft/index.ts";
+import { logKinds, type Check } from "./check.ts";
+
+/**
+ * §5.4.2 and Figure 8: an entry of an earlier term may still be overwritten, even if a majority holds it.
+ *
+ * Only the commitIndex of a leader is checked, because followers commit what their leader has committed. A
+ * leader may commit earlier entries together with an entry of its own term.
+ */
+export const leaderCommitsOwnTerm: Check = {
+  id: "leader-commits-own-term",
+  claim: "A leader commits only up to an entry of its own term.",
+  section: "§5.4.2",
+  otherwise:
+    "A later leader can still replace an old entry, even if a majority of the nodes holds it (Figure 8). A leader that commits it too early confirms a command that can be lost.",
+  needs: [...logKinds, "termChanged", "roleChanged", "committed"],
+  watch(seen) {
+    return {
+      committed(event, found) {
+        const { now } = seen;
+        if (now?.role !== "leader") return;
+        const { node, index } = event;
+        const { currentTerm, log, roleSince } = now;
+        const entry = entryAt(log, index);
+        if (entry === undefined || entry.term === currentTerm) return;
+        found({
+          about: index,
+          text: `${node} leads term ${currentTerm} and committed up to entry ${index}, which is of term ${entry.term}.`,
+          because: [roleSince],
+        });
+      },
+    };
+  },
+};

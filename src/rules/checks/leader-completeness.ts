@@ -1,0 +1,95 @@
+import {
+  entryAt,
+  lastIndex,
+  type Log,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { logKinds, type Check } from "./check.ts";
+import { lastAgreement } from "./agreement.ts";
+import type { Commit } from "./seen.ts";
+
+interface Election {
+  readonly node: NodeId;
+  readonly term: Term;
+  readonly event: TraceEvent;
+  /** The log with which the node won the election. */
+  readonly log: Log;
+}
+
+/**
+ * This many elections are remembered. They are needed if an old leader, which does not know that it was
+ * replaced, commits an entry later.
+ */
+const electionLimit = 16;
+
+/**
+ * Figure 3, Leader Completeness. Only the order of the terms counts, not the order in time. If a node wins an
+ * old term late, it need not hold entries that were committed in newer terms. And if an old leader commits an
+ * entry late, the leaders of newer terms must hold it.
+ */
+export const leaderCompleteness: Check = {
+  id: "leader-completeness",
+  claim: "An entry committed in a term is in the log of the leader of every later term.",
+  section: "§5.4",
+  otherwise:
+    "A new leader makes all other logs like its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
+  needs: [...logKinds, "termChanged", "roleChanged", "committed"],
+  watch(seen) {
+    const elections: Election[] = [];
+
+    return {
+      roleChanged(event, found) {
+        const { now } = seen;
+        if (event.role !== "leader" || now === undefined) return;
+        const { term, node } = event;
+        const election = { node, term, event, log: now.log };
+        elections.push(election);
+        if (elections.length > electionLimit) elections.shift();
+
+        const owed = seen.commits.findLast((commit) => commit.term < term);
+        const missing = owed === undefined ? undefined : missingIn(election, owed);
+        if (owed === undefined || missing === undefined) return;
+        const first = seen.commitOf(missing);
+        const commit = first !== undefined && first.term < term ? first : owed;
+        found({ about: term, text: lacks(election, missing, commit), because: [commit.event] });
+      },
+
+      committed(_event, found) {
+        const { newCommit: commit, now } = seen;
+        if (commit === undefined || now?.role !== "leader") return;
+        forgetOld();
+        for (const election of elections) {
+          if (election.term <= commit.term) continue;
+          const missing = missingIn(election, commit);
+          if (missing === undefined) continue;
+          const text = lacks(election, missing, commit);
+          found({ about: election.term, text, because: [election.event] });
+        }
+      },
+    };
+
+    /** Forgets elections whose whole log is forgotten, because no later commit can be compared with them. */
+    function forgetOld(): void {
+      while (elections[0] !== undefined && lastIndex(elections[0].log) < seen.forgotten) {
+        elections.shift();
+      }
+    }
+
+    /**
+     * The first committed entry that was missing when the node won; undefined if it held everything up to
+     * this commit.
+     */
+    function missingIn({ log }: Election, { index }: Commit): LogIndex | undefined {
+      const { committed } = seen;
+      if (entryAt(log, index)?.term === entryAt(committed, index)?.term) return undefined;
+      return lastAgreement(log, committed) + 1;
+    }
+  },
+};
+
+function lacks({ node, term }: Election, missing: LogIndex, commit: Commit): string {
+  return `${node} was elected in term ${term} without entry ${missing}, which ${commit.node} committed in term ${commit.term}.`;
+}

@@ -1,0 +1,66 @@
+import { isQuorum, membersIn, type NodeId, type Term } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import type { Check } from "./check.ts";
+import { Recent, termLimit } from "./recent.ts";
+
+/**
+ * §5.2: a candidate wins with the votes of a majority of the members, in the term that it will lead. While
+ * two configurations are joint, it needs a majority of each (§6).
+ *
+ * A vote counts when it has left the node that gave it. The candidate's own vote counts when it is on disk. A
+ * faulty candidate may count votes of another term, or one vote twice. That seldom leads to two leaders in
+ * one term, so this check looks for the cause itself.
+ */
+export const leaderElectedByQuorum: Check = {
+  id: "leader-elected-by-quorum",
+  claim: "A leader has the votes of a majority of the members in its term.",
+  section: "§5.2",
+  otherwise:
+    "The other nodes could elect a second leader in the same term, because a majority of them is still free to vote.",
+  needs: [
+    "started",
+    "termChanged",
+    "roleChanged",
+    "configurationChanged",
+    "sent",
+    "saving",
+    "saved",
+  ],
+  needsBeginning: true,
+  watch(seen) {
+    const votes = new Recent<Term, Map<NodeId, Map<NodeId, TraceEvent>>>(termLimit);
+
+    function votesFor(candidate: NodeId, term: Term): Map<NodeId, TraceEvent> {
+      let ofTerm = votes.get(term);
+      if (ofTerm === undefined) votes.set(term, (ofTerm = new Map()));
+      let given = ofTerm.get(candidate);
+      if (given === undefined) ofTerm.set(candidate, (given = new Map()));
+      return given;
+    }
+
+    return {
+      sent(event) {
+        const { node, message } = event;
+        if (message.kind !== "RequestVoteReply" || !message.voteGranted) return;
+        votesFor(message.to, message.term).set(node, event);
+      },
+      roleChanged(event, found) {
+        const { now } = seen;
+        if (event.role !== "leader" || now === undefined) return;
+        const { id, configuration, durable } = now;
+        const given = votesFor(id, event.term);
+        const own = durable.currentTerm === event.term && durable.votedFor === id;
+        // If the trace does not contain the start of a member, this member may have voted.
+        const silent = membersIn(configuration).filter((member) =>
+          member === id ? !own : seen.nodes.has(member) && !given.has(member),
+        );
+        if (isQuorum(configuration, (member) => !silent.includes(member))) return;
+        found({
+          about: `${id} ${event.term}`,
+          text: `${id} leads term ${event.term} without the votes of ${silent.join(", ")}.`,
+          because: [now.termSince, ...given.values()],
+        });
+      },
+    };
+  },
+};

@@ -1,0 +1,89 @@
+import {
+  sameEntry,
+  slice,
+  termAt,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { ByIndex } from "./by-index.ts";
+import { logKinds, type Check, type Found } from "./check.ts";
+import { entryText } from "./entry-text.ts";
+import { firstNew } from "./seen-node.ts";
+
+/**
+ * An entry at its index: the term of the entry before it, and the node and the event that showed it first.
+ */
+interface Place {
+  readonly entry: Entry;
+  readonly previousTerm: Term;
+  readonly node: NodeId;
+  readonly event: TraceEvent;
+  /** An entry of another term at the same index. */
+  readonly other: Place | undefined;
+}
+
+/**
+ * Figure 3, Log Matching, checked in the way in which the paper proves it. In all logs, an entry with the
+ * same index and term must have the same content, and the entry before it must have the same term. Then two
+ * logs that share an entry also share all entries before it.
+ *
+ * So only new entries need to be checked. The memory for this grows with the log, not with the trace.
+ */
+export const logMatching: Check = {
+  id: "log-matching",
+  claim: "If two logs hold an entry of the same index and term, they are the same up to there.",
+  section: "§5.3",
+  otherwise:
+    "A follower compares one entry and trusts that all earlier entries are the same. If they were not, the logs would differ and no node would notice.",
+  needs: logKinds,
+  watch(seen) {
+    const places = new ByIndex<Place>(seen);
+
+    function look(at: Omit<Place, "other">, index: LogIndex, found: Found): void {
+      const first = places.get(index);
+      let known = first;
+      while (known !== undefined && known.entry.term !== at.entry.term) known = known.other;
+      if (known === undefined) {
+        places.set(index, { ...at, other: first });
+      } else if (!sameEntry(known.entry, at.entry)) {
+        found({
+          about: index,
+          text: `Entry ${index} is ${entryText(known.entry)} on ${known.node}, but ${entryText(at.entry)} on ${at.node}.`,
+          because: [known.event],
+        });
+      } else if (known.previousTerm !== at.previousTerm) {
+        found({
+          about: index,
+          text: `Entry ${index} of term ${at.entry.term} follows ${predecessor(known)} on ${known.node}, but ${predecessor(at)} on ${at.node}.`,
+          because: [known.event],
+        });
+      }
+    }
+
+    function lookFrom(first: LogIndex, event: TraceEvent, found: Found): void {
+      const { now } = seen;
+      if (now === undefined) return;
+      const { log, id: node } = now;
+      const entries = event.kind === "appended" ? event.entries : slice(log, first);
+      let previousTerm = termAt(log, first - 1) ?? 0;
+      let index = first;
+      for (const entry of entries) {
+        look({ entry, previousTerm, node, event }, index, found);
+        previousTerm = entry.term;
+        index++;
+      }
+    }
+
+    return {
+      appended: (event, found) => lookFrom(event.first, event, found),
+      started: (event, found) => lookFrom(firstNew(seen.before, event.saved.log), event, found),
+    };
+  },
+};
+
+function predecessor({ previousTerm }: Pick<Place, "previousTerm">): string {
+  return previousTerm === 0 ? "nothing" : `one of term ${previousTerm}`;
+}

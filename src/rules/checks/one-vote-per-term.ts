@@ -1,0 +1,62 @@
+import type { NodeId, Term } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import type { Check, Found } from "./check.ts";
+import { Recent, termLimit } from "./recent.ts";
+
+interface Vote {
+  readonly candidate: NodeId;
+  readonly event: TraceEvent;
+}
+
+/**
+ * §5.2: a node votes for at most one candidate in a term, even if it restarts in between.
+ *
+ * Only votes that have left the node count. If a vote is lost in a crash before it is sent, the node may vote
+ * again. A candidate's own vote leaves with its first RequestVote. The usual reason for two votes is that the
+ * first one was not saved. So a restart between them is part of the proof.
+ */
+export const oneVotePerTerm: Check = {
+  id: "one-vote-per-term",
+  claim: "A node votes for at most one candidate in a term.",
+  section: "§5.2",
+  otherwise:
+    "A second vote could give two candidates a majority in the same term, and both would lead.",
+  needs: ["sent"],
+  watch(seen) {
+    const votes = new Map<NodeId, Recent<Term, Vote>>();
+
+    function votesOf(node: NodeId): Recent<Term, Vote> {
+      let all = votes.get(node);
+      if (all === undefined) votes.set(node, (all = new Recent(termLimit)));
+      return all;
+    }
+
+    function gave(node: NodeId, term: Term, vote: Vote, found: Found): void {
+      const all = votesOf(node);
+      const first = all.get(term);
+      if (first === undefined) return all.set(term, vote);
+      if (first.candidate === vote.candidate) return;
+      const both = `${node} voted for ${first.candidate} and for ${vote.candidate} in term ${term}`;
+      const restart = seen.now?.started;
+      const about = `${node} ${term}`;
+      if (restart !== undefined && restart.seq > first.event.seq) {
+        const text = `${both}, with a restart in between: is votedFor saved before the vote is sent?`;
+        found({ about, text, because: [first.event, restart] });
+      } else {
+        found({ about, text: `${both}.`, because: [first.event] });
+      }
+    }
+
+    return {
+      sent(event, found) {
+        const { node, message } = event;
+        const { term } = message;
+        if (message.kind === "RequestVote") {
+          gave(node, term, { candidate: node, event }, found);
+        } else if (message.kind === "RequestVoteReply" && message.voteGranted) {
+          gave(node, term, { candidate: message.to, event }, found);
+        }
+      },
+    };
+  },
+};

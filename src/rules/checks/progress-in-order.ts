@@ -1,0 +1,108 @@
+import { lastIndex, membersIn, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
+import { logKinds, type Check, type Found } from "./check.ts";
+import type { EventOf } from "../../trace/index.ts";
+
+type Sent = EventOf<"sent">;
+
+/**
+ * The message with which a follower acknowledged its leader's log, and the last index that it acknowledged.
+ */
+interface Acknowledged {
+  readonly index: LogIndex;
+  readonly event: Sent;
+}
+
+/** The acknowledgements that a leader got in its term. */
+interface Told {
+  readonly term: Term;
+  readonly byFollower: Map<NodeId, Acknowledged>;
+}
+
+/** If this many other messages are sent before an acknowledgement arrives, it is forgotten. */
+const flightLimit = 1024;
+
+/**
+ * Figure 2: a leader's matchIndex for a follower is less than its nextIndex, and both are within the leader's
+ * log. A trace contains neither of them. But the acknowledgements show matchIndex, and the later requests
+ * show nextIndex.
+ *
+ * An acknowledgement counts when it has arrived. If the network delivers it twice, the copy changes nothing.
+ */
+export const progressInOrder: Check = {
+  id: "progress-in-order",
+  claim: "What a follower acknowledges is in its leader's log, and the leader goes on behind it.",
+  section: "§5.3",
+  otherwise:
+    "A leader counts the copies of an entry by the replies of its followers. If it counts wrongly, it sends the same entries for ever, or commits an entry that too few nodes hold.",
+  needs: [...logKinds, "termChanged", "roleChanged", "configurationChanged", "sent", "received"],
+  watch(seen) {
+    /**
+     * Acknowledgements that are under way. Their place is the remainder of their id, divided by
+     * `flightLimit`.
+     */
+    const flights: (Sent | undefined)[] = [];
+    const told = new Map<NodeId, Told>();
+
+    function acknowledges(event: Sent, index: LogIndex, found: Found): void {
+      flights[event.id % flightLimit] = event;
+      const { node, message } = event;
+      const leader = seen.nodes.get(message.to);
+      if (leader?.role !== "leader" || leader.currentTerm !== message.term) return;
+      const last = lastIndex(leader.log);
+      if (index <= last) return;
+      found({
+        about: `${node} ${message.term}`,
+        text: `${node} acknowledged entry ${index} to ${leader.id}, whose log ends at ${last}.`,
+        because: [leader.logSince],
+      });
+    }
+
+    return {
+      sent(event, found) {
+        const { node, message } = event;
+        if (message.kind === "AppendEntriesReply") {
+          const { outcome } = message;
+          if (outcome.success) acknowledges(event, outcome.matchIndex, found);
+        }
+        if (message.kind !== "AppendEntries") return;
+        const { term, to, prevLogIndex } = message;
+        const known = told.get(node);
+        const acknowledged = known?.term === term ? known.byFollower.get(to) : undefined;
+        if (acknowledged === undefined || prevLogIndex >= acknowledged.index) return;
+        found({
+          about: `${node} ${term}`,
+          text: `${node} sent ${to} what follows entry ${prevLogIndex}, but it knew that all up to ${acknowledged.index} is there.`,
+          because: [acknowledged.event],
+        });
+      },
+
+      received({ id, node }) {
+        const event = flights[id % flightLimit];
+        if (event?.id !== id) return;
+        flights[id % flightLimit] = undefined;
+        const { message } = event;
+        if (message.kind !== "AppendEntriesReply" || !message.outcome.success) return;
+        const { term, from, outcome } = message;
+        let known = told.get(node);
+        if (known === undefined || known.term < term) {
+          told.set(node, (known = { term, byFollower: new Map() }));
+        }
+        const index = outcome.matchIndex;
+        const before = known.byFollower.get(from);
+        if (known.term > term || (before !== undefined && before.index >= index)) return;
+        known.byFollower.set(from, { index, event });
+      },
+
+      /** If a node leaves the cluster and comes back, the leader knows nothing about it any more. */
+      configurationChanged({ node }) {
+        const { before } = seen;
+        const known = told.get(node);
+        if (before === undefined || known === undefined) return;
+        const members = membersIn(before.configuration);
+        for (const follower of known.byFollower.keys()) {
+          if (!members.includes(follower)) known.byFollower.delete(follower);
+        }
+      },
+    };
+  },
+};

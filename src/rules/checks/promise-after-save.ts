@@ -1,0 +1,148 @@
+import {
+  lastIndex,
+  termAt,
+  unreachable,
+  type LogIndex,
+  type Message,
+  type NodeId,
+  type Term,
+} from "../../raft/index.ts";
+import { logKinds, type Check, type Violation } from "./check.ts";
+import { hasLost, lastAgreement } from "./agreement.ts";
+import type { SeenNode } from "./seen-node.ts";
+import type { Seen } from "./seen.ts";
+
+/**
+ * Figure 2: persistent state is "updated on stable storage before responding to RPCs".
+ *
+ * A message may leave long after the step that caused it. Meanwhile the disk may hold a later term. Then no
+ * crash can take the node back to the time before its promise, so the message is not checked any further.
+ */
+export const promiseAfterSave: Check = {
+  id: "promise-after-save",
+  claim: "A node promises nothing that a crash could take back.",
+  section: "Figure 2",
+  otherwise:
+    "A promise that is only in memory is lost in a crash. After the restart, the node could promise the opposite, for example vote for a second candidate.",
+  needs: [...logKinds, "termChanged", "roleChanged", "applied", "sent", "saving", "saved"],
+  needsBeginning: true,
+  watch(seen) {
+    return {
+      sent(event, found) {
+        const { now } = seen;
+        if (now === undefined) return;
+        const broken = brokenPromise(seen, now, event.message);
+        if (broken === undefined) return;
+        const about = `${now.id} ${event.message.term}`;
+        found({ about, text: broken, because: [now.durableSince] });
+      },
+      // Clients see the state after an entry is applied. So this is a promise, too.
+      applied(event, found) {
+        const { now } = seen;
+        const last = event.first + event.entries.length - 1;
+        if (now === undefined || last < now.durable.log.start) return;
+        if (termAt(now.durable.log, last) === event.entries.at(-1)?.term) return;
+        const text = `${now.id} applied entry ${last} before the entry was saved.`;
+        found({ about: `${now.id} applied ${last}`, text, because: [now.durableSince] });
+      },
+      started(event, found) {
+        const { before } = seen;
+        if (before === undefined) return;
+        const violation = lostInRestart(before, event.saved);
+        if (violation !== undefined) found(violation);
+      },
+    };
+  },
+};
+
+/** Says what the message promises although it is not on disk; undefined if the promise is kept. */
+function brokenPromise(seen: Seen, node: SeenNode, message: Message): string | undefined {
+  const { currentTerm } = node.durable;
+  const { term } = message;
+  if (currentTerm > term) return undefined;
+  if (currentTerm < term) {
+    return `${node.id} sent a message of term ${term} when only term ${currentTerm} was saved.`;
+  }
+  switch (message.kind) {
+    case "RequestVote":
+      return unsavedVote(node, term, node.id);
+    case "RequestVoteReply":
+      return message.voteGranted ? unsavedVote(node, term, message.to) : undefined;
+    case "AppendEntriesReply":
+      return message.outcome.success
+        ? unsavedEntries(seen, node, message, message.outcome.matchIndex)
+        : undefined;
+    case "InstallSnapshotReply":
+      return message.outcome.kind === "installed"
+        ? unsavedEntries(seen, node, message, message.lastIncludedIndex)
+        : undefined;
+    case "InstallSnapshot":
+    case "PreVote":
+    case "PreVoteReply":
+    case "TimeoutNow":
+    case "ReadIndex":
+    case "ReadIndexReply":
+      // These messages promise nothing.
+      return undefined;
+    case "AppendEntries":
+      // A leader may send entries that its own disk is still writing (dissertation, §10.2.1).
+      return undefined;
+    default:
+      return unreachable(message);
+  }
+}
+
+function unsavedVote({ id, durable }: SeenNode, term: Term, candidate: NodeId): string | undefined {
+  if (durable.votedFor === candidate) return undefined;
+  const whom = candidate === id ? "itself" : candidate;
+  return `${id} sent its vote for ${whom} in term ${term} before the vote was saved.`;
+}
+
+function unsavedEntries(
+  seen: Seen,
+  node: SeenNode,
+  { term, to }: Message,
+  matchIndex: LogIndex,
+): string | undefined {
+  const { log } = node.durable;
+  // The entry is in a snapshot on the disk.
+  if (matchIndex < log.start) return undefined;
+  const saved = termAt(log, matchIndex);
+  if (saved === undefined) {
+    return `${node.id} acknowledged entry ${matchIndex} when its log was saved only up to ${lastIndex(log)}.`;
+  }
+  const leader = seen.nodes.get(to);
+  const isLeading = leader?.role === "leader" && leader.currentTerm === term;
+  // Which entry did the node acknowledge? The leader's log tells us, because it only grows while it leads. If
+  // the leader is gone, the node's own log tells us, as long as the node is still in the same term.
+  const teller = isLeading ? leader : node;
+  if (teller.currentTerm !== term) return undefined;
+  const meant = termAt(teller.log, matchIndex);
+  if (meant === undefined || meant === saved) return undefined;
+  return `${node.id} acknowledged entry ${matchIndex} of term ${meant} when one of term ${saved} was saved there.`;
+}
+
+/**
+ * Finds data that the disk had confirmed and that is gone after a restart. Changes that were still being
+ * written may have replaced some of it, which is no violation.
+ */
+function lostInRestart(before: SeenNode, saved: SeenNode["durable"]): Violation | undefined {
+  const { id, durable, unsaved, durableSince } = before;
+  let kept: LogIndex = lastIndex(durable.log);
+  for (const { changes, after } of unsaved) {
+    // A snapshot may replace all entries that conflict with it (§7).
+    kept = Math.min(kept, lastAgreement(durable.log, after.log));
+    for (const { log } of changes) if (log !== null) kept = Math.min(kept, log.from - 1);
+  }
+  if (hasLost(saved.log, durable.log, kept)) {
+    const lost = lastAgreement(saved.log, durable.log) + 1;
+    const text = `${id} restarted without entry ${lost}, which had been saved.`;
+    return { about: id, text, because: [durableSince] };
+  }
+  const { currentTerm, votedFor } = durable;
+  if (votedFor !== null && saved.currentTerm === currentTerm && saved.votedFor !== votedFor) {
+    const text = `${id} restarted without its vote for ${votedFor} in term ${currentTerm}, which had been saved.`;
+    return { about: id, text, because: [durableSince] };
+  }
+  return undefined;
+}

@@ -1,0 +1,41 @@
+import { entryAt, isQuorum, isVoter, membersIn } from "../../raft/index.ts";
+import { logKinds, type Check } from "./check.ts";
+
+/**
+ * §5.3: an entry is committed when a majority of the members holds it. Only copies on disk count, because a
+ * crash can remove all others.
+ *
+ * This is checked when the first node commits an entry. Nodes that commit it later only follow their leader.
+ */
+export const quorumHoldsCommitted: Check = {
+  id: "quorum-holds-committed",
+  claim: "What is committed is saved on a majority of the members.",
+  section: "§5.3",
+  otherwise:
+    "If only one disk holds a committed entry and that disk fails, the entry is lost although clients were told that it is safe.",
+  needs: [...logKinds, "configurationChanged", "committed", "saving", "saved"],
+  needsBeginning: true,
+  watch(seen) {
+    return {
+      committed(_event, found) {
+        const { now, newCommit, committed } = seen;
+        if (now === undefined || newCommit === undefined) return;
+        const { index } = newCommit;
+        const term = entryAt(committed, index)?.term;
+
+        const { configuration } = now;
+        const voters = membersIn(configuration).filter((member) => isVoter(configuration, member));
+        const lacking = voters
+          .flatMap((member) => seen.nodes.get(member) ?? [])
+          .filter(({ durable }) => entryAt(durable.log, index)?.term !== term);
+        // If the trace does not contain the start of a member, this member may hold the entry.
+        if (isQuorum(configuration, (voter) => lacking.every(({ id }) => id !== voter))) return;
+        found({
+          about: index,
+          text: `${now.id} committed entry ${index} when ${lacking.length} of ${voters.length} members had not saved it.`,
+          because: lacking.map(({ durableSince }) => durableSince),
+        });
+      },
+    };
+  },
+};

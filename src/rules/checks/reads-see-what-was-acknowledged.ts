@@ -1,0 +1,62 @@
+import type { LogIndex, NodeId } from "../../raft/index.ts";
+import type { ActionId, TraceEvent } from "../../trace/index.ts";
+import type { Check } from "./check.ts";
+
+/** The last entry that clients know to be committed, and the event that told them. */
+interface Known {
+  readonly index: LogIndex;
+  readonly event: TraceEvent | undefined;
+}
+
+interface Read {
+  /** What clients knew when the read was asked for. */
+  readonly floor: Known;
+  readonly event: TraceEvent;
+}
+
+/**
+ * §8: reads are linearizable. A client may learn that a command is committed, or see the result of a read.
+ * Every read that is asked for after that must see at least the same state.
+ *
+ * The order of the events in the trace counts as their order in time. A read cannot be judged if the trace
+ * does not contain its beginning.
+ */
+export const readsSeeWhatWasAcknowledged: Check = {
+  id: "reads-see-what-was-acknowledged",
+  claim: "A read sees every command that was acknowledged before the read was asked for.",
+  section: "§8",
+  otherwise:
+    "You change your password, and are told that it is done. The next node that you ask still wants the old one.",
+  needs: ["started", "readRequested", "answered"],
+  watch() {
+    let known: Known = { index: 0, event: undefined };
+    /** For each node, the reads that it has not answered yet. */
+    const open = new Map<NodeId, Map<ActionId, Read>>();
+
+    return {
+      started: (event) => void open.set(event.node, new Map()),
+      readRequested(event) {
+        let reads = open.get(event.node);
+        if (reads === undefined) open.set(event.node, (reads = new Map()));
+        for (const { id } of event.reads) reads.set(id, { floor: known, event });
+      },
+      unanswered: (event) => void open.get(event.node)?.delete(event.action),
+      answered(event, found) {
+        const { node, action, answer } = event;
+        const read = open.get(node)?.get(action);
+        open.get(node)?.delete(action);
+        if (answer.kind !== "committed" && answer.kind !== "read") return;
+        const { index } = answer;
+        if (answer.kind === "read" && read !== undefined && index < read.floor.index) {
+          const { floor } = read;
+          found({
+            about: action,
+            text: `${node} answered a read as of entry ${index}, but when it was asked a client knew of entry ${floor.index}.`,
+            because: floor.event === undefined ? [read.event] : [floor.event, read.event],
+          });
+        }
+        if (index > known.index) known = { index, event };
+      },
+    };
+  },
+};

@@ -1,0 +1,63 @@
+import type { Entry, LogIndex } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { logKinds, type Check } from "./check.ts";
+import { Recent } from "./recent.ts";
+
+interface Committed {
+  readonly sequence: number;
+  readonly index: LogIndex;
+  readonly event: TraceEvent;
+}
+
+/** At most this many clients are remembered. */
+const clientLimit = 4096;
+
+/**
+ * §8: a client that gets no answer sends its command again, but the command must be applied only once. Our
+ * nodes ensure this: no log ever holds the command twice (dissertation §6.3).
+ *
+ * Commands without a session are not checked, because nobody can tell whether two equal ones are the same
+ * command.
+ */
+export const repeatedCommandCommitsOnce: Check = {
+  id: "repeated-command-commits-once",
+  claim: "A command that its client repeats is committed once.",
+  section: "§8",
+  otherwise:
+    "The answer to a payment gets lost, so the client sends it again, and the money leaves the account twice.",
+  // Entries name the client of their command only in traces that also record requests.
+  needs: [...logKinds, "requested", "committed"],
+  watch(seen) {
+    /** For each client, its newest command that is committed. */
+    const clients = new Recent<string, Committed>(clientLimit);
+
+    return {
+      committed(event, found) {
+        const { newCommit, newEntries } = seen;
+        if (newCommit === undefined) return;
+        let index = newCommit.index - newEntries.length;
+        for (const entry of newEntries) {
+          index++;
+          const session = sessionOf(entry);
+          if (session === undefined) continue;
+          const { client, sequence } = session;
+          const known = clients.get(client);
+          if (known === undefined || known.sequence < sequence) {
+            clients.delete(client);
+            clients.set(client, { sequence, index, event });
+            continue;
+          }
+          found({
+            about: `${client} ${sequence}`,
+            text: `Command ${sequence} of client ${client} is committed at ${index}, after its command ${known.sequence} was at ${known.index}.`,
+            because: [known.event],
+          });
+        }
+      },
+    };
+  },
+};
+
+function sessionOf(entry: Entry) {
+  return entry.kind === "command" ? entry.session : undefined;
+}

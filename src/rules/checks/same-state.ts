@@ -1,0 +1,66 @@
+import type { LogIndex, Snapshot } from "../../raft/index.ts";
+import type { NodeEvent } from "../../trace/index.ts";
+import type { Check, Found } from "./check.ts";
+import { Recent } from "./recent.ts";
+
+/**
+ * This many snapshots are remembered. Few are enough, because all nodes take them at
+ * about the same time.
+ */
+export const rememberedSnapshots = 64;
+
+/** A longer snapshot counts as several, so that the remembered ones fit into 8 MB. */
+const placeCharacters = 125_000;
+
+type Written = Pick<Snapshot, "index" | "data">;
+
+interface State {
+  readonly data: string;
+  readonly event: NodeEvent;
+}
+
+/**
+ * §5.4.3: state machines that have applied the same entries are the same. Snapshots show whether this is
+ * true: those that nodes take, those that they get from a leader, and those with which they start.
+ */
+export const sameState: Check = {
+  id: "same-state",
+  claim: "Nodes that have applied the same entries have the same state.",
+  section: "§5.4.3",
+  otherwise:
+    "Two nodes would give different answers to the same question. After the next crash, only the wrong answer may be left.",
+  needs: ["started", "snapshotTaken", "saving"],
+  watch() {
+    /** For each index, the first snapshot that was seen. */
+    const states = new Recent<LogIndex, State>(
+      rememberedSnapshots,
+      ({ data }) => 1 + Math.floor(data.length / placeCharacters),
+    );
+
+    function look({ index, data }: Written, event: NodeEvent, found: Found): void {
+      const known = states.get(index);
+      if (known === undefined) {
+        states.set(index, { data, event });
+      } else if (known.data !== data) {
+        found({
+          about: index,
+          text: `After entry ${index} ${event.node} has another state than ${known.event.node} had.`,
+          because: [known.event],
+        });
+      }
+    }
+
+    return {
+      snapshotTaken: (event, found) => look(event, event, found),
+      saving(event, found) {
+        for (const { snapshot: change } of event.changes) {
+          if (change !== undefined) look(change.snapshot, event, found);
+        }
+      },
+      started(event, found) {
+        const { snapshot } = event.saved;
+        if (snapshot !== undefined) look(snapshot, event, found);
+      },
+    };
+  },
+};

@@ -1,0 +1,76 @@
+import {
+  membersIn,
+  sameConfiguration,
+  simpleConfiguration,
+  type LogIndex,
+  type PlacedConfiguration,
+} from "../../raft/index.ts";
+import { logKinds, type Check } from "./check.ts";
+
+/**
+ * §7: a snapshot contains the configuration that was valid at its last entry, because the entry with this
+ * configuration is gone from the log. A later configuration must not be in it, because it may never be
+ * committed.
+ *
+ * The first members of the cluster are in no entry. A node that joins later does not know them. It learns the
+ * members from the first change that reaches it, so its earlier snapshots name no members.
+ */
+export const snapshotHoldsMembers: Check = {
+  id: "snapshot-holds-members",
+  claim: "A snapshot says who was a member as of its last entry.",
+  section: "§7",
+  otherwise:
+    "A node that starts from the snapshot would count votes of the wrong members, and could take too few votes for a majority.",
+  needs: [...logKinds, "committed", "saving"],
+  needsBeginning: true,
+  watch(seen) {
+    /** The committed configurations, in order. The first one also counts for all entries before it. */
+    let placed: readonly PlacedConfiguration[] = [];
+    /** The committed configurations are known up to this index. */
+    let known: LogIndex = 0;
+
+    return {
+      started({ members, saved: { snapshot } }) {
+        if (snapshot !== undefined && snapshot.index > known) {
+          // The trace begins after this snapshot.
+          known = snapshot.index;
+          if (namesSomebody(snapshot)) placed = [snapshot];
+        } else if (placed.length === 0 && members.length > 0) {
+          placed = [{ index: 0, configuration: simpleConfiguration(members) }];
+        }
+      },
+
+      committed() {
+        const { newCommit, newEntries } = seen;
+        if (newCommit === undefined) return;
+        known = newCommit.index;
+        let index = known - newEntries.length;
+        for (const entry of newEntries) {
+          index++;
+          if (entry.kind !== "configuration") continue;
+          placed = [...placed, { index, configuration: entry.configuration }];
+        }
+      },
+
+      saving({ node, changes }, found) {
+        for (const { snapshot: change } of changes) {
+          if (change === undefined || change.snapshot.index > known) continue;
+          const { index, configuration } = change.snapshot;
+          const then = placed.findLast((each) => each.index <= index);
+          if (then === undefined || sameConfiguration(then.configuration, configuration)) continue;
+          if (then === placed[0] && !namesSomebody(change.snapshot)) continue;
+          const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
+          found({
+            about: `${node} ${index}`,
+            text: `${node} has a snapshot up to entry ${index} with other members than there were then.`,
+            because: commit === undefined ? [] : [commit.event],
+          });
+        }
+      },
+    };
+  },
+};
+
+function namesSomebody({ configuration }: Pick<PlacedConfiguration, "configuration">): boolean {
+  return membersIn(configuration).length > 0;
+}

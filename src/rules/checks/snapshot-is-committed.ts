@@ -1,0 +1,45 @@
+import { lastIndex, termAt } from "../../raft/index.ts";
+import { logKinds, type Check } from "./check.ts";
+
+/**
+ * §7: a snapshot contains only committed entries. A node installs one only if it contains more than the node
+ * has applied.
+ */
+export const snapshotIsCommitted: Check = {
+  id: "snapshot-is-committed",
+  claim: "A snapshot stands for what is committed, and takes no node back.",
+  section: "§7",
+  otherwise:
+    "A snapshot replaces entries, which are then deleted. If the snapshot is wrong, nothing is left to correct it.",
+  needs: [...logKinds, "committed", "applied", "restored"],
+  watch(seen) {
+    return {
+      compacted(event, found) {
+        const { node, index, term } = event;
+        const { committed } = seen;
+        // Entries that were committed before the trace began cannot be judged.
+        if (index < committed.start || termAt(committed, index) === term) return;
+        const commit = seen.commitOf(Math.min(index, lastIndex(committed)));
+        const what =
+          index > lastIndex(committed)
+            ? `the cluster has committed only up to ${lastIndex(committed)}`
+            : `of term ${termAt(committed, index) ?? 0} is what was committed there`;
+        found({
+          about: `${node} ${index}`,
+          text: `${node} has a snapshot up to entry ${index} of term ${term}, but ${what}.`,
+          because: commit === undefined ? [] : [commit.event],
+        });
+      },
+
+      restored(event, found) {
+        const { before } = seen;
+        if (before === undefined || event.index > before.lastApplied) return;
+        found({
+          about: event.node,
+          text: `${event.node} went back from entry ${before.lastApplied} to a snapshot up to ${event.index}.`,
+          because: [before.appliedSince],
+        });
+      },
+    };
+  },
+};

@@ -1,0 +1,45 @@
+import { sameEntry, type Entry, type LogIndex, type NodeId } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { ByIndex } from "./by-index.ts";
+import type { Check } from "./check.ts";
+import { entryText } from "./entry-text.ts";
+
+interface Applied {
+  readonly entry: Entry;
+  readonly node: NodeId;
+  readonly event: TraceEvent;
+}
+
+/** Figure 3, State Machine Safety. */
+export const stateMachineSafety: Check = {
+  id: "state-machine-safety",
+  claim: "No two nodes apply different entries at the same index.",
+  section: "§5.4.3",
+  otherwise:
+    "Two nodes would hold different values under the same name, so your balance would depend on the node that you ask.",
+  needs: ["applied"],
+  watch(seen) {
+    /** For each index, the entry that was applied there first. */
+    const applied = new ByIndex<Applied>(seen);
+
+    return {
+      applied(event, found) {
+        const { node, first, entries } = event;
+        let index: LogIndex = first;
+        for (const entry of entries) {
+          const known = applied.get(index);
+          if (known === undefined) {
+            applied.set(index, { entry, node, event });
+          } else if (!sameEntry(known.entry, entry)) {
+            found({
+              about: index,
+              text: `${node} applied ${entryText(entry)} at index ${index}, where ${known.node} applied ${entryText(known.entry)}.`,
+              because: [known.event],
+            });
+          }
+          index++;
+        }
+      },
+    };
+  },
+};

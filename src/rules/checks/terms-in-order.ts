@@ -1,0 +1,47 @@
+import { slice, termAt, type Entry, type LogIndex } from "../../raft/index.ts";
+import { logKinds, type Check, type Found } from "./check.ts";
+import { firstNew } from "./seen-node.ts";
+
+/**
+ * §5.3: a leader appends entries of its own term, and later leaders have later terms. Elections rely on this
+ * order: they compare the last terms of two logs (§5.4.1).
+ */
+export const termsInOrder: Check = {
+  id: "terms-in-order",
+  claim: "Along a log terms never fall, and no entry is of a later term than its node is in.",
+  section: "§5.3",
+  otherwise:
+    "Nodes compare only the last entries to find out which of two logs is newer. If terms could fall, the wrong log could win, and newer entries would be overwritten.",
+  needs: [...logKinds, "termChanged"],
+  watch(seen) {
+    function look(first: LogIndex, entries: readonly Entry[], found: Found): void {
+      const { now } = seen;
+      if (now === undefined) return;
+      const { id, log, currentTerm, termSince } = now;
+      let previous = termAt(log, first - 1) ?? 0;
+      let index = first;
+      for (const { term } of entries) {
+        if (term < previous) {
+          const text = `${id} holds entry ${index} of term ${term} behind one of term ${previous}.`;
+          found({ about: id, text, because: [] });
+        }
+        previous = term;
+        index++;
+      }
+      if (previous <= currentTerm) return;
+      found({
+        about: `${id} ${previous}`,
+        text: `${id} holds entry ${index - 1} of term ${previous}, but it is in term ${currentTerm}.`,
+        because: [termSince],
+      });
+    }
+
+    return {
+      appended: ({ first, entries }, found) => look(first, entries, found),
+      started({ saved: { log } }, found) {
+        const first = firstNew(seen.before, log);
+        look(first, slice(log, first), found);
+      },
+    };
+  },
+};

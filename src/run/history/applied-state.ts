@@ -1,0 +1,140 @@
+import { membersOf, StateMachine } from "../../cluster/index.ts";
+import {
+  emptyLog,
+  entryAt,
+  sameEntry,
+  slice,
+  type Amount,
+  type Log,
+  type LogIndex,
+  type NodeId,
+  type Snapshot,
+} from "../../raft/index.ts";
+import { isObserved, snapshotOf, type Moment } from "../../trace/index.ts";
+import { placeOf } from "./growing.ts";
+
+/** One assignment in the state machine: the value, and the index of the entry that set it. */
+interface Setting {
+  readonly index: LogIndex;
+  readonly value: string;
+}
+
+/** What a node has at a moment. */
+interface Holding {
+  readonly log: Log;
+  /** The last entry that the node has applied. */
+  readonly applied: LogIndex;
+  /** The values from before the log. Without them, we know only what the entries of the log set. */
+  readonly snapshot?: Snapshot | undefined;
+}
+
+/** Which values of a state machine are wanted. */
+export interface ValuesWanted {
+  /** At most this many names; all by default. */
+  readonly limit?: number;
+  /** The last entry to apply. By default, it is the last one that the node has applied. */
+  readonly upTo?: LogIndex;
+}
+
+/** The state machines of all nodes, at any moment. */
+export class AppliedStates {
+  readonly #states = new Map<NodeId, AppliedState>();
+
+  /**
+   * The first names in a node's state machine, with their values as JSON. A recording has no values, because
+   * we do not know how the student's program applies its commands.
+   */
+  valuesOf(
+    node: NodeId,
+    moment: Moment,
+    { limit = Infinity, upTo }: ValuesWanted,
+  ): ReadonlyMap<string, string> {
+    const seen = moment.view.nodes.get(node);
+    if (seen === undefined || isObserved(moment)) return new Map();
+    let state = this.#states.get(node);
+    if (state === undefined) this.#states.set(node, (state = new AppliedState()));
+    const { log, lastApplied } = seen;
+    const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
+    return state.valuesAt(holding, limit);
+  }
+}
+
+/** After this much of the log, the next snapshot replaces the old values, so that the memory does not fill. */
+const mostRead: Amount = { entries: 40_000, characters: 4_000_000 };
+
+/**
+ * Rebuilds the state machine of one node as it was at any index of its log.
+ *
+ * The result is the same as that of a `StateMachine` that has applied all entries up to the index. Each
+ * command is decoded only once, because every value is kept with the index of its entry.
+ */
+export class AppliedState {
+  /** The names stand in the order in which they were first set, as in the state machine. */
+  readonly #settings = new Map<string, Setting[]>();
+  #log = emptyLog;
+  /** The values are known from this index on. */
+  #start: LogIndex = 0;
+  #read: LogIndex = 0;
+  /** The length of the commands from `#start` to `#read`. */
+  #characters = 0;
+
+  /** The first `limit` names, with their values as JSON, after all entries up to `applied` were applied. */
+  valuesAt(holding: Holding, limit: number): ReadonlyMap<string, string> {
+    const { log, applied } = holding;
+    if (!this.#isContinuedBy(holding)) this.#restart(holding);
+    this.#readUpTo(log, applied);
+    const values = new Map<string, string>();
+    for (const [name, settings] of this.#settings) {
+      if (values.size >= limit) break;
+      const setting = settings[placeOf(settings, ({ index }) => index > applied) - 1];
+      // All names after this one were first set even later, so none of them has a value yet.
+      if (setting === undefined) break;
+      values.set(name, setting.value);
+    }
+    return values;
+  }
+
+  #isContinuedBy({ log, applied, snapshot }: Holding): boolean {
+    const common = Math.min(applied, this.#read);
+    const isFull =
+      applied - this.#start > mostRead.entries || this.#characters > mostRead.characters;
+    const isLong = isFull && (snapshot?.index ?? 0) > this.#start;
+    if (common < this.#start || this.#read < Math.min(applied, log.start) || isLong) return false;
+    if (common === this.#start) return true;
+    // If two logs have the same entry at an index, all earlier entries are the same, too (§5.3). Entries
+    // after `applied` may differ: a later call compares them, and reads the log again if they do.
+    const [known, asked] = [entryAt(this.#log, common), entryAt(log, common)];
+    return (known && asked && sameEntry(known, asked)) === true;
+  }
+
+  #restart({ log, applied, snapshot }: Holding): void {
+    this.#settings.clear();
+    this.#characters = 0;
+    this.#log = log;
+    this.#start = Math.min(log.start, applied);
+    const machine = new StateMachine();
+    if (snapshot !== undefined && snapshot.index <= applied && machine.restore(snapshot.data)) {
+      this.#start = snapshot.index;
+      for (const [name, value] of machine.values) this.#set(name, snapshot.index, value);
+    }
+    this.#read = this.#start;
+  }
+
+  #readUpTo(log: Log, applied: LogIndex): void {
+    if (applied <= this.#read) return;
+    for (const [at, entry] of slice(log, this.#read + 1, applied).entries()) {
+      if (entry.kind !== "command") continue;
+      const index = this.#read + 1 + at;
+      this.#characters += entry.command.length;
+      for (const [name, value] of membersOf(entry.command) ?? []) this.#set(name, index, value);
+    }
+    this.#log = log;
+    this.#read = applied;
+  }
+
+  #set(name: string, index: LogIndex, value: string): void {
+    const settings = this.#settings.get(name);
+    if (settings === undefined) this.#settings.set(name, [{ index, value }]);
+    else settings.push({ index, value });
+  }
+}

@@ -1,0 +1,63 @@
+import type { LogIndex, NodeId, Term } from "../../raft/index.ts";
+import type { ClusterView, TraceEvent } from "../../trace/index.ts";
+import { Growing, placeOf } from "./growing.ts";
+
+/** The first time that any node knew: all entries up to `index` are committed. */
+export interface Commit {
+  readonly index: LogIndex;
+  /** The node that knew it first, and its term. It is the leader, unless the program has a bug. */
+  readonly by: NodeId;
+  readonly term: Term;
+  /** The first moment at which the node knows it. */
+  readonly seq: number;
+}
+
+/** Remembers when each entry was committed, for the part of the trace that is kept. */
+export class Commits {
+  #commits = new Growing<Commit>();
+  /** The highest committed index before the first commit in `#commits`. */
+  readonly #known: LogIndex;
+  #newest: LogIndex;
+
+  /** `known` is the highest committed index before the first event. */
+  constructor(known: LogIndex) {
+    this.#known = known;
+    this.#newest = known;
+  }
+
+  /** A copy with only the commits until the moment `seq`. `known` is the highest committed index then. */
+  upTo(seq: number, known: LogIndex): Commits {
+    const commits = new Commits(this.#known);
+    const { items, end } = this.#commits;
+    const later = items.length - placeOf(items, (commit) => commit.seq > seq);
+    commits.#commits = this.#commits.upTo(end - later);
+    commits.#newest = commits.#commits.newest?.index ?? known;
+    return commits;
+  }
+
+  /** `after` is the view of the cluster after the event. */
+  take(event: TraceEvent, after: ClusterView): void {
+    if (event.kind !== "committed" || event.index <= this.#newest) return;
+    const { node: by, index, seq } = event;
+    const term = after.nodes.get(by)?.currentTerm ?? 0;
+    this.#commits.push({ index, by, term, seq: seq + 1 });
+    this.#newest = index;
+  }
+
+  /**
+   * The commit that included the entry at `index`. Undefined if the entry is not committed yet, or if the
+   * commit was forgotten.
+   */
+  of(index: LogIndex): Commit | undefined {
+    if (index <= this.#known) return undefined;
+    const { items } = this.#commits;
+    const place = placeOf(items, (commit) => commit.index >= index);
+    // Older commits were forgotten, and one of them may have included this entry.
+    if (place === 0 && this.#commits.end > items.length) return undefined;
+    return items[place];
+  }
+
+  forgetBefore(seq: number): void {
+    this.#commits.forgetFirst(placeOf(this.#commits.items, (commit) => commit.seq > seq));
+  }
+}

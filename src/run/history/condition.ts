@@ -1,0 +1,90 @@
+import type { LogIndex, NodeId, Role, Term } from "../../raft/index.ts";
+import { isObserved, type Moment, type TraceEvent } from "../../trace/index.ts";
+import { clusterCommit } from "./standing.ts";
+
+/** A condition that a user can wait for in a run. */
+export type Condition =
+  /** A node becomes a candidate. */
+  | { readonly kind: "election" }
+  /** A node becomes the leader. */
+  | { readonly kind: "leader" }
+  /** The entry at `index` is committed; if `index` is null, any next entry. */
+  | { readonly kind: "commit"; readonly index: LogIndex | null }
+  | { readonly kind: "crash" }
+  /** A node starts, for the first time or after a crash. */
+  | { readonly kind: "restart" }
+  /** A check finds a violation. */
+  | { readonly kind: "finding" }
+  /** The first node reaches this term. */
+  | { readonly kind: "term"; readonly term: Term }
+  | { readonly kind: "role"; readonly node: NodeId };
+
+/** True if the condition already holds and cannot become true again, so that waiting would never end. */
+export function holdsAlready(condition: Condition, moment: Moment): boolean {
+  // In a recording, each test starts again at term 0 and index 0, so the condition can come true again.
+  if (isObserved(moment)) return false;
+  if (condition.kind === "term") return newestTerm(moment) >= condition.term;
+  return condition.kind === "commit" && clusterCommit(moment) >= (condition.index ?? Infinity);
+}
+
+/** Takes the events after a moment, one by one, and finds the first that makes the condition true. */
+export class Awaited {
+  readonly #condition: Condition;
+  #commitIndex: LogIndex;
+  #role: Role["kind"];
+
+  constructor(condition: Condition, moment: Moment) {
+    this.#condition = condition;
+    this.#commitIndex = clusterCommit(moment);
+    const node = condition.kind === "role" ? condition.node : "";
+    this.#role = moment.view.nodes.get(node)?.role ?? "follower";
+  }
+
+  /** True if this event makes the condition true. `isFound`: a check reported a finding about the event. */
+  take(event: TraceEvent, isFound: boolean): boolean {
+    const condition = this.#condition;
+    if (event.kind === "testBegan") this.#commitIndex = 0;
+    switch (condition.kind) {
+      case "finding":
+        return isFound;
+      case "commit":
+        return this.#commits(event, condition.index);
+      case "crash":
+        return event.kind === "crashed" || event.kind === "failed";
+      case "restart":
+        return event.kind === "started" || event.kind === "appeared";
+      case "term":
+        return event.kind === "termChanged" && event.term >= condition.term;
+      case "role":
+        return event.node === condition.node && this.#becomesAnother(event);
+      default: {
+        const role = condition.kind === "election" ? "candidate" : "leader";
+        return event.kind === "roleChanged" && event.role === role;
+      }
+    }
+  }
+
+  /**
+   * True if the node gets another role. A candidate that begins its next election keeps its role. A node
+   * becomes a follower when it starts, but that does not count as a change.
+   */
+  #becomesAnother(event: TraceEvent): boolean {
+    const isBirth = event.kind === "started" || event.kind === "appeared";
+    if (event.kind !== "roleChanged" && !isBirth) return false;
+    const before = this.#role;
+    this.#role = isBirth ? "follower" : event.role;
+    return event.kind === "roleChanged" && this.#role !== before;
+  }
+
+  /** True if the event commits a new entry. Followers learn of the same commit later; that does not count. */
+  #commits(event: TraceEvent, index: LogIndex | null): boolean {
+    if (event.kind !== "committed" || event.index <= this.#commitIndex) return false;
+    this.#commitIndex = event.index;
+    return index === null || event.index >= index;
+  }
+}
+
+/** The highest term of any node. */
+export function newestTerm({ view }: Moment): Term {
+  return Math.max(0, ...[...view.nodes.values()].map(({ currentTerm }) => currentTerm));
+}

@@ -1,0 +1,396 @@
+import { invariant, type Message, type Millis, type NodeId } from "../../raft/index.ts";
+import {
+  beginning,
+  type ClusterView,
+  type Explanation,
+  type FigureRule,
+  type MessageId,
+  type Moment,
+  type TraceEvent,
+} from "../../trace/index.ts";
+import { AppliedStates, type ValuesWanted } from "./applied-state.ts";
+import { explainLast } from "./behind.ts";
+import { Commits, type Commit } from "./commits.ts";
+import { FiredRules } from "./fired-rules.ts";
+import { placeOf } from "./growing.ts";
+import type { Member } from "../../cluster/index.ts";
+import { Journeys, type Around, type Journey } from "./journeys.ts";
+import { Members } from "./members.ts";
+import {
+  charactersIn,
+  runningRetention,
+  spareChunks,
+  usualRetention,
+  type Retention,
+  type Totals,
+} from "./retention.ts";
+import { Scene } from "./scene.ts";
+import { clusterCommit, standingOf, type Standing } from "./standing.ts";
+import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
+import { Tape, type Cut } from "./tape.ts";
+import type { Trouble } from "./trouble.ts";
+
+export interface ExplorationOptions extends Partial<Retention> {
+  /** The moment at which the trace begins. By default it is the moment before event 0. */
+  readonly from?: Moment;
+  /** Messages that had already arrived or were lost at `from`, but which the network copied later. */
+  readonly landed?: ReadonlyMap<MessageId, Message>;
+}
+
+/** The number of events in a chunk. To rebuild any moment, we replay at most this many events. */
+const chunkSize = 512;
+
+/** To explain an event, we search at least this many events before it for the step that caused it. */
+const patience = 256;
+/** The number of explanations to keep, because a panel asks for the same few again and again. */
+const keptExplanations = 16;
+
+interface Chunk extends Totals {
+  readonly from: Moment;
+  readonly events: TraceEvent[];
+  /** The state of the tape at the start of the chunk. */
+  readonly cut: Cut;
+}
+
+/**
+ * The trace of one run, and everything that is computed from it: the tape, the messages, the commits and
+ * the members.
+ *
+ * A moment is a number: how many events had happened by then. The trace is stored in chunks. Each chunk
+ * begins with the full state of the cluster, so any moment can be rebuilt from one chunk. When a run
+ * becomes too long, its oldest chunks are forgotten.
+ */
+export class Exploration {
+  readonly #retention: Retention;
+  /** The sum of `charactersIn` over all events so far. */
+  #characters = 0;
+  #tape: Tape;
+  #journeys: Journeys;
+  #commits: Commits;
+  #members: Members;
+  #rules = new FiredRules();
+  #findings: Trouble[] = [];
+  readonly #applied = new AppliedStates();
+  readonly #explained = new Map<number, readonly Explanation[]>();
+  readonly #newest: Scene;
+  readonly #inFlight = (id: MessageId) => this.#newest.message(id);
+  readonly #messageOf = (id: MessageId) => this.#journeys.message(id);
+  #chunks: Chunk[];
+  /**
+   * The scene at the moment that was requested last. The next request is usually for a slightly later
+   * moment, so the replay continues from here.
+   */
+  #looked: Scene | undefined;
+  #latest: Moment | undefined;
+  /** The id of the message that the network copied last. */
+  #copied: MessageId = 0;
+
+  constructor(options: ExplorationOptions = {}) {
+    const { from = beginning, landed, ...retention } = options;
+    this.#retention = { ...usualRetention, ...retention };
+    this.#tape = new Tape(from);
+    this.#journeys = new Journeys(from, landed);
+    this.#commits = new Commits(clusterCommit(from));
+    this.#members = Members.of(from);
+    this.#newest = new Scene(from, () => this.#journeys.message(this.#copied));
+    this.#chunks = [this.#chunkFrom(from)];
+    this.#latest = from;
+  }
+
+  /** For a cluster that runs in the editor, perhaps all day. */
+  static ofRunning(): Exploration {
+    return new Exploration(runningRetention);
+  }
+
+  /**
+   * Makes another exploration with the same events up to `seq`, which then continues on its own. Both
+   * share the old events, so a branch of a long run needs little memory.
+   */
+  fork(seq: number): Exploration {
+    const wanted = this.#within(seq);
+    const chunk = this.#chunkOf(wanted);
+    const { from, cut } = chunk;
+    const fork = new Exploration({ ...this.#retention, from });
+    fork.#characters = chunk.characters;
+    fork.#tape = this.#tape.upTo(cut);
+    fork.#journeys = this.#journeys.upTo(from.seq);
+    fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
+    fork.#members = this.#members.upTo(from.seq);
+    fork.#rules = this.#rules.upTo(from.seq);
+    fork.#findings = this.#findings.filter(({ at }) => at.seq < from.seq);
+    fork.#chunks = [
+      ...this.#chunks.slice(0, this.#chunks.indexOf(chunk)),
+      { ...chunk, events: [] },
+    ];
+    const later = this.#findings.filter(({ at }) => at.seq >= from.seq);
+    for (const event of this.events(from.seq, wanted)) {
+      fork.take(event);
+      for (const finding of later) if (finding.at.seq === event.seq) fork.note(finding);
+    }
+    return fork;
+  }
+
+  /** The overview of the run that the panel draws as its tape. */
+  get tape(): Pick<Tape, "terms" | "marks" | "lanes" | "chapters"> {
+    return this.#tape;
+  }
+
+  /** The number of events so far, which is also the newest moment. */
+  get count(): number {
+    return this.#newest.seq;
+  }
+
+  /** What the events so far tell about the cluster. */
+  get view(): ClusterView {
+    return this.#newest.view;
+  }
+
+  /** The time of the newest event. */
+  get end(): Millis {
+    return this.#newest.time;
+  }
+
+  /** The oldest moment that is still kept. */
+  get start(): { readonly seq: number; readonly time: Millis } {
+    const { from, events } = this.#firstChunk;
+    return { seq: from.seq, time: from.seq === 0 ? (events[0]?.time ?? 0) : from.time };
+  }
+
+  /** Whether the run is a recording of a student's program. No simulation can go on from it. */
+  get isObserved(): boolean {
+    return this.#newest.isObserved || this.#tape.chapters.length > 0;
+  }
+
+  get findings(): readonly Trouble[] {
+    return this.#findings;
+  }
+
+  /** Adds the next event of the trace. */
+  take(event: TraceEvent): void {
+    invariant(event.seq === this.count, "a trace is taken event by event, from its first");
+    this.#chunkForNext().events.push(event);
+    this.#characters += charactersIn(event);
+    const before = this.#newest.view;
+    if (event.kind === "duplicated") this.#copied = event.id;
+    const step = beginStep(event, this.#newest);
+    this.#newest.take(event);
+    if (!this.#newest.isObserved) this.#rules.take(event, step());
+    const { view } = this.#newest;
+    this.#journeys.take(event, this.#inFlight);
+    this.#tape.take(event, before, view);
+    if (!this.#newest.isObserved) this.#commits.take(event, view);
+    this.#members.take(event);
+    this.#latest = undefined;
+  }
+
+  /** Adds a finding about an event that was taken before. */
+  note(finding: Trouble): void {
+    this.#findings.push(finding);
+    this.#tape.note(finding);
+  }
+
+  /**
+   * The whole state of the cluster after `seq` events. If that moment was forgotten or has not come yet,
+   * the nearest one.
+   */
+  moment(seq: number): Moment {
+    const wanted = this.#within(seq);
+    if (wanted === this.count) return (this.#latest ??= this.#newest.moment());
+    const { from } = this.#chunkOf(wanted);
+    let scene = this.#looked;
+    if (scene === undefined || scene.seq > wanted || scene.seq < from.seq) {
+      scene = new Scene(from, this.#messageOf);
+    }
+    for (const event of this.events(scene.seq, wanted)) scene.take(event);
+    this.#looked = scene;
+    return scene.moment();
+  }
+
+  /** The events between two moments. */
+  events(from: number, to: number): readonly TraceEvent[] {
+    const [first, last] = [this.#within(from), this.#within(to)];
+    const found: TraceEvent[] = [];
+    for (let at = this.#placeOf(first); at < this.#chunks.length; at++) {
+      const chunk = this.#chunks[at];
+      if (chunk === undefined || chunk.from.seq >= last) break;
+      const begin = Math.max(first - chunk.from.seq, 0);
+      for (const event of chunk.events.slice(begin, last - chunk.from.seq)) found.push(event);
+    }
+    return found;
+  }
+
+  /**
+   * The event directly before a moment. Undefined for the first moment, and for moments that are not
+   * kept.
+   */
+  eventBefore(seq: number): TraceEvent | undefined {
+    if (seq <= this.start.seq || seq > this.count) return undefined;
+    const chunk = this.#chunkOf(seq - 1);
+    return chunk.events[seq - 1 - chunk.from.seq];
+  }
+
+  /** The moment after the last event that happened until `time`. */
+  seqAt(time: Millis): number {
+    const place = placeOf(this.#chunks, ({ events }) => (events[0]?.time ?? Infinity) > time);
+    const { from, events } = this.#chunks[place - 1] ?? this.#firstChunk;
+    return from.seq + placeOf(events, (event) => event.time > time);
+  }
+
+  timeAt(seq: number): Millis {
+    return this.eventBefore(this.#within(seq))?.time ?? this.start.time;
+  }
+
+  /** The nearest moment that has a mark on the tape, after `seq` (direction 1) or before it (-1). */
+  nextInteresting(seq: number, direction: 1 | -1): number | undefined {
+    return this.#tape.next(seq, direction)?.seq;
+  }
+
+  /** The messages that were under way around a time. If there are too many, the nearest to that time. */
+  strands(around: Around): readonly Journey[] {
+    return this.#journeys.around(around);
+  }
+
+  /** The newest messages that were sent between two moments. */
+  sentBetween(from: number, to: number, limit: number): readonly Journey[] {
+    return this.#journeys.sentBetween(from, to, limit);
+  }
+
+  /**
+   * The message with this id. It tells how the message ended, even if the user looks at an earlier
+   * moment.
+   */
+  journey(id: MessageId): Journey | undefined {
+    return this.#journeys.of(id);
+  }
+
+  /** The members of the cluster at the moment `seq`. `first` are the members before the first event. */
+  membersAt(seq: number, first: readonly Member[]): readonly Member[] {
+    return this.#members.at(seq, first);
+  }
+
+  /** All nodes that were ever members. `first` are the members before the first event. */
+  knownMembers(first: readonly Member[]): readonly Member[] {
+    return this.#members.known(first);
+  }
+
+  /** A node that was added during the run, even if it has been removed since. */
+  newcomer(node: NodeId): Member | undefined {
+    return this.#members.newcomer(node);
+  }
+
+  /** The commit that included the entry at `index`, if it is still kept. */
+  commitOf(index: number): Commit | undefined {
+    return this.#commits.of(index);
+  }
+
+  /** Whether the entry at an index is committed at a moment, and why or why not. */
+  standingOf(index: number, moment: Moment): Standing {
+    return standingOf(index, moment, this.commitOf(index));
+  }
+
+  /**
+   * Explains the event before the moment `seq`: which rules decided it, and why. The answer is empty if
+   * the event was routine or did not happen at a node.
+   */
+  explain(seq: number): readonly Explanation[] {
+    const known = this.#explained.get(seq);
+    if (known !== undefined) return known;
+    const event = this.eventBefore(seq);
+    if (event === undefined || event.node === null) return [];
+    const { from } = this.#chunkOf(seq - patience);
+    const found = explainLast(event, this.events(from.seq, seq), from, this.#messageOf);
+    if (this.#explained.size >= keptExplanations) this.#explained.clear();
+    this.#explained.set(seq, found);
+    return found;
+  }
+
+  /** The rules of Figure 2 that a node followed in the step before the moment `seq`. */
+  rulesAt(seq: number): readonly FigureRule[] {
+    if (this.eventBefore(seq) === undefined) return [];
+    return this.#rules.between(
+      startOfStep(seq, (each) => this.eventBefore(each)),
+      seq,
+    );
+  }
+
+  /** The rules of Figure 2 that nodes followed between two moments. */
+  rulesBetween(from: number, to: number): readonly FigureRule[] {
+    return this.#rules.between(from, to);
+  }
+
+  /** For each rule of Figure 2, the number of kept events that followed it. */
+  get ruleCounts(): ReadonlyMap<FigureRule, number> {
+    return this.#rules.counts;
+  }
+
+  /**
+   * The next moment after `seq` at which a node followed the rule. After the last one, the search begins
+   * again at the start of the run. If `seq` is the end of the run, the answer is the last one.
+   */
+  nextFollowing(rule: FigureRule, seq: number): number | undefined {
+    const eventBefore = (each: number) => this.eventBefore(each);
+    const found =
+      seq >= this.count
+        ? this.#rules.newest(rule)
+        : (this.#rules.next(rule, endOfOccasion(seq, eventBefore)) ?? this.#rules.next(rule, 0));
+    return found === undefined ? undefined : endOfStep(found + 1, eventBefore);
+  }
+
+  /** The names in a node's state machine at a moment, with their values as JSON. */
+  stateMachine(
+    node: NodeId,
+    moment: Moment,
+    wanted: ValuesWanted = {},
+  ): ReadonlyMap<string, string> {
+    return this.#applied.valuesOf(node, moment, wanted);
+  }
+
+  get #firstChunk(): Chunk {
+    const [first] = this.#chunks;
+    invariant(first !== undefined, "an exploration always has a chunk");
+    return first;
+  }
+
+  #within(seq: number): number {
+    return Math.min(Math.max(seq, this.#firstChunk.from.seq), this.count);
+  }
+
+  /** The index of the chunk that has (or will have) the event after the moment `seq`. */
+  #placeOf(seq: number): number {
+    const ahead = seq - this.#firstChunk.from.seq;
+    return Math.min(Math.floor(ahead / chunkSize), this.#chunks.length - 1);
+  }
+
+  #chunkOf(seq: number): Chunk {
+    return this.#chunks[this.#placeOf(seq)] ?? this.#firstChunk;
+  }
+
+  #chunkForNext(): Chunk {
+    const chunk = this.#chunkOf(this.count);
+    if (chunk.events.length < chunkSize) return chunk;
+    const next = this.#chunkFrom(this.#newest.moment());
+    this.#chunks.push(next);
+    this.#forget();
+    return next;
+  }
+
+  #chunkFrom(from: Moment): Chunk {
+    const cut = this.#tape.cut(from.seq);
+    return { from, events: [], cut, committed: clusterCommit(from), characters: this.#characters };
+  }
+
+  #forget(): void {
+    const spare = spareChunks(this.#chunks, this.#retention);
+    if (spare <= 0) return;
+    this.#chunks = this.#chunks.slice(spare);
+    const { from } = this.#firstChunk;
+    // This scene would keep the logs of a forgotten moment in memory.
+    if (this.#looked !== undefined && this.#looked.seq < from.seq) this.#looked = undefined;
+    this.#tape.forgetBefore(from.time);
+    this.#commits.forgetBefore(from.seq);
+    this.#rules.forgetBefore(from.seq);
+    this.#journeys.forgetBefore(from.seq, this.#retention.keepLanded, (id) =>
+      from.inFlight.has(id),
+    );
+  }
+}

@@ -1,0 +1,25 @@
+export { ballotsOf, type Ballot } from "./ballots.ts";
+export type { Coming } from "./coming.ts";
+export type { Commit } from "./commits.ts";
+export { Awaited, holdsAlready, newestTerm, type Condition } from "./condition.ts";
+export { Exploration, type ExplorationOptions } from "./exploration.ts";
+export type { Journey, JourneyEnd } from "./journeys.ts";
+export type { Missing } from "./missing.ts";
+export type { LostFlight, Moment, Refusals } from "../../trace/index.ts";
+export { outlookOfCluster, outlookOfEntry, outlookOfNode } from "./outlook.ts";
+export { lostShownMillis } from "./scene.ts";
+export {
+  clusterCommit,
+  entriesThatCount,
+  entryHeldBy,
+  type Copy,
+  type CopyKind,
+  type HowCommitted,
+  type Majority,
+  type Standing,
+  type Verdict,
+} from "./standing.ts";
+export { excerptOf, type Excerpt } from "./excerpt.ts";
+export { momentWorthSeeing } from "./worth-seeing.ts";
+export type { Chapter, Mark, MarkKind, Stretch, Tape, TermSpan } from "./tape.ts";
+export type { Trouble } from "./trouble.ts";

@@ -1,0 +1,120 @@
+import type { Member } from "../../cluster/index.ts";
+import { unreachable, type NodeId } from "../../raft/index.ts";
+import { isObserved, type Moment, type TraceEvent } from "../../trace/index.ts";
+
+interface Arrival {
+  readonly kind: "added";
+  /** The first moment at which the node is a member. */
+  readonly seq: number;
+  readonly member: Member;
+}
+
+interface Departure {
+  readonly kind: "removed";
+  readonly seq: number;
+  readonly node: NodeId;
+}
+
+/** A test began with a new cluster. */
+interface Renewal {
+  readonly kind: "renewed";
+  readonly seq: number;
+}
+
+type Change = Arrival | Departure | Renewal;
+
+/** Remembers which nodes joined the cluster and which left it. Such changes are few, so none is forgotten. */
+export class Members {
+  readonly #changes: Change[];
+  #told: { readonly first: readonly Member[]; readonly count: number } | undefined;
+  #members: readonly Member[] = [];
+
+  constructor(changes: readonly Change[] = []) {
+    this.#changes = [...changes];
+  }
+
+  /** A recording may begin in the middle of a test. Then the members are the nodes of that moment. */
+  static of(moment: Moment): Members {
+    const members = new Members();
+    if (isObserved(moment))
+      for (const id of moment.view.nodes.keys()) members.#meet(id, moment.seq);
+    return members;
+  }
+
+  /** A copy with only the changes until the moment `seq`. */
+  upTo(seq: number): Members {
+    return new Members(this.#changes.filter((change) => change.seq <= seq));
+  }
+
+  take(event: TraceEvent): void {
+    const seq = event.seq + 1;
+    if (event.kind === "nodeAdded") {
+      const { member: id, name, address } = event;
+      this.#changes.push({ kind: "added", seq, member: { id, name, address } });
+    } else if (event.kind === "nodeRemoved") {
+      this.#changes.push({ kind: "removed", seq, node: event.member });
+    } else if (event.kind === "testBegan") {
+      this.#changes.push({ kind: "renewed", seq });
+    } else if (event.kind === "appeared") {
+      for (const id of event.members) this.#meet(id, seq);
+    }
+  }
+
+  /** A recorded node belongs to the cluster from the first event that names it. */
+  #meet(id: NodeId, seq: number): void {
+    const since = this.#changes.findLastIndex(({ kind }) => kind === "renewed");
+    const isKnown = this.#changes
+      .slice(since + 1)
+      .some((change) => change.kind === "added" && change.member.id === id);
+    if (isKnown) return;
+    const member = { id, name: id.replace(/^n(?=\d+$)/, "node "), address: "" };
+    this.#changes.push({ kind: "added", seq, member });
+  }
+
+  /**
+   * The members at the moment `seq`. `first` are the members before the first event. As long as the
+   * members do not change, the answer is the same array.
+   */
+  at(seq: number, first: readonly Member[]): readonly Member[] {
+    const count = this.#changes.filter((change) => change.seq <= seq).length;
+    if (this.#told?.first === first && this.#told.count === count) return this.#members;
+    let members = first;
+    for (const change of this.#changes.slice(0, count)) members = membersAfter(members, change);
+    this.#told = { first, count };
+    this.#members = members;
+    return members;
+  }
+
+  /** All nodes that were ever members. `first` are the members before the first event. */
+  known(first: readonly Member[]): readonly Member[] {
+    const known = new Map(first.map((member) => [member.id, member]));
+    for (const change of this.#changes) {
+      if (change.kind === "added") known.set(change.member.id, change.member);
+    }
+    return [...known.values()];
+  }
+
+  /** A node that was added during the run, even if it has been removed since. */
+  newcomer(node: NodeId): Member | undefined {
+    for (const change of this.#changes) {
+      if (change.kind === "added" && change.member.id === node) return change.member;
+    }
+    return undefined;
+  }
+}
+
+function membersAfter(members: readonly Member[], change: Change): readonly Member[] {
+  switch (change.kind) {
+    case "added": {
+      const others = members.filter(({ id }) => id !== change.member.id);
+      // A trace that begins in the middle of a run names members that are already known.
+      return others.length < members.length ? members : [...members, change.member];
+    }
+    case "removed":
+      return members.filter(({ id }) => id !== change.node);
+    case "renewed":
+      return [];
+    default:
+      return unreachable(change);
+  }
+}

@@ -1,0 +1,48 @@
+import { isQuorum, type NodeId } from "../../raft/index.ts";
+import { leaderIn, type Moment } from "../../trace/index.ts";
+import { ballotsOf } from "./ballots.ts";
+import type { Coming } from "./coming.ts";
+import { newestTerm } from "./condition.ts";
+import { missingOf } from "./missing.ts";
+import { canAsk, hasVoters, isUp, reachesQuorum } from "./reach.ts";
+
+// A recording of a student's program has no timers, no nextIndex and no matchIndex. So this outlook
+// uses only the nodes that are up, the links that are whole, and the votes that have arrived.
+
+/** What comes next for a node that is up. */
+export function outlookOfObserved(node: NodeId, moment: Moment): readonly Coming[] {
+  const seen = moment.view.nodes.get(node);
+  if (seen === undefined) return [];
+  const { currentTerm: term, configuration, role } = seen;
+  if (role === "follower") return [];
+  if (role === "candidate") {
+    if (!hasVoters(seen)) return [];
+    const ballots = ballotsOf(moment, node);
+    const hasVote = (each: NodeId) => ballots?.get(each) === "granted";
+    const isOpen = (each: NodeId) => ballots?.get(each) === "none" && canAsk(moment, node, each);
+    const missing = missingOf(configuration, hasVote, isOpen);
+    return [
+      missing === null
+        ? { kind: "cannotWin", node, term }
+        : { kind: "needsVotes", node, term, missing },
+    ];
+  }
+  const newest = newestTerm(moment);
+  if (newest > term) return [{ kind: "outdated", leader: node, term: newest }];
+  if (!hasVoters(seen) || reachesQuorum(moment, node)) return [];
+  const areUp = isQuorum(configuration, (each) => isUp(moment, each));
+  return [{ kind: "cutOff", leader: node, by: areUp ? "links" : "nodes", stepsDown: false }];
+}
+
+/**
+ * What comes next for a recorded cluster: the outlook of its leader, or else of its candidate with the newest
+ * term.
+ */
+export function outlookOfObservedCluster(moment: Moment): readonly Coming[] {
+  const { view } = moment;
+  const candidates = [...view.nodes.values()]
+    .filter(({ id, role }) => role === "candidate" && isUp(moment, id))
+    .toSorted((one, other) => other.currentTerm - one.currentTerm);
+  const shown = leaderIn(view) ?? candidates[0];
+  return shown === undefined ? [] : outlookOfObserved(shown.id, moment);
+}

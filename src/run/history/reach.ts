@@ -1,0 +1,40 @@
+import { isQuorum, newestConfiguration, type NodeId } from "../../raft/index.ts";
+import {
+  disturbanceOf,
+  linkName,
+  type ClusterView,
+  type Moment,
+  type NodeView,
+} from "../../trace/index.ts";
+
+// Which nodes can reach each other at a moment. Users can cut a link or make it lose all messages.
+
+/** Whether messages from one node can arrive at another. */
+export function arrivesAt(view: ClusterView, from: NodeId, to: NodeId): boolean {
+  if (view.cutLinks.size === 0 && view.disturbances.length === 0) return true;
+  return !view.cutLinks.has(linkName(from, to)) && (disturbanceOf(view, from, to)?.loss ?? 0) < 1;
+}
+
+export function isUp({ view }: Pick<Moment, "view">, node: NodeId): boolean {
+  return view.nodes.get(node)?.life.kind === "running";
+}
+
+/** True if `other` is up and can answer a request of `node`. */
+export function canAsk({ view }: Pick<Moment, "view">, node: NodeId, other: NodeId): boolean {
+  if (!isUp({ view }, other)) return false;
+  return node === other || (arrivesAt(view, node, other) && arrivesAt(view, other, node));
+}
+
+/** True if this node knows which nodes vote. The log of another program may not name them. */
+export function hasVoters({ configuration }: Pick<NodeView, "configuration">): boolean {
+  return configuration.voters.length > 0;
+}
+
+/** True if the node is up and a quorum of its own configuration can answer it. */
+export function reachesQuorum(moment: Moment, node: NodeId): boolean {
+  const seen = moment.view.nodes.get(node);
+  if (seen === undefined || !isUp(moment, node)) return false;
+  const state = moment.states.get(node);
+  const configuration = state === undefined ? seen.configuration : newestConfiguration(state);
+  return isQuorum(configuration, (other) => canAsk(moment, node, other));
+}

@@ -1,0 +1,153 @@
+import type { Message, Millis, NodeId, RaftState, Timing } from "../../raft/index.ts";
+import {
+  beginning,
+  isObserved,
+  Replay,
+  viewAfter,
+  type ClusterView,
+  type LostFlight,
+  type MessageId,
+  type MessageOf,
+  type Moment,
+  type Refusals,
+  type TraceEvent,
+} from "../../trace/index.ts";
+
+/** The panel shows a lost message for this long after its loss, in the cluster's time. */
+export const lostShownMillis = 700;
+
+type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
+
+/** Replays events from a moment on. After any event, `moment` answers the whole state of the cluster. */
+export class Scene {
+  readonly #replay: Replay;
+  readonly #lost: Map<MessageId, LostFlight>;
+  readonly #refusals: Map<NodeId, Refusals>;
+  #seq: number;
+  #time: Millis;
+  #view: ClusterView;
+  #timing: Timing | null;
+
+  /**
+   * `messageOf` finds older messages by their id. A replay from the beginning of the trace does not need
+   * it.
+   */
+  constructor(from: Moment = beginning, messageOf?: MessageOf) {
+    const { states, snapshots, inFlight } = from;
+    this.#replay = new Replay({ states, snapshots, inFlight, ...(messageOf && { messageOf }) });
+    this.#lost = new Map(from.lost);
+    this.#refusals = new Map(from.refusals);
+    this.#seq = from.seq;
+    this.#time = from.time;
+    this.#view = from.view;
+    this.#timing = from.timing;
+  }
+
+  get seq(): number {
+    return this.#seq;
+  }
+
+  get time(): Millis {
+    return this.#time;
+  }
+
+  get view(): ClusterView {
+    return this.#view;
+  }
+
+  /** Whether the nodes run a recorded program. */
+  get isObserved(): boolean {
+    return isObserved({ timing: this.#timing, view: this.#view });
+  }
+
+  /** The state of one node; undefined while it is down. */
+  stateOf(node: NodeId): RaftState | undefined {
+    return this.#replay.stateOf(node);
+  }
+
+  /** The message with this id, if it is under way. */
+  message(id: MessageId): Message | undefined {
+    return this.#replay.message(id);
+  }
+
+  /** The current moment. It is a copy: later events do not change it. */
+  moment(): Moment {
+    this.#forgetLost();
+    return {
+      seq: this.#seq,
+      time: this.#time,
+      view: this.#view,
+      states: this.#replay.states,
+      snapshots: this.#replay.snapshots,
+      inFlight: new Map(this.#replay.inFlight),
+      lost: new Map(this.#lost),
+      refusals: new Map(this.#refusals),
+      timing: this.#timing,
+    };
+  }
+
+  take(event: TraceEvent): void {
+    this.#seq++;
+    this.#time = event.time;
+    this.#view = viewAfter(this.#view, event);
+    switch (event.kind) {
+      case "received": {
+        const message = this.#replay.message(event.id);
+        this.#replay.take(event);
+        if (message?.kind === "RequestVoteReply") this.#noteVote(event.node, message);
+        return;
+      }
+      case "dropped":
+        this.#noteLost(event.id, { time: event.time, reason: event.reason });
+        break;
+      case "started":
+        this.#timing = event.timing;
+        break;
+      case "crashed":
+      case "failed":
+        this.#refusals.delete(event.node);
+        break;
+      case "testBegan":
+        this.#lost.clear();
+        this.#refusals.clear();
+        this.#timing = null;
+        break;
+      case "nodeRemoved":
+        this.#refusals.delete(event.member);
+        break;
+      default:
+    }
+    this.#replay.take(event);
+  }
+
+  #noteVote(node: NodeId, { term, from, voteGranted }: Vote): void {
+    const state = this.#replay.stateOf(node);
+    const seen = this.#view.nodes.get(node);
+    const role = state?.role.kind ?? seen?.role;
+    // A reply from another term does not count in this election.
+    if (role !== "candidate" || term !== (state ?? seen)?.currentTerm) return;
+    if (state !== undefined && voteGranted) return;
+    const known = this.#refusals.get(node);
+    const before = known?.term === term ? known : { term, by: new Set<NodeId>() };
+    const { by, granted = new Set() } = before;
+    this.#refusals.set(
+      node,
+      voteGranted
+        ? { ...before, granted: new Set([...granted, from]) }
+        : { ...before, by: new Set([...by, from]) },
+    );
+  }
+
+  #noteLost(id: MessageId, lost: LostFlight["lost"]): void {
+    const flight = this.#replay.inFlight.get(id);
+    if (flight !== undefined) this.#lost.set(id, { ...flight, lost });
+  }
+
+  #forgetLost(): void {
+    for (const [id, { lost }] of this.#lost) {
+      // The messages are in the order of their loss, so all later ones must still be shown.
+      if (lost.time >= this.#time - lostShownMillis) return;
+      this.#lost.delete(id);
+    }
+  }
+}

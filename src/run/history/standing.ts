@@ -1,0 +1,284 @@
+import {
+  majorityOf,
+  entryAt,
+  lastIndex,
+  lastTerm,
+  isQuorum,
+  isVoter,
+  membersIn,
+  progressOf,
+  simpleConfiguration,
+  type Configuration,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../raft/index.ts";
+import { isObserved, leaderIn, linkName, type Moment, type NodeView } from "../../trace/index.ts";
+import type { Commit } from "./commits.ts";
+import { hasVoters } from "./reach.ts";
+
+/** Whether the entry at an index is committed at a moment, and which nodes have it. */
+export interface Standing {
+  readonly index: LogIndex;
+  /** The valid entry at this index: see `entriesThatCount`. Null if no log is that long. */
+  readonly entry: Entry | null;
+  readonly copies: readonly Copy[];
+  /** How many durable copies make a majority. */
+  readonly needed: number;
+  /** The two majorities that are needed during a change of the members (§6); null at other times. */
+  readonly joint: { readonly incoming: Majority; readonly outgoing: Majority } | null;
+  readonly verdict: Verdict;
+  /** The nodes run a recorded program, so we do not know which copies their leader has counted. */
+  readonly isObserved: boolean;
+}
+
+/** `held` of `of` nodes have the entry on their disk. `needed` nodes are a majority. */
+export interface Majority {
+  readonly held: number;
+  readonly of: number;
+  readonly needed: number;
+}
+
+/** What one voter has at the index of the entry. */
+export interface Copy {
+  readonly node: NodeId;
+  readonly isUp: boolean;
+  readonly what: CopyKind;
+}
+
+export type CopyKind =
+  | { readonly kind: "saved" }
+  /** The entry is in the node's log, but perhaps not on its disk yet. The node confirms it only then. */
+  | { readonly kind: "saving" }
+  | ({ readonly kind: "lacks" } & Lacking)
+  /** The node has another entry at this index. The leader will replace it. */
+  | { readonly kind: "conflicts"; readonly term: Term };
+
+/** Why the log of a node is too short. */
+export interface Lacking {
+  /** The link from the leader is cut, so no message can bring the entry. */
+  readonly isCut: boolean;
+  /** A message under way brings the entry. */
+  readonly isComing: boolean;
+  /** The next entry that the leader will send to the node. */
+  readonly nextIndex: LogIndex | null;
+}
+
+/** Whether the entry is committed, and why or why not. */
+export type Verdict =
+  /**
+   * The nodes in `knownBy` know that the entry is committed. `how` is null if the trace no longer tells
+   * it.
+   */
+  | {
+      readonly kind: "committed";
+      readonly knownBy: readonly NodeId[];
+      readonly how: HowCommitted | null;
+    }
+  /** Too few nodes have the entry. The leader knows of the copies on the `acknowledged` nodes. */
+  | {
+      readonly kind: "spreading";
+      readonly leader: NodeId;
+      readonly acknowledged: readonly NodeId[];
+    }
+  /** A majority has the entry, but the leader does not know that yet. */
+  | {
+      readonly kind: "uncounted";
+      readonly leader: NodeId;
+      readonly acknowledged: readonly NodeId[];
+    }
+  /**
+   * A majority has the entry, but it is from an earlier term (§5.4.2). The leader commits it together
+   * with the first entry of its own term. That is `ownEntry`, if it exists already.
+   */
+  | {
+      readonly kind: "olderTerm";
+      readonly leader: NodeId;
+      readonly leaderTerm: Term;
+      readonly ownEntry: LogIndex | null;
+    }
+  /** The leader has no entry at this index. So the entry that other nodes have there was never committed. */
+  | { readonly kind: "leaderLacks"; readonly leader: NodeId }
+  /** There is no leader now, so no node can commit the entry. */
+  | { readonly kind: "noLeader" }
+  /** No node has an entry at this index. */
+  | { readonly kind: "nowhere" };
+
+/** How the leader `by` committed the entry: it counted the copies of `index`, an entry of its own term. */
+export interface HowCommitted {
+  /**
+   * `counted`: `index` is the entry itself. `takenAlong`: it is a later entry, which commits all earlier
+   * ones, too (§5.4.2).
+   */
+  readonly kind: "counted" | "takenAlong";
+  readonly by: NodeId;
+  readonly term: Term;
+  readonly index: LogIndex;
+}
+
+/** `commit` is the commit that included the entry, if it is known. */
+export function standingOf(index: LogIndex, moment: Moment, commit: Commit | undefined): Standing {
+  const entry = entriesThatCount(moment)(index) ?? null;
+  const configuration = configurationIn(moment);
+  const voters = membersIn(configuration).filter((id) => isVoter(configuration, id));
+  const copies = voters.map((id) => copyAt(id, index, entry, moment));
+  const needed = majorityOf(configuration.voters.length);
+  const joint = jointOf(configuration, copies);
+  const known = { index, entry, copies, needed, joint, isObserved: isObserved(moment) };
+  return { ...known, verdict: verdictOn({ ...known, moment, commit }) };
+}
+
+function jointOf({ voters, outgoing }: Configuration, copies: readonly Copy[]): Standing["joint"] {
+  if (outgoing.length === 0) return null;
+  const majority = (nodes: readonly NodeId[]): Majority => {
+    const held = copies.filter(({ node, what }) => what.kind === "saved" && nodes.includes(node));
+    return { held: held.length, of: nodes.length, needed: majorityOf(nodes.length) };
+  };
+  return { incoming: majority(voters), outgoing: majority(outgoing) };
+}
+
+/** The highest commitIndex of any node. */
+export function clusterCommit({ view }: Moment): LogIndex {
+  let newest = 0;
+  for (const { commitIndex } of view.nodes.values()) newest = Math.max(newest, commitIndex);
+  return newest;
+}
+
+/**
+ * Finds the valid entry at an index: the committed one; or else the leader's; or else the one in the most
+ * up-to-date log that is long enough (§5.4.1).
+ *
+ * If any log has entries of a newer term than the leader's, there has been a newer leader. Then the old
+ * leader's log has no priority.
+ */
+export function entriesThatCount(moment: Moment): (index: LogIndex) => Entry | undefined {
+  const nodes = [...moment.view.nodes.values()].toSorted(newerLogFirst);
+  const told = leaderIn(moment.view);
+  const isDeposed = nodes.some(({ log }) => lastTerm(log) > (told?.currentTerm ?? 0));
+  const leader = isDeposed ? undefined : told;
+  const knowing = nodes.toSorted((one, other) => other.commitIndex - one.commitIndex);
+  return (index) => {
+    // The node that knows of the newest commit may have removed old entries, which others still have.
+    const known = knowing.find(({ log, commitIndex }) => log.start < index && index <= commitIndex);
+    if (known !== undefined) return entryAt(known.log, index);
+    const own = leader === undefined ? undefined : entryAt(leader.log, index);
+    if (own !== undefined) return own;
+    const holder = nodes.find(({ log }) => lastIndex(log) >= index);
+    return holder === undefined ? undefined : entryAt(holder.log, index);
+  };
+}
+
+/**
+ * A node's entry at an index. If a snapshot of the node has replaced it, this is `counting`, the valid entry
+ * there: only committed entries are replaced (§7).
+ */
+export function entryHeldBy(
+  { log }: NodeView,
+  index: LogIndex,
+  counting: Entry | undefined,
+): Entry | undefined {
+  return index <= log.start ? counting : entryAt(log, index);
+}
+
+function newerLogFirst({ log: one }: NodeView, { log: other }: NodeView): number {
+  return lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one);
+}
+
+/**
+ * The configuration that counts: the leader's, or else that of the running node with the most up-to-date
+ * log (§5.4.1). If no running node knows any members, as a new node does not, all nodes are voters.
+ */
+export function configurationIn({ view }: Moment): Configuration {
+  const leader = leaderIn(view);
+  const knowing = [...view.nodes.values()]
+    .filter(({ life, configuration }) => life.kind === "running" && hasVoters({ configuration }))
+    .toSorted(newerLogFirst);
+  const told = knowing.find(({ id }) => id === leader?.id) ?? knowing[0];
+  return told?.configuration ?? simpleConfiguration([...view.nodes.keys()]);
+}
+
+function copyAt(node: NodeId, index: LogIndex, counts: Entry | null, moment: Moment): Copy {
+  const seen = moment.view.nodes.get(node);
+  const isUp = seen?.life.kind === "running";
+  const entry = seen && entryHeldBy(seen, index, counts ?? undefined);
+  if (seen === undefined || entry === undefined) {
+    return { node, isUp, what: { kind: "lacks", ...comingTo(node, index, moment) } };
+  }
+  if (entry.term !== counts?.term) {
+    return { node, isUp, what: { kind: "conflicts", term: entry.term } };
+  }
+  return { node, isUp, what: { kind: index <= seen.savedIndex ? "saved" : "saving" } };
+}
+
+function comingTo(node: NodeId, index: LogIndex, moment: Moment): Lacking {
+  const leader = leaderIn(moment.view);
+  const role = leader === undefined ? undefined : moment.states.get(leader.id)?.role;
+  const nextIndex = role?.kind === "leader" ? (progressOf(role, node)?.nextIndex ?? null) : null;
+  if (leader !== undefined && moment.view.cutLinks.has(linkName(leader.id, node))) {
+    return { isCut: true, isComing: false, nextIndex };
+  }
+  for (const { message, arrival } of moment.inFlight.values()) {
+    if (message.kind !== "AppendEntries" || message.to !== node || arrival === null) continue;
+    const { prevLogIndex, entries } = message;
+    if (prevLogIndex < index && index <= prevLogIndex + entries.length) {
+      return { isCut: false, isComing: true, nextIndex };
+    }
+  }
+  return { isCut: false, isComing: false, nextIndex };
+}
+
+interface Case extends Omit<Standing, "verdict"> {
+  readonly moment: Moment;
+  readonly commit: Commit | undefined;
+}
+
+function verdictOn({ index, entry, copies, moment, commit }: Case): Verdict {
+  if (entry === null) return { kind: "nowhere" };
+  const nodes = [...moment.view.nodes.values()];
+  if (index <= clusterCommit(moment)) {
+    const knownBy = nodes.filter((node) => node.commitIndex >= index).map(({ id }) => id);
+    return { kind: "committed", knownBy, how: howCommitted(entry, commit) };
+  }
+  const leader = leaderIn(moment.view);
+  if (leader === undefined) return { kind: "noLeader" };
+  if (entryAt(leader.log, index) === undefined) return { kind: "leaderLacks", leader: leader.id };
+
+  const holders = copies.filter(({ what }) => what.kind === "saved").map(({ node }) => node);
+  const isHeld = isQuorum(configurationIn(moment), (node) => holders.includes(node));
+  if (isHeld && entry.term < leader.currentTerm) {
+    const { id, currentTerm: leaderTerm } = leader;
+    return { kind: "olderTerm", leader: id, leaderTerm, ownEntry: firstOwnEntry(leader) };
+  }
+  const acknowledged = acknowledgedBy(leader, index, moment);
+  return { kind: isHeld ? "uncounted" : "spreading", leader: leader.id, acknowledged };
+}
+
+function howCommitted(entry: Entry, commit: Commit | undefined): HowCommitted | null {
+  if (commit === undefined) return null;
+  const { by, term, index } = commit;
+  return { kind: entry.term === term ? "counted" : "takenAlong", by, term, index };
+}
+
+function firstOwnEntry({ log, currentTerm }: NodeView): LogIndex | null {
+  if (lastTerm(log) !== currentTerm) return null;
+  // Terms never decrease along a log, so a binary search finds the first entry of this term.
+  let [low, high] = [1, lastIndex(log)];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (entryAt(log, middle)?.term === currentTerm) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
+
+/**
+ * The nodes whose copies the leader counts: the followers that have confirmed the entry, and the leader
+ * itself once its own disk has it.
+ */
+function acknowledgedBy(leader: NodeView, index: LogIndex, moment: Moment): readonly NodeId[] {
+  const role = moment.states.get(leader.id)?.role;
+  const progress = role?.kind === "leader" ? role.progress : [];
+  const told = progress.filter(({ matchIndex }) => matchIndex >= index).map(({ peer }) => peer);
+  return leader.savedIndex >= index ? [leader.id, ...told] : told;
+}

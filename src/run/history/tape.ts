@@ -1,0 +1,280 @@
+import type { Finding } from "../../rules/checks/index.ts";
+import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import { beginning, type ClusterView, type Moment, type TraceEvent } from "../../trace/index.ts";
+import { Growing } from "./growing.ts";
+
+export type MarkKind =
+  | "election"
+  | "leader"
+  | "crash"
+  | "restart"
+  | "submit"
+  | "commit"
+  | "cut"
+  | "heal"
+  | "violation"
+  /** A test begins, or ends. */
+  | "test";
+
+/** An event that users want to find on the tape. */
+export interface Mark {
+  readonly kind: MarkKind;
+  readonly time: Millis;
+  /** The first moment after the event. */
+  readonly seq: number;
+  readonly event: TraceEvent;
+  /** What a check found; null unless the mark is a violation. */
+  readonly finding: Finding | null;
+}
+
+/** A term lasts until the next one begins. Term 0 is the time before the first term. */
+export interface TermSpan {
+  readonly term: Term;
+  readonly from: Millis;
+}
+
+/** The role and the term of a node from a time on, until its next stretch begins. */
+export interface Stretch {
+  readonly from: Millis;
+  readonly what: Role["kind"] | "down";
+  readonly term: Term;
+}
+
+/** One test of a recording. Each test has its own cluster. */
+export interface Chapter {
+  readonly name: string;
+  readonly from: Millis;
+  /** The first moment of the test. */
+  readonly seq: number;
+  /** The tester's verdict, once it is known. */
+  readonly end: ChapterEnd | null;
+}
+
+export interface ChapterEnd {
+  readonly time: Millis;
+  /** The first moment that shows the verdict. */
+  readonly seq: number;
+  readonly outcome: "passed" | "failed";
+}
+
+/**
+ * If two commits are closer than this on the cluster's clock, the second gets no mark. The same is true of
+ * two commands.
+ */
+const spacingMillis = 100;
+
+/** The greatest number of marks. A tape with more would be too dense to read. */
+const markLimit = 10_000;
+
+/** The state of a tape at some moment. From it, `upTo` can rebuild the tape as it was then. */
+export interface Cut {
+  readonly seq: number;
+  readonly terms: number;
+  readonly lanes: ReadonlyMap<NodeId, number>;
+  readonly born: ReadonlySet<NodeId>;
+  readonly lastOf: ReadonlyMap<MarkKind, Millis>;
+  readonly term: Term;
+  readonly commitIndex: LogIndex;
+}
+
+/** An overview of the run: its terms, its important events, and the role of each node at any time. */
+export class Tape {
+  #terms = new Growing<TermSpan>();
+  #marks = new Growing<Mark>();
+  readonly #lanes = new Map<NodeId, Growing<Stretch>>();
+  #chapters: readonly Chapter[] = [];
+  #born = new Set<NodeId>();
+  #lastOf = new Map<MarkKind, Millis>();
+  #term: Term = 0;
+  #commitIndex: LogIndex = 0;
+
+  /** `from` is the moment before the first event. */
+  constructor(from: Moment) {
+    for (const { id, commitIndex } of from.view.nodes.values()) {
+      this.#draw(id, from.time, from.view);
+      this.#born.add(id);
+      this.#commitIndex = Math.max(this.#commitIndex, commitIndex);
+    }
+  }
+
+  /** The state of the tape after `seq` events. */
+  cut(seq: number): Cut {
+    return {
+      seq,
+      terms: this.#terms.end,
+      lanes: new Map([...this.#lanes].map(([id, { end }]) => [id, end])),
+      born: new Set(this.#born),
+      lastOf: new Map(this.#lastOf),
+      term: this.#term,
+      commitIndex: this.#commitIndex,
+    };
+  }
+
+  /** A copy of the tape as it was at that moment. */
+  upTo({ seq, terms, lanes, born, lastOf, term, commitIndex }: Cut): Tape {
+    const tape = new Tape(beginning);
+    const marks = this.#marks.items.filter((mark) => mark.seq <= seq);
+    tape.#terms = this.#terms.upTo(terms);
+    tape.#marks = new Growing(marks, this.#marks.end - this.#marks.items.length);
+    for (const [id, end] of lanes) {
+      const lane = this.#lanes.get(id);
+      if (lane !== undefined) tape.#lanes.set(id, lane.upTo(end));
+    }
+    tape.#chapters = this.#chapters.filter((chapter) => chapter.seq <= seq);
+    tape.#born = new Set(born);
+    tape.#lastOf = new Map(lastOf);
+    tape.#term = term;
+    tape.#commitIndex = commitIndex;
+    return tape;
+  }
+
+  get terms(): Pick<Growing<TermSpan>, "items" | "since" | "end"> {
+    return this.#terms;
+  }
+
+  get marks(): Pick<Growing<Mark>, "items" | "since" | "end"> {
+    return this.#marks;
+  }
+
+  get lanes(): ReadonlyMap<NodeId, Pick<Growing<Stretch>, "items" | "since" | "end">> {
+    return this.#lanes;
+  }
+
+  /** The tests of a recording, oldest first. Other runs have none. */
+  get chapters(): readonly Chapter[] {
+    return this.#chapters;
+  }
+
+  /** `before` and `after` are the views of the cluster before and after the event. */
+  take(event: TraceEvent, before: ClusterView, after: ClusterView): void {
+    const kind = this.#kindOf(event);
+    if (kind !== undefined) this.#mark(kind, event);
+    if (event.node !== null && after !== before) this.#draw(event.node, event.time, after);
+    if (event.kind === "nodeRemoved") this.#end(event.member, event.time);
+    if (event.kind === "testBegan") this.#beginTest(event);
+    if (event.kind === "testEnded") this.#endTest(event);
+    if (event.kind === "appeared") this.#endOthers(event);
+  }
+
+  note(finding: Finding): void {
+    this.#mark("violation", finding.at, finding);
+  }
+
+  /** The nearest mark after the moment `seq` (direction 1) or before it (-1). */
+  next(seq: number, direction: 1 | -1): Mark | undefined {
+    let nearest: Mark | undefined;
+    // A check may report a violation late, so the marks are not always in order. We compare all of them.
+    for (const mark of this.#marks.items) {
+      const ahead = (mark.seq - seq) * direction;
+      if (ahead <= 0) continue;
+      if (nearest === undefined || ahead < (nearest.seq - seq) * direction) nearest = mark;
+    }
+    return nearest;
+  }
+
+  /** Forgets everything that had ended by `time`. */
+  forgetBefore(time: Millis): void {
+    this.#terms.forgetFirst(endedBy(this.#terms, time));
+    for (const lane of this.#lanes.values()) lane.forgetFirst(endedBy(lane, time));
+    const kept = this.#marks.items.findIndex((mark) => mark.time >= time);
+    this.#marks.forgetFirst(kept === -1 ? this.#marks.items.length : kept);
+    const first = this.#chapters.findLastIndex(({ from }) => from <= time);
+    if (first > 0) this.#chapters = this.#chapters.slice(first);
+  }
+
+  /** A test has a new cluster, so terms and indices start again at 0. */
+  #beginTest({ name, time, seq }: Extract<TraceEvent, { readonly kind: "testBegan" }>): void {
+    this.#chapters = [...this.#chapters, { name, from: time, seq: seq + 1, end: null }];
+    if (this.#term > 0) this.#terms.push({ term: 0, from: time });
+    this.#born = new Set();
+    this.#term = 0;
+    this.#commitIndex = 0;
+  }
+
+  /** Ends the lanes of the nodes that were only in an earlier test. */
+  #endOthers({ members, time }: Extract<TraceEvent, { readonly kind: "appeared" }>): void {
+    for (const id of this.#lanes.keys()) if (!members.includes(id)) this.#end(id, time);
+  }
+
+  #endTest({ outcome, time, seq }: Extract<TraceEvent, { readonly kind: "testEnded" }>): void {
+    const chapter = this.#chapters.at(-1);
+    if (chapter?.end !== null) return;
+    const end = { time, seq: seq + 1, outcome };
+    this.#chapters = [...this.#chapters.slice(0, -1), { ...chapter, end }];
+  }
+
+  #draw(id: NodeId, time: Millis, view: ClusterView): void {
+    const node = view.nodes.get(id);
+    if (node === undefined) return;
+    const { currentTerm: term, role, life } = node;
+    if (term > this.#term) {
+      this.#term = term;
+      this.#terms.push({ term, from: time });
+    }
+    const what = life.kind === "running" ? role : "down";
+    let lane = this.#lanes.get(id);
+    if (lane === undefined) this.#lanes.set(id, (lane = new Growing()));
+    const last = lane.newest;
+    if (last?.what !== what || last.term !== term) lane.push({ from: time, what, term });
+  }
+
+  /** Shows the node as down from now on, because it was removed or the next test does not have it. */
+  #end(id: NodeId, time: Millis): void {
+    const lane = this.#lanes.get(id);
+    const last = lane?.newest;
+    if (last !== undefined && last.what !== "down") {
+      lane?.push({ from: time, what: "down", term: last.term });
+    }
+  }
+
+  #mark(kind: MarkKind, event: TraceEvent, finding: Finding | null = null): void {
+    const { time, seq } = event;
+    if (kind === "commit" || kind === "submit") {
+      if (time < (this.#lastOf.get(kind) ?? -Infinity) + spacingMillis) return;
+      this.#lastOf.set(kind, time);
+    }
+    this.#marks.push({ kind, time, seq: seq + 1, event, finding });
+    if (this.#marks.items.length > markLimit) this.#marks.forgetFirst(markLimit / 10);
+  }
+
+  #kindOf(event: TraceEvent): MarkKind | undefined {
+    switch (event.kind) {
+      case "testBegan":
+      case "testEnded":
+        return "test";
+      case "started":
+      case "appeared": {
+        const isRestart = this.#born.has(event.node);
+        this.#born.add(event.node);
+        return isRestart ? "restart" : undefined;
+      }
+      case "crashed":
+      case "failed":
+        return "crash";
+      case "roleChanged":
+        if (event.role === "follower") return undefined;
+        return event.role === "leader" ? "leader" : "election";
+      case "requested":
+        return "submit";
+      case "linkCut":
+      case "partitioned":
+        return "cut";
+      case "linkHealed":
+      case "allHealed":
+        return "heal";
+      case "disturbed":
+        return event.delay.max > 0 || event.loss > 0 ? "cut" : "heal";
+      case "committed":
+        if (event.index <= this.#commitIndex) return undefined;
+        this.#commitIndex = event.index;
+        return "commit";
+      default:
+        return undefined;
+    }
+  }
+}
+
+/** The number of items that had ended by `time`. Each item ends when the next one begins. */
+function endedBy({ items }: Growing<{ readonly from: Millis }>, time: Millis): number {
+  return items.findLastIndex(({ from }) => from <= time);
+}

@@ -1,0 +1,27 @@
+import type { TraceEvent } from "../../trace/index.ts";
+import type { Exploration } from "./exploration.ts";
+
+/** The events that happen when the tester shuts down its cluster. */
+const clearing: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "crashed",
+  "dropped",
+  "linkCut",
+  "testEnded",
+] satisfies TraceEvent["kind"][]);
+
+/** How many of the last events we search for the moment before the shutdown. */
+const mostCleared = 1000;
+
+/**
+ * The moment of a recording to show first: the first certain finding, else the last moment before the
+ * tester shut down the cluster.
+ */
+export function momentWorthSeeing(exploration: Exploration): number {
+  const { count, findings, start } = exploration;
+  const wrong = findings.find(({ at, isHint }) => isHint !== true && at.seq >= start.seq);
+  if (wrong !== undefined) return wrong.at.seq + 1;
+  const last = exploration
+    .events(count - mostCleared, count)
+    .findLast(({ kind }) => !clearing.has(kind));
+  return last === undefined ? count : last.seq + 1;
+}

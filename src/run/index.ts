@@ -1,0 +1,2 @@
+export { Watch } from "./watch.ts";
+export type { Outcome } from "./outcomes.ts";

@@ -1,0 +1,365 @@
+import { nameOf, visible, type Member } from "../../cluster/index.ts";
+import {
+  unreachable,
+  type LogIndex,
+  type Message,
+  type NodeId,
+  type Role,
+  type Term,
+  type TransferOutcome,
+  type MembershipRequest,
+  type MembershipOutcome,
+  type Configuration,
+  lastIndex,
+} from "../../raft/index.ts";
+import type { ClientRead, ClientRequest, NodeEvent } from "../../trace/index.ts";
+import { writtenLine, type AccountLine, type LineSign } from "./line.ts";
+import { counted, failureText, noticeText, span } from "./words.ts";
+
+/** The term and the role of a node before the first event of its account. */
+export interface Standing {
+  readonly term: Term;
+  readonly role: Role["kind"];
+}
+
+/**
+ * The account of a node: one line for each thing that happened to it.
+ *
+ *     2026-11-25 12:20:31.250 | term 3 | follower  | LEADER => 127.0.0.1:8001
+ *
+ * If the lab has words for an event, the text after the last bar uses them: `LEADER => ADDRESS` when the
+ * node learns of another leader or loses its leader, `LEADER IS NOW NODE 2` when it becomes the leader,
+ * and `done writing NAME` when the entry of its client is committed. Heartbeats have no line.
+ */
+export class Account {
+  readonly #self: NodeId;
+  readonly #members: Map<NodeId, Member>;
+  readonly #commands = new Map<string, string>();
+  readonly #reads = new Map<string, string>();
+  /** The last entry that was sent to each peer. If an entry is sent again, it gets no second line. */
+  readonly #toldUpTo = new Map<NodeId, LogIndex>();
+  #term: Term;
+  #role: Role["kind"];
+
+  /** `Standing` is needed only if the first events of the node are unknown. */
+  constructor(
+    self: NodeId,
+    members: readonly Member[],
+    { term, role }: Standing = { term: 0, role: "follower" },
+  ) {
+    this.#self = self;
+    this.#term = term;
+    this.#role = role;
+    this.#members = new Map(members.map((member) => [member.id, member]));
+  }
+
+  /** Adds a node that joined the cluster after this account began. */
+  know(member: Member): void {
+    this.#members.set(member.id, member);
+  }
+
+  /** The lines of one event, as the file has them. `time` is in milliseconds since 1970. */
+  lines(event: NodeEvent, time: number): string {
+    let text = "";
+    for (const line of this.tell(event)) text += writtenLine(line, time);
+    return text;
+  }
+
+  /** The lines of one event. Every event of the node must come here, in order. */
+  tell(event: NodeEvent): readonly AccountLine[] {
+    this.#follow(event);
+    const sentences = this.#sentences(event);
+    if (sentences.length === 0) return [];
+    const { seq, time, node } = event;
+    const term = this.#term;
+    const role = this.#role;
+    return sentences.map((text, place) => ({
+      seq,
+      time,
+      node,
+      term,
+      role,
+      text,
+      sign: signOf(event, place),
+    }));
+  }
+
+  #follow(event: NodeEvent): void {
+    if (event.kind === "started") {
+      this.#term = event.saved.currentTerm;
+      this.#role = "follower";
+      this.#commands.clear();
+      this.#reads.clear();
+    }
+    if (event.kind === "termChanged") this.#term = event.term;
+    if (event.kind === "roleChanged") {
+      this.#role = event.role;
+      this.#toldUpTo.clear();
+    }
+    if (event.kind === "failed" || event.kind === "appeared") this.#role = "follower";
+  }
+
+  #sentences(event: NodeEvent): readonly string[] {
+    switch (event.kind) {
+      case "started":
+        return [`started with ${counted(lastIndex(event.saved.log))}`, "LEADER => None"];
+      case "crashed":
+        return ["crashed"];
+      case "failed":
+        return [`stopped: ${failureText(event.failure)}`];
+      case "appeared":
+        return ["starts"];
+      case "termChanged":
+        return [];
+      case "voted":
+        return [`votes for ${this.#nameOrSelf(event.candidate)}`];
+      case "roleChanged":
+        return event.role === "leader"
+          ? [`LEADER IS NOW NODE ${this.#name(this.#self).replace(/^node ?(?=\d)/, "")}`]
+          : [`becomes ${event.role}`];
+      case "leaderKnown":
+        return [`LEADER => ${this.#address(event.leaderId)}`];
+      case "truncated":
+        return [`drops its entries from ${event.from} on`];
+      case "appended":
+        return [`stores ${span(event.first, event.entries.length)}`];
+      case "committed":
+        return [`knows to be committed: all up to ${event.index}`];
+      case "requested":
+        return this.#requested(event.requests);
+      case "readRequested":
+        return this.#readRequested(event.reads);
+      case "answered":
+        return [this.#answered(event.action, event)];
+      case "transferRequested":
+        return [`is asked to hand its leadership over to ${this.#name(event.to)}`];
+      case "timedOut":
+        return ["is told that its election timeout is over"];
+      case "disconnected":
+        return [`has lost the connection to ${this.#name(event.from)}, its leader`];
+      case "crashPlanned":
+        return ["will crash in the middle of its next write"];
+      case "transferEnded":
+        return this.#transferEnded(event.outcome);
+      case "unanswered":
+        return [this.#unanswered(event.action)];
+      case "sent":
+        return this.#sent(event.message);
+      case "noticed":
+        return [noticeText(event.notice)];
+      case "compacted":
+        return [`has a snapshot up to ${event.index}; its log begins after ${event.logStart}`];
+      case "restored":
+        return [`goes on from the snapshot up to ${event.index}`];
+      case "membershipRequested":
+        return [this.#membershipRequested(event)];
+      case "membershipEnded":
+        return this.#membershipEnded(event.outcome);
+      case "configurationChanged":
+        return [`goes by the configuration at ${event.index}: ${this.#configuration(event)}`];
+      // These get no line. What a message changes has a line of its own, and users do not need to read
+      // about every save.
+      case "received":
+      case "woke":
+      case "saving":
+      case "saved":
+      case "applied":
+      case "snapshotTaken":
+        return [];
+      default:
+        return unreachable(event);
+    }
+  }
+
+  #requested(requests: readonly ClientRequest[]): readonly string[] {
+    return requests.map(({ id, command, withheld }) => {
+      const name = nameOf(command);
+      this.#commands.set(id, name);
+      return withheld === "repeated"
+        ? `is asked once more to write ${name}, which its log holds`
+        : `is asked to write ${name}`;
+    });
+  }
+
+  #readRequested(reads: readonly ClientRead[]): readonly string[] {
+    return reads.map(({ id, name }) => {
+      const what = name === null ? "all values" : visible(name);
+      this.#reads.set(id, what);
+      return `is asked to read ${what}`;
+    });
+  }
+
+  #unanswered(id: string): string {
+    if (this.#reads.has(id)) return `leaves unanswered: reading ${this.#takenRead(id)}`;
+    return `leaves unanswered: writing ${this.#taken(id)}`;
+  }
+
+  /** The name that an action wanted to read. It is forgotten now, because an action has only one answer. */
+  #takenRead(action: string): string {
+    const what = this.#reads.get(action) ?? "a value";
+    this.#reads.delete(action);
+    return what;
+  }
+
+  #answered(id: string, { answer }: Extract<NodeEvent, { kind: "answered" }>): string {
+    switch (answer.kind) {
+      case "committed":
+        return `done writing ${this.#taken(id)}`;
+      case "superseded":
+        return `not written: ${this.#taken(id)}; another leader's entry ${answer.index} stands in its place`;
+      case "notLeader":
+        return `not written: ${this.#taken(id)}; the leader is ${this.#address(answer.leaderId)}`;
+      case "sessionExpired":
+        return `not written: ${this.#taken(id)}; its client was silent for too long`;
+      case "busy":
+        return `not written: ${this.#taken(id)}; no more is taken for now`;
+      case "read":
+        return `done reading ${this.#takenRead(id)}, as of entry ${answer.index}`;
+      case "readRefused":
+        return `not read: ${this.#takenRead(id)}; the leader is ${this.#address(answer.leaderId)}`;
+      default:
+        return unreachable(answer);
+    }
+  }
+
+  /** The name that an action wanted to write. It is forgotten now, because an action has only one answer. */
+  #taken(action: string): string {
+    const name = this.#commands.get(action) ?? "an entry";
+    this.#commands.delete(action);
+    return name;
+  }
+
+  #transferEnded(outcome: TransferOutcome): readonly string[] {
+    switch (outcome.kind) {
+      case "steppedDown":
+        return []; // The next candidate tells this in its own account.
+      case "timedOut":
+        return [`goes on as leader: ${this.#name(outcome.to)} did not stand for election`];
+      case "replaced":
+        return [`hands over to another node than ${this.#name(outcome.to)}`];
+      case "notLeader":
+        return [`cannot hand over: the leader is ${this.#address(outcome.leaderId)}`];
+      case "noPeer":
+        return [`cannot hand over to ${this.#name(outcome.to)}`];
+      default:
+        return unreachable(outcome);
+    }
+  }
+
+  #membershipRequested({ add, remove, as }: MembershipRequest): string {
+    if (add.length === 0) return `is asked to do without ${this.#names(remove)}`;
+    return `is asked to take in ${this.#names(add)}${as === "learners" ? ", to learn only" : ""}`;
+  }
+
+  #membershipEnded(outcome: MembershipOutcome): readonly string[] {
+    switch (outcome.kind) {
+      case "done":
+        return ["knows the new configuration to be committed"];
+      case "steppedDown":
+        return []; // The next candidate tells this in its own account.
+      case "timedOut":
+        return [`leaves ${this.#name(outcome.node)} out again: nothing was heard of it`];
+      case "busy":
+        return ["cannot change the members: another change is under way"];
+      case "noVoters":
+        return ["cannot change the members: nobody would be left to vote"];
+      case "notLeader":
+        return [`cannot change the members: the leader is ${this.#address(outcome.leaderId)}`];
+      default:
+        return unreachable(outcome);
+    }
+  }
+
+  #configuration({ configuration }: { readonly configuration: Configuration }): string {
+    const { voters, outgoing, learners } = configuration;
+    const old = outgoing.length === 0 ? "" : `${this.#names(outgoing)}, together with `;
+    const learning = learners.length === 0 ? "" : `; ${this.#names(learners)} only learn`;
+    return `${old}${this.#names(voters)}${learning}`;
+  }
+
+  #names(ids: readonly NodeId[]): string {
+    return ids.map((id) => this.#name(id)).join(", ");
+  }
+
+  #sent(message: Message): readonly string[] {
+    const peer = this.#name(message.to);
+    switch (message.kind) {
+      case "RequestVote":
+        return [`asks ${peer} for its vote`];
+      case "RequestVoteReply":
+        return message.voteGranted ? [] : [`refuses ${peer} its vote`];
+      case "PreVote":
+        return [`asks ${peer} whether it would get its vote`];
+      case "PreVoteReply":
+        return [`${message.voteGranted ? "would" : "would not"} vote for ${peer}`];
+      case "TimeoutNow":
+        return [`tells ${peer} to stand for election now`];
+      case "InstallSnapshot":
+        return message.offset === 0
+          ? [`sends ${peer} its snapshot up to ${message.lastIncludedIndex}`]
+          : [];
+      case "InstallSnapshotReply":
+        return message.outcome.kind === "installed"
+          ? [`tells ${peer} that it has the snapshot up to ${message.lastIncludedIndex}`]
+          : [];
+      case "ReadIndex":
+        return [`asks ${peer} how far it must be to read`];
+      case "ReadIndexReply":
+        return message.index === null
+          ? [`cannot tell ${peer} how far it must be to read`]
+          : [`tells ${peer} that it may read once it is at ${message.index}`];
+      case "AppendEntries": {
+        const { entries, prevLogIndex } = message;
+        const last = prevLogIndex + entries.length;
+        if (entries.length === 0 || last <= (this.#toldUpTo.get(message.to) ?? 0)) return [];
+        this.#toldUpTo.set(message.to, last);
+        return [`sends ${peer} ${span(prevLogIndex + 1, entries.length)}`];
+      }
+      case "AppendEntriesReply":
+        return message.outcome.success
+          ? []
+          : [`tells ${peer} that its log does not agree at ${message.outcome.prevLogIndex}`];
+      default:
+        return unreachable(message);
+    }
+  }
+
+  #nameOrSelf(id: NodeId): string {
+    return id === this.#self ? "itself" : this.#name(id);
+  }
+
+  #name(id: NodeId): string {
+    return this.#members.get(id)?.name ?? id;
+  }
+
+  #address(id: NodeId | null): string {
+    if (id === null) return "None";
+    const { address = "", name = id } = this.#members.get(id) ?? {};
+    return address === "" ? name : address;
+  }
+}
+
+/** `place` is the position of the line among the lines of its event. */
+function signOf(event: NodeEvent, place: number): LineSign | null {
+  switch (event.kind) {
+    case "appeared":
+      return "started";
+    case "started":
+      return place === 0 ? "started" : "leaderless";
+    case "crashed":
+    case "failed":
+      return "down";
+    case "roleChanged":
+      if (event.role === "follower") return null;
+      return event.role === "leader" ? "leads" : "election";
+    case "leaderKnown":
+      return event.leaderId === null ? "leaderless" : "leader";
+    case "answered":
+      return event.answer.kind === "committed" || event.answer.kind === "read" ? "done" : "lost";
+    case "unanswered":
+    case "truncated":
+      return "lost";
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,116 @@
+import { Checker, checks, type Finding } from "../rules/checks/index.ts";
+import type { LogIndex, NodeId } from "../raft/index.ts";
+import {
+  beginning,
+  leaderIn,
+  viewAfter,
+  type ClusterView,
+  type Moment,
+  type TraceEvent,
+} from "../trace/index.ts";
+import { Outcomes } from "./outcomes.ts";
+
+/**
+ * What the extension keeps of a cluster's events: the current view, the findings of the checks, and
+ * the actions that have not ended. It is in the bundle of the cluster, because it is useless
+ * without events.
+ */
+export class Watch {
+  readonly outcomes = new Outcomes();
+  readonly #checker: Checker;
+  readonly #waiting = new Set<() => void>();
+  readonly #awaitingLeader = new Set<(leader: NodeId | undefined) => void>();
+  readonly #logFileBegins = new Map<NodeId, LogIndex>();
+  #view: ClusterView;
+  #leader: NodeId | undefined;
+  #eventCount: number;
+  #isEnded = false;
+
+  /** `from` is the moment before the first event that `take` gets. */
+  constructor(onFinding: (finding: Finding) => void, from: Moment = beginning) {
+    this.#checker = new Checker(checks, onFinding, "everything", from);
+    this.#view = from.view;
+    this.#leader = leaderIn(from.view)?.id;
+    this.#eventCount = from.seq;
+  }
+
+  /** The cluster after all events so far. */
+  get view(): ClusterView {
+    return this.#view;
+  }
+
+  get findings(): readonly Finding[] {
+    return this.#checker.findings;
+  }
+
+  get eventCount(): number {
+    return this.#eventCount;
+  }
+
+  /** True if the cluster has ended, so that no more events come. */
+  get isEnded(): boolean {
+    return this.#isEnded;
+  }
+
+  /** The `.log` file of a node begins after this entry. The node says so each time it starts. */
+  logFileBeginsAfter(node: NodeId): LogIndex {
+    return this.#logFileBegins.get(node) ?? 0;
+  }
+
+  /** `view` is the cluster after the event. If an Exploration takes the events, too, it knows this view. */
+  take(event: TraceEvent, view = viewAfter(this.#view, event)): void {
+    this.#eventCount++;
+    if (event.kind === "noticed" && event.notice.kind === "logFileBegins") {
+      this.#logFileBegins.set(event.node, event.notice.after);
+    }
+    const before = this.#view;
+    this.#view = view;
+    this.#checker.take(event);
+    this.outcomes.take(event);
+    if (this.#view === before) return;
+    for (const look of this.#waiting) look();
+    const leader = leaderIn(this.#view)?.id;
+    if (leader === this.#leader) return;
+    this.#leader = leader;
+    for (const tell of this.#awaitingLeader) tell(leader);
+  }
+
+  /** The cluster has ended. All that still wait for something get their answer now. */
+  end(): void {
+    this.#isEnded = true;
+    this.outcomes.end();
+    for (const look of this.#waiting) look();
+  }
+
+  /**
+   * Calls `tell` each time another node leads the cluster, or none. The result ends this. It costs nothing
+   * for all other events, so thousands of submissions can use it at once.
+   */
+  onLeader(tell: (leader: NodeId | undefined) => void): () => void {
+    this.#awaitingLeader.add(tell);
+    return () => void this.#awaitingLeader.delete(tell);
+  }
+
+  /**
+   * Answers true as soon as `isSo` is true of the view. Answers false if the cluster ends or
+   * `signal` aborts first.
+   */
+  until(isSo: (view: ClusterView) => boolean, signal: AbortSignal): Promise<boolean> {
+    if (isSo(this.#view)) return Promise.resolve(true);
+    if (this.#isEnded || signal.aborted) return Promise.resolve(false);
+    return new Promise((resolve) => {
+      const end = (answer: boolean) => {
+        this.#waiting.delete(look);
+        signal.removeEventListener("abort", giveUp);
+        resolve(answer);
+      };
+      const look = () => {
+        if (isSo(this.#view)) end(true);
+        else if (this.#isEnded) end(false);
+      };
+      const giveUp = () => end(false);
+      signal.addEventListener("abort", giveUp);
+      this.#waiting.add(look);
+    });
+  }
+}

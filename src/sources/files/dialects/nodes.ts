@@ -1,0 +1,55 @@
+import { resultOf } from "../../../cluster/index.ts";
+import type { Term } from "../../../raft/index.ts";
+import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
+
+/** What the lines so far say about one node. */
+export interface KnownNode {
+  /** The highest term that the node has printed as its own. */
+  readonly term: Term;
+  /** The line in which the node first printed this term; null if there is none. */
+  readonly since: NodeStatement | null;
+  /** The last election in which the node was a candidate. */
+  readonly stood: { readonly term: Term; readonly at: NodeStatement } | null;
+}
+
+/** Called for each line, with the term of the line and with what the lines before it say about its node. */
+export type Look = (statement: NodeStatement, term: Term, before: KnownNode) => void;
+
+const unknown: KnownNode = { term: 0, since: null, stood: null };
+
+/** The lines of a cluster, in order. */
+interface Lines {
+  readonly statements: readonly NodeStatement[];
+}
+
+/** Calls `look` for each line of a cluster, in order. */
+export function follow(cluster: Lines, look: Look): void {
+  resultOf(followInSteps(cluster, look));
+}
+
+/** Does the same as `follow`, in steps of a few milliseconds. */
+export function* followInSteps({ statements }: Lines, look: Look): Generator<void, void> {
+  const nodes = new KnownNodes();
+  for (const [at, each] of statements.entries()) {
+    const { term, before } = nodes.take(each);
+    look(each, term, before);
+    if (at % statementsInStep === statementsInStep - 1) yield;
+  }
+}
+
+/** Collects what the lines of a cluster say about its nodes. */
+export class KnownNodes {
+  readonly #nodes = new Map<string, KnownNode>();
+
+  /** Reads the next line. Returns the term of the line, and what was known about its node before. */
+  take(statement: NodeStatement): { readonly term: Term; readonly before: KnownNode } {
+    const before = this.#nodes.get(statement.node) ?? unknown;
+    const term = termOf(statement) ?? before.term;
+    this.#nodes.set(statement.node, {
+      term: Math.max(term, before.term),
+      since: term > before.term ? statement : before.since,
+      stood: statement.said.kind === "stands" ? { term, at: statement } : before.stood,
+    });
+    return { term, before };
+  }
+}

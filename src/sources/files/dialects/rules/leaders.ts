@@ -1,0 +1,120 @@
+import type { Term } from "../../../../raft/index.ts";
+import type { Findings, Rule } from "../../findings.ts";
+import type { LoggedCluster } from "../clusters.ts";
+import { isStatementOf, type NodeStatement, type NodeStatementOf } from "../node-statement.ts";
+import { followInSteps, type KnownNode } from "../nodes.ts";
+import { lineText, placeOf, related } from "./places.ts";
+
+const twoLeaders: Rule = { code: "election-safety", severity: "error", section: "5.2" };
+const oldVotes: Rule = { code: "votes-of-old-term", severity: "error", section: "5.2" };
+
+interface Leader {
+  readonly statement: NodeStatement;
+  readonly before: KnownNode;
+}
+
+/** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
+export function* judgeLeaders(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+  const leaders = new Map<Term, Leader[]>();
+  const votes = new Map<Term, NodeStatementOf<"votes">[]>();
+  yield* followInSteps(cluster, (statement, term, before) => {
+    if (isStatementOf(statement, "votes")) {
+      const others = votes.get(term);
+      if (others === undefined) votes.set(term, [statement]);
+      else others.push(statement);
+    }
+    // A node's term never falls. If a line has an older term, the term is a fixed text and proves nothing.
+    if (statement.said.kind !== "leads" || term === 0 || term < before.term) return;
+    const known = leaders.get(term) ?? [];
+    if (known.some(({ statement: { node } }) => node === statement.node)) return;
+    leaders.set(term, [...known, { statement, before }]);
+  });
+  for (const [term, [first, second]] of leaders) {
+    if (first === undefined) continue;
+    if (second !== undefined) tellTwo(term, [first, second], votes.get(term) ?? [], found);
+    else if (countedOldVotes(first, term) && first.before.since?.said.kind === "votes") {
+      found.add(first.statement.log.file, oldVotes, () => ({
+        range: placeOf(first.statement).range,
+        message: `${first.statement.node} leads in term ${term}, but ${oldVotesText(first, term)}`,
+        related: proofOf(first),
+      }));
+    }
+  }
+}
+
+function tellTwo(
+  term: Term,
+  [first, second]: readonly [Leader, Leader],
+  votes: readonly NodeStatementOf<"votes">[],
+  found: Findings,
+): void {
+  const culprit = [first, second].find((leader) => countedOldVotes(leader, term));
+  const at = culprit ?? second;
+  const other = at === first ? second : first;
+  const twice = culprit === undefined ? votedForBoth(votes, first, second) : undefined;
+  found.add(at.statement.log.file, twoLeaders, () => ({
+    range: placeOf(at.statement).range,
+    message: `${at.statement.node} and ${other.statement.node} both lead in term ${term}. ${
+      culprit === undefined
+        ? twiceText(twice, at.statement)
+        : `${culprit.statement.node} ${oldVotesText(culprit, term)}`
+    }`,
+    related: [
+      related(other.statement, `${other.statement.node} leads in term ${term}, too.`),
+      ...(culprit === undefined ? [] : proofOf(culprit)),
+      ...(twice ?? []).map((vote) =>
+        related(vote, `${vote.node} votes for ${vote.said.candidate}.`),
+      ),
+    ],
+  }));
+}
+
+/**
+ * True if the leader was last a candidate in an earlier term, and came to this one in another way. Then it
+ * won with the votes of that earlier term.
+ */
+function countedOldVotes({ before }: Leader, term: Term): boolean {
+  return before.stood !== null && before.stood.term < term && before.term === term;
+}
+
+function oldVotesText({ statement, before: { stood, since } }: Leader, term: Term): string {
+  if (stood === null) return "";
+  const came =
+    since?.said.kind === "votes"
+      ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineText(since, statement)})`
+      : "";
+  return (
+    `never stood for term ${term}: it stood for term ${stood.term} (${lineText(stood.at, statement)})${came}. ` +
+    `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`
+  );
+}
+
+function proofOf({ statement: { node }, before: { stood, since } }: Leader) {
+  return [
+    ...(stood === null ? [] : [related(stood.at, `${node} stands for term ${stood.term}.`)]),
+    ...(since?.said.kind === "votes"
+      ? [related(since, `${node} votes for ${since.said.candidate}, in the newer term.`)]
+      : []),
+  ];
+}
+
+function votedForBoth(
+  votes: readonly NodeStatementOf<"votes">[],
+  { statement: { node: one } }: Leader,
+  { statement: { node: other } }: Leader,
+): readonly [NodeStatementOf<"votes">, NodeStatementOf<"votes">] | undefined {
+  for (const vote of votes) {
+    if (vote.said.candidate !== one) continue;
+    const second = votes.find(({ node, said }) => node === vote.node && said.candidate === other);
+    if (second !== undefined) return [vote, second];
+  }
+  return undefined;
+}
+
+function twiceText(twice: readonly NodeStatement[] | undefined, at: NodeStatement): string {
+  const [first, second] = twice ?? [];
+  if (first === undefined || second === undefined) {
+    return "Two majorities share a node, and a node votes once in a term. So a vote was given twice, or counted twice, or a node counted too few votes as a majority.";
+  }
+  return `${first.node} voted for both (${lineText(first, at)} and ${lineText(second, at)}), but a node votes once in a term. Its votedFor must stay until its term grows.`;
+}

@@ -1,0 +1,108 @@
+import type { LogIndex, Millis, Term } from "../../../raft/index.ts";
+
+/** A statement without anything that a line need not say. */
+export const unframed = {
+  time: null,
+  offset: 0,
+  source: "",
+  group: "",
+  node: null,
+  ownTerm: null,
+  isOfStudent: false,
+} as const;
+
+/** What one line of a program's log says about Raft. */
+export interface Statement {
+  /** The time that the line shows; null if it shows none. Only the difference between two times matters. */
+  readonly time: Millis | null;
+  /** How many minutes the clock of the line is ahead of UTC. Times are shown to the user by this clock. */
+  readonly offset: number;
+  /**
+   * The process that printed the line, by the text that the journal, Kubernetes or Docker put in front.
+   * Empty if there is no such text.
+   */
+  readonly source: string;
+  /**
+   * The cluster, if several clusters write into one log: a region of TiKV, a range of CockroachDB, a group of
+   * NATS, or a queue of RabbitMQ. All replica sets of MongoDB have the same group.
+   */
+  readonly group: string;
+  /** The node that printed the line, as the line names it: `S1`. Null if the line names no node. */
+  readonly node: string | null;
+  /** The node's own term, if the line begins with it; else null. */
+  readonly ownTerm: Term | null;
+  /** True if a student's program or its tester printed the line. */
+  readonly isOfStudent: boolean;
+  readonly said: Said | PartSaid;
+}
+
+export type Said =
+  /** `term` is null if the line does not name a term. Then the node's own term is meant. */
+  | { readonly kind: "stands"; readonly term: Term | null }
+  | { readonly kind: "votes"; readonly candidate: string; readonly term: Term | null }
+  /** The candidate has received a vote. */
+  | { readonly kind: "counts"; readonly voter: string | null; readonly term: Term | null }
+  | { readonly kind: "leads"; readonly term: Term | null }
+  /** `leader` is set if the line names the leader that the node follows from now on. */
+  | { readonly kind: "follows"; readonly term: Term | null; readonly leader?: string }
+  | { readonly kind: "knowsLeader"; readonly leader: string | null; readonly term: Term | null }
+  /** The line names members of the cluster, and says nothing else that we need. */
+  | { readonly kind: "names"; readonly nodes: readonly string[] }
+  /** A leader does not hear from a majority of the nodes any more. */
+  | { readonly kind: "losesQuorum" }
+  /**
+   * The node asks whether it would get votes, before it stands for election (dissertation §9.6). Its
+   * term stays the same.
+   */
+  | { readonly kind: "asks"; readonly term: Term | null }
+  /** The leader says that this entry is committed, but the node's log ends before it. */
+  | { readonly kind: "lacks"; readonly committed: LogIndex; readonly last: LogIndex }
+  /** The node writes or sends too slowly. */
+  | { readonly kind: "isSlow" }
+  /** The clocks of this node and the other one differ. */
+  | { readonly kind: "differsInTime"; readonly other: string; readonly seconds: number }
+  | { readonly kind: "refuses"; readonly candidate: string | null; readonly why: string }
+  | {
+      readonly kind: "appends";
+      readonly index: LogIndex;
+      readonly term: Term | null;
+      readonly command: string | null;
+    }
+  | { readonly kind: "commits"; readonly index: LogIndex }
+  | { readonly kind: "applies"; readonly index: LogIndex; readonly command: string | null }
+  /** The node uses a snapshot. It never applies the entries that the snapshot replaces. */
+  | { readonly kind: "restores" }
+  /** A test begins. It has a new cluster, and terms start again from 0. */
+  | { readonly kind: "testBegins"; readonly name: string }
+  | {
+      readonly kind: "testEnds";
+      readonly name: string | null;
+      readonly hasPassed: boolean;
+      /** How many nodes the cluster had; null if the line does not say it. */
+      readonly nodes: number | null;
+    }
+  | { readonly kind: "complains"; readonly complaint: Complaint };
+
+/** What a line says only in part. An earlier line of the same node says the rest. */
+export type PartSaid =
+  /** A candidate asks the node for its vote. */
+  | { readonly kind: "isAsked"; readonly candidate: string; readonly term: Term }
+  /** The node answers the candidate that asked it last. */
+  | { readonly kind: "answers"; readonly isGranted: boolean }
+  /** The node answers the candidate that has this place in the list of members. */
+  | {
+      readonly kind: "answersMember";
+      readonly member: number;
+      readonly term: Term;
+      readonly isGranted: boolean;
+      readonly why: string;
+    }
+  /** The node becomes leader in the term for which it stood last. */
+  | { readonly kind: "wins" };
+
+/** A failure that the tester of MIT 6.5840 reports. */
+export type Complaint =
+  | { readonly about: "leaders"; readonly term: Term }
+  | { readonly about: "agreement"; readonly command: string }
+  | { readonly about: "applied"; readonly index: LogIndex }
+  | { readonly about: "other"; readonly text: string };

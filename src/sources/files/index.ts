@@ -1,0 +1,30 @@
+export { leadershipsIn, type Leadership, type Reign } from "./dialects/leadership.ts";
+export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./answers.ts";
+export { exampleNames, kindOf, looksLike, nodeOf, type FileKind } from "./file-kind.ts";
+export type { AccountDocument, LogDocument } from "./documents.ts";
+export type { FolderView } from "./folder-view.ts";
+export { runIn, type LoggedRun } from "./dialects/run.ts";
+export { tellsOfRaft, unreadIn, type LabLog } from "./dialects/document.ts";
+export { meanings, neededPlace, type LineForm, type Meaning } from "./dialects/line-form.ts";
+export { readTemplate } from "./dialects/line-template.ts";
+export { LabFolder, type StoredLog } from "./lab-folder.ts";
+export { isMembersFile, membersFileName } from "./members-file.ts";
+export { copiesAmong, isHidden, isSameOriginal } from "./original-name.ts";
+export type { Place, Position, Range } from "./place.ts";
+export {
+  problemLimit,
+  type Problem,
+  type ProblemCode,
+  type RelatedPlace,
+  type Severity,
+} from "./problem.ts";
+export { firstLookAt } from "./first-look.ts";
+export {
+  checkFolderRequest,
+  firstLookRequest,
+  type CheckFolderParameters,
+  type FirstLook,
+  type FolderChecked,
+} from "./requests.ts";
+export { checksOn, type JudgedCheck } from "./told-events.ts";
+export { namesUniqueNodes } from "./dialects/apart.ts";

@@ -1,0 +1,287 @@
+import { resultOf } from "../../cluster/index.ts";
+import { unreachable, type Log, type LogIndex } from "../../raft/index.ts";
+import { isUnknown } from "./accounts-rule.ts";
+import type { Fold, Hover, OutlineItem, Token } from "./answers.ts";
+import { beginsIn, logAfter } from "./log-begins.ts";
+import type { Witness } from "./commitment.ts";
+import { readDocument, type Document } from "./documents.ts";
+import { tellsOfRaft, type LabLog } from "./dialects/document.ts";
+import type { LineForm } from "./dialects/line-form.ts";
+import { kindOf, looksLike, nodeOf, type FileKind } from "./file-kind.ts";
+import { addressOfFile, type FolderView } from "./folder-view.ts";
+import { foldsOf } from "./folds.ts";
+import { hoverAt } from "./hover.ts";
+import { judge, type Judgement } from "./judgement.ts";
+import { logIn } from "./log-in.ts";
+import { isMembersFile } from "./members-file.ts";
+import { copiesAmong, originalName } from "./original-name.ts";
+import { outlineOf } from "./outline.ts";
+import type { Place, Position } from "./place.ts";
+import type { Problem } from "./problem.ts";
+import { nextPlace, placesOf } from "./same-entry.ts";
+import { tokensIn } from "./tokens.ts";
+
+/** The log of one node, as its files show it. */
+export interface StoredLog {
+  /** The name of the node if it is sure, otherwise its address. */
+  readonly node: string;
+  readonly log: Log;
+  readonly committed: LogIndex;
+}
+
+/**
+ * The files of one folder, judged together. Files are named by their base names.
+ *
+ * Any text may be given: no method throws or hangs. For an unknown file the answer is empty. Give
+ * `cluster.json`, too: it tells which name and which address are the same node. A log whose name tells
+ * nothing can be given with its kind.
+ */
+export class LabFolder {
+  /** The forms of lines that the user has taught. A new form counts only for files that are read after it. */
+  forms: readonly LineForm[] = [];
+  readonly #documents = new Map<string, Document>();
+  /** Counts the changes of each file. When a newer text comes, the reading of the older one stops. */
+  readonly #turns = new Map<string, number>();
+  /** True if a file was added or removed, or a copy was read, since the last search for copies. */
+  #hasOtherFiles = false;
+  /** What all files show; undefined after a change until the files are judged again. */
+  #judgement: Judgement | undefined;
+  /** The last judgement before the change. The next judgement uses parts of it again. */
+  #before: Judgement | undefined;
+
+  /**
+   * Takes the new text of a file. Of a log only the changed lines are read again.
+   *
+   * The name and the text tell the kind of the file. `kind` sets it for files whose names tell nothing.
+   */
+  set(file: string, text: string, kind?: FileKind): void {
+    resultOf(this.setInSteps(file, text, kind));
+  }
+
+  /**
+   * Does the same as `set`, in steps of some milliseconds, for long texts. Until the last step all answers
+   * are about the old text. Another `set` or `delete` of the file stops the reading.
+   */
+  *setInSteps(file: string, text: string, kind?: FileKind): Generator<void, void> {
+    const turn = this.#nextTurn(file);
+    const before = this.#documents.get(file);
+    const reading = readDocument(
+      {
+        file,
+        kind: isMembersFile(file) ? "members" : (kind ?? kindIn(file, text, this.forms)),
+        node: nodeNameOf(file),
+        text,
+      },
+      before,
+      this.forms,
+    );
+    for (;;) {
+      const step = reading.next();
+      if (this.#turns.get(file) !== turn) return;
+      if (step.done === true) {
+        if (!this.#documents.has(file) || originalName(file) !== file) this.#hasOtherFiles = true;
+        this.#documents.set(file, step.value);
+        this.#change();
+        return;
+      }
+      yield;
+    }
+  }
+
+  /** Takes the log of another program after it was read. Its text is not needed any more. */
+  put(document: LabLog): void {
+    this.#nextTurn(document.file);
+    this.#documents.set(document.file, document);
+    this.#hasOtherFiles = true;
+    this.#change();
+  }
+
+  delete(file: string): void {
+    this.#turns.delete(file);
+    if (!this.#documents.delete(file)) return;
+    this.#hasOtherFiles = true;
+    this.#change();
+  }
+
+  get files(): readonly string[] {
+    return [...this.#documents.keys()];
+  }
+
+  /**
+   * The files that Raft Lab can judge. Accounts and logs of other programs count only if it can read
+   * lines in them.
+   */
+  get judged(): readonly string[] {
+    return [...this.#documents.values()].filter(isJudged).map(({ file }) => file);
+  }
+
+  /**
+   * The problems of a file, in order of place. Includes problems that were found by comparing it with other
+   * files.
+   */
+  problems(file: string): readonly Problem[] {
+    return this.#judged().problems.get(file) ?? [];
+  }
+
+  allProblems(): ReadonlyMap<string, readonly Problem[]> {
+    return this.#judged().problems;
+  }
+
+  /** The files sorted by kind, for code that judges them in its own way. */
+  view(): FolderView {
+    return this.#judged().view;
+  }
+
+  /** Tells which nodes knew which entries to be committed. */
+  witnesses(): readonly Witness[] {
+    return this.#judged().commitment.witnesses;
+  }
+
+  /**
+   * Judges the files in steps of some milliseconds, so that later questions are answered at once. Without it
+   * the first question waits for the whole judgement. If a file changes meanwhile, the judging stops without
+   * a result.
+   */
+  *judgeInSteps(): Generator<void, void> {
+    if (this.#judgement !== undefined) return;
+    this.#nameCopies();
+    const documents = [...this.#documents.values()];
+    const judging = judge(documents, this.#before);
+    for (;;) {
+      const step = judging.next();
+      if (step.done === true) {
+        if (this.#isNow(documents)) this.#judgement = step.value;
+        return;
+      }
+      yield;
+      if (!this.#isNow(documents)) return;
+    }
+  }
+
+  /** The log of each node, and the last entry that the files show to be committed; 0 if they show none. */
+  logs(): readonly StoredLog[] {
+    const { view, commitment } = this.#judged();
+    return view.logs.map((document) => {
+      const name = view.names.get(addressOfFile(document));
+      const committed = commitment.known.get(document)?.index ?? 0;
+      return { node: name ?? addressOfFile(document), log: logIn(document), committed };
+    });
+  }
+
+  hover(file: string, place: Position): Hover | null {
+    const document = this.#documents.get(file);
+    return document === undefined ? null : hoverAt(document, place, this.#judged());
+  }
+
+  outline(file: string): readonly OutlineItem[] {
+    const document = this.#documents.get(file);
+    return document === undefined ? [] : outlineOf(document);
+  }
+
+  folds(file: string): readonly Fold[] {
+    const document = this.#documents.get(file);
+    return document === undefined ? [] : foldsOf(document);
+  }
+
+  /**
+   * The entry at the same index in the next node's log. After the last node comes the first one. Nodes
+   * without such an entry are skipped.
+   */
+  sameEntry(file: string, place: Position): Place | null {
+    const document = this.#documents.get(file);
+    return document === undefined ? null : nextPlace(document, place, this.#judged());
+  }
+
+  /** The entry at the same index in the log of every node. */
+  allPlaces(file: string, place: Position): readonly Place[] {
+    const document = this.#documents.get(file);
+    return document === undefined ? [] : placesOf(document, place, this.#judged());
+  }
+
+  /** The tokens of the lines from `from` up to `to`, without line `to` itself. */
+  tokens(file: string, from: number, to: number): readonly Token[] {
+    const document = this.#documents.get(file);
+    return document === undefined ? [] : tokensIn(document, from, to, this.#judged());
+  }
+
+  #judged(): Judgement {
+    this.#nameCopies();
+    return (this.#judgement ??= resultOf(judge([...this.#documents.values()], this.#before)));
+  }
+
+  #change(): void {
+    const begins = beginsIn([...this.#documents.values()]);
+    for (const document of this.#documents.values()) {
+      if (document.kind !== "log") continue;
+      const placed = logAfter(
+        document,
+        (begins.size === 0 ? 0 : begins.get(originalName(document.file))) ?? 0,
+      );
+      if (placed !== document) this.#documents.set(document.file, placed);
+    }
+    this.#before = this.#judgement ?? this.#before;
+    this.#judgement = undefined;
+  }
+
+  /** A node has only one log. So a copy that lies beside its original counts as the file of another node. */
+  #nameCopies(): void {
+    if (!this.#hasOtherFiles) return;
+    this.#hasOtherFiles = false;
+    const copies = copiesAmong(this.#documents.keys());
+    for (const document of this.#documents.values()) {
+      const { file } = document;
+      if (!("node" in document) || originalName(file) === file) continue;
+      const node = copies.has(file) ? stemOf(file) : nodeNameOf(file);
+      if (node !== document.node) this.#documents.set(file, { ...document, node });
+    }
+  }
+
+  #nextTurn(file: string): number {
+    const turn = (this.#turns.get(file) ?? 0) + 1;
+    this.#turns.set(file, turn);
+    return turn;
+  }
+
+  #isNow(documents: readonly Document[]): boolean {
+    return (
+      documents.length === this.#documents.size &&
+      documents.every((document) => this.#documents.get(document.file) === document)
+    );
+  }
+}
+
+/**
+ * Other programs may use the same names for their logs, for example `node1.log`. So the text decides, too.
+ */
+function kindIn(file: string, text: string, forms: readonly LineForm[]): FileKind | null {
+  const kind = kindOf(file);
+  const isOurs = kind !== null && (kind !== "account" || looksLike(text) !== null);
+  return !isOurs && tellsOfRaft(text, forms) ? "labLog" : kind;
+}
+
+function isJudged(document: Document): boolean {
+  switch (document.kind) {
+    case "log":
+    case "storage":
+    case "stateMachine":
+      return true;
+    case "account":
+      return !isUnknown(document);
+    case "labLog":
+      return document.unread === null;
+    case "members":
+    case "other":
+      return false;
+    default:
+      return unreachable(document);
+  }
+}
+
+function nodeNameOf(file: string): string {
+  return nodeOf(file) ?? stemOf(file);
+}
+
+function stemOf(file: string): string {
+  const dot = file.lastIndexOf(".");
+  return dot <= 0 ? file : file.slice(0, dot);
+}

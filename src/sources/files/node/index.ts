@@ -1,0 +1,44 @@
+/**
+ * The command line uses these functions, too, so it finds and reads the files of labs like the language
+ * server.
+ */
+export {
+  isOfLab,
+  labFilesIn,
+  linkedLogsIn,
+  readLabFile,
+  type LabFile,
+  type LabFiles,
+  mostBytes,
+  isNewestPart,
+  isOtherLog,
+  mostFiles,
+  otherLogsIn,
+} from "./lab-files.ts";
+export { printsBelow } from "./go-files.ts";
+export {
+  findLines,
+  isWithin,
+  linesFileName,
+  readLines,
+  type FoundLines,
+  type LinesProblem,
+  linesProblemCode,
+} from "./lines-file.ts";
+export { taughtLines } from "./taught-lines.ts";
+export { suggestLines, type SuggestedLine } from "./suggest-lines.ts";
+export { addLines, newLinesFile } from "./write-lines.ts";
+export {
+  readLabLog,
+  readOtherLogs,
+  readPieces,
+  type ReadLog,
+  fewestStatements,
+  piecesOf,
+  withFile,
+  type ReadSoFar,
+} from "./lab-log-file.ts";
+export { noticeCodes, noticeText, type Notice } from "./notice.ts";
+export { messageOf, visible, sectionText } from "./texts.ts";
+export { inSlices, Slices } from "./slices.ts";
+export { printOfLine } from "./print-of-line.ts";

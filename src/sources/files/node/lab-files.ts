@@ -1,0 +1,165 @@
+import { constants, type Stats } from "node:fs";
+import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
+import { encodingOf, type Encoding } from "../../../cluster/index.ts";
+import { copiesAmong, isHidden, isMembersFile, kindOf } from "../index.ts";
+import type { Notice } from "./notice.ts";
+
+/** The result of reading one file of a lab. */
+export type LabFile =
+  | {
+      readonly kind: "text";
+      readonly text: string;
+      /** When the file was last written, in milliseconds of the system's clock. */
+      readonly modified: number;
+      /** A remark about how the file is stored, such as its encoding. */
+      readonly notice: Notice | null;
+    }
+  | { readonly kind: "missing" }
+  | { readonly kind: "notice"; readonly notice: Notice };
+
+export interface LabFiles {
+  /** File names without their folder, sorted. */
+  readonly names: readonly string[];
+  /** Files that are not read, each with the reason. */
+  readonly left: readonly LeftOut[];
+}
+
+export interface LeftOut {
+  readonly name: string;
+  readonly notice: Notice;
+}
+
+/** VS Code gives no larger document to an extension, so we read no larger file from disk either. */
+export const mostBytes = 50 * 1024 * 1024;
+/** Enough for a hundred nodes, which have three files and an account each. */
+export const mostFiles = 400;
+
+/**
+ * Finds the files in this folder that belong to a lab. If the folder does not exist, there are none.
+ *
+ * @throws the system's error if the folder exists but cannot be read
+ */
+export async function labFilesIn(folder: string): Promise<LabFiles> {
+  let all: readonly string[];
+  try {
+    all = await readdir(folder);
+  } catch (error) {
+    if (codeOf(error) === "ENOENT") return { names: [], left: [] };
+    throw error;
+  }
+  const ours = all.filter(isOfLab).toSorted();
+  const insteadOf = copiesAmong(ours);
+  const copies = Array.from(insteadOf, ([name, instead]) => {
+    return { name, notice: { kind: "copy", instead } as const };
+  });
+  const names = ours.filter((name) => !insteadOf.has(name));
+  const beyond = names.slice(mostFiles).map((name) => {
+    return { name, notice: { kind: "tooMany", limit: mostFiles } as const };
+  });
+  return { names: names.slice(0, mostFiles), left: [...copies, ...beyond] };
+}
+
+/** The names of logs, also of the older parts that `logrotate` makes. */
+const otherLogs = /\.(?:log|txt|out)(?:[.-]\d{1,14})?(?:\.gz)?$/i;
+
+/** False for an older part of a log, and for a compressed log. */
+export function isNewestPart(name: string): boolean {
+  return /\.(?:log|txt|out)$/i.test(name);
+}
+
+/**
+ * The names of files in this folder that may be logs of other programs. Only their content tells if they are.
+ */
+export async function otherLogsIn(folder: string): Promise<readonly string[]> {
+  return (await readdir(folder)).filter(isOtherLog).toSorted();
+}
+
+/** The symbolic links in this folder that may lead to logs of other programs. They are not followed. */
+export async function linkedLogsIn(folder: string): Promise<readonly string[]> {
+  const all = await readdir(folder, { withFileTypes: true });
+  const links = all.filter((each) => each.isSymbolicLink() && isOtherLog(each.name));
+  return links.map(({ name }) => name).toSorted();
+}
+
+/** True if a file with this name may be the log of another program. */
+export function isOtherLog(name: string): boolean {
+  return !isHidden(name) && !isOfLab(name) && otherLogs.test(name);
+}
+
+/** True for the files of nodes, and for the file that lists the members of the cluster. */
+export function isOfLab(name: string): boolean {
+  return kindOf(name) !== null || isMembersFile(name);
+}
+
+/**
+ * Reads one file as text, as VS Code would show it: in UTF-8 or UTF-16, without a byte order mark. Bytes that
+ * cannot be decoded become U+FFFD.
+ *
+ * Only regular files are opened. A link could lead out of the folder, and reading a pipe could wait for ever.
+ */
+export async function readLabFile(path: string): Promise<LabFile> {
+  try {
+    const found = await lstat(path);
+    const wrong = noticeAbout(found);
+    if (wrong !== null) return { kind: "notice", notice: wrong };
+    const file = await open(path, openFlags);
+    try {
+      // Another program may have replaced the file since `lstat`.
+      const opened = await file.stat();
+      const notice = noticeAbout(opened);
+      if (notice !== null) return { kind: "notice", notice };
+      return await readText(file, opened.mtimeMs);
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === "ENOENT" || code === "ENOTDIR") return { kind: "missing" };
+    // The file was replaced by a link after `lstat`.
+    if (code === "ELOOP") return noticeOf({ kind: "notAFile", what: "symbolicLink" });
+    return noticeOf({ kind: "unreadable", error: code });
+  }
+}
+
+/** Opens a file for reading, but follows no link and waits for no pipe. Windows lacks the last two flags. */
+export const openFlags =
+  constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
+
+const pieceBytes = 1024 * 1024;
+
+/** Reads in pieces, because the file may be long and may grow while it is read. */
+async function readText(file: FileHandle, modified: number): Promise<LabFile> {
+  let encoding: Encoding = "utf-8";
+  let decoder = new TextDecoder();
+  const buffer = new Uint8Array(pieceBytes);
+  let text = "";
+  let bytes = 0;
+  for (;;) {
+    const { bytesRead } = await file.read(buffer, 0, pieceBytes, bytes);
+    if (bytesRead === 0) break;
+    if (bytes === 0) {
+      encoding = encodingOf(buffer.subarray(0, bytesRead));
+      decoder = new TextDecoder(encoding);
+    }
+    bytes += bytesRead;
+    if (bytes > mostBytes) return noticeOf({ kind: "tooLarge", bytes });
+    text += decoder.decode(buffer.subarray(0, bytesRead), { stream: true });
+  }
+  const notice: Notice | null = encoding === "utf-8" ? null : { kind: "utf16" };
+  return { kind: "text", text: text + decoder.decode(), modified, notice };
+}
+
+function noticeAbout(found: Stats): Notice | null {
+  if (found.isSymbolicLink()) return { kind: "notAFile", what: "symbolicLink" };
+  if (found.isDirectory()) return { kind: "notAFile", what: "folder" };
+  if (!found.isFile()) return { kind: "notAFile", what: "special" };
+  return found.size > mostBytes ? { kind: "tooLarge", bytes: found.size } : null;
+}
+
+function noticeOf(notice: Notice): LabFile {
+  return { kind: "notice", notice };
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && "code" in error ? String(error.code) : "unknown error";
+}

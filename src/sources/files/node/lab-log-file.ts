@@ -1,0 +1,240 @@
+import { lstat, open, type FileHandle } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { createGunzip } from "node:zlib";
+import { encodingOf } from "../../../cluster/index.ts";
+import type { LineForm } from "../dialects/line-form.ts";
+import { readStatement, tellingWords, unreadProgram } from "../dialects/read-line.ts";
+import { namesUniqueNodes } from "../dialects/apart.ts";
+import type { PlacedStatement, LabLog } from "../dialects/document.ts";
+import { isNewestPart, openFlags, otherLogsIn } from "./lab-files.ts";
+import type { Notice } from "./notice.ts";
+
+/** The file is read in pieces of this size, so that it never fills the memory. */
+const pieceBytes = 1024 * 1024;
+
+/** At most this many statements are kept. They take about 500 MB. */
+export const mostStatements = 2_000_000;
+
+/** A log about Raft has at least this many statements. A single one may be there by chance. */
+export const fewestStatements = 2;
+
+/** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
+export interface ReadLog {
+  readonly document: LabLog;
+  readonly notice: Notice | null;
+}
+
+/**
+ * Reads a log of any size in pieces, and keeps only its statements about Raft. Returns null if it has too few
+ * of them, or if the file cannot be read. The log may be compressed with gzip.
+ */
+export async function readLabLog(
+  path: string,
+  forms: readonly LineForm[] = [],
+): Promise<ReadLog | null> {
+  return withFile(path, (file) => readPieces(piecesOf(file), basename(path), forms));
+}
+
+/** Opens a file for `use`. Returns null if the file cannot be opened, or is a link, a folder or a device. */
+export async function withFile<T>(
+  path: string,
+  use: (file: FileHandle) => Promise<T>,
+): Promise<T | null> {
+  const found = await lstat(path).catch(() => null);
+  if (found?.isFile() !== true) return null;
+  const file = await open(path, openFlags).catch(() => null);
+  if (file === null) return null;
+  try {
+    return await use(file);
+  } finally {
+    await file.close();
+  }
+}
+
+/**
+ * Reads the logs of other programs in a folder. Older parts of a log, such as `etcd.log.1` or `etcd.log.2.gz`,
+ * count only if their nodes have addresses or ids: the `S1` of an older run is another node.
+ */
+export async function* readOtherLogs(
+  folder: string,
+  forms: readonly LineForm[],
+): AsyncGenerator<ReadLog> {
+  for (const name of await otherLogsIn(folder)) {
+    const found = await readLabLog(join(folder, name), forms);
+    if (found !== null && (isNewestPart(name) || namesUniqueNodes(found.document))) yield found;
+  }
+}
+
+/** What was found in the first pieces of a log. */
+export interface ReadSoFar {
+  readonly statements: readonly PlacedStatement[];
+  /** The name of the program, if its log cannot be read. */
+  readonly unread: string | null;
+}
+
+/**
+ * Reads a log that comes in pieces, such as the output of another program. `goesOn` is asked after each piece.
+ * If it says no, the rest is not read.
+ */
+export async function readPieces(
+  pieces: AsyncIterable<Uint8Array>,
+  name: string,
+  forms: readonly LineForm[],
+  goesOn?: (found: ReadSoFar) => Promise<boolean>,
+): Promise<ReadLog | null> {
+  const reading = new Reading(forms);
+  let rest = "";
+  /** Reads UTF-16; undefined for UTF-8, and before the first piece. */
+  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let isFirst = true;
+  let isTorn = false;
+  try {
+    for await (const bytes of pieces) {
+      const encoding = isFirst ? encodingOf(bytes) : "utf-8";
+      if (encoding !== "utf-8") decoder = new TextDecoder(encoding);
+      const start = isFirst && bytes[0] === 0xef && bytes[1] === 0xbb ? 3 : 0;
+      isFirst = false;
+      const utf8 = decoder === undefined ? bytes : decoder.decode(bytes, { stream: true });
+      // Latin-1 makes one character of each byte, which is fast. Only lines about Raft are decoded as UTF-8.
+      const text = rest + latin1Of(utf8, start);
+      const end = text.lastIndexOf("\n") + 1;
+      if (end > 0) reading.take(text, end);
+      rest = text.slice(end);
+      // No line about Raft is this long. It is dropped, so that it does not fill the memory.
+      if (rest.length > pieceBytes) rest = "";
+      if (reading.isFull || (await goesOn?.(reading)) === false) break;
+    }
+  } catch (error) {
+    // A compressed log that is still being written, or was copied in part, ends in the middle.
+    if (!isUnexpectedEnd(error)) return null;
+    isTorn = true;
+  }
+  const read = reading.result(`${rest}\n`, name);
+  if (read === null || read.notice !== null) return read;
+  if (isTorn) return { ...read, notice: { kind: "torn" } };
+  return decoder === undefined ? read : { ...read, notice: { kind: "utf16" } };
+}
+
+function latin1Of(text: Uint8Array | string, start: number): string {
+  const bytes = typeof text === "string" ? Buffer.from(text) : text;
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1", start);
+}
+
+/** The text of a file up to the byte `end`. A file that was compressed with gzip is read to its end. */
+export async function* piecesOf(
+  file: FileHandle,
+  size = pieceBytes,
+  end = Number.POSITIVE_INFINITY,
+): AsyncGenerator<Uint8Array> {
+  const mark = Buffer.alloc(2);
+  await file.read(mark, 0, 2, 0);
+  if (mark[0] === 0x1f && mark[1] === 0x8b) {
+    const packed = file.createReadStream({ start: 0, autoClose: false });
+    yield* packed.pipe(createGunzip({ chunkSize: size }));
+    return;
+  }
+  const piece = Buffer.allocUnsafe(size);
+  for (let bytes = 0; bytes < end;) {
+    const { bytesRead } = await file.read(piece, 0, Math.min(size, end - bytes), bytes);
+    if (bytesRead === 0) return;
+    bytes += bytesRead;
+    yield piece.subarray(0, bytesRead);
+  }
+}
+
+function isUnexpectedEnd(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "Z_BUF_ERROR";
+}
+
+class Reading implements ReadSoFar {
+  readonly statements: PlacedStatement[] = [];
+  unread: string | null = null;
+  readonly #forms: readonly LineForm[];
+  /** For each form, a text that all its lines contain, in Latin-1: one character for each byte. */
+  readonly #marks: readonly string[];
+  #line = 0;
+
+  constructor(forms: readonly LineForm[]) {
+    this.#forms = forms;
+    this.#marks = forms.map(({ template: { mark } }) => Buffer.from(mark).toString("latin1"));
+  }
+
+  get isFull(): boolean {
+    return this.statements.length >= mostStatements;
+  }
+
+  /** Reads the text up to `end`, which must be the end of a line. */
+  take(text: string, end: number): void {
+    let from = 0;
+    const next = placesIn(text, this.#marks);
+    for (let found = next(0); found !== -1 && found < end && !this.isFull;) {
+      const start = text.lastIndexOf("\n", found) + 1;
+      const newline = text.indexOf("\n", found);
+      this.#line += newlinesIn(text, from, start);
+      from = start;
+      this.#read(text, start, newline === -1 ? end : newline);
+      found = next(newline === -1 ? end : newline);
+    }
+    this.#line += newlinesIn(text, from, end);
+  }
+
+  /** Reads the last lines. Returns null if there is nothing to judge. */
+  result(text: string, file: string): ReadLog | null {
+    this.take(text, text.length);
+    const { statements, unread, isFull } = this;
+    if (unread === null && statements.length < fewestStatements) return null;
+    const document = {
+      kind: "labLog",
+      file,
+      statements,
+      lines: null,
+      forms: this.#forms,
+      unread,
+    } as const;
+    return { document, notice: isFull ? { kind: "cut", line: this.#line + 1 } : null };
+  }
+
+  #read(text: string, start: number, newline: number): void {
+    const to = text.charCodeAt(newline - 1) === 0x0d ? newline - 1 : newline;
+    // This makes a copy of the line. A slice of the text would keep the whole piece in memory.
+    const decoded = Buffer.from(text.slice(start, to), "latin1").toString("utf8");
+    const statement = readStatement(decoded, 0, decoded.length, this.#forms);
+    if (statement !== null) {
+      this.statements.push({ line: this.#line, length: decoded.length, statement });
+    } else if (this.unread === null && this.statements.length === 0) {
+      this.unread = unreadProgram(decoded);
+    }
+  }
+}
+
+/**
+ * Returns a function that finds the first possible statement after a position, or -1 if there is none. Call
+ * it with growing positions: then each part of the text is searched only once.
+ */
+function placesIn(text: string, marks: readonly string[]): (from: number) => number {
+  const searches = [
+    (from: number) => {
+      tellingWords.lastIndex = from;
+      return tellingWords.exec(text)?.index ?? -1;
+    },
+    ...marks.map((mark) => (from: number) => text.indexOf(mark, from)),
+  ];
+  const next = searches.map(() => -1);
+  return (from) => {
+    for (const [which, search] of searches.entries()) {
+      if ((next[which] ?? 0) >= from) continue;
+      const found = search(from);
+      next[which] = found === -1 ? Infinity : found;
+    }
+    const nearest = Math.min(...next);
+    return nearest === Infinity ? -1 : nearest;
+  };
+}
+
+function newlinesIn(text: string, from: number, to: number): number {
+  let count = 0;
+  for (let at = text.indexOf("\n", from); at !== -1 && at < to; at = text.indexOf("\n", at + 1)) {
+    count++;
+  }
+  return count;
+}

@@ -1,0 +1,74 @@
+import { unreachable } from "../../../raft/index.ts";
+import { counted, listed } from "../shown-text.ts";
+import { visible } from "./texts.ts";
+
+/** The reason why a file of a lab is not read, or a remark about how it is stored. */
+export type Notice =
+  | { readonly kind: "notAFile"; readonly what: "symbolicLink" | "folder" | "special" }
+  | { readonly kind: "tooLarge"; readonly bytes: number }
+  /** `error` is the system's error code, such as `EACCES`. */
+  | { readonly kind: "unreadable"; readonly error: string }
+  /** The folder has more than `limit` files. Only the first ones are read, and this one is not. */
+  | { readonly kind: "tooMany"; readonly limit: number }
+  /** This file is a copy of `instead`, which is read in its place. */
+  | { readonly kind: "copy"; readonly instead: string }
+  | { readonly kind: "utf16" }
+  /** The file is compressed, and its end is missing. */
+  | { readonly kind: "torn" }
+  /** The log has too many statements. The lines after this one were not read. */
+  | { readonly kind: "cut"; readonly line: number }
+  /** These logs of the folder are too long for the editor. `unseen` files were not even looked at. */
+  | { readonly kind: "notCompared"; readonly logs: readonly string[]; readonly unseen: number };
+
+/** The code that the editor shows beside each notice, as it shows the code of a problem. */
+export const noticeCodes: Readonly<Record<Notice["kind"], string>> = {
+  notAFile: "not-a-file",
+  tooLarge: "too-large",
+  unreadable: "unreadable",
+  tooMany: "too-many-files",
+  copy: "copy",
+  utf16: "utf-16",
+  torn: "torn-file",
+  cut: "long-log",
+  notCompared: "not-compared",
+};
+
+/** The text that the user reads. */
+export function noticeText(notice: Notice): string {
+  switch (notice.kind) {
+    case "notAFile":
+      if (notice.what === "symbolicLink") {
+        return 'This is a symbolic link, so it is not read and not compared with the other nodes. In a terminal, "raft-lab check FILE" follows a link.';
+      }
+      return `This is ${whats[notice.what]}, not a file, so it is not read and not compared with the other nodes.`;
+    case "tooLarge": {
+      const megabytes = Math.ceil(notice.bytes / 1e6);
+      return `This file has ${megabytes} MB. Files over 50 MB are not read, so it is not compared with the other nodes.`;
+    }
+    case "unreadable":
+      return `This file cannot be read (${notice.error}), so it is not compared with the other nodes.`;
+    case "tooMany":
+      return `This folder has very many files of nodes. Only the first ${notice.limit} are read; this one is not.`;
+    case "copy":
+      return `By its name this file is a copy of ${visible(notice.instead)}. Only that one is read. To have this one read, move the other out of the folder.`;
+    case "utf16":
+      return "This file is in UTF-16, as Windows PowerShell writes it. It was read, but raftos and many other programs read UTF-8 only.";
+    case "torn":
+      return "This compressed file is not whole. It was read up to the place where it breaks off.";
+    case "cut":
+      return `This log has too many lines about Raft. Only its lines up to ${notice.line} were read and judged.`;
+    case "notCompared": {
+      const { logs, unseen } = notice;
+      const others = unseen === 0 ? [] : [counted(unseen, "file", "files")];
+      const names = listed([...logs.map((each) => visible(each)), ...others]);
+      return `This log is not compared with ${names}. The editor reads up to 400 files of a folder, each up to 50 MB, and together up to 200 MB or 500,000 lines about Raft. In a terminal, "raft-lab check FOLDER" compares all.`;
+    }
+    default:
+      return unreachable(notice);
+  }
+}
+
+const whats: Readonly<Record<"folder" | "special", string>> = {
+  folder: "a folder",
+  special: "a pipe or a device",
+};

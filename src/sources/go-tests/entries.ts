@@ -1,0 +1,111 @@
+import type { Entry, LogIndex } from "../../raft/index.ts";
+import { fieldOf, isFields, numberOf } from "./figure-names.ts";
+import type { GobValue } from "./gob.ts";
+
+/** An entry of a student's log. */
+export interface StudentEntry {
+  readonly entry: Entry;
+  /** The index that the student stores in the entry, if any. */
+  readonly index: LogIndex | undefined;
+}
+
+interface List {
+  readonly values: readonly GobValue[];
+  readonly entries: readonly StudentEntry[];
+}
+
+/** Longer commands are cut. Some tests send commands of thousands of characters. */
+const longestCommand = 80;
+
+/** The entries of one test. An entry that is sent or saved again is the same object as before. */
+export class Entries {
+  readonly #byText = new Map<string, Entry>();
+  readonly #lists = new Map<string, List>();
+  /**
+   * The last entry that `place` got for each index. Nodes send most entries again and again, and `place`
+   * skips the repeated ones.
+   */
+  readonly #newest: Entry[] = [];
+  /** The index of each entry in AppendEntries; null if the same entry had several. */
+  readonly #places = new Map<Entry, LogIndex | null>();
+  /** The index that the student stores in each entry; null if the same entry had several. */
+  readonly #noted = new Map<Entry, LogIndex | null>();
+  /**
+   * True once we see that the student's stored indexes are not the indexes in the log. Some students do not
+   * count the empty entry with which a leader begins its term.
+   */
+  #isOwnCount = false;
+
+  /**
+   * Turns a list of values into log entries; undefined if the list is not a log.
+   *
+   * `stream` names the series to which the list belongs, such as the logs that one node saves. Most values
+   * are the same objects as in the previous list of the series, and need not be read again.
+   */
+  list(value: GobValue | undefined, stream: string): readonly StudentEntry[] | undefined {
+    if (!Array.isArray(value)) return undefined;
+    const values: readonly GobValue[] = value;
+    const before = this.#lists.get(stream);
+    const entries: StudentEntry[] = [];
+    for (const [at, each] of values.entries()) {
+      const known = before?.values[at] === each ? before.entries[at] : undefined;
+      const entry = known ?? (isFields(each) ? this.#entryOf(each) : undefined);
+      if (entry === undefined) return undefined;
+      entries.push(entry);
+    }
+    // A heartbeat has no entries. So we keep the last list that had some, and compare the next
+    // list with it.
+    if (values.length > 0) this.#lists.set(stream, { values, entries });
+    return entries;
+  }
+
+  place(entry: Entry, index: LogIndex): void {
+    if (this.#newest[index] === entry) return;
+    this.#newest[index] = entry;
+    const noted = this.#noted.get(entry) ?? index;
+    if (noted !== index) this.#isOwnCount = true;
+    const known = this.#places.get(entry);
+    if (known === undefined) this.#places.set(entry, index);
+    else if (known !== index) this.#places.set(entry, null);
+  }
+
+  /**
+   * The index of the entry in the log. We use the index that the student stores in the entry, if we can
+   * trust it. Otherwise we use the index from AppendEntries; undefined if that is not known for certain.
+   */
+  placeOf({ entry, index = 0 }: StudentEntry): LogIndex | undefined {
+    if (index > 0 && !this.#isOwnCount) return index;
+    return this.#places.get(entry) ?? undefined;
+  }
+
+  #entryOf(fields: { readonly [name: string]: GobValue }): StudentEntry | undefined {
+    const term = numberOf(fields, "term");
+    if (term === undefined) return undefined;
+    const command = fieldOf(fields, "command") ?? null;
+    const index = numberOf(fields, "index");
+    const entry = this.#once(Math.max(term, 0), command);
+    if (index !== undefined && index > 0) {
+      const noted = this.#noted.get(entry) ?? index;
+      this.#noted.set(entry, this.#noted.get(entry) === null || noted !== index ? null : index);
+    }
+    return { entry, index };
+  }
+
+  #once(term: number, command: GobValue): Entry {
+    const text = command === null ? "" : commandText(command);
+    const key = `${term} ${command === null} ${text}`;
+    let entry = this.#byText.get(key);
+    if (entry === undefined) {
+      entry = command === null ? { kind: "noOp", term } : { kind: "command", term, command: text };
+      this.#byText.set(key, entry);
+    }
+    return entry;
+  }
+}
+
+export function commandText(command: GobValue): string {
+  const text = typeof command === "string" ? command : JSON.stringify(command);
+  return text.length <= longestCommand
+    ? text
+    : `${text.slice(0, longestCommand)}… (${text.length} characters)`;
+}

@@ -1,0 +1,98 @@
+import {
+  unreachable,
+  simpleConfiguration,
+  type AppendOutcome,
+  type Message,
+  type NodeId,
+} from "../../raft/index.ts";
+import type { Call, NodeNumber } from "./calls.ts";
+import type { Fields } from "./figure-names.ts";
+import type { GobValue } from "./gob.ts";
+
+/** Turns the request into a message of the paper. A value that the student does not send becomes 0. */
+export function requestMessage(call: Call, members: readonly NodeId[]): Message {
+  const { request } = call;
+  const envelope = { from: idOf(call.from), to: idOf(call.to), term: count(request.term) };
+  switch (request.kind) {
+    case "RequestVote":
+    case "PreVote": {
+      const [lastLogIndex, lastLogTerm] = [count(request.lastLogIndex), count(request.lastLogTerm)];
+      return { kind: request.kind, ...envelope, lastLogIndex, lastLogTerm };
+    }
+    case "AppendEntries":
+      return {
+        kind: "AppendEntries",
+        ...envelope,
+        prevLogIndex: count(request.prevLogIndex),
+        prevLogTerm: count(request.prevLogTerm),
+        entries: request.entries,
+        leaderCommit: count(request.leaderCommit),
+      };
+    case "InstallSnapshot":
+      return {
+        kind: "InstallSnapshot",
+        ...envelope,
+        lastIncludedIndex: count(request.lastIncludedIndex),
+        lastIncludedTerm: count(request.lastIncludedTerm),
+        configuration: simpleConfiguration(members),
+        offset: 0,
+        data: "",
+        done: true,
+      };
+    default:
+      return unreachable(request);
+  }
+}
+
+export function replyMessage({ from, to, request, reply }: Call): Message {
+  const envelope = { from: idOf(to), to: idOf(from), term: count(reply?.term) };
+  const isGranted = reply?.isGranted === true;
+  switch (request.kind) {
+    case "RequestVote":
+      return { kind: "RequestVoteReply", ...envelope, voteGranted: isGranted };
+    case "PreVote":
+      return { kind: "PreVoteReply", ...envelope, voteGranted: isGranted };
+    case "AppendEntries": {
+      const prevLogIndex = count(request.prevLogIndex);
+      // Each student reports the place of the conflict in another way, so we always give prevLogIndex.
+      const refusal = { prevLogIndex, conflictTerm: null, conflictIndex: prevLogIndex };
+      const matchIndex = prevLogIndex + request.entries.length;
+      const outcome: AppendOutcome = isGranted
+        ? { success: true, matchIndex }
+        : { success: false, ...refusal };
+      return { kind: "AppendEntriesReply", ...envelope, outcome };
+    }
+    case "InstallSnapshot": {
+      const lastIncludedIndex = count(request.lastIncludedIndex);
+      const outcome = { kind: "installed" } as const;
+      return { kind: "InstallSnapshotReply", ...envelope, lastIncludedIndex, outcome };
+    }
+    default:
+      return unreachable(request);
+  }
+}
+
+export function idOf(node: NodeNumber): NodeId {
+  return `n${node}`;
+}
+
+/** Some students use -1 before the first entry, where the paper has 0. */
+function count(value: number | undefined): number {
+  return Math.max(value ?? 0, 0);
+}
+
+/** In characters. Longer values are cut. */
+const longestText = 60;
+
+/** The student's field names, each with its value as a short text. */
+export function shortFields(fields: Fields): readonly (readonly [name: string, value: string])[] {
+  return Object.entries(fields).map(([name, value]) => [name, shortText(value)]);
+}
+
+function shortText(value: GobValue): string {
+  if (Array.isArray(value) && value.length > 0) {
+    return value.length === 1 ? "1 element" : `${value.length} elements`;
+  }
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  return text.length <= longestText ? text : `${text.slice(0, longestText)}…`;
+}

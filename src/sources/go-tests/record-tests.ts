@@ -1,0 +1,114 @@
+import { mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TraceEvent } from "../../trace/index.ts";
+import type { Builds } from "./builds.ts";
+import { followFile } from "./follow-file.ts";
+import { findLab } from "./lab.ts";
+import type { RecordedFinding, RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
+import { RecordingReader } from "./recording-reader.ts";
+import { recordingName, runTests } from "./run-tests.ts";
+import { runProgram } from "./test-program.ts";
+import { TesterOutput } from "./tester-output.ts";
+
+/** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
+const largestRecording = 1024 * 1024 * 1024;
+
+/**
+ * Runs tests of the lab with `go test`, and records what happens in them. It writes only to a temporary
+ * folder, which it removes at the end. The student's folder does not change.
+ *
+ * Tests that run again and again start sooner with `builds`, which keeps what Go has built.
+ */
+export async function recordTests(options: RecordOptions, builds?: Builds): Promise<RecordedTests> {
+  const lab = await findLab(options.folder);
+  if (lab === undefined) throw new Error(`${options.folder} holds no tests of the Raft lab`);
+  const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-record-")));
+  try {
+    const program = await builds?.programFor(lab, options);
+    const recording = join(folder, recordingName);
+    await writeFile(recording, "");
+    const output = new TesterOutput();
+    const tests = new TestList();
+    const findings: RecordedFinding[] = [];
+    const reader = new RecordingReader({
+      onEvent: (event) => {
+        tests.take(event);
+        options.onEvent?.(event);
+      },
+      onFinding: (finding) => {
+        findings.push(finding);
+        options.onFinding?.(finding);
+      },
+      verdictOf: (test) => output.verdictOf(test),
+    });
+    let isOver = false;
+    // If we cannot read the recording, we stop the tests, because nobody can use their result.
+    const stopping = new AbortController();
+    const signals = [stopping.signal, ...(options.signal === undefined ? [] : [options.signal])];
+    const environment = {
+      ...options.environment,
+      RAFTLAB_RECORDING: recording,
+      RAFTLAB_LIMIT: String(options.largestRecording ?? largestRecording),
+    };
+    const onOutput = (text: string) => {
+      output.add(text);
+      options.onOutput?.(text);
+    };
+    const signal = AbortSignal.any(signals);
+    const order = { go: options.go, environment, signal, onOutput };
+    const running =
+      program === undefined
+        ? runTests(lab, folder, options, order)
+        : runProgram(program, lab, folder, order);
+    const run = running.finally(() => {
+      isOver = true;
+    });
+    const reading = followFile(
+      recording,
+      () => isOver,
+      (piece) => reader.take(piece),
+      () => reader.flush(),
+    ).finally(() => stopping.abort());
+    // Wait for both, even if one of them fails: after this, the folder is removed.
+    await Promise.allSettled([run, reading]);
+    const { exitCode, missing } = await run;
+    await reading;
+    reader.end(exitCode === null || exitCode === 0 ? null : output.lastWords);
+    return {
+      exitCode,
+      tests: tests.list(output.failed),
+      messages: reader.messages,
+      missing: [...missing, ...reader.missing],
+      findings,
+    };
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** The tests in the trace, and how each one ended. */
+class TestList {
+  readonly #tests: { name: string; outcome: RecordedTest["outcome"]; from: number; to: number }[] =
+    [];
+
+  take(event: TraceEvent): void {
+    const last = this.#tests.at(-1);
+    if (last?.outcome === "unfinished") last.to = event.time;
+    if (event.kind === "testBegan") {
+      const { name, time } = event;
+      this.#tests.push({ name, outcome: "unfinished", from: time, to: time });
+    }
+    if (event.kind === "testEnded" && last !== undefined) last.outcome = event.outcome;
+  }
+
+  /**
+   * The tests with their outcomes. A test counts as failed if Go says so, because Go may find a data race
+   * only after the test has ended.
+   */
+  list(failed: ReadonlySet<string>): readonly RecordedTest[] {
+    return this.#tests.map(({ name, outcome, from, to }) => {
+      return { name, outcome: failed.has(name) ? "failed" : outcome, millis: to - from };
+    });
+  }
+}

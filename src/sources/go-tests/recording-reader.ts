@@ -1,0 +1,136 @@
+import type { Millis } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import type { Fact } from "./facts.ts";
+import { Interpreter } from "./interpreter.ts";
+import type { RecordedFinding } from "./recording.ts";
+import { RecordDecoder, type RawRecord } from "./records.ts";
+import { Rulebook } from "./rules/rulebook.ts";
+import { TraceWriter } from "./trace-writer.ts";
+
+export interface ReaderOptions {
+  readonly onEvent: (event: TraceEvent) => void;
+  readonly onFinding: (finding: RecordedFinding) => void;
+  /** What the tester printed about a failed test; undefined if it has not printed it yet. */
+  readonly verdictOf: (test: string) => string | undefined;
+}
+
+/**
+ * The trace event of a sent message must say when the message arrives, but the recording shows the arrival
+ * only later. So we hold each fact back until the recording is this much further. The tester's network
+ * delays a request by less than that.
+ */
+const lookahead: Millis = 40;
+
+/** Reads a recording piece by piece while the tests write it, and reports events and findings at once. */
+export class RecordingReader {
+  readonly #options: ReaderOptions;
+  readonly #decoder = new RecordDecoder();
+  readonly #interpreter = new Interpreter();
+  readonly #writer: TraceWriter;
+  readonly #rules: Rulebook;
+  /** The test that is running. */
+  #test: string | null = null;
+  #isDamaged = false;
+  #waiting: Fact[] = [];
+  /** How many of the facts in `#waiting` have been passed on. */
+  #told = 0;
+
+  constructor(options: ReaderOptions) {
+    this.#options = options;
+    this.#writer = new TraceWriter(options.onEvent, () => this.#interpreter.entries);
+    this.#rules = new Rulebook(options.onFinding, (node) => this.#writer.logOf(node));
+  }
+
+  get messages(): number {
+    return this.#interpreter.messages;
+  }
+
+  /** What we could not understand in the recording, as sentences for the user. */
+  get missing(): readonly string[] {
+    const damage = "The recording is damaged, perhaps by a full disk. The rest is not shown.";
+    return [...this.#interpreter.missing, ...(this.#isDamaged ? [damage] : [])];
+  }
+
+  /** Yields after each record, so that the caller can pause. */
+  *take(piece: Buffer): Generator<void, void> {
+    for (const record of this.#recordsIn(piece)) {
+      for (const fact of this.#interpreter.take(record)) this.#waiting.push(fact);
+      const newest = this.#waiting.at(-1)?.time ?? 0;
+      this.#tell(newest - lookahead);
+      yield;
+    }
+  }
+
+  /**
+   * After a damaged record, the rest of the recording cannot be read. The test goes on, and its result is
+   * still reported.
+   */
+  *#recordsIn(piece: Buffer): Generator<RawRecord, void> {
+    if (this.#isDamaged) return;
+    const records = this.#decoder.take(piece);
+    for (;;) {
+      let next;
+      try {
+        next = records.next();
+      } catch {
+        this.#isDamaged = true;
+        return;
+      }
+      if (next.done === true) return;
+      yield next.value;
+    }
+  }
+
+  /**
+   * Passes on all facts that wait, with as much as we know so far. Called when no record has come
+   * for a while.
+   */
+  flush(): void {
+    this.#tell(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Called when the tests are over. If `go test` has failed, `words` is the last thing that the program
+   * printed, and a test that has not ended counts as failed. Otherwise `words` is null.
+   */
+  end(words: string | null): void {
+    this.#tell(Number.POSITIVE_INFINITY, true);
+    if (words === null || this.#test === null) return;
+    const time = this.#writer.last?.time ?? 0;
+    this.#take({ kind: "testEnded", time, name: this.#test, hasFailed: true, text: words });
+  }
+
+  #take(fact: Fact): void {
+    if (fact.kind === "testBegan") this.#test = fact.name;
+    if (fact.kind === "testEnded") this.#test = null;
+    this.#writer.take(fact);
+    const event = eventOf(fact) ?? this.#writer.last;
+    if (event !== undefined) this.#rules.take(fact, event);
+  }
+
+  #tell(until: Millis, isEnd = false): void {
+    for (; this.#told < this.#waiting.length; this.#told++) {
+      const fact = this.#waiting[this.#told];
+      if (fact === undefined || fact.time > until) break;
+      const hasFailed = fact.kind === "testEnded" && fact.hasFailed;
+      const text = hasFailed ? this.#options.verdictOf(fact.name) : "";
+      // The tester prints the reason a moment after the test has ended.
+      if (text === undefined && !isEnd) break;
+      this.#take(fact.kind === "testEnded" ? { ...fact, text: text ?? "" } : fact);
+    }
+    if (this.#told < mostTold && this.#told < this.#waiting.length) return;
+    this.#waiting = this.#waiting.slice(this.#told);
+    this.#told = 0;
+  }
+}
+
+/**
+ * Facts that were passed on are removed only from time to time, because each removal copies all facts
+ * that still wait.
+ */
+const mostTold = 1024;
+
+function eventOf(fact: Fact): TraceEvent | undefined {
+  if (fact.kind === "called") return fact.call.requestEvent;
+  return fact.kind === "answered" ? fact.call.replyEvent : undefined;
+}

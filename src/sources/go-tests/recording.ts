@@ -1,0 +1,59 @@
+import type { Finding } from "../../rules/checks/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+
+export interface RecordOptions {
+  /** The folder of the package that holds the tests, such as …/src/raft. */
+  readonly folder: string;
+  /** Which tests to run, as for `go test -run`. */
+  readonly run: string;
+  readonly isRace?: boolean;
+  /** The path of the program `go`. */
+  readonly go: string;
+  /** Environment variables for the tests, in addition to those of this process. */
+  readonly environment?: Readonly<Record<string, string>>;
+  /**
+   * The largest size of the recording in bytes; a gigabyte by default. After that, the tests
+   * go on unrecorded.
+   */
+  readonly largestRecording?: number;
+  readonly signal?: AbortSignal;
+  /** Gets everything that the tests print, as soon as they print it. */
+  readonly onOutput?: (text: string) => void;
+  /** Gets each event of the trace while the tests run. */
+  readonly onEvent?: (event: TraceEvent) => void;
+  readonly onFinding?: (finding: RecordedFinding) => void;
+}
+
+/** A rule of Raft that the nodes break in a recording, or the explanation of a failed test. */
+export interface RecordedFinding extends Finding {
+  /** True if the finding is likely, but not certain. */
+  readonly isHint: boolean;
+  /** The section of the paper, such as §5.2. */
+  readonly section: string;
+  /**
+   * The student's name for the call that the finding is about, such as `RequestVote`; null if the finding
+   * is not about a call.
+   */
+  readonly method: string | null;
+}
+
+export interface RecordedTest {
+  readonly name: string;
+  readonly outcome: "passed" | "failed" | "unfinished";
+  readonly millis: number;
+}
+
+/** Whether a test failed or a rule was broken. If a rule is broken, a test passes only by luck. */
+export function isWrong({ exitCode, findings }: RecordedTests): boolean {
+  return exitCode !== 0 || findings.some(({ isHint }) => !isHint);
+}
+
+export interface RecordedTests {
+  /** The exit code of `go test`; null if it was stopped. */
+  readonly exitCode: number | null;
+  readonly tests: readonly RecordedTest[];
+  readonly messages: number;
+  /** Says what the recording lacks and why, in one sentence for each thing. */
+  readonly missing: readonly string[];
+  readonly findings: readonly RecordedFinding[];
+}

@@ -1,0 +1,212 @@
+import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import type { Call, NodeNumber } from "../calls.ts";
+import {
+  callIn,
+  counted,
+  lastIndexOf,
+  lastTermOf,
+  type CallOf,
+  type RecordedRule,
+  type Watched,
+} from "./rule.ts";
+
+// The complaints of the tester are not rules of Raft. The checks in this file explain their cause.
+
+/** If the tester complains that the nodes did not agree on a command, says how far the command got. */
+export const commandIsAgreedOn: RecordedRule = {
+  id: "command-is-agreed-on",
+  section: "§5.3",
+  watch(cluster) {
+    const applied = new Map<string, Set<NodeNumber>>();
+    let last: Call | undefined;
+    return (fact, found) => {
+      last = callIn(fact, "called", "AppendEntries") ?? last;
+      if (fact.kind === "applied") {
+        const nodes = applied.get(fact.command) ?? new Set<NodeNumber>();
+        applied.set(fact.command, nodes.add(fact.node));
+      }
+      if (fact.kind !== "testEnded") return;
+      const command = commandIn(fact.text);
+      if (command === undefined) return;
+      const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
+      found({ about: command, text, call: last ?? null, isHint: true });
+    };
+  },
+};
+
+function whereItStopped(
+  command: string,
+  cluster: Watched,
+  applied: readonly NodeNumber[],
+  last: Call | undefined,
+): string {
+  const places = Array.from({ length: cluster.members }, (_, node) => {
+    return { node, index: indexOf(command, node, cluster) };
+  });
+  const holders = places.filter(({ index }) => index !== undefined).map(({ node }) => node);
+  const index = places.find((place) => place.index !== undefined)?.index;
+  const leader =
+    last === undefined
+      ? "no node has led"
+      : `the last leader was node ${last.from}, in term ${last.request.term}`;
+  if (index === undefined) return `no log holds the command ${command}; ${leader}`;
+  const place = `the command ${command} is entry ${index} on ${nodesText(holders)}`;
+  const needed = majorityOf(cluster.members);
+  if (applied.length > 0) return `${place}, but only ${nodesText(applied)} applied it; ${leader}`;
+  if (holders.length >= needed)
+    return `${place}, which are a majority, but no node applied it; ${leader}`;
+  return `${place} only, but ${needed} of ${cluster.members} nodes must hold it; ${leader}`;
+}
+
+function indexOf(command: string, node: NodeNumber, cluster: Watched): LogIndex | undefined {
+  const log = cluster.logOf(node);
+  for (let index = log?.lastIndex ?? 0; index > 0; index--) {
+    const entry = log?.entryAt(index);
+    if (entry === undefined) return undefined;
+    if (entry.kind === "command" && entry.command === command) return index;
+  }
+  return undefined;
+}
+
+function nodesText(nodes: readonly NodeNumber[]): string {
+  if (nodes.length === 1) return `node ${nodes[0]}`;
+  return `nodes ${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`;
+}
+
+/** So many elections in a row are not split by chance. */
+const leastSplit = 4;
+
+/**
+ * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
+ * since then had several candidates. The election timeouts of the nodes are then too similar.
+ */
+export const electionsAreApart: RecordedRule = {
+  id: "elections-are-apart",
+  section: "§5.2",
+  watch() {
+    /** The candidates of each term since a node last led. A node that is cut off is none. */
+    const candidates = new Map<Term, Set<NodeNumber>>();
+    let last: Call | undefined;
+    return (fact, found) => {
+      const asked = callIn(fact, "arrived", "RequestVote");
+      if (asked !== undefined) {
+        const { from, request } = asked;
+        candidates.set(request.term, (candidates.get(request.term) ?? new Set()).add(from));
+        last = asked;
+      }
+      const led = callIn(fact, "called", "AppendEntries");
+      if (led !== undefined) {
+        for (const term of candidates.keys()) {
+          if (term <= led.request.term) candidates.delete(term);
+        }
+      }
+      if (fact.kind !== "testEnded" || !isWithoutLeader(fact.text) || last === undefined) return;
+      const split = [...candidates.values()].filter(({ size }) => size > 1).length;
+      if (split < leastSplit || split <= candidates.size / 2) return;
+      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
+      found({ about: "", text, call: last, at: last.requestEvent, isHint: true });
+    };
+  },
+};
+
+/**
+ * If the tester complains that no node leads, or that nothing was agreed on, looks for a vote that was
+ * refused without a reason since a node last led.
+ */
+export const refusalHasReason: RecordedRule = {
+  id: "refusal-has-reason",
+  section: "§5.2",
+  watch(cluster) {
+    /** The terms in which a node stood for election or voted. */
+    const used = new Set<string>();
+    /** The last answer of each node, if it was a refusal that neither its term nor its log explains. */
+    const refusals = new Map<NodeNumber, CallOf<"RequestVote">>();
+    return (fact, found) => {
+      const asked = callIn(fact, "called", "RequestVote");
+      if (asked !== undefined) used.add(`${asked.from} ${asked.request.term}`);
+      const answered = callIn(fact, "answered", "RequestVote");
+      if (answered !== undefined) {
+        const { to, request, reply } = answered;
+        refusals.delete(to);
+        if (reply?.isGranted === true) used.add(`${to} ${request.term}`);
+        else if (isFreeToVote(answered, cluster)) refusals.set(to, answered);
+      }
+      const led = callIn(fact, "called", "AppendEntries");
+      if (led !== undefined) {
+        for (const [node, { request }] of refusals) {
+          if (request.term <= led.request.term) refusals.delete(node);
+        }
+      }
+      if (fact.kind !== "testEnded" || !isWithoutLeader(fact.text)) return;
+      const call = [...refusals.values()]
+        .filter(({ to, request }) => !used.has(`${to} ${request.term}`))
+        .toSorted((one, other) => one.request.term - other.request.term)
+        .at(-1);
+      if (call === undefined) return;
+      const { from, to, request } = call;
+      const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer`;
+      const { requestEvent, replyEvent } = call;
+      found({ about: "", text, call, at: replyEvent, because: [requestEvent], isHint: true });
+    };
+  },
+};
+
+function isWithoutLeader(complaint: string): boolean {
+  return /expected one leader|failed to reach agreement/.test(complaint);
+}
+
+/** Whether neither the term nor the log of the receiver speaks against its vote. */
+function isFreeToVote(call: CallOf<"RequestVote">, cluster: Watched): boolean {
+  const { to, request, reply } = call;
+  const { term, lastLogIndex, lastLogTerm } = request;
+  // A node that was killed replies with an empty message, so its term is 0.
+  if (reply?.isGranted !== false || reply.term === undefined || reply.term === 0) return false;
+  if (reply.term > term || cluster.termBefore(call) > term) return false;
+  if (lastLogIndex === undefined || lastLogTerm === undefined) return false;
+  const isCovered = (index: LogIndex, ofTerm: Term): boolean => {
+    return lastLogTerm > ofTerm || (lastLogTerm === ofTerm && lastLogIndex >= index);
+  };
+  const states = cluster.statesDuring(call);
+  if (states.length > 0) {
+    return states.every(({ placed }) => {
+      return placed !== undefined && isCovered(lastIndexOf(placed), lastTermOf(placed));
+    });
+  }
+  const log = cluster.logOf(to);
+  const last = log?.lastIndex ?? 0;
+  return isCovered(last, log?.entryAt(last)?.term ?? 0);
+}
+
+/** If the tester complains about too many RPCs, says which node sent the most, and which calls. */
+export const messagesAreFew: RecordedRule = {
+  id: "messages-are-few",
+  section: "§5.2",
+  watch() {
+    const sent = new Map<string, { readonly call: Call; count: number; empty: number }>();
+    return (fact, found) => {
+      if (fact.kind === "called") {
+        const { call } = fact;
+        const about = `${call.from} ${call.method}`;
+        const before = sent.get(about) ?? { call, count: 0, empty: 0 };
+        before.count++;
+        if (call.request.kind === "AppendEntries" && call.request.entries.length === 0)
+          before.empty++;
+        sent.set(about, before);
+      }
+      if (fact.kind !== "testEnded" || !/too many RPCs/i.test(fact.text)) return;
+      const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
+      if (most === undefined) return;
+      const { call, count, empty } = most;
+      const heartbeats = empty === 0 ? "" : `, ${empty} of them without entries`;
+      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${heartbeats}`;
+      found({ about: "", text, call, isHint: true });
+    };
+  },
+};
+
+/** The command in the complaint `one(COMMAND) failed to reach agreement`. */
+function commandIn(complaint: string): string | undefined {
+  const end = complaint.indexOf(") failed to reach agreement");
+  const begin = complaint.lastIndexOf("one(", end);
+  return end === -1 || begin === -1 ? undefined : complaint.slice(begin + "one(".length, end);
+}

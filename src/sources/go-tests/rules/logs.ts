@@ -1,0 +1,151 @@
+import type { Entry } from "../../../raft/index.ts";
+import type { Call, NodeNumber } from "../calls.ts";
+import type { Fact, PlacedLog } from "../facts.ts";
+import {
+  callIn,
+  lastIndexOf,
+  termIn,
+  type CallOf,
+  type RecordedRule,
+  type Watched,
+} from "./rule.ts";
+
+export const logsMatch: RecordedRule = {
+  id: "logs-match",
+  section: "§5.3",
+  watch() {
+    const known = new Map<string, { readonly entry: Entry; readonly call: Call }>();
+    /** The last entry sent at each index. Most entries are sent again, and need no second check. */
+    const newest: Entry[] = [];
+    return (fact, found) => {
+      const call = callIn(fact, "called", "AppendEntries");
+      if (call === undefined) return;
+      for (const [at, entry] of call.request.entries.entries()) {
+        const index = call.request.prevLogIndex + 1 + at;
+        if (newest[index] === entry) continue;
+        newest[index] = entry;
+        const about = `${index} ${entry.term}`;
+        const before = known.get(about);
+        if (before === undefined) known.set(about, { entry, call });
+        else if (before.entry !== entry) {
+          const text = `entry ${index} of term ${entry.term} is ${commandOf(before.entry)} on node ${before.call.from}, but ${commandOf(entry)} on node ${call.from}`;
+          found({ about, text, call, because: [before.call.requestEvent] });
+        }
+      }
+    };
+  },
+};
+
+interface Taken {
+  readonly call: CallOf<"AppendEntries">;
+  /**
+   * The logs that the receiver had on its disk while it handled the request, oldest first. A log is
+   * undefined if its indexes are not known.
+   */
+  readonly logs: readonly (PlacedLog | undefined)[];
+}
+
+/** If the fact is a reply that accepts entries: the request, and the logs of the node that replied. */
+function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
+  const call = callIn(fact, "answered", "AppendEntries");
+  if (call?.reply?.isGranted !== true) return undefined;
+  return { call, logs: cluster.statesDuring(call).map(({ placed }) => placed) };
+}
+
+export const conflictIsRemoved: RecordedRule = {
+  id: "conflict-is-removed",
+  section: "§5.3",
+  watch(cluster) {
+    return (fact, found) => {
+      const taken = takenIn(fact, cluster);
+      const last = taken?.logs.at(-1);
+      if (taken === undefined || last === undefined) return;
+      const { call, logs } = taken;
+      const { from, to, request } = call;
+      const first = request.prevLogIndex + 1;
+      // Other handlers may have saved the log meanwhile, so one log without the conflict is enough.
+      const conflicts = logs.map((log) =>
+        log === undefined
+          ? -1
+          : request.entries.findIndex((entry, at) => {
+              const term = termIn(log, first + at);
+              return term !== undefined && term !== entry.term;
+            }),
+      );
+      const at = conflicts.at(-1) ?? -1;
+      if (conflicts.includes(-1)) return;
+      const text = `node ${to} says that it took entry ${first + at} of term ${request.entries[at]?.term} from node ${from}, but it has kept an entry of term ${termIn(last, first + at)} there`;
+      found({ about: `${to} ${first + at}`, text, call, because: [call.requestEvent] });
+    };
+  },
+};
+
+export const entriesAreSaved: RecordedRule = {
+  id: "entries-are-saved",
+  section: "§5.3",
+  watch(cluster) {
+    return (fact, found) => {
+      const taken = takenIn(fact, cluster);
+      const last = taken?.logs.at(-1);
+      if (taken === undefined || last === undefined) return;
+      const { call, logs } = taken;
+      const { from, to, request } = call;
+      if (request.entries.length === 0) return;
+      const index = request.prevLogIndex + request.entries.length;
+      if (!logs.every((log) => log !== undefined && lastIndexOf(log) < index)) return;
+      const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only up to entry ${lastIndexOf(last)}: a crash now would lose it`;
+      found({ about: `${to} ${index}`, text, call, because: [call.requestEvent] });
+    };
+  },
+};
+
+/**
+ * A follower may get a late request that has fewer entries than its log has by now. It must not remove
+ * the entries that came since.
+ */
+export const lateRequestKeepsLog: RecordedRule = {
+  id: "late-request-keeps-log",
+  section: "§5.3",
+  watch(cluster) {
+    return (fact, found) => {
+      const taken = takenIn(fact, cluster);
+      if (taken === undefined || !cluster.isAlone(taken.call)) return;
+      const { call, logs } = taken;
+      const { from, to, request } = call;
+      const [before, after] = [logs[0], logs.at(-1)];
+      if (before === undefined || after === undefined || logs.length < 2) return;
+      const first = request.prevLogIndex + 1;
+      const agrees = request.entries.every(
+        (entry, at) => termIn(before, first + at) === entry.term,
+      );
+      const lost = lastIndexOf(after) + 1;
+      // Only this leader can make entries of its term. It may already have counted this follower as a
+      // holder of the lost entry.
+      if (!agrees || termIn(before, lost) !== request.term) return;
+      const text = `node ${to} removes entry ${lost} and all after it when it gets an older ${call.method} from node ${from}, but no entry in that request conflicts with them`;
+      found({ about: `${to} ${lost}`, text, call, because: [call.requestEvent] });
+    };
+  },
+};
+
+export const appliedIsTheSame: RecordedRule = {
+  id: "applied-is-the-same",
+  section: "§5.4.3",
+  watch() {
+    const applied = new Map<number, { readonly command: string; readonly node: NodeNumber }>();
+    return (fact, found) => {
+      if (fact.kind !== "applied") return;
+      const { index, node, command } = fact;
+      const before = applied.get(index);
+      if (before === undefined) applied.set(index, { command, node });
+      else if (before.command !== command) {
+        const text = `node ${node} applies ${command} as entry ${index}, but node ${before.node} has applied ${before.command} there`;
+        found({ about: `${index}`, text, call: null });
+      }
+    };
+  },
+};
+
+function commandOf(entry: Entry): string {
+  return entry.kind === "command" ? entry.command : "empty";
+}

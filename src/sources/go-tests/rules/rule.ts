@@ -1,0 +1,155 @@
+import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { Call, NodeNumber, Request } from "../calls.ts";
+import type { StudentLog } from "../student-log.ts";
+import type { Fact, PlacedLog, SavedState } from "../facts.ts";
+
+/** A rule of Raft that we check in a student's cluster. */
+export interface RecordedRule {
+  readonly id: string;
+  /** The section of the paper, such as §5.2. */
+  readonly section: string;
+  /** Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. */
+  watch(cluster: Watched): (fact: Fact, found: Found) => void;
+}
+
+export type Found = (violation: RecordedViolation) => void;
+
+export interface RecordedViolation {
+  /** What the violation is about, such as a node and a term. A rule reports each of these only once. */
+  readonly about: string;
+  readonly text: string;
+  /** The call that broke the rule; null if no call did. */
+  readonly call: Call | null;
+  /** The event that shows the violation, if it came before the fact that revealed it. */
+  readonly at?: TraceEvent | undefined;
+  readonly because?: readonly (TraceEvent | undefined)[];
+  /** True if the violation is likely, but not certain. */
+  readonly isHint?: boolean;
+}
+
+/** A call with a request of this kind. */
+export type CallOf<K extends Request["kind"]> = Call & {
+  readonly request: Extract<Request, { readonly kind: K }>;
+};
+
+/** The call in the fact; undefined if the fact or the request is of another kind. */
+export function callIn<K extends Request["kind"]>(
+  fact: Fact,
+  happened: "called" | "arrived" | "answered" | "returned",
+  kind: K,
+): CallOf<K> | undefined {
+  if (fact.kind !== happened || !("call" in fact)) return undefined;
+  return isOf(fact.call, kind) ? fact.call : undefined;
+}
+
+function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K> {
+  return call.request.kind === kind;
+}
+
+/** The log of a node, as far as it is known. */
+export type LogOf = (node: NodeNumber) => StudentLog | undefined;
+
+/** What the rules need to know about the cluster. */
+export class Watched {
+  readonly logOf: LogOf;
+  /** How many nodes the cluster has. */
+  members = 0;
+  /** Whether any node has saved its state. Students add this only in a later part of the lab. */
+  hasSaved = false;
+  readonly #saved = new Map<NodeNumber, SavedState>();
+  readonly #terms = new Map<NodeNumber, Term>();
+  /**
+   * The calls whose handlers are running. `states` has every state that the receiver has had on its disk
+   * since the handler began.
+   */
+  readonly #open = new Map<
+    Call,
+    { readonly states: SavedState[]; readonly term: Term; isAlone: boolean }
+  >();
+
+  constructor(logOf: LogOf) {
+    this.logOf = logOf;
+  }
+
+  /** The newest term that the node has named in a request or a reply. */
+  termOf(node: NodeNumber): Term {
+    return this.#terms.get(node) ?? 0;
+  }
+
+  /** The newest term that the receiver had named before the call arrived there. */
+  termBefore(call: Call): Term {
+    return this.#open.get(call)?.term ?? 0;
+  }
+
+  /** All states that the receiver has had on its disk since the handler began. */
+  statesDuring(call: Call): readonly SavedState[] {
+    return this.#open.get(call)?.states ?? [];
+  }
+
+  /** Whether no other handler ran on the receiver at the same time. */
+  isAlone(call: Call): boolean {
+    return this.#open.get(call)?.isAlone ?? false;
+  }
+
+  savedBy(node: NodeNumber): SavedState | undefined {
+    return this.#saved.get(node);
+  }
+
+  note(fact: Fact): void {
+    switch (fact.kind) {
+      case "appeared":
+        this.members = Math.max(this.members, fact.members);
+        return;
+      case "saved":
+        this.hasSaved = true;
+        this.#saved.set(fact.node, fact.state);
+        for (const [call, { states }] of this.#open) {
+          if (call.to === fact.node) states.push(fact.state);
+        }
+        return;
+      case "arrived": {
+        const { call } = fact;
+        const others = [...this.#open].filter(([other]) => other.to === call.to);
+        for (const [, other] of others) other.isAlone = false;
+        const saved = this.#saved.get(call.to);
+        const states = saved === undefined ? [] : [saved];
+        this.#open.set(call, { states, term: this.termOf(call.to), isAlone: others.length === 0 });
+        return;
+      }
+      default:
+    }
+  }
+
+  /** Called after every rule has seen the fact. */
+  settle(fact: Fact): void {
+    if (fact.kind === "called" && fact.call.request.kind !== "PreVote") {
+      this.#tell(fact.call.from, fact.call.request.term);
+    }
+    if (fact.kind === "answered" && fact.call.request.kind !== "PreVote") {
+      this.#tell(fact.call.to, fact.call.reply?.term ?? 0);
+    }
+    if (fact.kind === "answered" || fact.kind === "returned") this.#open.delete(fact.call);
+  }
+
+  #tell(node: NodeNumber, term: Term): void {
+    if (term > this.termOf(node)) this.#terms.set(node, term);
+  }
+}
+
+export function lastIndexOf({ start, entries }: PlacedLog): LogIndex {
+  return start + entries.length;
+}
+
+export function lastTermOf({ startTerm, entries }: PlacedLog): Term {
+  return entries.at(-1)?.term ?? startTerm;
+}
+
+/** The term of an entry; undefined if the log does not hold it. */
+export function termIn({ start, entries }: PlacedLog, index: LogIndex): Term | undefined {
+  return entries[index - start - 1]?.term;
+}
+
+export function counted(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? "" : "s"}`;
+}

@@ -1,0 +1,106 @@
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { Fact } from "../facts.ts";
+import type { RecordedFinding } from "../recording.ts";
+import { leaderCommitsOwnTerm, majorityHoldsCommitted } from "./commits.ts";
+import {
+  commandIsAgreedOn,
+  electionsAreApart,
+  messagesAreFew,
+  refusalHasReason,
+} from "./complaints.ts";
+import {
+  appliedIsTheSame,
+  conflictIsRemoved,
+  entriesAreSaved,
+  lateRequestKeepsLog,
+  logsMatch,
+} from "./logs.ts";
+import { Watched, type LogOf, type RecordedRule, type RecordedViolation } from "./rule.ts";
+import {
+  leaderHasMajority,
+  oldTermsAreRefused,
+  oneLeaderPerTerm,
+  termSurvivesCrash,
+} from "./terms.ts";
+import {
+  candidateVotesForItself,
+  oneVotePerTerm,
+  voteForUpToDateLog,
+  voteIsSaved,
+} from "./votes.ts";
+
+/** Causes come first: if nodes break one rule, they may break rules further down because of it. */
+export const recordedRules: readonly RecordedRule[] = [
+  oneVotePerTerm,
+  voteIsSaved,
+  voteForUpToDateLog,
+  candidateVotesForItself,
+  oldTermsAreRefused,
+  termSurvivesCrash,
+  leaderHasMajority,
+  oneLeaderPerTerm,
+  conflictIsRemoved,
+  lateRequestKeepsLog,
+  entriesAreSaved,
+  logsMatch,
+  majorityHoldsCommitted,
+  leaderCommitsOwnTerm,
+  appliedIsTheSame,
+  commandIsAgreedOn,
+  electionsAreApart,
+  refusalHasReason,
+  messagesAreFew,
+];
+
+/**
+ * We report at most this many findings of a rule for each test, because the same bug shows again and again.
+ */
+const mostFindings = 5;
+
+/** Checks the facts of each test against all rules. */
+export class Rulebook {
+  readonly #onFinding: (finding: RecordedFinding) => void;
+  readonly #logOf: LogOf;
+  #cluster: Watched;
+  #watchers;
+
+  constructor(onFinding: (finding: RecordedFinding) => void, logOf: LogOf) {
+    this.#onFinding = onFinding;
+    this.#logOf = logOf;
+    this.#cluster = new Watched(logOf);
+    this.#watchers = this.#watch();
+  }
+
+  /** `at` is the trace event that shows the fact. */
+  take(fact: Fact, at: TraceEvent): void {
+    if (fact.kind === "testBegan") {
+      this.#cluster = new Watched(this.#logOf);
+      this.#watchers = this.#watch();
+    }
+    this.#cluster.note(fact);
+    for (const { rule, take, told } of this.#watchers) {
+      take(fact, (violation) => {
+        if (told.has(violation.about) || told.size >= mostFindings) return;
+        told.add(violation.about);
+        this.#onFinding(findingOf(rule, violation, violation.at ?? at));
+      });
+    }
+    this.#cluster.settle(fact);
+  }
+
+  #watch() {
+    return recordedRules.map((rule) => {
+      return { rule, take: rule.watch(this.#cluster), told: new Set<string>() };
+    });
+  }
+}
+
+function findingOf(
+  { id, section }: RecordedRule,
+  { text, call, because = [], isHint = false }: RecordedViolation,
+  at: TraceEvent,
+): RecordedFinding {
+  const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
+  const method = call?.method ?? null;
+  return { check: id, text, at, because: proof, isHint, section, method };
+}

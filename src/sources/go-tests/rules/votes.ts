@@ -1,0 +1,131 @@
+import type { Term } from "../../../raft/index.ts";
+import type { Call, NodeNumber } from "../calls.ts";
+import type { SavedState } from "../facts.ts";
+import { callIn, lastIndexOf, lastTermOf, type RecordedRule } from "./rule.ts";
+
+export const oneVotePerTerm: RecordedRule = {
+  id: "one-vote-per-term",
+  section: "§5.2",
+  watch() {
+    const votes = new Map<string, Call>();
+    return (fact, found) => {
+      const call = callIn(fact, "answered", "RequestVote");
+      if (call?.reply?.isGranted !== true) return;
+      const { from, to, request } = call;
+      const about = `${to} ${request.term}`;
+      const before = votes.get(about);
+      if (before === undefined) votes.set(about, call);
+      else if (before.from !== from) {
+        const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}`;
+        found({ about, text, call, because: [before.requestEvent, before.replyEvent] });
+      }
+    };
+  },
+};
+
+/**
+ * A candidate votes for itself, so it must not vote for another node in the same term. The finding is
+ * only a hint: some programs build the request late, and it may then name a term in which the node was no
+ * candidate.
+ */
+export const candidateVotesForItself: RecordedRule = {
+  id: "candidate-votes-for-itself",
+  section: "§5.2",
+  watch() {
+    const votes = new Map<string, Call>();
+    const candidacies = new Map<string, Call>();
+    return (fact, found) => {
+      const asked = callIn(fact, "called", "RequestVote");
+      const answered = callIn(fact, "answered", "RequestVote");
+      const voted = answered?.reply?.isGranted === true ? answered : undefined;
+      if (asked !== undefined) candidacies.set(`${asked.from} ${asked.request.term}`, asked);
+      if (voted !== undefined) votes.set(`${voted.to} ${voted.request.term}`, voted);
+      const call = asked ?? voted;
+      if (call === undefined) return;
+      const node = asked === undefined ? call.to : call.from;
+      const about = `${node} ${call.request.term}`;
+      const [vote, candidacy] = [votes.get(about), candidacies.get(about)];
+      if (vote === undefined || candidacy === undefined) return;
+      const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
+      const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
+      found({ about, text, call, because: [other], isHint: true });
+    };
+  },
+};
+
+/**
+ * The numbers in a saved state have no names. But the term and the vote always have the same two places
+ * among them. So we look for two places that explain every vote so far. If no two places do, a vote was
+ * not saved.
+ */
+export const voteIsSaved: RecordedRule = {
+  id: "vote-is-saved",
+  section: "§5.2",
+  watch(cluster) {
+    let places: readonly string[] | undefined;
+    const explained = new Set<NodeNumber>();
+    return (fact, found) => {
+      const call = callIn(fact, "answered", "RequestVote");
+      if (call?.reply?.isGranted !== true || !cluster.hasSaved) return;
+      const { from, to, request } = call;
+      const states = cluster.statesDuring(call);
+      // With fewer than two numbers, the vote is saved in another form, which we cannot recognize.
+      if (states.some(({ numbers }) => numbers.length < 2)) return;
+      const here = new Set(states.flatMap((state) => placesOfVote(state, request.term, from)));
+      const left = places?.filter((place) => here.has(place)) ?? [...here];
+      if (left.length > 0) {
+        places = left;
+        explained.add(from);
+        return;
+      }
+      const numbers = states.at(-1)?.numbers;
+      const saved = numbers === undefined ? "nothing" : `only the numbers ${numbers.join(", ")}`;
+      const text = `node ${to} votes for ${from} in term ${request.term}, but does not save this vote: it has saved ${saved}, so after a crash it may vote again`;
+      // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
+      // hold the vote in another form, so the finding is then only a hint.
+      const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
+      const isCertain = explained.size > 1 || isClear;
+      const because = [call.requestEvent];
+      found({ about: `${to} ${request.term}`, text, call, because, isHint: !isCertain });
+    };
+  },
+};
+
+/** All pairs of places in the state whose numbers are this term and this candidate. */
+function placesOfVote(
+  { numbers }: SavedState,
+  term: Term,
+  candidate: NodeNumber,
+): readonly string[] {
+  const placesOf = (wanted: number): readonly number[] => {
+    return numbers.flatMap((number, at) => (number === wanted ? [at] : []));
+  };
+  return placesOf(term).flatMap((at) => {
+    return placesOf(candidate).flatMap((other) => (other === at ? [] : [`${at} ${other}`]));
+  });
+}
+
+export const voteForUpToDateLog: RecordedRule = {
+  id: "vote-for-up-to-date-log",
+  section: "§5.4.1",
+  watch(cluster) {
+    return (fact, found) => {
+      const call = callIn(fact, "answered", "RequestVote");
+      if (call?.reply?.isGranted !== true) return;
+      const { from, to, request } = call;
+      const { lastLogTerm, lastLogIndex } = request;
+      const logs = cluster.statesDuring(call).map(({ placed }) => placed);
+      const own = logs.at(-1);
+      if (own === undefined || lastLogTerm === undefined || lastLogIndex === undefined) return;
+      const isBehind = logs.every((log) => {
+        if (log === undefined) return false;
+        const term = lastTermOf(log);
+        return term > lastLogTerm || (term === lastLogTerm && lastIndexOf(log) > lastLogIndex);
+      });
+      if (!isBehind) return;
+      const theirs = `ends with entry ${Math.max(lastLogIndex, 0)} of term ${Math.max(lastLogTerm, 0)}`;
+      const text = `node ${to} votes for ${from}, whose log ${theirs}, but its own log is newer: it ends with entry ${lastIndexOf(own)} of term ${lastTermOf(own)}`;
+      found({ about: `${to} ${request.term}`, text, call, because: [call.requestEvent] });
+    };
+  },
+};

@@ -1,0 +1,315 @@
+import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import type { ClusterHappening, NodeHappening, TraceEvent } from "../../trace/index.ts";
+import type { Call, NodeNumber } from "./calls.ts";
+import type { Entries } from "./entries.ts";
+import type { Fact, SavedState } from "./facts.ts";
+import { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
+import { StudentLog, type LogChange } from "./student-log.ts";
+
+/** The name that the trace gives to the tester, which cuts and heals links. */
+const tester = "tester";
+
+/** How long we assume that a message takes, if we do not know yet when it arrives. */
+const usualDelay: Millis = 50;
+
+/** What the trace has said about a node so far. */
+interface Told {
+  term: number;
+  role: Role["kind"];
+  leader: NodeNumber | null;
+  vote: NodeNumber | null;
+  commit: number;
+  applied: number;
+  /** The last index that the node's snapshot replaces. */
+  logStart: number;
+  /** The node's term when it last saved its log, and the index and the term of the last entry in it. */
+  saved: string;
+  readonly log: StudentLog;
+}
+
+/** Turns the facts about a student's cluster into the events of a trace. */
+export class TraceWriter {
+  readonly #emit: (event: TraceEvent) => void;
+  readonly #entriesOf: () => Entries;
+  #nodes = new Map<NodeNumber, Told>();
+  #members: readonly NodeId[] = [];
+  #ids = new Map<Call, { readonly request: number; readonly reply: number }>();
+  #cut = new Set<string>();
+  #nextId = 1;
+  #seq = 0;
+  #time: Millis = 0;
+  /**
+   * True once a node has saved its log. From then on we learn the logs from saved states,
+   * not from AppendEntries.
+   */
+  #hasSavedLogs = false;
+  #last: TraceEvent | undefined;
+
+  constructor(emit: (event: TraceEvent) => void, entries: () => Entries) {
+    this.#emit = emit;
+    this.#entriesOf = entries;
+  }
+
+  /** The last event of the trace. */
+  get last(): TraceEvent | undefined {
+    return this.#last;
+  }
+
+  /** The log of a node, as far as it is known. */
+  logOf(node: NodeNumber): StudentLog | undefined {
+    return this.#nodes.get(node)?.log;
+  }
+
+  take(fact: Fact): void {
+    this.#time = fact.time;
+    switch (fact.kind) {
+      case "testBegan":
+        this.#nodes = new Map();
+        this.#ids = new Map();
+        this.#cut = new Set();
+        this.#cluster({ kind: "testBegan", name: fact.name });
+        return;
+      case "testEnded": {
+        const outcome = fact.hasFailed ? "failed" : "passed";
+        this.#cluster({ kind: "testEnded", outcome, text: fact.text });
+        return;
+      }
+      case "appeared":
+        return this.#appear(fact.node, fact.members);
+      case "crashed":
+        this.#node(fact.node, { kind: "crashed", unsaved: 0, action: null });
+        return;
+      case "linkChanged": {
+        const { isWhole } = fact;
+        const [from, to] = [idOf(fact.from), idOf(fact.to)];
+        // The tester begins by switching on every link. In a trace, links are whole from the start, so we
+        // write no event.
+        if (isWhole === !this.#cut.has(`${from} ${to}`)) return;
+        if (isWhole) this.#cut.delete(`${from} ${to}`);
+        else this.#cut.add(`${from} ${to}`);
+        const kind = isWhole ? "linkHealed" : "linkCut";
+        this.#cluster({ kind, from, to, action: tester });
+        return;
+      }
+      case "called":
+        return this.#call(fact.call);
+      case "arrived":
+        this.#node(fact.call.to, { kind: "received", id: this.#idsOf(fact.call).request });
+        return;
+      case "answered":
+        return this.#answer(fact.call);
+      case "returned":
+        return this.#return(fact.call);
+      case "saved":
+        return this.#save(fact.node, fact.state);
+      case "applied":
+        return this.#apply(fact.node, fact.index, fact.command);
+      case "restored": {
+        const told = this.#told(fact.node);
+        this.#commit(fact.node, told, fact.index);
+        told.applied = fact.index;
+        this.#node(fact.node, { kind: "restored", index: fact.index });
+      }
+    }
+  }
+
+  #appear(node: NodeNumber, members: number): void {
+    this.#members = Array.from({ length: members }, (_, at) => idOf(at));
+    this.#node(node, { kind: "appeared", members: this.#members });
+    const before = this.#nodes.get(node);
+    if (before === undefined) return;
+    const begun = { role: "follower", leader: null, commit: 0, applied: 0 } as const;
+    this.#nodes.set(node, { ...before, ...begun });
+  }
+
+  #call(call: Call): void {
+    const { from, request } = call;
+    const told = this.#told(from);
+    if (request.kind === "RequestVote" && isCandidacy(request.term, from, told)) {
+      this.#turn(from, told, request.term, "candidate");
+      this.#vote(from, told, from);
+    }
+    if (request.kind === "AppendEntries" && request.term >= told.term) {
+      this.#turn(from, told, request.term, "leader");
+      this.#follow(from, told, from);
+      if (!this.#hasSavedLogs) {
+        this.#change(from, told.log.merge(request.prevLogIndex + 1, request.entries));
+      }
+      this.#commit(from, told, request.leaderCommit ?? 0);
+    }
+    const { request: id } = this.#idsOf(call);
+    const message = requestMessage(call, this.#members);
+    const isLost = call.returned !== undefined && call.arrived === undefined;
+    const arrival =
+      isLost || call.barrier !== null ? null : (call.arrived ?? this.#time + usualDelay);
+    const original = { method: call.method, fields: shortFields(call.values) };
+    call.requestEvent = this.#node(from, { kind: "sent", id, message, arrival, original });
+    if (arrival === null) {
+      this.#cluster({ kind: "dropped", id, reason: call.barrier ?? "lost" });
+    }
+  }
+
+  #answer(call: Call): void {
+    const { to, from, request, reply } = call;
+    if (reply === undefined) return;
+    const told = this.#told(to);
+    const term = Math.max(reply.term ?? 0, reply.isGranted === true ? request.term : 0);
+    if (term > told.term) this.#turn(to, told, term, "follower");
+    if (request.kind === "RequestVote" && reply.isGranted === true && request.term === told.term) {
+      this.#vote(to, told, from);
+    }
+    if (request.kind === "AppendEntries" && request.term === told.term && term === told.term) {
+      if (told.role !== "leader") this.#turn(to, told, term, "follower");
+      this.#follow(to, told, from);
+      if (reply.isGranted === true) {
+        const last = request.prevLogIndex + request.entries.length;
+        if (!this.#hasSavedLogs) {
+          this.#change(to, told.log.merge(request.prevLogIndex + 1, request.entries));
+        }
+        this.#commit(to, told, Math.min(request.leaderCommit ?? 0, last));
+      }
+    }
+    const { reply: id } = this.#idsOf(call);
+    const { returned } = call;
+    const arrival = returned?.isOk === false ? null : (returned?.time ?? this.#time + usualDelay);
+    const message = replyMessage(call);
+    const original = { method: call.method, fields: shortFields(reply.values) };
+    call.replyEvent = this.#node(to, { kind: "sent", id, message, arrival, original });
+    if (arrival === null) this.#cluster({ kind: "dropped", id, reason: "lost" });
+  }
+
+  #return(call: Call): void {
+    const { request, reply } = this.#idsOf(call);
+    this.#ids.delete(call);
+    const isHeard = call.returned?.isOk === true;
+    if (isHeard && call.replyEvent !== undefined) {
+      this.#node(call.from, { kind: "received", id: reply });
+      return;
+    }
+    // The trace may already have said that the message will arrive. It did not, so we now write that
+    // it is lost.
+    const event = call.replyEvent ?? (call.arrived === undefined ? call.requestEvent : undefined);
+    if (event?.kind !== "sent" || event.arrival === null) return;
+    this.#cluster({
+      kind: "dropped",
+      id: event === call.replyEvent ? reply : request,
+      reason: "lost",
+    });
+  }
+
+  #save(node: NodeNumber, state: SavedState): void {
+    const { log } = state;
+    if (log === undefined) return;
+    const told = this.#told(node);
+    const saved = told.log.save(log, this.#entriesOf());
+    if (saved === undefined) return;
+    this.#hasSavedLogs = true;
+    const { placed, change } = saved;
+    const { start, startTerm } = placed;
+    state.placed = placed;
+    if (start > told.logStart) {
+      told.logStart = start;
+      this.#node(node, { kind: "compacted", index: start, term: startTerm, logStart: start });
+    }
+    this.#change(node, change);
+    const index = told.log.lastIndex;
+    const term = told.log.entryAt(index)?.term ?? startTerm;
+    const mark = `${told.term} ${index} ${term}`;
+    // Students save the same state again and again. We write one event for it.
+    if (mark === told.saved) return;
+    told.saved = mark;
+    this.#node(node, { kind: "saved", currentTerm: told.term, index, term });
+  }
+
+  #apply(node: NodeNumber, index: number, command: string): void {
+    const told = this.#told(node);
+    this.#commit(node, told, index);
+    told.applied = Math.max(told.applied, index);
+    const entry = told.log.entryAt(index) ?? { kind: "command", term: told.term, command };
+    this.#node(node, { kind: "applied", first: index, entries: [entry] });
+  }
+
+  #change(node: NodeNumber, { truncated, first, appended }: LogChange): void {
+    if (truncated !== null) this.#node(node, { kind: "truncated", from: truncated });
+    if (appended.length > 0) this.#node(node, { kind: "appended", first, entries: appended });
+  }
+
+  #commit(node: NodeNumber, told: Told, index: number): void {
+    if (index <= told.commit) return;
+    told.commit = index;
+    this.#node(node, { kind: "committed", index });
+  }
+
+  #turn(node: NodeNumber, told: Told, term: number, role: Role["kind"]): void {
+    if (term > told.term) {
+      [told.term, told.vote] = [term, null];
+      this.#node(node, { kind: "termChanged", term });
+      this.#follow(node, told, null);
+    }
+    if (told.role === role) return;
+    told.role = role;
+    this.#node(node, { kind: "roleChanged", role, term });
+  }
+
+  #vote(node: NodeNumber, told: Told, candidate: NodeNumber): void {
+    if (told.vote === candidate) return;
+    told.vote = candidate;
+    this.#node(node, { kind: "voted", candidate: idOf(candidate), term: told.term });
+  }
+
+  #follow(node: NodeNumber, told: Told, leader: NodeNumber | null): void {
+    if (told.leader === leader) return;
+    told.leader = leader;
+    const leaderId = leader === null ? null : idOf(leader);
+    this.#node(node, { kind: "leaderKnown", leaderId });
+  }
+
+  #told(node: NodeNumber): Told {
+    let told = this.#nodes.get(node);
+    if (told === undefined) {
+      const log = new StudentLog();
+      const numbers = { term: 0, commit: 0, applied: 0, logStart: 0 };
+      told = { ...numbers, role: "follower", leader: null, vote: null, saved: "0 0 0", log };
+      this.#nodes.set(node, told);
+    }
+    return told;
+  }
+
+  #idsOf(call: Call): { readonly request: number; readonly reply: number } {
+    let ids = this.#ids.get(call);
+    if (ids === undefined) {
+      ids = { request: this.#nextId, reply: this.#nextId + 1 };
+      this.#nextId += 2;
+      this.#ids.set(call, ids);
+    }
+    return ids;
+  }
+
+  #node(node: NodeNumber, happening: NodeHappening): TraceEvent {
+    return this.#tell({ seq: this.#seq, time: this.#time, node: idOf(node), ...happening });
+  }
+
+  #cluster(happening: ClusterHappening): TraceEvent {
+    return this.#tell({ seq: this.#seq, time: this.#time, node: null, ...happening });
+  }
+
+  #tell(event: TraceEvent): TraceEvent {
+    this.#seq++;
+    this.#last = event;
+    this.#emit(event);
+    return event;
+  }
+}
+
+/**
+ * Whether the sender of a RequestVote is a candidate. It may send the request late, when it already leads
+ * or follows another node.
+ */
+function isCandidacy(
+  term: Term,
+  node: NodeNumber,
+  { vote, leader, role, term: own }: Told,
+): boolean {
+  if (term !== own) return term > own;
+  return role === "follower" && leader === null && (vote === null || vote === node);
+}

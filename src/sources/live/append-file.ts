@@ -1,0 +1,141 @@
+import type { FileHandle } from "node:fs/promises";
+import {
+  find,
+  createRegular,
+  isPresence,
+  NotAFile,
+  openRegular,
+  readAt,
+  writeAtEnd,
+} from "../../platform/node/index.ts";
+import { markOf } from "./file-guard.ts";
+
+/**
+ * Under load, we write only this often, because a write takes eight calls of the system, more than a commit.
+ * A single line is written at once.
+ */
+const apartMillis = 100;
+
+/**
+ * A text file to which we only add text, in the background. Text that comes soon after a write goes into
+ * the next write. We do not sync the file, because no node needs it to start again.
+ *
+ * A user may edit, empty, replace or delete the file at any time. We write to the end of the file that has
+ * the name at that moment, and always begin a new line.
+ */
+export class AppendFile {
+  readonly #path: string;
+  readonly #failed: (error: unknown) => void;
+  #buffer = "";
+  #writing: Promise<void> | undefined;
+  /** When the last write began, as `performance.now()` tells it. */
+  #written = Number.NEGATIVE_INFINITY;
+  #later: NodeJS.Timeout | undefined;
+  #broken = false;
+
+  /** `failed` is called once, at the first error. After that, the file ignores all further text. */
+  constructor(path: string, failed: (error: unknown) => void) {
+    this.#path = path;
+    this.#failed = failed;
+  }
+
+  write(text: string): void {
+    if (text === "" || this.#broken) return;
+    this.#buffer += text;
+    if (this.#writing === undefined) this.#writeSoon();
+  }
+
+  /** Resolves when the file holds all text so far, or when a write has failed. */
+  async settled(): Promise<void> {
+    while (this.#buffer !== "" || this.#writing !== undefined) {
+      this.#begin();
+      await this.#writing;
+    }
+  }
+
+  #writeSoon(): void {
+    if (this.#later !== undefined) return;
+    const wait = this.#written + apartMillis - performance.now();
+    if (wait <= 0) this.#begin();
+    else this.#later = setTimeout(() => this.#begin(), wait);
+  }
+
+  #begin(): void {
+    clearTimeout(this.#later);
+    this.#later = undefined;
+    this.#writing ??= this.#drain();
+  }
+
+  async #drain(): Promise<void> {
+    const text = this.#buffer;
+    this.#buffer = "";
+    this.#written = performance.now();
+    try {
+      let isThere: boolean;
+      do {
+        // An editor may have replaced the file during our write. Then our text went into the old file,
+        // and we write it again, unless the new file has it, too.
+        isThere = (await append(this.#path, text)) || (await endsWith(this.#path, text));
+      } while (!isThere);
+    } catch (error) {
+      this.#broken = true;
+      this.#buffer = "";
+      this.#failed(error);
+    } finally {
+      this.#writing = undefined;
+      if (this.#buffer !== "") this.#writeSoon();
+    }
+  }
+}
+
+/**
+ * Appends the text. Answers true only if the name surely still belongs to the file that we wrote to.
+ *
+ * We close the file at once, because on Windows nobody can replace or delete an open file.
+ */
+async function append(path: string, text: string): Promise<boolean> {
+  const mark = await markOf(path);
+  if (mark === null) await create(path);
+  const found = await find(openRegular(path, "append"));
+  if (found.kind === "notAFile") throw new NotAFile(path);
+  if (found.kind === "absent") return false;
+  const file = found.value;
+  try {
+    await writeAtEnd(file, (await endsLine(file)) ? text : `\n${text}`);
+  } finally {
+    await file.close();
+  }
+  return mark !== null && (await markOf(path))?.id === mark.id;
+}
+
+/** Creates the file. Another program may create it at the same moment; that is no error. */
+async function create(path: string): Promise<void> {
+  try {
+    const file = await createRegular(path);
+    await file.close();
+  } catch (error) {
+    if (!isPresence(error)) throw error;
+  }
+}
+
+/** Whether the file ends with a complete line. An editor or a killed process may have left half a line. */
+async function endsLine(file: FileHandle): Promise<boolean> {
+  const { size } = await file.stat();
+  const last = Buffer.alloc(1);
+  const isEmpty = size === 0 || (await readAt(file, size - 1, last)) === 0;
+  return isEmpty || last.toString() === "\n";
+}
+
+async function endsWith(path: string, text: string): Promise<boolean> {
+  const found = await find(openRegular(path, "read"));
+  if (found.kind !== "found") return false;
+  const file = found.value;
+  try {
+    const expected = Buffer.from(text);
+    const { size } = await file.stat();
+    const end = Buffer.alloc(expected.length);
+    return (await readAt(file, Math.max(size - end.length, 0), end)) > 0 && end.equals(expected);
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,63 @@
+import { reformat, type Action, type ClientAnswer } from "../../cluster/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import type { ActionId, TraceEvent } from "../../trace/index.ts";
+import type { Connection } from "./sockets/connection.ts";
+import type { ClientFrame } from "./sockets/frames.ts";
+
+interface Open {
+  readonly connection: Connection;
+  /** The id that the client gave to its request. */
+  readonly id: ActionId;
+}
+
+/** Passes the requests of clients on sockets to the cluster, and sends each client its answer. */
+export class ClientDesk {
+  readonly #act: (id: ActionId, action: Action) => void;
+  readonly #portOf: (node: NodeId) => number | null;
+  readonly #open = new Map<ActionId, Open>();
+  #count = 0;
+
+  constructor(
+    act: (id: ActionId, action: Action) => void,
+    portOf: (node: NodeId) => number | null,
+  ) {
+    this.#act = act;
+    this.#portOf = portOf;
+  }
+
+  /** Takes a client's request to `node`: a write or a read. */
+  readonly requested = (node: NodeId, connection: Connection, request: ClientFrame): void => {
+    // Two clients may use the same id, so each request gets a new one here.
+    const action = `client-${++this.#count}`;
+    this.#open.set(action, { connection, id: request.id });
+    if (request.kind === "read") {
+      return this.#act(action, { kind: "read", node, name: request.name });
+    }
+    // We pass on a command that is not JSON as it is. The cluster then refuses it and tells the client why.
+    const command = reformat(request.command) ?? request.command;
+    const { session } = request;
+    const submission = { kind: "submit", node, command } as const;
+    this.#act(action, session === undefined ? submission : { ...submission, session });
+  };
+
+  take(event: TraceEvent): void {
+    switch (event.kind) {
+      case "answered":
+        return this.#answer(event.action, event.answer);
+      case "unanswered":
+        return this.#answer(event.action, { kind: "unanswered" });
+      case "refused":
+        return this.#answer(event.action, { kind: "refused", reason: event.reason });
+      default:
+    }
+  }
+
+  #answer(action: ActionId, answer: ClientAnswer): void {
+    const open = this.#open.get(action);
+    if (open === undefined) return;
+    this.#open.delete(action);
+    const leaderPort = "leaderId" in answer ? this.#portOf(answer.leaderId ?? "") : null;
+    const told = { kind: "answer", id: open.id, answer } as const;
+    open.connection.send(leaderPort === null ? told : { ...told, leaderPort });
+  }
+}

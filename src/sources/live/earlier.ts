@@ -1,0 +1,66 @@
+import { lstat, mkdir, readdir, rmdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { isPresence, renamePatiently } from "../../platform/node/index.ts";
+
+const folderName = "earlier";
+
+/** Thrown when a path should be a folder but is something else. */
+class NotAFolder extends Error {
+  override readonly name = "NotAFolder";
+
+  constructor(path: string) {
+    super(`${path} is not a folder`);
+  }
+}
+
+/** The names of the files that a cluster writes into its folder. We never move any other file. */
+const ours =
+  /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
+
+/**
+ * Moves the files of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is
+ * lost. If the folder holds no such files, creates no `earlier` folder.
+ *
+ * We move `cluster.json` first. If the process ends in the middle, the folder then holds no cluster, and
+ * not half of one. If we cannot move a file, or the signal aborts, we move all files back.
+ */
+export async function moveToEarlier(folder: string, signal?: AbortSignal): Promise<void> {
+  const names = (await readdir(folder, { withFileTypes: true }))
+    .filter((entry) => entry.isFile() && ours.test(entry.name))
+    .map(({ name }) => name)
+    .toSorted((one, other) => Number(other === "cluster.json") - Number(one === "cluster.json"));
+  if (names.length === 0) return;
+  const target = await newFolder(join(folder, folderName));
+  const moved: string[] = [];
+  try {
+    for (const name of names) {
+      signal?.throwIfAborted();
+      await renamePatiently(join(folder, name), join(target, name), signal);
+      moved.push(name);
+    }
+  } catch (error) {
+    for (const name of moved.toReversed()) {
+      await renamePatiently(join(target, name), join(folder, name));
+    }
+    await rmdir(target);
+    // This fails if the folder still holds an earlier cluster. Then it must stay.
+    await rmdir(dirname(target)).catch(() => {});
+    throw error;
+  }
+}
+
+async function newFolder(parent: string): Promise<string> {
+  await mkdir(parent, { recursive: true });
+  // We do not follow a link, because it could lead out of the workspace.
+  if (!(await lstat(parent)).isDirectory()) throw new NotAFolder(parent);
+  const time = new Date().toISOString().slice(0, 19).replaceAll(":", "-").replace("T", " ");
+  for (let count = 1; ; count++) {
+    const target = join(parent, count === 1 ? time : `${time} ${count}`);
+    try {
+      await mkdir(target);
+      return target;
+    } catch (error) {
+      if (!isPresence(error)) throw error;
+    }
+  }
+}

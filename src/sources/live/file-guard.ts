@@ -1,0 +1,71 @@
+import { lstat } from "node:fs/promises";
+import { isAbsence, holdOver } from "../../platform/node/index.ts";
+
+/** What the file system tells about a file. Another file with the same name has another `id`. */
+export interface Mark {
+  readonly id: string;
+  readonly bytes: number;
+  readonly times: string;
+}
+
+/**
+ * The mark of the file; null if the file does not exist. Rejects if even the folder is no longer ours.
+ * Otherwise the next write would create the file in a new folder with the old name.
+ */
+export async function markOf(path: string): Promise<Mark | null> {
+  try {
+    // Ask for bigints: as numbers, long ids and nanoseconds would lose their last digits.
+    const { dev, ino, size, mtimeNs, ctimeNs } = await lstat(path, { bigint: true });
+    return { id: `${dev}:${ino}`, bytes: Number(size), times: `${mtimeNs} ${ctimeNs}` };
+  } catch (error) {
+    if (!isAbsence(error)) throw error;
+    await holdOver(path)?.look();
+    return null;
+  }
+}
+
+/** What has happened to a file since we last wrote to it. */
+export type Since = "asLeft" | "gone" | "touched";
+
+/**
+ * Tells whether another program has touched one of our files: edited, emptied, replaced or deleted it. The
+ * guard never reads the file, so we can ask it before every write. A touched file may still hold the same
+ * text; the caller must compare it.
+ *
+ * The guard misses two kinds of edits. The next comparison of whole files finds them (`compareFiles`, or
+ * the next start of the node). The first kind keeps the length of the file, and comes so soon after our own
+ * write that the file system gives both the same time: within some milliseconds, or two seconds on a FAT
+ * stick. The second kind comes during our write, and leaves the file as long as our write would.
+ */
+export class FileGuard {
+  readonly #path: string;
+  /** The file as we left it; null if it did not exist. Undefined while we do not know what the file holds. */
+  #left: Mark | null | undefined;
+
+  constructor(path: string) {
+    this.#path = path;
+  }
+
+  async look(): Promise<Since> {
+    const found = await markOf(this.#path);
+    const left = this.#left;
+    if (found === null) return left === null ? "asLeft" : "gone";
+    if (left === null || left === undefined) return "touched";
+    const isSame = found.id === left.id && found.bytes === left.bytes && found.times === left.times;
+    return isSame ? "asLeft" : "touched";
+  }
+
+  /**
+   * Call this after a write. The file should now have this many bytes; null means that it should not exist.
+   */
+  async leave(bytes: number | null): Promise<void> {
+    const found = await markOf(this.#path);
+    // If the length differs, another program has changed the file between our write and this look.
+    this.#left = (found?.bytes ?? null) === bytes ? found : undefined;
+  }
+
+  /** Call this when we no longer know what the file holds. The next look then answers "touched". */
+  doubt(): void {
+    this.#left = undefined;
+  }
+}

@@ -1,0 +1,228 @@
+import { rm, stat } from "node:fs/promises";
+import timers from "node:timers/promises";
+import {
+  isAbsence,
+  type FolderHold,
+  type FolderListener,
+  openRegular,
+  writeAt,
+  removePatiently,
+} from "../../../platform/node/index.ts";
+import type { Machine } from "./machine.ts";
+import { holderOf } from "./process-file.ts";
+import {
+  answerMillis,
+  createExclusively,
+  decodeMark,
+  encodeMark,
+  isQuestion,
+  readMark,
+  type RunningMark,
+} from "./running-mark.ts";
+
+/** Thrown when a folder that we held is no longer ours. */
+export class FolderLost extends Error {
+  override readonly name = "FolderLost";
+  readonly loss: Loss;
+
+  constructor(loss: Loss) {
+    super(
+      loss.kind === "moved"
+        ? "the folder of this cluster has been moved or deleted"
+        : `the cluster of this folder has been started ${loss.host === null ? "elsewhere" : `on ${loss.host}`}`,
+    );
+    this.loss = loss;
+  }
+}
+
+export type Loss =
+  /** Another process has it; `host` is its computer, or null if we do not know it. */
+  | { readonly kind: "taken"; readonly host: string | null }
+  /** There is no folder of this name any more, or it is another one. */
+  | { readonly kind: "moved" };
+
+export interface KeptHoldOptions {
+  readonly folder: string;
+  /** See `identityOf`. */
+  readonly identity: string | null;
+  readonly paths: { readonly process: string; readonly mark: string };
+  readonly mark: RunningMark;
+  readonly machine: Machine;
+  readonly lost: (error: FolderLost) => void;
+  readonly told: FolderListener;
+}
+
+/** How often we look at our mark, and so how soon we answer another process that asks about it. */
+const lookMillis = answerMillis / 3;
+
+/**
+ * After we have seen our mark, we do not look again for this time. Other processes wait longer for our answer
+ * before they take the folder.
+ */
+const sureMillis = 2 * lookMillis;
+
+/**
+ * While the cluster writes, we renew our mark this often. If a sync client carries the folder to another
+ * computer, a question from there reaches us too late, but a young mark is enough to keep that computer out.
+ */
+const renewMillis = 10_000;
+
+/** Our hold on a folder. The folder is ours as long as the mark in it is ours. */
+export class KeptHold implements FolderHold {
+  readonly told: FolderListener;
+  readonly #options: KeptHoldOptions;
+  readonly #timer: NodeJS.Timeout;
+  #beats = 0;
+  #renewedAt: number;
+  /** True if something was written in the folder since we renewed the mark. */
+  #isUsed = false;
+  /** The time of the last look at our mark. */
+  #sureAt: number;
+  #looking: Promise<void> | undefined;
+  #lost: FolderLost | undefined;
+  #isOver = false;
+
+  constructor(options: KeptHoldOptions) {
+    this.told = options.told;
+    this.#options = options;
+    this.#sureAt = options.machine.now();
+    this.#renewedAt = this.#sureAt;
+    // If this look fails, that is no problem: code that writes in the folder looks again before it writes.
+    this.#timer = setInterval(() => void this.#look().catch(() => {}), lookMillis).unref();
+  }
+
+  confirm(): Promise<void> | undefined {
+    if (this.#lost !== undefined) return Promise.reject(this.#lost);
+    this.#isUsed = true;
+    const age = this.#options.machine.now() - this.#sureAt;
+    // After a sleep of the computer, the last look is old. A user may also have set the clock back, so
+    // `age` may be negative.
+    return age >= 0 && age < sureMillis ? undefined : this.#look();
+  }
+
+  /** Releases the folder, unless another process has taken it. */
+  async end(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#isOver = true;
+    await this.#looking?.catch(() => {});
+    const { paths, mark } = this.#options;
+    const found = await readMark(paths.mark);
+    if (this.#lost !== undefined || (found !== undefined && found.key !== mark.id)) return;
+    // Remove the mark last. As long as it exists, no other process can take the folder.
+    if ((await holderOf(paths.process)) === mark.processId) await removePatiently(paths.process);
+    await removePatiently(paths.mark);
+  }
+
+  async look(): Promise<void> {
+    // The folder may have been renamed since the look that is under way began. So that one is not enough.
+    await this.#looking?.catch(() => {});
+    await this.#look();
+  }
+
+  #look(): Promise<void> {
+    this.#looking ??= this.#lookNow().finally(() => {
+      this.#looking = undefined;
+    });
+    return this.#looking;
+  }
+
+  async #lookNow(): Promise<void> {
+    const { machine, lost } = this.#options;
+    if (this.#lost !== undefined) throw this.#lost;
+    if (this.#isOver) return;
+    const now = machine.now();
+    const loss = (await this.#lookAtMark(now)) ?? (await this.#otherProcess());
+    if (loss === undefined) {
+      this.#sureAt = now;
+      return;
+    }
+    clearInterval(this.#timer);
+    this.#lost = new FolderLost(loss);
+    lost(this.#lost);
+    throw this.#lost;
+  }
+
+  /** Checks that the mark in the folder is ours, and renews it if that is needed. */
+  async #lookAtMark(now: number): Promise<Loss | undefined> {
+    const { folder, identity, paths, mark } = this.#options;
+    const isDue = this.#isUsed && Math.abs(now - this.#renewedAt) >= renewMillis;
+    const next = encodeMark({ ...mark, beats: this.#beats + 1 });
+    for (let attempt = 0; attempt < 100; attempt++) {
+      const found = await renew(paths.mark, { id: mark.id, next, isDue });
+      if (found === "unchanged") return undefined;
+      if (found === "missing") {
+        if ((await identityOf(folder)) !== identity) return { kind: "moved" };
+        // Somebody has deleted the mark. The folder is still ours if we are the first to create a new one.
+        if (!(await createExclusively(paths.mark, next))) continue;
+      } else if (found === "empty") {
+        // Another process has created the file, but has not written into it yet.
+        await timers.setTimeout(10);
+        continue;
+      } else if (found !== "renewed") {
+        return found;
+      }
+      this.#beats++;
+      this.#renewedAt = now;
+      this.#isUsed = false;
+      return undefined;
+    }
+    return { kind: "taken", host: null };
+  }
+
+  /**
+   * Checks the process file, and answers who has taken the folder, if anybody has. Version 0.1.0
+   * ignores our mark: it reads only the process id, and thinks that the id of a process on another
+   * computer is a leftover.
+   */
+  async #otherProcess(): Promise<Loss | undefined> {
+    const { folder, identity, paths, mark } = this.#options;
+    const holder = await holderOf(paths.process);
+    if (holder === mark.processId) return undefined;
+    if (holder !== undefined) return { kind: "taken", host: null };
+    if ((await identityOf(folder)) !== identity) return { kind: "moved" };
+    await rm(paths.process, { force: true });
+    await createExclusively(paths.process, `${mark.processId}\n`);
+    return undefined;
+  }
+}
+
+/** Tells a folder from another one that has its name now; null if there is none. */
+export async function identityOf(folder: string): Promise<string | null> {
+  try {
+    const { ino, birthtimeNs } = await stat(folder, { bigint: true });
+    // On Linux, a new folder may get the number of a deleted one, but not its time.
+    return process.platform === "linux" ? `${ino} ${birthtimeNs}` : `${ino}`;
+  } catch (error) {
+    if (isAbsence(error)) return null;
+    throw error;
+  }
+}
+
+/**
+ * Writes `next` over our mark if that is due, or if another process has asked whether we are here.
+ *
+ * We read and write without closing the file in between. If another process takes the folder meanwhile, it
+ * replaces the file. Then we write only to the old file, and the new mark stays as it is.
+ */
+async function renew(
+  path: string,
+  { id, next, isDue }: { readonly id: string; readonly next: string; readonly isDue: boolean },
+): Promise<"unchanged" | "renewed" | "missing" | "empty" | Loss> {
+  try {
+    const file = await openRegular(path, "write");
+    try {
+      const found = decodeMark(await file.readFile("utf8"));
+      if (found === undefined) return "empty";
+      if (found.id !== id) return { kind: "taken", host: found.host };
+      if (!isDue && !isQuestion((await file.stat()).mtime)) return "unchanged";
+      // The new mark is never shorter than the old one, so the file is a mark at any time.
+      await writeAt(file, 0, next);
+      return "renewed";
+    } finally {
+      await file.close();
+    }
+  } catch (error) {
+    if (isAbsence(error)) return "missing";
+    throw error;
+  }
+}

@@ -1,0 +1,110 @@
+import { readFile, readlink } from "node:fs/promises";
+import { hostname, uptime } from "node:os";
+import { isAbsence } from "../../../platform/node/index.ts";
+
+/** Where a process runs. The id of a process has a meaning only for other processes in the same place. */
+export interface Place {
+  readonly host: string;
+  /**
+   * Names one start of one system. On Linux, each container has a name of its own. WSL has another
+   * name than Windows.
+   */
+  readonly boot: string;
+}
+
+/** What this process knows about itself and about other processes on the same system. */
+export interface Machine extends Place {
+  readonly processId: number;
+  /** The time of the clock, which goes on while a laptop sleeps. */
+  now(): number;
+  /** Finds out whether a process runs. */
+  lookFor(processId: number): Promise<FoundProcess>;
+}
+
+export type FoundProcess =
+  | { readonly kind: "gone" }
+  /**
+   * `start` tells this process from an earlier one with the same id. Null if the system does not say when
+   * a process started.
+   */
+  | { readonly kind: "alive"; readonly start: string | null };
+
+let known: Promise<Machine> | undefined;
+
+export function thisMachine(): Promise<Machine> {
+  known ??= look();
+  return known;
+}
+
+async function look(): Promise<Machine> {
+  return {
+    host: hostname(),
+    boot: await bootOf(),
+    processId: process.pid,
+    now: () => Date.now(),
+    lookFor,
+  };
+}
+
+export function isSamePlace(one: Place, other: Place): boolean {
+  if (one.host !== other.host) return false;
+  if (one.boot === other.boot) return true;
+  const [first, second] = [secondsOf(one.boot), secondsOf(other.boot)];
+  return Math.abs(first - second) <= bootTolerance;
+}
+
+/**
+ * In seconds. We know the time of a boot only this exactly, because the clock may be set while
+ * the system runs.
+ */
+const bootTolerance = 10;
+
+/**
+ * The time of the boot in seconds. If the system has an id for the boot instead, this is NaN,
+ * which equals nothing.
+ */
+function secondsOf(boot: string): number {
+  return /^\d+$/.test(boot) ? Number(boot) : Number.NaN;
+}
+
+async function bootOf(): Promise<string> {
+  try {
+    const boot = await readFile("/proc/sys/kernel/random/boot_id", "utf8");
+    return `${boot.trim()} ${await readlink("/proc/self/ns/pid")}`;
+  } catch {
+    // This is not Linux, which has an id for each boot. So we use the time of the boot.
+    return String(Math.round(Date.now() / 1000 - uptime()));
+  }
+}
+
+async function lookFor(processId: number): Promise<FoundProcess> {
+  if (!isAlive(processId)) return { kind: "gone" };
+  if (process.platform !== "linux") return { kind: "alive", start: null };
+  try {
+    return processIn(await readFile(`/proc/${processId}/stat`, "utf8"));
+  } catch (error) {
+    return isAbsence(error) ? { kind: "gone" } : { kind: "alive", start: null };
+  }
+}
+
+/**
+ * Reads the text of `/proc/PID/stat`, see proc_pid_stat(5). The second field is the name in parentheses,
+ * which may contain any character.
+ */
+export function processIn(stat: string): FoundProcess {
+  const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+  const [state, start] = [fields[0], fields[19]];
+  // The process has ended, but its parent has not read the exit code yet.
+  if (state === "Z" || state === "X") return { kind: "gone" };
+  return { kind: "alive", start: start ?? null };
+}
+
+function isAlive(processId: number): boolean {
+  try {
+    // Signal 0 is not really sent. The call only checks whether the process exists (kill(2)).
+    process.kill(processId, 0);
+    return true;
+  } catch (error) {
+    return error instanceof Error && "code" in error && error.code === "EPERM";
+  }
+}

@@ -1,0 +1,13 @@
+import { readFile } from "node:fs/promises";
+import { isAbsence } from "../../../platform/node/index.ts";
+
+/** The process id in the file; undefined if the file does not exist or holds something else. */
+export async function holderOf(path: string): Promise<number | undefined> {
+  try {
+    const processId = Number((await readFile(path, "utf8")).trim());
+    return Number.isSafeInteger(processId) && processId > 0 ? processId : undefined;
+  } catch (error) {
+    if (isAbsence(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,20 @@
+export type { Difference, FileDifference } from "./compare-files.ts";
+export { ClusterClient, type ClusterClientOptions } from "./cluster-client.ts";
+export { connectClient, type Client } from "./connect-client.ts";
+export { FolderInUse, FolderLost } from "./folder-lock/folder-lock.ts";
+export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
+export { isAbsence, find } from "../../platform/node/index.ts";
+export type { LiveCluster } from "./live-cluster.ts";
+export type { NodePaths } from "./node-paths.ts";
+export {
+  inspectFolder,
+  openCluster,
+  OpenFailure,
+  type FolderContents,
+  type FolderProblem,
+  type OpenOptions,
+} from "./open-cluster.ts";
+export { presets, type Preset, type PresetName } from "../../cluster/index.ts";
+export { logFileBeginsAfter, storedNodes } from "./stored-nodes.ts";
+export type { SnapshotAfter } from "./surroundings.ts";
+export { logLine, storageText } from "./raftos/raftos-format.ts";

@@ -1,0 +1,191 @@
+import type { Member } from "../../cluster/index.ts";
+import type { Driver } from "../../driver/index.ts";
+import type { LogIndex, NodeId, RaftState } from "../../raft/index.ts";
+import type { ActionId, Failure } from "../../trace/index.ts";
+import { clusterFileName } from "./cluster-file.ts";
+import { errorText } from "../../platform/node/index.ts";
+import { openNodeFiles } from "./node-files.ts";
+import type { Surroundings } from "./surroundings.ts";
+import { Life } from "./node-life.ts";
+
+type Phase =
+  | { readonly kind: "down" }
+  | { readonly kind: "starting" }
+  | { readonly kind: "up"; readonly life: Life };
+
+/**
+ * One node. Each start begins a new life of the node, and a crash ends it. Between two lives, only the
+ * node's files remain.
+ */
+export class LiveNode {
+  readonly member: Member;
+  readonly #around: Surroundings;
+  #phase: Phase = { kind: "down" };
+  /** The current start, or the last one if the node is not starting. */
+  #starting: Promise<void> = Promise.resolve();
+  /** Resolves when the last life has closed its files and sockets. */
+  #ending: Promise<void> = Promise.resolve();
+  #closed = false;
+  #imported: boolean;
+
+  constructor(member: Member, around: Surroundings) {
+    this.member = member;
+    this.#around = around;
+    this.#imported = around.imported;
+  }
+
+  get life(): Phase["kind"] {
+    return this.#phase.kind;
+  }
+
+  get port(): number | null {
+    return this.#phase.kind === "up" ? this.#phase.life.port : null;
+  }
+
+  /** Undefined while the node is down. */
+  get driver(): Driver | undefined {
+    return this.#phase.kind === "up" ? this.#phase.life.driver : undefined;
+  }
+
+  get state(): RaftState | undefined {
+    return this.driver?.state;
+  }
+
+  /** The last entry that the state machine has applied; undefined while the node is down. */
+  get lastApplied(): LogIndex | undefined {
+    return this.#phase.kind === "up" ? this.#phase.life.lastApplied : undefined;
+  }
+
+  /**
+   * Starts the node from its files. Resolves when the node is up or has failed to start; the trace says
+   * which. Never rejects.
+   */
+  start(action: ActionId | null): Promise<void> {
+    if (this.#phase.kind !== "down" || this.#closed) return this.#starting;
+    this.#phase = { kind: "starting" };
+    this.#starting = this.#start(action);
+    return this.#starting;
+  }
+
+  /**
+   * Starts a new node for the first time, after `prepare` has created its files. `action` is the request to
+   * add the node. That request ends later, but fails at once if the node cannot start.
+   */
+  join(action: ActionId, prepare: () => Promise<void>): Promise<void> {
+    this.#phase = { kind: "starting" };
+    this.#starting = this.#start(null, { action, prepare });
+    return this.#starting;
+  }
+
+  async #start(action: ActionId | null, joining?: Joining): Promise<void> {
+    await this.#ending;
+    const begun = await this.#begin(joining?.prepare);
+    if (this.#closed) {
+      if (begun.kind === "begun") await begun.life.end();
+      this.#phase = { kind: "down" };
+      return;
+    }
+    this.#around.clock.act(() => {
+      if (begun.kind === "failed") {
+        this.#phase = { kind: "down" };
+        const { failure } = begun;
+        const told = { kind: "failed", failure, action: joining?.action ?? action } as const;
+        this.#around.recorder.node(this.member.id, told);
+      } else {
+        this.#phase = { kind: "up", life: begun.life };
+        begun.life.begin(action, this.#imported);
+        this.#imported = false;
+      }
+    });
+  }
+
+  /** Crashes the node. Only its files remain. */
+  crash(action: ActionId | null): void {
+    if (this.#phase.kind !== "up") return;
+    this.#phase.life.driver?.crash(action);
+    this.#lifeEnded();
+  }
+
+  /** Crashes the node in the middle of the current write to its wal, or of the next one. */
+  crashAtWrite(action: ActionId): void {
+    if (this.#phase.kind === "up") this.#phase.life.crashAtWrite(action);
+  }
+
+  /** Called when a peer has come up, so that the node connects to it without delay. */
+  peerIsUp(peer: NodeId): void {
+    if (this.#phase.kind === "up") this.#phase.life.peers.isUp(peer);
+  }
+
+  /** Called when a peer has been removed from the cluster and will not come back. */
+  peerIsGone(peer: NodeId): void {
+    if (this.#phase.kind === "up") this.#phase.life.peers.isGone(peer);
+  }
+
+  /** Resolves when the files hold everything that has happened so far. */
+  async settled(): Promise<void> {
+    if (this.#phase.kind === "starting") await this.#starting;
+    if (this.#phase.kind === "up") await this.#phase.life.settled();
+    else await this.#ending;
+  }
+
+  /** Stops the node for good because the cluster stops. The trace shows no crash. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    // If the node is starting, the start sees `#closed` and closes what it has opened.
+    await this.#starting;
+    if (this.#phase.kind === "up") {
+      this.#phase.life.driver?.close();
+      this.#ending = this.#phase.life.end();
+      this.#phase = { kind: "down" };
+    }
+    await this.#ending;
+  }
+
+  /** Stops the node for good while the other nodes go on. Resolves when its files are closed. */
+  leave(): Promise<void> {
+    if (this.#phase.kind === "up") {
+      this.#phase.life.driver?.close();
+      this.#lifeEnded();
+    }
+    return this.close();
+  }
+
+  async #begin(
+    prepare?: () => Promise<void>,
+  ): Promise<
+    | { readonly kind: "begun"; readonly life: Life }
+    | { readonly kind: "failed"; readonly failure: Failure }
+  > {
+    const { member } = this;
+    try {
+      await prepare?.();
+    } catch (error) {
+      const failure = { kind: "disk", file: clusterFileName, error: errorText(error) } as const;
+      return { kind: "failed", failure };
+    }
+    let life: Life | undefined;
+    const opened = await openNodeFiles(member, this.#around, (notice) => life?.notice(notice));
+    if (opened.kind === "failed") return opened;
+    life = new Life(member, this.#around, opened.files, () => this.#lifeEnded());
+    try {
+      await life.listen();
+      return { kind: "begun", life };
+    } catch (error) {
+      await life.end();
+      const { address } = member;
+      return { kind: "failed", failure: { kind: "socket", address, error: errorText(error) } };
+    }
+  }
+
+  #lifeEnded(): void {
+    if (this.#phase.kind !== "up") return;
+    this.#ending = this.#phase.life.end();
+    this.#phase = { kind: "down" };
+    this.#around.network.nodeDown(this.member.id);
+  }
+}
+
+interface Joining {
+  readonly action: ActionId;
+  readonly prepare: () => Promise<void>;
+}

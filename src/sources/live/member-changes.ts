@@ -1,0 +1,200 @@
+import type { Listener, Member, Unsubscribe } from "../../cluster/index.ts";
+import {
+  isJoint,
+  membersIn,
+  type MembershipOutcome,
+  type NodeId,
+  type RaftState,
+} from "../../raft/index.ts";
+import type { ActionId, Refusal } from "../../trace/index.ts";
+import { clusterFileName } from "./cluster-file.ts";
+import { LiveNode } from "./live-node.ts";
+import { pathsOf } from "./node-paths.ts";
+import type { Roster } from "./roster.ts";
+import type { Surroundings } from "./surroundings.ts";
+import { WalFile } from "./wal/wal-file.ts";
+
+/** The parts of a live cluster that we need to change its members. */
+export interface Lent {
+  readonly around: Surroundings;
+  readonly roster: Roster;
+  readonly nodes: Map<NodeId, LiveNode>;
+  readonly leader: () => LiveNode | undefined;
+  /** Called when a node has been added, before the first event about it. */
+  readonly arrived: (member: Member) => void;
+  readonly subscribe: (listener: Listener) => Unsubscribe;
+}
+
+/**
+ * Adds nodes to a live cluster and removes nodes. Each change has three parts: the file `cluster.json`, the
+ * node itself, and the configuration, which only the leader can change (§6).
+ */
+export class MemberChanges {
+  readonly #lent: Lent;
+  readonly #around: Surroundings;
+  /**
+   * The nodes that a user wants to remove, each with the action that asked for it. The action is null if it
+   * came before the last start of the cluster.
+   */
+  readonly #departing: Map<NodeId, ActionId | null>;
+  /** Unfinished work for nodes that are being added or removed. */
+  readonly #pending = new Set<Promise<void>>();
+
+  constructor(lent: Lent) {
+    this.#lent = lent;
+    this.#around = lent.around;
+    this.#departing = new Map(lent.roster.departing.map((id) => [id, null]));
+    lent.subscribe((event) => {
+      if (event.kind !== "committed" || this.#departing.size === 0) return;
+      setImmediate(() => this.#around.clock.act(() => this.#dismissWhoHasLeft()));
+    });
+  }
+
+  /** Resolves when all changes that have begun are finished. */
+  async settled(): Promise<void> {
+    await Promise.all(this.#pending);
+  }
+
+  /**
+   * Adds a node. First `cluster.json` lists the node, then the node starts, then the leader adds it
+   * to the configuration.
+   */
+  add(action: ActionId, as: "voter" | "learner"): void {
+    const member = this.#lent.roster.add();
+    const { id, name, address } = member;
+    const { folder, cluster } = this.#around;
+    const node = new LiveNode(member, this.#around);
+    this.#lent.nodes.set(id, node);
+    this.#lent.arrived(member);
+    this.#around.recorder.cluster({ kind: "nodeAdded", member: id, name, address, action });
+    const started = node.join(action, async () => {
+      await WalFile.make(pathsOf(folder, member).wal, { node: id, cluster });
+      await this.#lent.roster.enrol(id);
+    });
+    this.#keep(started.then(() => this.#around.clock.act(() => this.#takeIn(action, id, as))));
+  }
+
+  #takeIn(action: ActionId, id: NodeId, as: "voter" | "learner"): void {
+    const node = this.#lent.nodes.get(id);
+    // The node was removed before it had started.
+    if (node === undefined) return this.#refuse(action, { kind: "unknownNode", node: id });
+    if (node.life !== "up") return this.#dismiss(id, action);
+    const leader = this.#lent.leader();
+    if (leader === undefined) {
+      this.#refuse(action, { kind: "noLeader" });
+      return this.#dismiss(id, action);
+    }
+    this.#afterwards(action, ({ kind }) => {
+      // If the old leader has stepped down, a newer leader may still have the node in its configuration.
+      // After any other failure, no leader has it.
+      if (kind !== "done" && kind !== "steppedDown") this.#dismiss(id, action);
+    });
+    leader.driver?.changeMembership(action, { add: [id], remove: [], as: `${as}s` });
+  }
+
+  /**
+   * Removes a node. First `cluster.json` notes that the node should go, then we ask the leader.
+   * So we stop the node once it is out of the configuration, even if this process ends or the
+   * leader changes meanwhile.
+   */
+  remove(action: ActionId, id: NodeId): void {
+    this.#departing.set(id, action);
+    const told = this.#lent.roster.depart(id).catch((error: unknown) => {
+      this.#around.fileFailed(id, clusterFileName, error);
+    });
+    this.#keep(told.then(() => this.#around.clock.act(() => this.#askToRemove(action, id))));
+  }
+
+  #askToRemove(action: ActionId, id: NodeId): void {
+    const leader = this.#lent.leader();
+    if (leader === undefined) {
+      this.#stay(id);
+      return this.#refuse(action, { kind: "noLeader" });
+    }
+    this.#afterwards(action, ({ kind }) => {
+      if (kind === "done") this.#dismiss(id, action);
+      // A newer leader may still remove the node.
+      else if (kind !== "steppedDown") this.#stay(id);
+    });
+    leader.driver?.changeMembership(action, { add: [], remove: [id], as: "voters" });
+  }
+
+  /** Takes back the request to remove a node, because the leader has not removed it. */
+  #stay(id: NodeId): void {
+    this.#departing.delete(id);
+    this.#keep(
+      this.#lent.roster.stay(id).catch((error: unknown) => {
+        this.#around.fileFailed(id, clusterFileName, error);
+      }),
+    );
+  }
+
+  /**
+   * Stops each node that is out of the configuration by now. The request to remove it may never have
+   * got an answer.
+   */
+  #dismissWhoHasLeft(): void {
+    const leader = this.#lent.leader()?.state;
+    if (leader === undefined) return;
+    for (const [id, action] of this.#departing) {
+      // A leader that has removed itself steps down by itself. The next leader then shows that it has left.
+      if (id !== leader.id && hasLeft(id, leader)) this.#dismiss(id, action);
+    }
+  }
+
+  #afterwards(action: ActionId, ended: (outcome: MembershipOutcome) => void): void {
+    // Do not call `ended` within the step that ends the change. The node that takes this step may be the
+    // one that we are about to stop.
+    const later = (outcome: MembershipOutcome): void => {
+      setImmediate(() => this.#around.clock.act(() => ended(outcome)));
+    };
+    onceEnded(action, this.#lent.subscribe, later);
+  }
+
+  /** Stops a node for good. Its files stay. */
+  #dismiss(member: NodeId, action: ActionId | null): void {
+    const node = this.#lent.nodes.get(member);
+    if (node === undefined) return;
+    this.#lent.nodes.delete(member);
+    this.#departing.delete(member);
+    this.#keep(node.leave());
+    const written = this.#lent.roster.remove(member);
+    this.#around.recorder.cluster({ kind: "nodeRemoved", member, action });
+    this.#keep(
+      written.catch((error: unknown) => this.#around.fileFailed(member, clusterFileName, error)),
+    );
+  }
+
+  #refuse(action: ActionId, reason: Refusal): void {
+    this.#around.recorder.cluster({ kind: "refused", action, reason });
+  }
+
+  #keep(change: Promise<void>): void {
+    const kept = change.finally(() => this.#pending.delete(kept));
+    this.#pending.add(kept);
+  }
+}
+
+/**
+ * Calls `ended` when the change that this action requested has ended. Never calls it if the
+ * outcome remains unknown.
+ */
+function onceEnded(
+  action: ActionId,
+  subscribe: (listener: Listener) => Unsubscribe,
+  ended: (outcome: MembershipOutcome) => void,
+): void {
+  const unsubscribe = subscribe((event) => {
+    const isAnswer = event.kind === "membershipEnded" || event.kind === "unanswered";
+    if (!isAnswer || event.action !== action) return;
+    unsubscribe();
+    if (event.kind === "membershipEnded") ended(event.outcome);
+  });
+}
+
+/** Whether the node has left the cluster: this leader has committed a configuration without it. */
+function hasLeft(node: NodeId, { configurations, commitIndex }: RaftState): boolean {
+  const newest = configurations.at(-1);
+  if (newest === undefined || newest.index > commitIndex) return false;
+  return !isJoint(newest.configuration) && !membersIn(newest.configuration).includes(node);
+}

@@ -1,0 +1,396 @@
+import { basename } from "node:path";
+import {
+  emptyLog,
+  unreachable,
+  type Change,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type Millis,
+  type NodeId,
+  type Persistent,
+  type Snapshot,
+} from "../../../raft/index.ts";
+import type { Notice } from "../../../trace/index.ts";
+import { completed, keepAside, type OnNotice } from "../derived-file.ts";
+import { find, readRegular } from "../../../platform/node/index.ts";
+import type { NodePaths } from "../node-paths.ts";
+import { readStorageText, storageText, type Storage } from "./raftos-format.ts";
+import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
+import { RaftosStateFile, type Applied } from "./raftos-state-file.ts";
+import type { FollowedWal, WalFollower } from "../wal/wal-file.ts";
+import { putText, WholeFile } from "./whole-file.ts";
+
+export interface RaftosFilesOptions {
+  readonly paths: Pick<NodePaths, "log" | "storage" | "stateMachine">;
+  /** What the wal holds. */
+  readonly saved: Persistent;
+  /** The log before its last truncation; null if the log was never truncated. */
+  readonly earlierLog: Log | null;
+  readonly wal: FollowedWal;
+  /** The name of a node in `.storage`. */
+  readonly addressOf: (id: NodeId) => string;
+  /** Called once for each file that could not be read or written. The node goes on. */
+  readonly onError: (file: string, error: unknown) => void;
+  /** Called with each notice that comes after the start. */
+  readonly onNotice: OnNotice;
+}
+
+export interface OpenedRaftosFiles {
+  readonly files: RaftosFiles;
+  readonly notices: readonly Notice[];
+}
+
+/** What we have to write to the `.log`. */
+interface Lines {
+  /** If not null, we begin a new file, which starts after this entry. */
+  readonly restartAfter: LogIndex | null;
+  readonly keep: LogIndex;
+  readonly entries: Entry[];
+}
+
+/**
+ * The files that raftos would write for this node, to the byte: `.log`, `.storage` and `.state_machine`.
+ *
+ * They follow the wal and hold only what is durable there. We write them in the background, in the order
+ * of the events. Under load, we write them ten times a second and gather the changes in between. So of ten
+ * states in a row, we may write only the last.
+ *
+ * The `.state_machine` never holds more than the `.log`, and the `.log` never has a later term
+ * than the `.storage`.
+ */
+export class RaftosFiles implements WalFollower {
+  /** Without the logs of the start, which would stay in memory as long as the node runs. */
+  readonly #options: Omit<RaftosFilesOptions, "earlierLog" | "saved">;
+  readonly #failed = new Set<string>();
+  readonly #storageFile: WholeFile;
+  #logFile: RaftosLogFile | undefined;
+  #stateFile: RaftosStateFile | undefined;
+  /** The log that the `.log` held before a write to it failed; undefined if no write has failed. */
+  #brokenLog: Log | undefined;
+  // The fields from here to `#applied` hold what we write next.
+  #storage: Storage | undefined;
+  /** What we failed to write to the `.storage`. We try again with the next write. */
+  #unwritten: Storage | undefined;
+  #log: Lines | undefined;
+  #applied: Applied[] = [];
+  #isDue = false;
+  #writing: Promise<void> | undefined;
+  /** The number of changes that we have got so far. */
+  #told = 0;
+  /** The callers that wait for the files. Each waits until the files hold the first `since` changes. */
+  #waiting: { readonly since: number; readonly resolve: () => void }[] = [];
+  /** The timer for the next write. Under load, the files lag a little behind. */
+  #later: NodeJS.Timeout | undefined;
+  #closed = false;
+
+  private constructor({ saved: _saved, earlierLog: _earlierLog, ...options }: RaftosFilesOptions) {
+    this.#options = options;
+    this.#storageFile = new WholeFile(options.paths.storage, options.onNotice);
+  }
+
+  /**
+   * Makes the files agree with the wal. Completes a file that lags behind. If a file holds something else,
+   * keeps it under another name and writes a new one. The notices report both.
+   */
+  static async open(options: RaftosFilesOptions): Promise<OpenedRaftosFiles> {
+    const files = new RaftosFiles(options);
+    const { paths, saved, earlierLog, wal, onNotice } = options;
+    const { logFile } = wal;
+    const begins = {
+      kind: "logFileBegins",
+      file: basename(paths.log),
+      after: logFile.after,
+    } as const;
+    const ofLog: Notice[] = [];
+    const notices: (Notice | undefined)[] = [
+      await files.#attempt(paths.storage, async () => {
+        const storage = files.#storageOf(saved);
+        const notice = await openStorage(paths.storage, storage);
+        await files.#storageFile.holds(storageText(storage));
+        return notice;
+      }),
+      await files.#attempt(paths.log, async () => {
+        files.#logFile = await RaftosLogFile.open(paths.log, {
+          log: saved.log,
+          earlierLog,
+          beginning: logFile,
+          lost: () => wal.logFileLost(),
+          onNotice: (notice) => ofLog.push(notice),
+        });
+        return undefined;
+      }),
+      // Report this at every start. Then a reader of the `.log` needs only the newest part of
+      // the node's account.
+      logFile.after > 0 ? { ...begins, keptAs: null } : undefined,
+      await files.#attempt(paths.stateMachine, async () => {
+        const opened = await RaftosStateFile.open(paths.stateMachine, saved, onNotice);
+        files.#stateFile = opened.file;
+        return opened.notice;
+      }),
+    ];
+    if (files.#logFile === undefined) files.#brokenLog = earlierLog ?? saved.log;
+    const [ofStorage, , ...others] = notices;
+    const all = [ofStorage, ...ofLog, ...others].filter((notice) => notice !== undefined);
+    return { files, notices: all };
+  }
+
+  /** Called when these changes are durable in the wal. */
+  saved(changes: readonly Change[]): void {
+    for (const { vote, log } of changes) {
+      if (vote !== null) this.#storage = this.#storageOf(vote);
+      if (log === null) continue;
+      this.#queue(log.from - 1, log.entries);
+      this.#stateFile?.truncate(log.from);
+    }
+    this.#write();
+  }
+
+  /**
+   * Called before the wal loses entries. Syncs the `.log`, because then only this file will hold them. If
+   * somebody has changed the `.log`, this is the last chance to write it again.
+   */
+  async beforeCut(): Promise<void> {
+    await this.settled();
+    await this.#changeLog(async () => {
+      const content = this.#contentNow();
+      if (!(await this.#mendLog(content))) await this.#renewIfChanged(content);
+      await this.#logFile?.sync();
+    });
+  }
+
+  restarted(after: LogIndex): void {
+    this.#log = { restartAfter: after, keep: after, entries: [] };
+    this.#stateFile?.truncate(after + 1);
+    this.#write();
+  }
+
+  /** Called when the state machine has taken its state from a snapshot. */
+  restored(snapshot: Snapshot): void {
+    this.#applied.push({ kind: "snapshot", snapshot });
+    this.#write();
+  }
+
+  /** Called when the node has applied the next entries. */
+  applied(entries: readonly Entry[]): void {
+    for (const entry of entries) this.#applied.push(entry);
+    this.#write();
+  }
+
+  /** Resolves when the files hold all changes so far, or when writing them has failed. Never rejects. */
+  async settled(): Promise<void> {
+    if (this.#writing === undefined && this.#later === undefined) return;
+    const settled = new Promise<void>((resolve) => {
+      this.#waiting.push({ since: this.#told, resolve });
+    });
+    // If the timer is running, write now instead.
+    this.#begin();
+    await settled;
+  }
+
+  /** Writes the remaining changes, and takes no more. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    await this.settled();
+    const file = this.#logFile;
+    this.#logFile = undefined;
+    if (file !== undefined) await this.#attempt(this.#options.paths.log, () => file.close());
+  }
+
+  #queue(keep: LogIndex, entries: readonly Entry[]): void {
+    if (this.#log === undefined || keep <= this.#log.keep) {
+      const restartAfter = this.#log?.restartAfter ?? null;
+      this.#log = { restartAfter, keep, entries: [...entries] };
+      return;
+    }
+    this.#log.entries.length = keep - this.#log.keep;
+    for (const entry of entries) this.#log.entries.push(entry);
+  }
+
+  #write(): void {
+    if (this.#closed) return;
+    this.#told++;
+    const wait = this.#stateFile?.untilNext ?? 0;
+    if (wait > 0 && this.#waiting.length === 0) this.#beginAfter(wait);
+    else this.#begin();
+  }
+
+  #beginAfter(wait: Millis): void {
+    // Timers go off up to a millisecond early.
+    this.#later ??= setTimeout(() => this.#begin(), wait + 1);
+  }
+
+  #begin(): void {
+    clearTimeout(this.#later);
+    this.#later = undefined;
+    this.#isDue = true;
+    this.#writing ??= this.#drain();
+  }
+
+  async #drain(): Promise<void> {
+    const { paths } = this.#options;
+    let wait: Millis = 0;
+    while (this.#isDue) {
+      // Take all three at the same moment, so that the files agree with each other.
+      const [log, applied] = [this.#log, this.#applied];
+      const storage = this.#storage ?? this.#unwritten;
+      this.#storage = undefined;
+      this.#log = undefined;
+      this.#applied = [];
+      this.#isDue = false;
+      const content = this.#contentNow();
+      const told = this.#told;
+      if (storage !== undefined) {
+        await this.#attempt(paths.storage, async () => {
+          this.#unwritten = storage;
+          await this.#storageFile.write(storageText(storage));
+          this.#unwritten = undefined;
+        });
+      }
+      if (log !== undefined) await this.#writeLog(log, content);
+      const isUrgent = this.#waiting.length > 0;
+      const state = this.#stateFile;
+      wait =
+        (await this.#attempt(paths.stateMachine, async () => state?.apply(applied, isUrgent))) ?? 0;
+      // The new state is not in its file yet. A caller that has begun to wait meanwhile gets it in
+      // the next round.
+      if (wait > 0) continue;
+      const done = this.#waiting.filter(({ since }) => since <= told);
+      this.#waiting = this.#waiting.filter(({ since }) => since > told);
+      for (const { resolve } of done) resolve();
+    }
+    this.#writing = undefined;
+    if (wait > 0) this.#beginAfter(wait);
+  }
+
+  async #writeLog({ restartAfter, keep, entries }: Lines, content: LogFileContent): Promise<void> {
+    const { log } = this.#options.paths;
+    await this.#changeLog(async () => {
+      if (await this.#mendLog(content)) return;
+      if (restartAfter !== null) {
+        const { onNotice } = this.#options;
+        this.#logFile = await RaftosLogFile.restart(log, this.#logFile, restartAfter, onNotice);
+      } else if (await this.#renewIfChanged(content)) return;
+      await this.#logFile?.write(keep, entries, content);
+    });
+  }
+
+  /**
+   * Changes the `.log`. After an error we no longer know where its lines end. Then we must open the file
+   * again before the next change.
+   */
+  async #changeLog(act: () => Promise<void>): Promise<void> {
+    const before = this.#logFile?.content.log;
+    await this.#attempt(this.#options.paths.log, async () => {
+      try {
+        await act();
+      } catch (error) {
+        this.#brokenLog ??= before ?? emptyLog;
+        throw error;
+      }
+    });
+  }
+
+  /**
+   * Opens the `.log` again if the last write to it has failed. The reason may be gone by now: another
+   * program may have kept the file open, or made it read-only for a while.
+   *
+   * Answers whether it has opened the file. If so, the file already holds all of this content.
+   */
+  async #mendLog({ log, beginning }: LogFileContent): Promise<boolean> {
+    if (this.#brokenLog === undefined) return false;
+    const file = this.#logFile;
+    const before = this.#brokenLog;
+    this.#logFile = undefined;
+    await file?.close().catch(() => undefined);
+    this.#logFile = await RaftosLogFile.open(this.#options.paths.log, {
+      log,
+      earlierLog: before.start === log.start ? before : null,
+      beginning,
+      lost: this.#lost,
+      onNotice: this.#options.onNotice,
+    });
+    this.#brokenLog = undefined;
+    return true;
+  }
+
+  /**
+   * Tells the wal that the `.log` has lost its beginning. We must not wait for the wal here, because it may
+   * be waiting for the `.log`. If the machine stops before the wal has noted the loss, the next start finds
+   * it again. If the wal fails, the node stops anyway.
+   */
+  readonly #lost = async (): Promise<void> => {
+    void this.#options.wal.logFileLost().catch(() => undefined);
+  };
+
+  /**
+   * Writes the `.log` again if somebody has changed it. Answers whether it has done so. If so, the file
+   * already holds all of this content.
+   */
+  async #renewIfChanged(content: LogFileContent): Promise<boolean> {
+    const file = this.#logFile;
+    if (file === undefined || (await file.isAsLeft())) return false;
+    this.#logFile = await file.renewed(content, this.#lost, this.#options.onNotice);
+    await file.close();
+    return true;
+  }
+
+  /** What the `.log` will hold once all changes so far are written. */
+  #contentNow(): LogFileContent {
+    const { log, logFile: beginning } = this.#options.wal;
+    return { log, beginning };
+  }
+
+  async #attempt<T>(path: string, act: () => Promise<T>): Promise<T | undefined> {
+    try {
+      return await act();
+    } catch (error) {
+      if (!this.#failed.has(path)) this.#options.onError(basename(path), error);
+      this.#failed.add(path);
+      return undefined;
+    }
+  }
+
+  #storageOf({ currentTerm, votedFor }: Pick<Persistent, "currentTerm" | "votedFor">): Storage {
+    const { addressOf } = this.#options;
+    return { term: currentTerm, votedFor: votedFor === null ? null : addressOf(votedFor) };
+  }
+}
+
+/** In bytes. Our own `.storage` is never this long. */
+const storageLimit = 1024;
+
+async function openStorage(path: string, storage: Storage): Promise<Notice | undefined> {
+  const found = await find(readRegular(path, storageLimit));
+  const text = storageText(storage);
+  switch (found.kind) {
+    case "absent":
+      await putText(path, text);
+      return undefined;
+    case "notAFile": {
+      const notice = await keepAside(path);
+      await putText(path, text);
+      return notice;
+    }
+    case "found": {
+      const held = found.value?.toString("latin1");
+      if (held === text) return undefined;
+      const notice = lags(held, storage) ? completed(path) : await keepAside(path);
+      await putText(path, text);
+      return notice;
+    }
+    default:
+      return unreachable(found);
+  }
+}
+
+/** Whether `held` may be an older `.storage` of the same node, which only lags behind. */
+export function lags(held: string | undefined, { term, votedFor }: Storage): boolean {
+  if (held === undefined) return false;
+  // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
+  if (held === "") return true;
+  const earlier = readStorageText(held);
+  if (earlier === undefined) return false;
+  const lacksVote = earlier.votedFor === null && votedFor !== null;
+  return earlier.term < term || (earlier.term === term && lacksVote);
+}

@@ -1,0 +1,253 @@
+import {
+  membersOfCommand,
+  readingMembers,
+  StateMachine,
+  valuesIn,
+} from "../../../cluster/index.ts";
+import {
+  entryAt,
+  lastIndex,
+  type Entry,
+  type LogIndex,
+  type Millis,
+  type Persistent,
+  type Snapshot,
+} from "../../../raft/index.ts";
+import type { Notice } from "../../../trace/index.ts";
+import { completed, keepAside, type OnNotice } from "../derived-file.ts";
+import { find, tellOfReading, openRegular } from "../../../platform/node/index.ts";
+import { Pace, paced } from "../../../platform/index.ts";
+import { WholeFile } from "./whole-file.ts";
+
+export interface OpenedStateFile {
+  readonly file: RaftosStateFile;
+  /** Undefined if there is nothing to report. */
+  readonly notice: Notice | undefined;
+}
+
+/** The input of a state machine: the next entry, or a snapshot that replaces the state. */
+export type Applied = Entry | { readonly kind: "snapshot"; readonly snapshot: Snapshot };
+
+/** What a node can apply after its start: the snapshot, and then the entries of the log. */
+export type StateSource = Pick<Persistent, "log" | "snapshot">;
+
+/**
+ * The `.state_machine` of a node. It holds only the newest state. The file does not exist before the first
+ * command, as in raftos.
+ *
+ * A node does not save which entries are committed (Figure 2). So after a start, it applies all entries
+ * again, as it learns that they are committed. Meanwhile the file keeps its state until the node has caught
+ * up with it. So a reader of the file never sees an older state again.
+ *
+ * If the node has a snapshot, it begins with the state in the snapshot, and so does the file.
+ */
+export class RaftosStateFile {
+  readonly #file: WholeFile;
+  readonly #machine = new StateMachine();
+  #lastApplied: LogIndex = 0;
+  /** The file already shows the effect of all entries up to this one. */
+  #heldIndex: LogIndex;
+  #isDue = false;
+  /** The time of the last write, by `performance.now()`. */
+  #written = Number.NEGATIVE_INFINITY;
+
+  private constructor(file: WholeFile, heldIndex: LogIndex) {
+    this.#file = file;
+    this.#heldIndex = heldIndex;
+  }
+
+  /**
+   * Checks the state in the file. It is right if the snapshot and some of the entries after it lead to the
+   * same state. Without a snapshot, we begin with the empty state and the first entry. If the state is
+   * wrong, we keep the file under another name.
+   *
+   * We do not know yet which entries are committed, so the state may include later ones. If several
+   * points in the log have the same state, we take the last one. Otherwise the file could go back to a
+   * state between them.
+   *
+   * If the state is older than the snapshot, we cannot check it. Then we keep that file under
+   * another name, too.
+   */
+  static async open(
+    path: string,
+    source: StateSource,
+    onNotice: OnNotice,
+  ): Promise<OpenedStateFile> {
+    const found = await find(readState(path, source));
+    const pace = new Pace(() => tellOfReading(path, 0));
+    const held = found.kind === "found" ? await lastHeld(found.value, source, pace) : undefined;
+    const isWrong = found.kind !== "absent" && held === undefined;
+    const notice = isWrong ? await keepAside(path) : undefined;
+    const whole = new WholeFile(path, onNotice);
+    await whole.holds(found.kind === "found" && !isWrong ? found.value : undefined);
+    const file = new RaftosStateFile(whole, held ?? 0);
+    const { snapshot } = source;
+    if (snapshot === undefined) return { file, notice };
+    await file.#restore(snapshot);
+    const isWritten = await file.#write();
+    return { file, notice: notice ?? (isWritten ? completed(path) : undefined) };
+  }
+
+  /** The time until we may write the file again, unless somebody waits for it. */
+  get untilNext(): Millis {
+    return this.#written + apartMillis - performance.now();
+  }
+
+  /** Takes the state from a snapshot, unless the state machine is already further. */
+  async #restore({ index, data }: Snapshot): Promise<void> {
+    if (index <= this.#lastApplied) return;
+    const isState = await paced(this.#machine.restoring(data));
+    if (!isState) throw new Error("the snapshot holds no state");
+    this.#lastApplied = index;
+    this.#isDue = index > this.#heldIndex && this.#machine.size > 0;
+  }
+
+  /**
+   * Called when the log has lost the entries from `from` on. If the file shows the effect of one of them,
+   * its state is wrong. Then we do not wait for the node to reach that state again.
+   */
+  truncate(from: LogIndex): void {
+    if (from > this.#heldIndex) return;
+    this.#heldIndex = 0;
+    this.#isDue = this.#machine.size > 0;
+  }
+
+  /**
+   * Applies the next entries or snapshots, and writes the file if the state has changed. Returns 0.
+   *
+   * If the last write was a moment ago and this one is not urgent, it does not write. Then it returns after
+   * how many milliseconds to call it again.
+   */
+  async apply(applied: readonly Applied[], isUrgent = true): Promise<Millis> {
+    const pace = new Pace();
+    for (const entry of applied) {
+      if (entry.kind === "snapshot") {
+        await this.#restore(entry.snapshot);
+        continue;
+      }
+      this.#lastApplied++;
+      if (entry.kind !== "command") continue;
+      this.#machine.apply(entry.command);
+      this.#isDue ||= this.#lastApplied > this.#heldIndex;
+      if (pace.isOver) await pace.rest();
+    }
+    const wait = this.untilNext;
+    if (this.#isDue && !isUrgent && wait > 0) return wait;
+    await this.#write();
+    return 0;
+  }
+
+  /** Writes the file if the state has changed, and answers whether it has. */
+  async #write(): Promise<boolean> {
+    if (!this.#isDue) return false;
+    this.#isDue = false;
+    this.#written = performance.now();
+    try {
+      await this.#file.write(await paced(this.#machine.writing()));
+      return true;
+    } catch (error) {
+      this.#isDue = true;
+      throw error;
+    }
+  }
+}
+
+/**
+ * Under load, we write the file only this often, because writing the whole file costs more than the commit
+ * that changes it. A single change is written at once.
+ */
+const apartMillis = 100;
+
+/** The text of the file; undefined if it is longer than any state that can result from the log. */
+async function readState(path: string, source: StateSource): Promise<string | undefined> {
+  const file = await openRegular(path, "read");
+  try {
+    const { size } = await file.stat();
+    // Every part of a state comes from the snapshot or from a command.
+    const { log, snapshot } = source;
+    let longest = 2 + (snapshot?.data.length ?? 0);
+    for (
+      let index = (snapshot?.index ?? 0) + 1;
+      index <= lastIndex(log) && longest < size;
+      index++
+    ) {
+      const entry = entryAt(log, index);
+      if (entry?.kind === "command") longest += entry.command.length;
+    }
+    // Our file is ASCII. If it holds any other byte, `latin1` turns that byte into a character that
+    // we never write.
+    return size > longest ? undefined : await file.readFile("latin1");
+  } finally {
+    await file.close();
+  }
+}
+
+/**
+ * Answers the index of the last command after which the state machine has exactly this state. If already
+ * the snapshot holds the state, that is the index of the snapshot. For the empty state without a snapshot
+ * it is 0. Undefined if no point in the log has this state.
+ */
+export async function lastHeld(
+  text: string | undefined,
+  { log, snapshot }: StateSource,
+  pace: Pace,
+): Promise<LogIndex | undefined> {
+  // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
+  if (text === "") return 0;
+  const state = text === undefined ? undefined : await paced(readingMembers(text), pace);
+  if (state === undefined) return undefined;
+
+  const comparison = new StateComparison(state);
+  let held: LogIndex | undefined;
+  if (snapshot !== undefined) {
+    const values = await paced(readingMembers(valuesIn(snapshot.data)), pace);
+    if (values === undefined) return undefined;
+    for (const [name, value] of values) {
+      if (!comparison.set(name, value)) return undefined;
+      if (pace.isOver) await pace.rest();
+    }
+  }
+  const start = snapshot?.index ?? 0;
+  if (comparison.isEqual) held = start;
+  for (let index = start + 1; index <= lastIndex(log); index++) {
+    const entry = entryAt(log, index);
+    if (entry?.kind !== "command") continue;
+    for (const [name, value] of membersOfCommand(entry.command)) {
+      if (!comparison.set(name, value)) return held;
+    }
+    if (comparison.isEqual) held = index;
+    if (pace.isOver) await pace.rest();
+  }
+  return held;
+}
+
+/** Sets values one after the other, and compares them with a given state. */
+class StateComparison {
+  readonly #state: ReadonlyMap<string, string>;
+  readonly #names: readonly string[];
+  readonly #values = new Map<string, string>();
+  /** How many names have the same value as in the given state. */
+  #equal = 0;
+
+  constructor(state: ReadonlyMap<string, string>) {
+    this.#state = state;
+    this.#names = [...state.keys()];
+  }
+
+  get isEqual(): boolean {
+    return this.#equal === this.#state.size && this.#values.size === this.#state.size;
+  }
+
+  /**
+   * Sets a value. False if we can no longer reach the given state, because a name never leaves the state
+   * machine and never changes its place there.
+   */
+  set(name: string, value: string): boolean {
+    const before = this.#values.get(name);
+    if (before === undefined && this.#names[this.#values.size] !== name) return false;
+    if (before === this.#state.get(name)) this.#equal--;
+    if (value === this.#state.get(name)) this.#equal++;
+    this.#values.set(name, value);
+    return true;
+  }
+}

@@ -1,0 +1,113 @@
+import { rename, rm } from "node:fs/promises";
+import timers from "node:timers/promises";
+import { crc32 } from "node:zlib";
+import { completed, keepAsideIfThere, type OnNotice } from "../derived-file.ts";
+import {
+  find,
+  createRegular,
+  NotAFile,
+  openRegular,
+  readRegular,
+  writeAt,
+  isHolding,
+  temporaryBeside,
+} from "../../../platform/node/index.ts";
+import { FileGuard } from "../file-guard.ts";
+
+/**
+ * A derived file that we always write as a whole. If somebody has changed it, we first keep their version
+ * under another name. But a change that comes between our look at the file and our write is lost.
+ */
+export class WholeFile {
+  readonly #path: string;
+  readonly #onNotice: OnNotice;
+  readonly #guard: FileGuard;
+  #bytes = 0;
+  #crc = 0;
+
+  constructor(path: string, onNotice: OnNotice) {
+    this.#path = path;
+    this.#onNotice = onNotice;
+    this.#guard = new FileGuard(path);
+  }
+
+  /** Remembers that the file holds this text, as it should. Undefined means that the file does not exist. */
+  async holds(text: string | undefined): Promise<void> {
+    this.#bytes = Buffer.byteLength(text ?? "");
+    this.#crc = crc32(text ?? "");
+    await this.#guard.leave(text === undefined ? null : this.#bytes);
+  }
+
+  async write(text: string): Promise<void> {
+    const since = await this.#guard.look();
+    if (since === "gone") this.#onNotice(completed(this.#path));
+    if (since === "touched" && !(await this.#isSame())) {
+      const kept = await keepAsideIfThere(this.#path);
+      if (kept !== null) this.#onNotice(kept);
+    }
+    await putText(this.#path, text);
+    await this.holds(text);
+  }
+
+  async #isSame(): Promise<boolean> {
+    const found = await find(readRegular(this.#path, this.#bytes));
+    if (found.kind !== "found" || found.value === undefined) return false;
+    return found.value.length === this.#bytes && crc32(found.value) === this.#crc;
+  }
+}
+
+/**
+ * Replaces the text of the file, so that no reader ever sees half of it.
+ *
+ * On Windows, we cannot replace a file while another program keeps it open, which may take hours. But we
+ * can write to the file, so we do that then. A node must not wait for the readers of its files.
+ */
+export async function putText(path: string, text: string): Promise<void> {
+  const temporary = temporaryBeside(path);
+  try {
+    const file = await createRegular(temporary);
+    try {
+      await file.appendFile(text);
+    } finally {
+      await file.close();
+    }
+    await replaceOrWriteOver(temporary, path, text);
+  } finally {
+    await rm(temporary, { force: true });
+  }
+}
+
+/**
+ * The program that keeps the file open may delete it before we can open it. Then we can replace the file,
+ * but only after a moment.
+ */
+const mostTries = 10;
+const pauseMillis = 10;
+
+async function replaceOrWriteOver(temporary: string, path: string, text: string): Promise<void> {
+  for (let tries = 1; ; tries++) {
+    try {
+      return await rename(temporary, path);
+    } catch (error) {
+      // If this still fails after some time, no other program is the reason. Then we cannot write
+      // to the folder.
+      if (!isHolding(error) || tries === mostTries) throw error;
+    }
+    if (await isWrittenOver(path, text)) return;
+    await timers.setTimeout(pauseMillis);
+  }
+}
+
+/** Writes over the text of the file. False if the file does not exist. */
+async function isWrittenOver(path: string, text: string): Promise<boolean> {
+  const found = await find(openRegular(path, "write"));
+  if (found.kind === "notAFile") throw new NotAFile(path);
+  if (found.kind === "absent") return false;
+  const file = found.value;
+  try {
+    await file.truncate(await writeAt(file, 0, text));
+    return true;
+  } finally {
+    await file.close();
+  }
+}

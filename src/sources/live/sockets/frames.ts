@@ -1,0 +1,143 @@
+import * as v from "valibot";
+import type { ClientAnswer, ClientSession } from "../../../cluster/index.ts";
+import type { Message, NodeId } from "../../../raft/index.ts";
+import {
+  answerSchema,
+  messageIdSchema,
+  messageSchema,
+  readJson,
+  refusalSchema,
+  type ActionId,
+  type MessageId,
+} from "../../../trace/index.ts";
+
+/** Everything that goes over a socket. Each frame is a JSON text of its own. */
+export type Frame = Opening | MessageFrame | AnswerFrame;
+
+/** The first frame of a connection. It shows whether a node or a client has connected. */
+export type Opening = HelloFrame | ClientFrame;
+
+/** What a client sends. */
+export type ClientFrame = RequestFrame | ReadFrame;
+
+/** Says which node of which cluster has connected. */
+export interface HelloFrame {
+  readonly kind: "hello";
+  readonly node: NodeId;
+  readonly cluster: string;
+}
+
+/** Carries a Raft message from one node to another. */
+export interface MessageFrame {
+  readonly kind: "message";
+  readonly id: MessageId;
+  readonly message: Message;
+}
+
+/** A client asks the node to store a command. The client chooses the `id`, and the answer repeats it. */
+export interface RequestFrame {
+  readonly kind: "request";
+  readonly id: ActionId;
+  readonly command: string;
+  readonly session?: ClientSession;
+}
+
+/** A client asks for the value of a name, or for all values if `name` is null. */
+export interface ReadFrame {
+  readonly kind: "read";
+  readonly id: ActionId;
+  readonly name: string | null;
+}
+
+/** The answer to the request with this id. */
+export interface AnswerFrame {
+  readonly kind: "answer";
+  readonly id: ActionId;
+  readonly answer: ClientAnswer;
+  /** The port of the leader, if the answer names a leader and its port is known. */
+  readonly leaderPort?: number;
+}
+
+/** The longest frame, in characters. The sockets use the same number as their limit in bytes. */
+export const frameLimit = 1024 * 1024;
+
+/** The most entries in one message. Our own messages have fewer; the limit is for other programs. */
+const entryLimit = 1024;
+
+const nameLimit = 64;
+
+const nameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(nameLimit));
+
+const clientAnswerSchema = v.variant("kind", [
+  answerSchema,
+  v.strictObject({ kind: v.literal("refused"), reason: refusalSchema }),
+  v.strictObject({ kind: v.literal("unanswered") }),
+]);
+
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const sessionSchema = v.strictObject({
+  client: nameSchema,
+  sequence: countSchema,
+  opened: countSchema,
+});
+
+/** By kind: looking for the right schema among all of them takes longer than the check itself. */
+const schemas = {
+  message: v.strictObject({
+    kind: v.literal("message"),
+    id: messageIdSchema,
+    message: v.pipe(messageSchema, v.check(isBounded)),
+  }),
+  hello: v.strictObject({ kind: v.literal("hello"), node: nameSchema, cluster: nameSchema }),
+  request: v.strictObject({
+    kind: v.literal("request"),
+    id: nameSchema,
+    command: v.string(),
+    session: v.exactOptional(sessionSchema),
+  }),
+  read: v.strictObject({
+    kind: v.literal("read"),
+    id: nameSchema,
+    name: v.nullable(v.string()),
+  }),
+  answer: v.strictObject({
+    kind: v.literal("answer"),
+    id: nameSchema,
+    answer: clientAnswerSchema,
+    leaderPort: v.exactOptional(countSchema),
+  }),
+} as const;
+
+export function encodeFrame(frame: Frame): string {
+  // This line compiles only if the schemas know every frame.
+  const known: v.InferOutput<(typeof schemas)[Frame["kind"]]> = frame;
+  return JSON.stringify(known);
+}
+
+/** Decodes a frame that we have received; undefined if it is not one. Never throws. */
+export function decodeFrame(raw: string | Buffer): Frame | undefined {
+  if (raw.length > frameLimit) return undefined;
+  const json = readJson(raw.toString(), frameLimit);
+  if (json.kind === "bad") return undefined;
+  const kind = kindOf(json.value);
+  if (kind === undefined) return undefined;
+  const decoded = v.safeParse(schemas[kind], json.value, { abortEarly: true });
+  return decoded.success ? decoded.output : undefined;
+}
+
+function kindOf(value: unknown): Frame["kind"] | undefined {
+  if (typeof value !== "object" || value === null || !("kind" in value)) return undefined;
+  const { kind } = value;
+  return typeof kind === "string" && isKind(kind) ? kind : undefined;
+}
+
+function isKind(kind: string): kind is Frame["kind"] {
+  return Object.hasOwn(schemas, kind);
+}
+
+function isBounded(message: Message): boolean {
+  if (message.from.length > nameLimit || message.to.length > nameLimit) return false;
+  if ("id" in message && message.id.length > nameLimit) return false;
+  return message.kind !== "AppendEntries" || message.entries.length <= entryLimit;
+}

@@ -1,0 +1,64 @@
+import type { Message, NodeId } from "../../../raft/index.ts";
+import { PeerConnection, type PeerState } from "./peer-connection.ts";
+import type { MessageFrame } from "./frames.ts";
+import { MessageEncoder } from "./message-encoder.ts";
+import type { Surroundings } from "../surroundings.ts";
+
+/** A node's connections to all its peers, during one life of the node. */
+export class Peers {
+  readonly #self: NodeId;
+  readonly #around: Surroundings;
+  readonly #ways = new Map<NodeId, PeerConnection>();
+  readonly #encoder = new MessageEncoder();
+
+  constructor(self: NodeId, around: Surroundings) {
+    this.#self = self;
+    this.#around = around;
+  }
+
+  /** Tries to connect to every member of the cluster. */
+  connect(): void {
+    for (const { id } of this.#around.members()) this.isUp(id);
+  }
+
+  /** Called when a peer has come up. Connects to it without delay. */
+  isUp(peer: NodeId): void {
+    if (peer === this.#self) return;
+    const way = this.#ways.get(peer) ?? this.#wayTo(peer);
+    this.#ways.set(peer, way);
+    way.connect();
+  }
+
+  /** Called when a peer has been removed from the cluster and will not come back. */
+  isGone(peer: NodeId): void {
+    this.#ways.get(peer)?.close();
+    this.#ways.delete(peer);
+  }
+
+  send(message: Message): void {
+    const { network, portOf } = this.#around;
+    const way = this.#ways.get(message.to);
+    const put = (frame: MessageFrame): boolean =>
+      // After the peer has crashed, our socket may still look open. So we ask for its port, too.
+      portOf(message.to) !== null && way?.send(frame) === true;
+    network.send(message, put);
+  }
+
+  close(): void {
+    for (const way of this.#ways.values()) way.close();
+  }
+
+  #wayTo(peer: NodeId): PeerConnection {
+    const { clock, network, portOf, token, cluster } = this.#around;
+    let wasOpen = false;
+    const onState = (state: PeerState): void => {
+      // Messages in a socket that has closed do not arrive.
+      if (wasOpen) clock.act(() => network.disconnected(this.#self, peer));
+      wasOpen = state === "open";
+    };
+    const hello = { kind: "hello", node: this.#self, cluster } as const;
+    const port = (): number | null => portOf(peer);
+    const { encode } = this.#encoder;
+    return new PeerConnection({ port, token, hello, encode, onState, onSent: network.sent });
+  }
+}

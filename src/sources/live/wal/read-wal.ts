@@ -1,0 +1,49 @@
+import type { FileHandle } from "node:fs/promises";
+import type { Log } from "../../../raft/index.ts";
+import { isAbsence, openRegular, readAt } from "../../../platform/node/index.ts";
+import { WalReader, type Recovery, type WalOwner } from "./wal.ts";
+
+/**
+ * Reads a wal, but not its snapshot, and changes nothing; undefined if there is no wal. If the node
+ * is running, its last write may be incomplete, so that the wal looks torn. If `hasRead` throws,
+ * the reading ends.
+ */
+export async function readWal(
+  path: string,
+  owner: WalOwner,
+  hasRead: (bytes: number) => void,
+): Promise<Recovery | undefined> {
+  let file: FileHandle;
+  try {
+    file = await openRegular(path, "read");
+  } catch (error) {
+    if (isAbsence(error)) return undefined;
+    throw error;
+  }
+  try {
+    return await readOpen(file, owner, hasRead);
+  } finally {
+    await file.close();
+  }
+}
+
+/** We read the file in pieces of this size. The records of one piece do not take long. */
+const pieceBytes = 64 * 1024;
+
+/** Reads the whole wal from an open file. */
+export async function readOpen(
+  file: FileHandle,
+  owner: WalOwner,
+  hasRead: (bytes: number) => void,
+  known?: Log,
+): Promise<Recovery> {
+  const reader = new WalReader(owner, known);
+  const buffer = Buffer.allocUnsafe(pieceBytes);
+  for (let position = 0; !reader.isDone; position += pieceBytes) {
+    const length = await readAt(file, position, buffer);
+    hasRead(length);
+    reader.take(buffer.toString("latin1", 0, length));
+    if (length < pieceBytes) break;
+  }
+  return reader.end();
+}

@@ -1,0 +1,165 @@
+import type { FileHandle } from "node:fs/promises";
+import * as v from "valibot";
+import type { Snapshot } from "../../../raft/index.ts";
+import { isAbsence, openRegular, readAt, writeAtomically } from "../../../platform/node/index.ts";
+import { decodeJson, encodeJson, recordLimit } from "./wal-record.ts";
+import { foreignTo, type ForeignFile, type WalOwner } from "./wal.ts";
+
+// The file with a node's snapshot. Its lines have the same format as those of a wal. The first line is a
+// header, which says which entries the snapshot replaces. The data follows in pieces, and the header says
+// how many there are.
+
+/** The result of reading a snapshot. Lines are counted from 1. */
+export type ReadSnapshot =
+  | { readonly kind: "snapshot"; readonly snapshot: Snapshot }
+  | { readonly kind: "missing" }
+  | BadSnapshot;
+
+export type BadSnapshot =
+  | { readonly kind: "damaged"; readonly line: number }
+  | ForeignFile
+  /** Another version of Raft Lab has written the snapshot, or at least this line. */
+  | { readonly kind: "unsupported"; readonly line: number };
+
+/** The version of the format, in the header of every snapshot. */
+export const snapshotVersion = 1;
+
+/** One line holds this much of the data. It is so little that we can quickly write and read a line. */
+const charactersInPiece = 32 * 1024;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const fromOne = v.pipe(count, v.minValue(1));
+const nodes = v.array(v.string());
+
+const headerSchema = v.strictObject({
+  kind: v.literal("snapshot"),
+  version: v.literal(snapshotVersion),
+  node: v.string(),
+  cluster: v.string(),
+  index: fromOne,
+  term: fromOne,
+  configuration: v.strictObject({ voters: nodes, outgoing: nodes, learners: nodes }),
+  pieces: count,
+});
+
+const pieceSchema = v.strictObject({ kind: v.literal("piece"), n: fromOne, data: v.string() });
+
+type Header = v.InferOutput<typeof headerSchema>;
+
+/**
+ * Replaces the old snapshot with a new one. If the machine stops meanwhile, the file holds either the whole
+ * old snapshot or the whole new one. Once this has resolved, it holds the new one.
+ *
+ * We write the snapshot piece by piece, so that even long data does not hold up the extension host.
+ */
+export async function writeSnapshot(
+  path: string,
+  owner: WalOwner,
+  snapshot: Snapshot,
+): Promise<void> {
+  await writeAtomically(path, snapshotLines(owner, snapshot));
+}
+
+/** The lines of a snapshot, one after another. */
+export function* snapshotLines(owner: WalOwner, snapshot: Snapshot): Iterable<string> {
+  const { data, index, term, configuration } = snapshot;
+  const { node, cluster } = owner;
+  const pieces = Math.ceil(data.length / charactersInPiece);
+  const about = { index, term, configuration, pieces };
+  yield encodeJson({ kind: "snapshot", version: snapshotVersion, node, cluster, ...about });
+  for (let n = 1; n <= pieces; n++) {
+    const piece = data.slice((n - 1) * charactersInPiece, n * charactersInPiece);
+    yield encodeJson({ kind: "piece", n, data: piece });
+  }
+}
+
+/** Reads a snapshot. Rejects only if the disk fails, or if the path is not a file. */
+export async function readSnapshot(path: string, owner: WalOwner): Promise<ReadSnapshot> {
+  let file: FileHandle;
+  try {
+    file = await openRegular(path, "read");
+  } catch (error) {
+    if (isAbsence(error)) return { kind: "missing" };
+    throw error;
+  }
+  try {
+    const reader = new SnapshotReader(owner);
+    const buffer = Buffer.allocUnsafe(bytesAtOnce);
+    for (let position = 0; !reader.isDone; position += bytesAtOnce) {
+      const length = await readAt(file, position, buffer);
+      reader.take(buffer.toString("latin1", 0, length));
+      if (length < bytesAtOnce) break;
+    }
+    return reader.end();
+  } finally {
+    await file.close();
+  }
+}
+
+const bytesAtOnce = 64 * 1024;
+
+/** Reads a snapshot piece by piece, each byte as one character. Never throws. */
+export class SnapshotReader {
+  readonly #owner: WalOwner;
+  #header: Header | undefined;
+  readonly #pieces: string[] = [];
+  #line = 0;
+  /** The beginning of a line whose end has not come yet. */
+  #rest = "";
+  #bad: BadSnapshot | undefined;
+
+  constructor(owner: WalOwner) {
+    this.#owner = owner;
+  }
+
+  /** True once the result is certain, so that nobody needs to read on. */
+  get isDone(): boolean {
+    return this.#bad !== undefined;
+  }
+
+  take(text: string): void {
+    const whole = this.#rest + text;
+    let start = 0;
+    for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
+      this.#line++;
+      this.#bad = this.#takeLine(whole.slice(start, end));
+      if (this.#bad !== undefined) return;
+      start = end + 1;
+    }
+    this.#rest = whole.slice(start);
+    // We never write such a long line, so the file is damaged.
+    if (this.#rest.length > recordLimit) this.#bad = { kind: "damaged", line: this.#line + 1 };
+  }
+
+  /** Call this at the end of the file, to get the result. */
+  end(): Exclude<ReadSnapshot, { kind: "missing" }> {
+    if (this.#bad !== undefined) return this.#bad;
+    const isWhole = this.#rest === "" && this.#pieces.length === this.#header?.pieces;
+    // The file gets its name only when all of it is durable. So a crash cannot have cut it; somebody
+    // has changed it.
+    if (this.#header === undefined || !isWhole) return { kind: "damaged", line: this.#line + 1 };
+    const { index, term, configuration } = this.#header;
+    const data = this.#pieces.join("");
+    return { kind: "snapshot", snapshot: { index, term, configuration, data } };
+  }
+
+  #takeLine(line: string): BadSnapshot | undefined {
+    const decoded = decodeJson(line);
+    if (decoded.kind === "broken") return { kind: "damaged", line: this.#line };
+    if (this.#header === undefined) return this.#takeHeader(decoded.value);
+    const piece = v.safeParse(pieceSchema, decoded.value);
+    if (!piece.success) return { kind: "unsupported", line: this.#line };
+    const { n, data } = piece.output;
+    const isNext = n === this.#pieces.length + 1 && n <= this.#header.pieces;
+    if (!isNext) return { kind: "damaged", line: this.#line };
+    this.#pieces.push(data);
+    return undefined;
+  }
+
+  #takeHeader(value: unknown): BadSnapshot | undefined {
+    const header = v.safeParse(headerSchema, value);
+    if (!header.success) return { kind: "unsupported", line: this.#line };
+    this.#header = header.output;
+    return foreignTo(this.#owner, header.output);
+  }
+}

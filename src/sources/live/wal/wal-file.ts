@@ -1,0 +1,402 @@
+import type { FileHandle } from "node:fs/promises";
+import { basename, dirname } from "node:path";
+import {
+  append,
+  invariant,
+  logWithSnapshot,
+  nothingSaved,
+  termAt,
+  truncateFrom,
+  type Change,
+  type Log,
+  type LogIndex,
+  type Persistent,
+  type SnapshotChange,
+} from "../../../raft/index.ts";
+import type { Notice } from "../../../trace/index.ts";
+import {
+  isAbsence,
+  holdOver,
+  tellOfReading,
+  openRegular,
+  readAt,
+  writeAt,
+  writeDurably,
+  syncFolder,
+  writeAtomically,
+} from "../../../platform/node/index.ts";
+import { keepAside, keepAsideIfThere } from "../derived-file.ts";
+import { markOf } from "../file-guard.ts";
+import { beginningAfter, nothingBefore } from "../raftos/log-file-beginning.ts";
+import { snapshotBeside } from "../node-paths.ts";
+import { InOrder } from "./in-order.ts";
+import { Looks } from "./looks.ts";
+import { paced } from "../../../platform/index.ts";
+import { readOpen } from "./read-wal.ts";
+import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
+import { TornWrite, tornLength } from "./torn-write.ts";
+import { joined, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
+import { walPieces } from "./wal-pieces.ts";
+import type { LogFileBeginning } from "./wal-record.ts";
+import {
+  encodingChanges,
+  wholeLogFile,
+  type EncodedRecords,
+  type RecoveredWal,
+  type Recovery,
+  type WalOwner,
+} from "./wal.ts";
+
+/** The result of opening a wal. Only with `opened` can a node start. */
+export type OpenedWal =
+  | {
+      readonly kind: "opened";
+      readonly wal: WalFile;
+      readonly saved: Persistent;
+      /** The log before its last truncation. Other files may lag behind and still hold it. */
+      readonly earlierLog: Log | null;
+      /** How many bytes we have cut off the end, because a crash had torn the last write. */
+      readonly tornBytes: number;
+      /** Reports a snapshot that we could not read and did not need. We have kept it under another name. */
+      readonly notice: Notice | undefined;
+    }
+  | { readonly kind: "missing" }
+  | Exclude<Recovery, RecoveredWal>
+  | UnusableSnapshot;
+
+/** Writes other files from the wal, and must keep up with it. */
+export interface WalFollower {
+  /** Called when these changes are durable. None of them is a snapshot. */
+  saved(changes: readonly Change[]): void;
+  /**
+   * Called before the wal loses entries. Resolves when the files that should keep these entries hold them
+   * durably, or when that has failed. Never rejects.
+   */
+  beforeCut(): Promise<void>;
+  /** Called when a snapshot has replaced the whole log. The new log begins after this entry. */
+  restarted(after: LogIndex): void;
+}
+
+/** The part of a wal that a `WalFollower` uses. */
+export interface FollowedWal {
+  /** The log, as far as it is durable. */
+  readonly log: Log;
+  /** The lines that the `.log` must hold for the entries that are gone from the wal. */
+  readonly logFile: LogFileBeginning;
+  /**
+   * Call this when the `.log` has lost those lines, and begins where the wal begins. Resolves when the
+   * wal has noted that. Do not wait for this in `beforeCut`: the wal waits for that method, so both would
+   * wait for ever.
+   */
+  logFileLost(): Promise<void>;
+}
+
+const nobody: WalFollower = {
+  saved() {},
+  async beforeCut() {},
+  restarted() {},
+};
+
+/**
+ * The file with everything that a node has saved, except the snapshot, which has a file of its own. We only
+ * append to the wal or replace it as a whole, so what is durable stays durable. Only one process may write
+ * to it, see `lockFolder`.
+ *
+ * The snapshot is durable before the wal loses the entries that it replaces. After a crash in between, both
+ * files are there, and `joined` follows the rule of §7.
+ */
+export class WalFile implements FollowedWal {
+  readonly #path: string;
+  readonly #owner: WalOwner;
+  #file: FileHandle;
+  /** The id of the file in the file system. Another file in its place has another id. */
+  #id: string | undefined;
+  #length: number;
+  /** The length of the file at our last look. */
+  #lookedLength: number;
+  #nextNumber: number;
+  /** Everything that is durable. */
+  #saved: Persistent;
+  #logFile: LogFileBeginning;
+  readonly #writes = new InOrder();
+  #closed = false;
+  #isToTear = false;
+  readonly #looks = new Looks(() => this.#look());
+
+  private constructor(
+    about: { readonly path: string; readonly owner: WalOwner; readonly file: FileHandle },
+    saved: Persistent,
+    { length, nextNumber, logFile }: RecoveredWal,
+  ) {
+    this.#path = about.path;
+    this.#owner = about.owner;
+    this.#file = about.file;
+    this.#saved = saved;
+    this.#length = length;
+    this.#lookedLength = length;
+    this.#nextNumber = nextNumber;
+    this.#logFile = logFile;
+  }
+
+  get saved(): Persistent {
+    return this.#saved;
+  }
+
+  get log(): Log {
+    return this.#saved.log;
+  }
+
+  get logFile(): LogFileBeginning {
+    return this.#logFile;
+  }
+
+  /**
+   * Creates the wal of a new node, which may begin with entries from raftos. The file gets its name only
+   * when all of it is durable. Otherwise a crash could leave half of the entries unnoticed.
+   *
+   * Rejects if the name exists already, because that file may hold what another node has saved.
+   */
+  static async create(path: string, owner: WalOwner, saved: Persistent): Promise<void> {
+    if ((await markOf(path)) !== null) throw new Error(`${path} exists`);
+    await writeAtomically(
+      path,
+      walPieces(owner, saved, wholeLogFile, { length: 0, nextNumber: 0 }),
+    );
+  }
+
+  /**
+   * Creates the wal of a node that joins a cluster, unless the wal exists already. It exists if an earlier
+   * process ended while it was adding this node. Then the node goes on with that wal.
+   */
+  static async make(path: string, owner: WalOwner): Promise<void> {
+    if ((await markOf(path)) === null) await WalFile.create(path, owner, nothingSaved);
+  }
+
+  /**
+   * Opens the wal of a node that starts, and cuts off a write that a crash has torn.
+   *
+   * The last write may be only in the system's memory, not on the disk. That happens if the old process was
+   * killed before its sync, or if the sync failed, because then the system may wrongly treat the data as
+   * written. But the node will rely on this data. So we write it once more, and sync it first. We also sync
+   * the folder, because the file may have got its name only just before.
+   *
+   * Rejects only if the disk fails, or if the path is not a file.
+   */
+  static async open(path: string, owner: WalOwner, known?: Log): Promise<OpenedWal> {
+    let file: FileHandle;
+    try {
+      file = await openRegular(path, "durable");
+    } catch (error) {
+      if (!isAbsence(error)) throw error;
+      await holdOver(path)?.look();
+      return { kind: "missing" };
+    }
+    try {
+      const recovery = await readOpen(file, owner, (bytes) => tellOfReading(path, bytes), known);
+      if (recovery.kind !== "recovered") {
+        await file.close();
+        return recovery;
+      }
+      const snapshot = await readSnapshot(snapshotBeside(path), owner);
+      const found = joined(recovery.saved, snapshot);
+      if (found.kind !== "joined") {
+        await file.close();
+        return found;
+      }
+      const { lastWrite, length, tornBytes } = recovery;
+      await holdOver(path)?.confirm();
+      if (tornBytes > 0) await file.truncate(length);
+      await writeAgain(file, lastWrite, length);
+      await file.sync();
+      await syncFolder(dirname(path));
+      const wal = new WalFile({ path, owner, file }, found.saved, recovery);
+      return await wal.#open(recovery, found, snapshot);
+    } catch (error) {
+      await file.close();
+      throw error;
+    }
+  }
+
+  /** Finishes what a crash has interrupted, so that the wal and the snapshot agree. */
+  async #open(
+    { earlierLog, tornBytes }: RecoveredWal,
+    { saved, isRestarted }: Joined,
+    snapshot: ReadSnapshot,
+  ): Promise<OpenedWal> {
+    this.#id = (await markOf(this.#path))?.id;
+    if (isRestarted) await this.#replace(saved, nothingBefore(saved.log.start));
+    const isUseless = snapshot.kind !== "snapshot" && snapshot.kind !== "missing";
+    const notice = isUseless ? await keepAside(snapshotBeside(this.#path)) : undefined;
+    const rest = { earlierLog: isRestarted ? null : earlierLog, tornBytes, notice };
+    return { kind: "opened", wal: this, saved, ...rest };
+  }
+
+  /**
+   * Appends the changes in one write, and resolves when all of them are durable. For a snapshot, we first
+   * save the changes before it, then the snapshot, then a new wal without the entries that it replaces.
+   *
+   * After one failure, this always rejects, and the node must stop. After a failed sync, the system may
+   * wrongly treat the data as written. So a second attempt could succeed and still lose the data.
+   */
+  append(changes: readonly Change[], follower: WalFollower = nobody): Promise<void> {
+    return this.#writes.do(() => this.#writeAll(changes, follower));
+  }
+
+  /** Tears the current write, or the next one. Only half of it stays in the file, as after a crash. */
+  tearWrite(): void {
+    this.#isToTear = true;
+  }
+
+  logFileLost(): Promise<void> {
+    // Do this at once, because the next cut of the wal starts from this value.
+    this.#logFile = nothingBefore(this.#saved.log.start);
+    // The wal is closed. The next start notices the loss again.
+    if (this.#closed) return Promise.resolve();
+    return this.#writes.do(() => this.#replace(this.#saved, this.#logFile));
+  }
+
+  /** Resolves when the file with this name holds all that we have appended, or when a write has failed. */
+  async settled(): Promise<void> {
+    if (this.#looks.isOwed) this.#look();
+    await this.#writes.ended();
+  }
+
+  /** Closes the file after the last write. Resolves even if that write failed: its caller knows. */
+  async close(): Promise<void> {
+    if (this.#closed) return;
+    this.#closed = true;
+    await this.settled();
+    await this.#file.close();
+  }
+
+  async #writeAll(changes: readonly Change[], follower: WalFollower): Promise<void> {
+    let batch: Change[] = [];
+    for (const change of changes) {
+      const { vote, log, snapshot } = change;
+      if (snapshot === undefined) {
+        batch.push(change);
+        continue;
+      }
+      // In one change, the vote comes first, then the snapshot, then the new entries.
+      if (vote !== null) batch.push({ vote, log: null });
+      await this.#write(batch, follower);
+      await this.#cut(snapshot, follower);
+      batch = log === null ? [] : [{ vote: null, log }];
+    }
+    await this.#write(batch, follower);
+  }
+
+  /** Looks at the file after the writes that are under way. */
+  #look(): void {
+    this.#looks.done();
+    // If this fails, the next append fails for the same reason, and its caller stops the node.
+    void this.#writes.do(async () => {
+      await holdOver(this.#path)?.confirm();
+      await this.#mend();
+    });
+  }
+
+  async #write(changes: readonly Change[], follower: WalFollower): Promise<void> {
+    if (this.#closed) throw new Error("the wal is closed");
+    if (changes.length === 0) return;
+    // Do not await undefined: then the write would begin only after the turn, in which other nodes may
+    // still have work to do.
+    const confirmed = holdOver(this.#path)?.confirm();
+    if (confirmed !== undefined) await confirmed;
+    if (this.#looks.isDue()) await this.#mend();
+    const steps = encodingChanges(changes, this.#nextNumber);
+    const first = steps.next();
+    const { text, nextNumber } = first.done === true ? first.value : await this.#encodeRest(steps);
+    const start = this.#length;
+    this.#length = await writeDurably(this.#file, start, text);
+    // Another process may have taken the folder while we slept. Then the changes do not count as saved.
+    await holdOver(this.#path)?.confirm();
+    if (this.#isToTear) {
+      await this.#file.truncate(start + tornLength(text));
+      throw new TornWrite();
+    }
+    this.#nextNumber = nextNumber;
+    this.#saved = changes.reduce(savedAfter, this.#saved);
+    follower.saved(changes);
+  }
+
+  /** Encodes a long write in slices. That takes time, so we then check again that the folder is ours. */
+  async #encodeRest(steps: Generator<void, EncodedRecords>): Promise<EncodedRecords> {
+    const encoded = await paced(steps);
+    await holdOver(this.#path)?.confirm();
+    return encoded;
+  }
+
+  /**
+   * Writes the wal again if somebody has deleted, replaced, cut or lengthened it, such as a sync client.
+   * Otherwise our next writes would go to a file without a name and be lost. If an edit keeps the length,
+   * only the next start notices it.
+   */
+  async #mend(): Promise<void> {
+    const found = await markOf(this.#path);
+    const isSame = found !== null && found.id === this.#id && found.bytes === this.#length;
+    if (isSame && (await this.#isWhole())) return;
+    const kept = found === null ? null : await keepAsideIfThere(this.#path);
+    await this.#replace(this.#saved, this.#logFile);
+    holdOver(this.#path)?.told.wroteAgain(basename(this.#path), kept?.keptAs ?? null);
+  }
+
+  /**
+   * Tells whether the file still has what it held at the last look. If somebody has cut it since, our
+   * writes have made it as long as before, but with zeros in between.
+   */
+  async #isWhole(): Promise<boolean> {
+    const before = this.#lookedLength;
+    this.#lookedLength = this.#length;
+    if (before === this.#length) return true;
+    const end = Buffer.alloc(1);
+    await readAt(this.#file, before - 1, end);
+    return end.toString() === "\n";
+  }
+
+  async #cut({ snapshot, logStart }: SnapshotChange, follower: WalFollower): Promise<void> {
+    const before = this.#saved.log;
+    invariant(
+      snapshot.index >= before.start,
+      "a snapshot stands for all that is gone from the log",
+    );
+    await follower.beforeCut();
+    await writeSnapshot(snapshotBeside(this.#path), this.#owner, snapshot);
+    const isKept = termAt(before, snapshot.index) === snapshot.term;
+    const log = logWithSnapshot(before, { snapshot, logStart });
+    this.#saved = { ...this.#saved, snapshot, log };
+    if (isKept && log.start === before.start) return;
+    const logFile = isKept
+      ? await beginningAfter(this.#logFile, before, log.start)
+      : nothingBefore(log.start);
+    await this.#replace(this.#saved, logFile);
+    if (!isKept) follower.restarted(log.start);
+  }
+
+  /** Replaces the wal with a new one that holds this, and writes to the new one from then on. */
+  async #replace(saved: Persistent, logFile: LogFileBeginning): Promise<void> {
+    const written = { length: 0, nextNumber: 0 };
+    // Windows cannot replace an open file.
+    await this.#file.close();
+    await writeAtomically(this.#path, walPieces(this.#owner, saved, logFile, written));
+    this.#file = await openRegular(this.#path, "durable");
+    this.#id = (await markOf(this.#path))?.id;
+    this.#length = written.length;
+    this.#lookedLength = written.length;
+    this.#nextNumber = written.nextNumber;
+    this.#saved = saved;
+    this.#logFile = logFile;
+  }
+}
+
+function savedAfter(saved: Persistent, { vote, log }: Change): Persistent {
+  const voted = vote === null ? saved : { ...saved, ...vote };
+  if (log === null) return voted;
+  return { ...voted, log: append(truncateFrom(saved.log, log.from), log.entries) };
+}
+
+async function writeAgain(file: FileHandle, from: number, end: number): Promise<void> {
+  const bytes = Buffer.allocUnsafe(end - from);
+  await readAt(file, from, bytes);
+  await writeAt(file, from, bytes);
+}

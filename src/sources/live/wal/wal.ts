@@ -1,0 +1,392 @@
+import { resultOf } from "../../../cluster/index.ts";
+import {
+  append,
+  emptyLog,
+  entryAt,
+  lastIndex,
+  lastTerm,
+  logAfter,
+  nothingSaved,
+  truncateFrom,
+  unreachable,
+  type Change,
+  type Entry,
+  type Log,
+  type NodeId,
+  type Persistent,
+} from "../../../raft/index.ts";
+import { isIdenticalEntry } from "../../../trace/index.ts";
+import {
+  decodeEnd,
+  decodeLine,
+  encodeRecord,
+  recordLimit,
+  startVersion,
+  walVersion,
+  type DecodedLine,
+  type EntryRecord,
+  type LogFileBeginning,
+  type Place,
+  type StartRecord,
+  type VoteRecord,
+  type WalRecord,
+} from "./wal-record.ts";
+
+// The text of a node's wal: a header, and then, in order, every change to the state that Figure 2 calls
+// persistent. To find out what a node has saved, we apply all these changes.
+
+/** The node to which a wal belongs, and its cluster. */
+export interface WalOwner {
+  readonly node: NodeId;
+  readonly cluster: string;
+}
+
+/** The file of another node, or of a node in another cluster. `owner` tells a user whose file it is. */
+export interface ForeignFile {
+  readonly kind: "foreign";
+  readonly owner: string;
+}
+
+/** Undefined if the file with this header belongs to `owner`. */
+export function foreignTo(owner: WalOwner, { node, cluster }: WalOwner): ForeignFile | undefined {
+  if (cluster !== owner.cluster) return { kind: "foreign", owner: `${node} of cluster ${cluster}` };
+  return node === owner.node ? undefined : { kind: "foreign", owner: node };
+}
+
+/** Records as text, and the number of the record that comes next. */
+export interface EncodedRecords {
+  readonly text: string;
+  readonly nextNumber: number;
+}
+
+/**
+ * Makes the records for several changes. They must be written and synced together. None of the changes may
+ * be a snapshot.
+ */
+export function encodeChanges(changes: readonly Change[], firstNumber: number): EncodedRecords {
+  return resultOf(encodingChanges(changes, firstNumber));
+}
+
+/** One step of `encodingChanges` makes about this many characters. */
+const stepCharacters = 64 * 1024;
+
+/** Like `encodeChanges`, in short steps. A usual write needs only one. */
+export function* encodingChanges(
+  changes: readonly Change[],
+  firstNumber: number,
+): Generator<void, EncodedRecords> {
+  let text = "";
+  let stepStart = 0;
+  let n = firstNumber;
+  const next = (): Place => {
+    const write = n === firstNumber ? undefined : firstNumber;
+    return { n: n++, write };
+  };
+  for (const { vote, log } of changes) {
+    if (vote !== null) {
+      const { currentTerm: term, votedFor } = vote;
+      text += encodeRecord({ kind: "vote", ...next(), term, votedFor });
+    }
+    if (log === null) continue;
+    let index = log.from;
+    for (const entry of log.entries) {
+      if (text.length - stepStart >= stepCharacters) {
+        yield;
+        stepStart = text.length;
+      }
+      text += encodeRecord(entryRecord(next(), index++, entry));
+    }
+    if (log.entries.length === 0) {
+      text += encodeRecord({ kind: "truncation", ...next(), from: log.from });
+    }
+  }
+  return { text, nextNumber: n };
+}
+
+/** The value for a wal that still holds all entries, so that we could write the whole `.log` again. */
+export const wholeLogFile: LogFileBeginning = { after: 0, bytes: 0, crc: 0 };
+
+/** The header with which a wal begins. */
+export function encodeHeader({ node, cluster }: WalOwner, version = walVersion): string {
+  return encodeRecord({ kind: "header", n: 0, version, node, cluster });
+}
+
+/** The header, and a `StartRecord` if the log does not begin with the first entry. */
+export function encodeBeginning(
+  owner: WalOwner,
+  { start: index, startTerm: term }: Log,
+  logFile: LogFileBeginning,
+): EncodedRecords {
+  if (index === 0) return { text: encodeHeader(owner), nextNumber: 1 };
+  const record: StartRecord = { kind: "start", n: 1, index, term, logFile };
+  return { text: encodeHeader(owner, startVersion) + encodeRecord(record), nextNumber: 2 };
+}
+
+/** The result of reading a wal. Lines are counted from 1. */
+export type Recovery =
+  | RecoveredWal
+  /** A record that the node had promised to keep is damaged, or the records contradict each other. */
+  | { readonly kind: "damaged"; readonly line: number }
+  | ForeignFile
+  /** Another version of Raft Lab has written the wal, or at least this line. */
+  | { readonly kind: "unsupported"; readonly line: number };
+
+export interface RecoveredWal {
+  readonly kind: "recovered";
+  /** Everything that the node has saved, except a snapshot. */
+  readonly saved: Persistent;
+  readonly logFile: LogFileBeginning;
+  /**
+   * The log before its last truncation; null if it was never truncated. Other files may lag behind and
+   * still hold it.
+   */
+  readonly earlierLog: Log | null;
+  readonly nextNumber: number;
+  /** The position at which the last write begins. Only this write may be incomplete. */
+  readonly lastWrite: number;
+  /** How many bytes are undamaged. Everything after them must be cut off. */
+  readonly length: number;
+  /**
+   * How many bytes come after the undamaged ones. They belong to a write that a crash interrupted, so the
+   * node has promised none of it.
+   */
+  readonly tornBytes: number;
+}
+
+/** Reads a whole wal. Never throws. */
+export function recoverWal(text: string, owner: WalOwner): Recovery {
+  const reader = new WalReader(owner);
+  reader.take(text);
+  return reader.end();
+}
+
+/**
+ * Reads a wal piece by piece, each byte as one character.
+ *
+ * After a power failure, the last write may be on the disk only in parts. Its end may be missing, or zeros
+ * may stand before whole records. This write was never synced, so the node has promised none of it. We cut
+ * it off from its first broken line on.
+ *
+ * A broken line in an earlier write is damage. The node has lost entries or a vote that it had promised to
+ * keep. If it went on without them, it could vote twice or break a quorum (Figure 3).
+ *
+ * To tell the two cases apart, we look at the whole records after the broken line: each of them names the
+ * first record of its write. If there are none, we cannot tell the cases apart, and assume that a crash
+ * interrupted the last write.
+ */
+export class WalReader {
+  readonly #owner: WalOwner;
+  readonly #known: Log;
+  #saved: Persistent = nothingSaved;
+  #logFile = wholeLogFile;
+  /** True if the next record must be a `StartRecord`, as the header says. */
+  #isStartDue = false;
+  #earlierLog: Log | null = null;
+  /** Entries that we have read but not yet added to the log. It costs less to add many of them together. */
+  #pending: Entry[] = [];
+  #line = 0;
+  #nextNumber = 0;
+  /** The number of the first record in the last write, and its position. */
+  #write = { first: 0, start: 0 };
+  #taken = 0;
+  /** The position after the last undamaged record. */
+  #length = 0;
+  /** The beginning of a line whose end has not come yet; empty if it is too long to be a record. */
+  #rest = "";
+  #restIsTooLong = false;
+  #firstBroken: number | undefined;
+  #failure: Exclude<Recovery, RecoveredWal> | undefined;
+
+  /**
+   * If `known` has an identical entry, the reader takes that one. All nodes of a cluster live in one process.
+   * Otherwise a node that starts again would keep a copy of every entry.
+   */
+  constructor(owner: WalOwner, known: Log = emptyLog) {
+    this.#owner = owner;
+    this.#known = known;
+  }
+
+  /** True once the result is certain, so that nobody needs to read on. */
+  get isDone(): boolean {
+    return this.#failure !== undefined;
+  }
+
+  take(text: string): void {
+    const whole = this.#rest + text;
+    // Add this to a position in `whole` to get the position in the file.
+    const offset = this.#taken - this.#rest.length;
+    this.#taken += text.length;
+    let start = 0;
+    for (let end = whole.indexOf("\n"); end !== -1; end = whole.indexOf("\n", start)) {
+      this.#takeLine(whole.slice(start, end), offset + end + 1);
+      if (this.#failure !== undefined) return;
+      start = end + 1;
+    }
+    this.#keep(whole.slice(start));
+    this.#flush();
+  }
+
+  /** Call this at the end of the file, to get the result. */
+  end(): Recovery {
+    if (this.#failure !== undefined) return this.#failure;
+    // Even the header is missing. That is damage, because a wal gets its name only after its
+    // header is written.
+    if (this.#nextNumber === 0) return { kind: "damaged", line: 1 };
+    // The `StartRecord` is missing. That is damage, too, because it is written together with the header.
+    if (this.#isStartDue) return { kind: "damaged", line: 2 };
+    return {
+      kind: "recovered",
+      saved: this.#saved,
+      logFile: this.#logFile,
+      earlierLog: this.#earlierLog,
+      nextNumber: this.#nextNumber,
+      lastWrite: this.#write.start,
+      length: this.#length,
+      tornBytes: this.#taken - this.#length,
+    };
+  }
+
+  /**
+   * Keeps the beginning of a line. If a newline is damaged, two records stand in one line. A line that is
+   * longer than two records holds none, so we drop its text.
+   */
+  #keep(rest: string): void {
+    this.#restIsTooLong ||= rest.length > 2 * recordLimit;
+    this.#rest = this.#restIsTooLong ? "" : rest;
+  }
+
+  #takeLine(line: string, end: number): void {
+    this.#line++;
+    const decoded = this.#restIsTooLong ? ({ kind: "broken" } as const) : decodeLine(line);
+    this.#restIsTooLong = false;
+    if (decoded.kind === "broken" || this.#firstBroken !== undefined) {
+      this.#firstBroken ??= this.#line;
+      // A whole record may stand at the end of a broken line, after zeros or after a damaged newline.
+      const after = decoded.kind === "broken" ? decodeEnd(line) : decoded;
+      if (!this.#isTorn(after)) this.#failure = { kind: "damaged", line: this.#firstBroken };
+    } else if (decoded.kind === "unknown") {
+      this.#failure = { kind: "unsupported", line: this.#line };
+    } else {
+      this.#failure = this.#follow(decoded.record);
+      this.#length = end;
+    }
+  }
+
+  /** Whether a line after the first broken one may belong to the same write as that one. */
+  #isTorn(after: DecodedLine): boolean {
+    if (after.kind !== "record") return after.kind === "broken";
+    // The first broken line held the record `#nextNumber`. So if both are in the same write, that write
+    // began with this record or earlier.
+    const { n, write = n } = after.record;
+    return write <= this.#nextNumber && n > this.#nextNumber;
+  }
+
+  /** Applies the record. Answers what is wrong if that is impossible; otherwise undefined. */
+  #follow(record: WalRecord): Exclude<Recovery, RecoveredWal> | undefined {
+    const { n, write = n } = record;
+    if (write === n) this.#write = { first: n, start: this.#length };
+    if (n !== this.#nextNumber || write !== this.#write.first) {
+      return { kind: "damaged", line: this.#line };
+    }
+    this.#nextNumber++;
+    const isFirst = n === 0;
+    if (this.#isStartDue && record.kind !== "start") return { kind: "damaged", line: this.#line };
+    switch (record.kind) {
+      case "header":
+        if (!isFirst) break;
+        if (record.version !== walVersion && record.version !== startVersion) {
+          return { kind: "unsupported", line: this.#line };
+        }
+        this.#isStartDue = record.version === startVersion;
+        return foreignTo(this.#owner, record);
+      case "start":
+        if (!this.#isStartDue || !isStart(record)) break;
+        this.#isStartDue = false;
+        this.#saved = { ...this.#saved, log: logAfter(record.index, record.term) };
+        this.#logFile = record.logFile;
+        return undefined;
+      case "vote":
+        if (isFirst || !this.#isNextVote(record)) break;
+        this.#saved = { ...this.#saved, currentTerm: record.term, votedFor: record.votedFor };
+        return undefined;
+      case "entry":
+        if (isFirst || record.index <= this.#saved.log.start) break;
+        if (record.index > this.#lastIndex() + 1) break;
+        this.#truncate(record.index);
+        if (!this.#isNextEntry(record)) break;
+        this.#pending.push(this.#entryIn(record));
+        return undefined;
+      case "truncation":
+        if (isFirst || record.from <= this.#saved.log.start) break;
+        if (record.from > this.#lastIndex() + 1) break;
+        this.#truncate(record.from);
+        return undefined;
+      default:
+        return unreachable(record);
+    }
+    return { kind: "damaged", line: this.#line };
+  }
+
+  /**
+   * Whether this vote may follow. A node's term never falls, and it votes for only one node in
+   * each term (§5.2).
+   */
+  #isNextVote({ term, votedFor }: VoteRecord): boolean {
+    const { currentTerm, votedFor: before, log } = this.#saved;
+    if (term < log.startTerm) return false;
+    return term > currentTerm || (term === currentTerm && (before === null || before === votedFor));
+  }
+
+  /**
+   * Whether this entry may follow. Terms never fall along a log, and no entry has a later term
+   * than its node.
+   */
+  #isNextEntry({ term }: EntryRecord): boolean {
+    const previous = this.#pending.at(-1)?.term ?? lastTerm(this.#saved.log);
+    return term >= Math.max(previous, 1) && term <= this.#saved.currentTerm;
+  }
+
+  #lastIndex(): number {
+    return lastIndex(this.#saved.log) + this.#pending.length;
+  }
+
+  #entryIn(record: EntryRecord): Entry {
+    const [entry, known] = [entryIn(record), entryAt(this.#known, record.index)];
+    return known !== undefined && isIdenticalEntry(known, entry) ? known : entry;
+  }
+
+  #truncate(from: number): void {
+    if (from > this.#lastIndex()) return;
+    this.#flush();
+    this.#earlierLog = this.#saved.log;
+    this.#saved = { ...this.#saved, log: truncateFrom(this.#saved.log, from) };
+  }
+
+  #flush(): void {
+    if (this.#pending.length === 0) return;
+    this.#saved = { ...this.#saved, log: append(this.#saved.log, this.#pending) };
+    this.#pending = [];
+  }
+}
+
+function isStart({ index, term, logFile }: StartRecord): boolean {
+  return index > 0 && term > 0 && logFile.after <= index;
+}
+
+function entryRecord({ n, write }: Place, index: number, entry: Entry): EntryRecord {
+  const { kind, term } = entry;
+  const record = { kind: "entry", n, write, index, term } as const;
+  if (kind === "configuration") {
+    return { ...record, command: null, configuration: entry.configuration };
+  }
+  if (kind === "noOp") return { ...record, command: null };
+  const { command, session } = entry;
+  return session === undefined ? { ...record, command } : { ...record, command, session };
+}
+
+function entryIn({ term, command, configuration, session }: EntryRecord): Entry {
+  if (configuration !== undefined) return { kind: "configuration", term, configuration };
+  if (command === null) return { kind: "noOp", term };
+  const entry = { kind: "command", term, command } as const;
+  return session === undefined ? entry : { ...entry, session };
+}

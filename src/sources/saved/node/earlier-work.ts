@@ -1,0 +1,94 @@
+import { readdir, rm, stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { find, writeAtomically } from "../../../platform/node/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { withStart } from "../with-start.ts";
+
+/** Five nodes at the usual speed need about one copy an hour, so this is enough for a day of work. */
+const mostCopies = 8;
+
+/**
+ * If a larger part of the events is work, the cluster is under load. It then fills its past within seconds,
+ * and copies would keep the disk busy.
+ */
+const mostWorkShare = 0.25;
+
+/** A copy of the file of a run. */
+export interface EarlierCopy {
+  readonly path: string;
+  /** When the file was last written before it was copied, in milliseconds since 1970. */
+  readonly until: number;
+}
+
+/**
+ * Copies the file of a live run before heartbeats push the user's work out of it. Otherwise a student who
+ * leaves the cluster running over lunch could no longer write a report about the morning.
+ */
+export class EarlierWork {
+  readonly #path: string;
+  /** The events in the file that are work and are in no copy: the first one, and their number. */
+  #uncopied: { readonly first: number; count: number } | undefined;
+
+  constructor(path: string) {
+    this.#path = path;
+  }
+
+  /** Call this with all new events of the file. */
+  follow(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      if (isRoutine(event)) continue;
+      this.#uncopied ??= { first: event.seq, count: 0 };
+      this.#uncopied.count++;
+    }
+  }
+
+  /** Copies the file if work before the moment `seq` is in no copy yet. `now` is the newest moment. */
+  async keepBefore(seq: number, now: number): Promise<void> {
+    const work = this.#uncopied;
+    if (work === undefined || work.first >= seq) return;
+    this.#uncopied = undefined;
+    if (work.count > mostWorkShare * (now - work.first)) return;
+    const written = await writtenAt(this.#path);
+    if (written === null) return;
+    const folder = dirname(this.#path);
+    const older = await earlierCopies(folder);
+    // The clock may have been set back. The new copy must still get a new name and count as the newest.
+    const until = Math.max(written, (older[0]?.until ?? 0) + 1);
+    await writeAtomically(join(folder, `until-${until}.rafttrace`), withStart([], this.#path, 0));
+    await remove(older.slice(mostCopies - 1));
+  }
+
+  /** Removes the copies of the run in this file and of older runs. Call this before the file is replaced. */
+  async forgetRun(path: string): Promise<void> {
+    const end = await writtenAt(path);
+    if (end === null) return;
+    const copies = await earlierCopies(dirname(this.#path));
+    await remove(copies.filter(({ until }) => until <= end));
+  }
+}
+
+/** The copies in a folder, newest first. */
+export async function earlierCopies(folder: string): Promise<readonly EarlierCopy[]> {
+  const names = await find(readdir(folder));
+  if (names.kind !== "found") return [];
+  const copies = names.value.flatMap((name) => {
+    const until = /^until-(\d{1,15})\.rafttrace$/.exec(name)?.[1];
+    return until === undefined ? [] : [{ path: join(folder, name), until: Number(until) }];
+  });
+  return copies.toSorted((one, other) => other.until - one.until);
+}
+
+/** True for the events that also happen in a cluster without work. */
+export function isRoutine({ kind }: TraceEvent): boolean {
+  return kind === "woke" || kind === "sent" || kind === "received";
+}
+
+async function remove(copies: readonly EarlierCopy[]): Promise<void> {
+  // Windows cannot remove a file that is open. The run must still be saved, and we try again next time.
+  await Promise.allSettled(copies.map(({ path }) => rm(path)));
+}
+
+async function writtenAt(path: string): Promise<number | null> {
+  const found = await find(stat(path));
+  return found.kind === "found" ? Math.floor(found.value.mtimeMs) : null;
+}

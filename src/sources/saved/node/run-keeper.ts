@@ -1,0 +1,251 @@
+import { mkdir, stat } from "node:fs/promises";
+import { dirname } from "node:path";
+import type { Cluster, Unsubscribe } from "../../../cluster/index.ts";
+import type { Exploration } from "../../../run/history/index.ts";
+import {
+  isAbsence,
+  openRegular,
+  removeLeftovers,
+  renamePatiently,
+  writeAtEnd,
+  writeAtomically,
+} from "../../../platform/node/index.ts";
+import { TraceEncoder } from "../../../trace/index.ts";
+import { CutPlaces } from "../cut-places.ts";
+import { EarlierWork, isRoutine } from "./earlier-work.ts";
+import { withStart } from "../with-start.ts";
+import {
+  writtenBeginning,
+  writtenEvents,
+  writtenRun,
+  type RunAbout,
+  type WrittenPiece,
+} from "../save-run.ts";
+
+export interface RunKeeperOptions {
+  readonly cluster: Pick<Cluster, "subscribe">;
+  /** The exploration that gets every event of the cluster. */
+  readonly exploration: Exploration;
+  /** The file for the run. Its folder is created if it does not exist. */
+  readonly path: string;
+  /** If the file already has an earlier run, it is renamed to this path. */
+  readonly previousPath: string;
+  readonly about: RunAbout;
+  /** The greatest size of the file in bytes. The default is 32 MB. */
+  readonly limit?: number;
+  /** Is called once, if the file could not be written. After that, nothing more is saved. */
+  readonly failed: (error: unknown) => void;
+}
+
+const usualLimit = 32 * 1024 * 1024;
+
+/** The keeper waits this long after an event, so that one write takes the next events, too. */
+const waitMillis = 1000;
+
+/** The file can be cut at about this many places. A cluster that does little has many more small writes. */
+const placeCount = 256;
+
+/**
+ * If a run ends with more heartbeat events than this, they are not written. They would delay the stop, and
+ * push the user's work out of the file.
+ */
+const longestLastRest = 20_000;
+
+/**
+ * Saves the run of a live cluster to a file while it goes on, so that the run can be opened after the
+ * editor was closed. If the process is killed, the file has everything up to the last write. Nothing is
+ * written while the nodes only send heartbeats, so that a cluster at rest does not use the disk.
+ *
+ * When the file is full, it loses the older half of its events. It then begins with the whole state of the
+ * cluster at that moment. This state does not count for the limit, and it can be large if the logs are.
+ */
+export class RunKeeper {
+  readonly #options: RunKeeperOptions;
+  readonly #unsubscribe: Unsubscribe;
+  /** Is set while an event waits to be written. A cluster at rest needs no timer. */
+  #timer: NodeJS.Timeout | undefined;
+  readonly #earlier: EarlierWork;
+  #encoder = new TraceEncoder();
+  #limit = 0;
+  /** The size of the file; 0 before its first write. */
+  #bytes = 0;
+  /** The first and the last moment of the run that are in the file. */
+  #first = 0;
+  #last = 0;
+  #places: CutPlaces;
+  #writing: Promise<void> = Promise.resolve();
+  #isEnded = false;
+
+  constructor(options: RunKeeperOptions) {
+    this.#options = options;
+    this.#earlier = new EarlierWork(options.path);
+    this.#places = this.#noPlaces();
+    this.#unsubscribe = options.cluster.subscribe((event) => {
+      if (!isRoutine(event)) this.#keepSoon();
+    });
+    if (options.exploration.count > 0) this.#keepSoon();
+  }
+
+  /** Writes everything that has happened so far. */
+  keep(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    return this.#inTurn(() => this.#write());
+  }
+
+  /** Copies the work that the exploration has forgotten, see `EarlierWork`. Each write does this, too. */
+  keepForgotten(): Promise<void> {
+    const { exploration } = this.#options;
+    return this.#inTurn(() => this.#earlier.keepBefore(exploration.start.seq, exploration.count));
+  }
+
+  /** Resolves when nothing is being written. */
+  settled(): Promise<void> {
+    return this.#writing;
+  }
+
+  /** Writes the remaining events, and ends. Call this after the cluster has stopped. */
+  async close(): Promise<void> {
+    this.#unsubscribe();
+    if (this.#timer !== undefined) void this.keep();
+    await this.settled();
+    if (this.#options.exploration.count - this.#last <= longestLastRest) await this.keep();
+    this.#isEnded = true;
+  }
+
+  #keepSoon(): void {
+    this.#timer ??= setTimeout(() => void this.keep(), waitMillis).unref();
+  }
+
+  /** Does the step after all earlier ones. If it fails, the keeper ends. */
+  #inTurn(step: () => Promise<void>): Promise<void> {
+    this.#writing = this.#writing
+      .then(() => (this.#isEnded ? undefined : step()))
+      .catch((error: unknown) => {
+        this.#isEnded = true;
+        this.#unsubscribe();
+        this.#options.failed(error);
+      });
+    return this.#writing;
+  }
+
+  async #write(): Promise<void> {
+    const { exploration } = this.#options;
+    const { start, count } = exploration;
+    if (count === this.#last) return;
+    const isFull = this.#bytes > this.#limit;
+    await this.#earlier.keepBefore(isFull ? count : start.seq, count);
+    const canGoOn = await this.#canGoOn();
+    if (canGoOn && (!isFull || (await this.#dropOlderHalf()))) await this.#append();
+    else await this.#begin();
+  }
+
+  /**
+   * True if we can append to the file. It must have the size that we left, and the exploration must not
+   * have forgotten any event since.
+   */
+  async #canGoOn(): Promise<boolean> {
+    const { exploration, path } = this.#options;
+    if (this.#bytes === 0 || exploration.start.seq > this.#last) return false;
+    return (await sizeOf(path)) === this.#bytes;
+  }
+
+  async #append(): Promise<void> {
+    const { exploration, path } = this.#options;
+    const events = exploration.events(this.#last, exploration.count);
+    this.#earlier.follow(events);
+    this.#places.add({ seq: this.#last, bytes: this.#bytes });
+    this.#last = exploration.count;
+    const file = await openRegular(path, "append");
+    try {
+      for (const text of this.#counted(writtenEvents(events, this.#encoder))) {
+        this.#places.follow(text);
+        await writeAtEnd(file, text);
+      }
+    } finally {
+      await file.close();
+    }
+  }
+
+  /**
+   * Copies the newer half of the file to a new one. False if that is not possible, so that the file must be
+   * encoded again.
+   */
+  async #dropOlderHalf(): Promise<boolean> {
+    const { exploration, path, about } = this.#options;
+    const place = this.#places.after(Math.max(this.#middle, exploration.start.seq));
+    if (place === undefined) return false;
+    const encoder = new TraceEncoder();
+    const beginning = writtenBeginning(exploration, place.seq, about, encoder);
+    if (beginning === undefined) return false;
+    const kept = this.#bytes - place.bytes;
+    this.#first = place.seq;
+    this.#encoder = encoder;
+    this.#bytes = 0;
+    await writeAtomically(path, withStart(this.#counted(beginning), path, place.bytes));
+    this.#places.cut(place, this.#bytes);
+    this.#bytes += kept;
+    this.#makeRoom();
+    // If this took very long, the exploration may have forgotten events that are not in the file.
+    return exploration.start.seq <= this.#last;
+  }
+
+  async #begin(): Promise<void> {
+    const { exploration, path, about } = this.#options;
+    if (this.#bytes === 0) await this.#prepareFolder();
+    const isFull = this.#bytes > this.#limit;
+    this.#first = Math.max(isFull ? this.#middle : this.#first, exploration.start.seq);
+    this.#earlier.follow(exploration.events(this.#last, exploration.count));
+    this.#last = exploration.count;
+    this.#bytes = 0;
+    this.#encoder = new TraceEncoder();
+    this.#places = this.#noPlaces();
+    const run = writtenRun(exploration, this.#first, about, this.#encoder);
+    await writeAtomically(path, this.#counted(run));
+    this.#makeRoom();
+  }
+
+  /** Before the first write, the last run becomes the previous one. */
+  async #prepareFolder(): Promise<void> {
+    const { path, previousPath } = this.#options;
+    await mkdir(dirname(path), { recursive: true });
+    if ((await sizeOf(path)) !== null) {
+      await this.#earlier.forgetRun(previousPath);
+      await renamePatiently(path, previousPath);
+    }
+    await removeLeftovers(dirname(path));
+  }
+
+  /** The moment in the middle of the file. */
+  get #middle(): number {
+    return Math.ceil((this.#first + this.#last) / 2);
+  }
+
+  /** Sets the limit of a new file. If the state of the cluster is large, there is still room for events. */
+  #makeRoom(): void {
+    const { limit = usualLimit } = this.#options;
+    this.#limit = Math.max(limit, this.#bytes + limit / 2);
+  }
+
+  #noPlaces(): CutPlaces {
+    const { limit = usualLimit } = this.#options;
+    return new CutPlaces(limit / placeCount);
+  }
+
+  *#counted(pieces: Iterable<WrittenPiece>): Generator<string> {
+    for (const { text } of pieces) {
+      this.#bytes += Buffer.byteLength(text);
+      yield text;
+    }
+  }
+}
+
+/** The size of a file; null if it does not exist. */
+async function sizeOf(path: string): Promise<number | null> {
+  try {
+    return (await stat(path)).size;
+  } catch (error) {
+    if (isAbsence(error)) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,183 @@
+import { excerptOf, type Exploration, type Trouble } from "../../run/history/index.ts";
+import type { Member } from "../../cluster/index.ts";
+import { writeAtomically } from "../../platform/node/index.ts";
+import {
+  TraceEncoder,
+  type TraceAbout,
+  type TraceEvent,
+  type TraceRemark,
+} from "../../trace/index.ts";
+
+/**
+ * The author of a remark about a line of a scenario that failed. Such a remark must be saved, because no
+ * check can find the failure again.
+ */
+export const scenario = "scenario";
+
+/** The author of a bookmark. */
+export const user = "user";
+
+/** A user's text about a moment of a run. */
+export interface Bookmark {
+  /** The number of events before that moment. */
+  readonly seq: number;
+  readonly text: string;
+}
+
+/** What a run is about. */
+export interface RunAbout extends Pick<TraceAbout, "run"> {
+  /** The members of the cluster before event 0. */
+  readonly members: readonly Member[];
+  /** The date of the run, in milliseconds since 1970; null if it is unknown. */
+  readonly date: number | null;
+}
+
+export interface SaveRunOptions {
+  readonly bookmarks?: readonly Bookmark[];
+  /** Is called with the part of the run that was written so far, from 0 to 1. */
+  readonly progress?: (share: number) => void;
+  readonly signal?: AbortSignal;
+}
+
+/** This many characters are written at a time. It takes a few milliseconds at most to make them. */
+const pieceLength = 64 * 1024;
+
+/**
+ * After this many pauses of the encoder, the extension host can do other work, even if there is no text
+ * to write yet.
+ */
+const longestPause = 64;
+
+/**
+ * Writes the run of an exploration to a file, and replaces what the file had before. The run may go on in
+ * the meantime, but later events are not saved.
+ */
+export async function saveRun(
+  exploration: Exploration,
+  path: string,
+  about: RunAbout,
+  { bookmarks, progress = () => {}, signal }: SaveRunOptions = {},
+): Promise<void> {
+  signal?.throwIfAborted();
+  const { seq } = exploration.start;
+  const written = writtenRun(exploration, seq, about, new TraceEncoder(), bookmarks);
+  await writeAtomically(path, watched(written, progress, signal));
+}
+
+function* watched(
+  written: Iterable<WrittenPiece>,
+  progress: (share: number) => void,
+  signal: AbortSignal | undefined,
+): Generator<string> {
+  for (const { text, share } of written) {
+    signal?.throwIfAborted();
+    yield text;
+    progress(share);
+  }
+}
+
+/** A piece of a run as text. `share` is the part of the run that is finished after it, from 0 to 1. */
+export interface WrittenPiece {
+  readonly text: string;
+  readonly share: number;
+}
+
+/** The text of a run from the moment `seq` to now. */
+export function writtenRun(
+  exploration: Exploration,
+  seq: number,
+  { members, date, run }: RunAbout,
+  encoder: TraceEncoder,
+  bookmarks: readonly Bookmark[] = [],
+): Iterable<WrittenPiece> {
+  const excerpt = excerptOf(exploration, seq, members);
+  const { from, landed, events } = excerpt;
+  const about = { members: excerpt.members, date, run };
+  const notes = [
+    ...notesOf(exploration),
+    ...bookmarks.map(({ text, seq: at }) => remarked(at, { by: user, text, details: "" })),
+  ];
+  return inPieces(encoder.beginning(about, from, landed), events, encoder, notes);
+}
+
+/**
+ * The text of a run before its first event, if the run begins at the moment `seq`. Undefined if there are
+ * notes, because they stand between the events.
+ */
+export function writtenBeginning(
+  exploration: Exploration,
+  seq: number,
+  { members: first, date, run }: RunAbout,
+  encoder: TraceEncoder,
+): Iterable<WrittenPiece> | undefined {
+  if (notesOf(exploration).length > 0) return undefined;
+  const { members, from, landed } = excerptOf(exploration, seq, first);
+  return inPieces(encoder.beginning({ members, date, run }, from, landed), [], encoder);
+}
+
+/** A remark or a finding about a moment. */
+interface Note {
+  readonly seq: number;
+  readonly lines: (encoder: TraceEncoder) => Iterable<string>;
+}
+
+function remarked(seq: number, remark: TraceRemark): Note {
+  return { seq, lines: (encoder) => encoder.remark(remark) };
+}
+
+function notesOf({ findings, isObserved }: Exploration): readonly Note[] {
+  return findings.flatMap((finding) => noteOf(finding, isObserved));
+}
+
+/** A finding is not written if the checks find it again when the file is opened. */
+function noteOf(finding: Trouble, isObserved: boolean): readonly Note[] {
+  const { check, text, details = "", at, because, section = "" } = finding;
+  const seq = at.seq + 1;
+  if (check === scenario) return [remarked(seq, { by: check, text, details })];
+  if (!isObserved) return [];
+  const { isHint = false, method = null } = finding;
+  const proof = because.map((event) => event.seq);
+  const told = { check, text, section, isHint, method, because: proof };
+  return [{ seq, lines: (encoder) => encoder.finding(told) }];
+}
+
+/** The text of the next events, after everything that the encoder has written before. */
+export function writtenEvents(
+  events: readonly TraceEvent[],
+  encoder: TraceEncoder,
+): Iterable<WrittenPiece> {
+  return inPieces([], events, encoder);
+}
+
+function* inPieces(
+  beginning: Iterable<string>,
+  events: readonly TraceEvent[],
+  encoder: TraceEncoder,
+  notes: readonly Note[] = [],
+): Generator<WrittenPiece> {
+  let [text, pauses, done] = ["", 0, 0];
+  const take = (line: string): boolean => {
+    if (line === "") pauses++;
+    else text += `${line}\n`;
+    return text.length >= pieceLength || pauses >= longestPause;
+  };
+  const piece = (): WrittenPiece => {
+    // A blank line has no meaning in the file. But to write it gives the disk and other code time to
+    // work.
+    const made = { text: text === "" ? "\n" : text, share: done / Math.max(events.length, 1) };
+    [text, pauses] = ["", 0];
+    return made;
+  };
+  const notesAt = new Map<number, Note[]>();
+  for (const note of notes) notesAt.set(note.seq, [...(notesAt.get(note.seq) ?? []), note]);
+  const noted = (moment: number): readonly string[] =>
+    notesAt.get(moment)?.flatMap(({ lines }) => [...lines(encoder)]) ?? [];
+  for (const line of beginning) if (take(line)) yield piece();
+  for (const line of noted(events[0]?.seq ?? 0)) if (take(line)) yield piece();
+  for (const event of events) {
+    for (const line of encoder.event(event)) if (take(line)) yield piece();
+    for (const line of noted(event.seq + 1)) if (take(line)) yield piece();
+    done++;
+  }
+  if (text !== "") yield { text, share: 1 };
+}

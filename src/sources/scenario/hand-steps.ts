@@ -1,0 +1,129 @@
+import { unreachable, type NodeId } from "../../raft/index.ts";
+import type { Line } from "./line.ts";
+import { readNodes, type Names } from "./read-nodes.ts";
+import type { HandStep, Nodes } from "./scenario.ts";
+import type { Stage } from "./stage.ts";
+
+type Read = (line: Line, names: Names) => HandStep | undefined;
+
+/** Read the steps that exist only in scenarios played by hand. Each key is the first word of the line. */
+export const handReaders = {
+  wake(line, names) {
+    const nodes = readNodes(line, names);
+    return nodes && { kind: "wake", nodes };
+  },
+  sync(line, names) {
+    const nodes = readNodes(line, names);
+    return nodes && { kind: "sync", nodes, isOnce: line.has("once") };
+  },
+  deliver(line, names) {
+    const link = readLink(line, names);
+    if (link === undefined) return undefined;
+    if (!line.has("number")) return { kind: "deliver", ...link, number: null };
+    const number = line.whole("which of the messages it is", { min: 1, max: 99_999 });
+    return number === undefined ? undefined : { kind: "deliver", ...link, number };
+  },
+  lose(line, names) {
+    const link = readLink(line, names);
+    return link && { kind: "lose", ...link };
+  },
+  talk(line, names) {
+    const nodes = readNodes(line, names);
+    return nodes && { kind: "talk", nodes };
+  },
+  elect(line, names) {
+    const node = readNodes(line, names);
+    const by = node && line.oneOf(["by"]) && readNodes(line, names);
+    return node && by && { kind: "elect", node, by };
+  },
+} as const satisfies Record<string, Read>;
+
+function readLink(
+  line: Line,
+  names: Names,
+): { readonly from: Nodes; readonly to: Nodes } | undefined {
+  const from = readNodes(line, names);
+  const to = from && line.oneOf(["to"]) && readNodes(line, names);
+  return from && to && { from, to };
+}
+
+/** Carries out the step. If that is impossible, it answers why. */
+export function playByHand(step: HandStep, stage: Stage): string | undefined {
+  const { hand } = stage;
+  if (hand === null) return "it is not played by hand";
+  switch (step.kind) {
+    case "wake": {
+      const asleep = stage.choose(step.nodes).find((node) => !hand.wake(node));
+      return asleep && `${asleep} has no deadline`;
+    }
+    case "sync":
+      for (const node of stage.choose(step.nodes)) hand.finish(node, step.isOnce);
+      return undefined;
+    case "deliver": {
+      const links = linksOf(stage.choose(step.from), stage.choose(step.to));
+      const { number } = step;
+      const count = links.filter(([from, to]) =>
+        number === null ? hand.deliver(from, to) > 0 : hand.deliverNumber(from, to, number),
+      ).length;
+      return count === 0 ? "no such message is on its way" : undefined;
+    }
+    case "lose":
+      for (const [from, to] of linksOf(stage.choose(step.from), stage.choose(step.to))) {
+        hand.lose(from, to);
+      }
+      return undefined;
+    case "talk":
+      return talk(stage.choose(step.nodes), stage);
+    case "elect": {
+      const voters = stage.choose(step.by);
+      const loser = stage.choose(step.node).find((node) => !elect(node, voters, stage));
+      return loser && `${loser} does not win`;
+    }
+    default:
+      return unreachable(step);
+  }
+}
+
+/**
+ * A node starts at most this many elections. The first ones can fail: voters may be in a newer term, or may
+ * first need to be asked whether the node could win.
+ */
+const mostElections = 10;
+
+function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
+  const { hand } = stage;
+  const others = voters.filter((voter) => voter !== node);
+  const isLeading = (): boolean => stage.stateOf(node)?.role.kind === "leader";
+  for (let i = 0; i < mostElections && !isLeading(); i++) {
+    hand?.wake(node);
+    // With PreVote, the node asks twice: first whether it could win, and then for the votes.
+    for (let question = 0; question < 2 && !isLeading(); question++) {
+      hand?.finish(node);
+      for (const voter of others) hand?.deliver(node, voter);
+      for (const voter of others) hand?.finish(voter);
+      for (const voter of others) if (!isLeading()) hand?.deliver(voter, node);
+    }
+  }
+  return isLeading();
+}
+
+/** Nodes with a bug may never stop sending messages, so `talk` gives up after this many rounds. */
+const mostRounds = 1000;
+
+function talk(nodes: readonly NodeId[], { hand }: Stage): string | undefined {
+  const links = linksOf(nodes, nodes);
+  for (let round = 0; round < mostRounds; round++) {
+    for (const node of nodes) hand?.finish(node);
+    const open = links.filter(([from, to]) => hand?.isUnderWay(from, to) === true);
+    if (open.length === 0) return undefined;
+    for (const [from, to] of open) hand?.deliver(from, to);
+  }
+  return `they still talk after ${mostRounds} rounds`;
+}
+
+function linksOf(
+  froms: readonly NodeId[],
+  tos: readonly NodeId[],
+): readonly (readonly [NodeId, NodeId])[] {
+  return froms.flatMap((from) => tos.filter((to) => to !== from).map((to) => [from, to] as const));
+}

@@ -1,0 +1,393 @@
+import {
+  paperOnly,
+  paperTiming,
+  rules,
+  usualLimits,
+  type Extensions,
+  type NodeId,
+  type RuleId,
+  type Timing,
+} from "../../raft/index.ts";
+import { checks } from "../../rules/checks/index.ts";
+import { resultOf } from "../../cluster/index.ts";
+import { handReaders } from "./hand-steps.ts";
+import { Line } from "./line.ts";
+import { mostNodes } from "./read-nodes.ts";
+import type { DriverSettings } from "../simulator/index.ts";
+import { readStep } from "./read-step.ts";
+import { readDuration, readDurations, readTerms } from "./read-values.ts";
+import {
+  weatherNames,
+  type NodeStart,
+  type Problem,
+  type Scenario,
+  type Step,
+  type StepBody,
+  type WeatherName,
+} from "./scenario.ts";
+
+/** The scenario in a text, or the problems that the text has. */
+export type Parsed =
+  | { readonly kind: "scenario"; readonly scenario: Scenario }
+  | { readonly kind: "problems"; readonly problems: readonly Problem[] };
+
+/** The shortest election timeout, in milliseconds. With almost 0, nodes would do nothing but elect. */
+const shortestTimeout = 20;
+
+/** The greatest number of blocks inside each other. */
+const deepest = 8;
+
+/**
+ * The greatest length of a scenario, in characters. The editor reads the text again whenever it changes,
+ * so this must not take long.
+ */
+export const longestScenario = 1_000_000;
+/** After this many problems, the rest of the text is not read. */
+const mostProblems = 1_000;
+const linesInStep = 100;
+
+/** Reads a scenario, and never throws. For each line that it cannot read, it reports the first problem. */
+export function parseScenario(text: string): Parsed {
+  return resultOf(parseInSteps(text));
+}
+
+/** Does the same as `parseScenario`, but yields every few milliseconds to let other work run. */
+export function* parseInSteps(text: string): Generator<void, Parsed> {
+  if (text.length > longestScenario) return { kind: "problems", problems: [tooLong] };
+  const parser = new Parser();
+  for (const [at, line] of text.split(/\r?\n/).entries()) {
+    parser.take(at + 1, line);
+    if (parser.problems.length >= mostProblems) {
+      return { kind: "problems", problems: parser.problems };
+    }
+    if (at % linesInStep === linesInStep - 1) yield;
+  }
+  return parser.end();
+}
+
+const tooLong: Problem = {
+  line: 1,
+  column: 1,
+  text: `a scenario has at most ${longestScenario.toLocaleString("en")} characters: put repeated steps into a repeat block`,
+};
+
+/** The first words of the lines that come before the first step. Each may be there once, except `node`. */
+const headings = [
+  "title",
+  "shows",
+  "nodes",
+  "seed",
+  "weather",
+  "timing",
+  "extensions",
+  "snapshots",
+  "messages",
+  "by",
+  "without",
+  "breaks",
+  "node",
+] as const;
+type Heading = (typeof headings)[number];
+
+/** A block whose `end` has not been read yet. The outermost block is the whole text. */
+interface Block {
+  readonly head: { readonly body: StepBody; readonly line: number; readonly column: number } | null;
+  readonly steps: Step[];
+  /** The names of nodes that may be used in this block. */
+  readonly names: Set<string>;
+}
+
+class Parser {
+  readonly #problems: Problem[] = [];
+  readonly #seen = new Set<Heading>();
+  readonly #nodes = new Map<NodeId, NodeStart>();
+  #title = "";
+  #shows = "";
+  #size = 0;
+  /** The number of lines so far that add a node. */
+  #added = 0;
+  #seed = 1;
+  #weather: WeatherName = "calm";
+  #timing: Timing = paperTiming;
+  #extensions: Extensions = paperOnly;
+  #settings: DriverSettings = {};
+  #isByHand = false;
+  #ignoring: readonly RuleId[] = [];
+  #breaks: readonly string[] = [];
+  #breaksLine = 1;
+  #inSteps = false;
+  #block: Block = { head: null, steps: [], names: new Set() };
+  readonly #outer: Block[] = [];
+  #lines = 0;
+
+  get problems(): readonly Problem[] {
+    return this.#problems;
+  }
+
+  take(number: number, text: string): void {
+    this.#lines = number;
+    const [, first = "", rest = ""] = /^\s*(title|shows)\s+(\S.*)$/.exec(text) ?? [];
+    if (first !== "" && !this.#inSteps) {
+      // The text after `title` or `shows` needs no quotes.
+      if (!this.#isFirst(first === "title" ? "title" : "shows", number)) return;
+      if (first === "title") this.#title = rest.trim();
+      else this.#shows = rest.trim();
+      return;
+    }
+    const line = new Line(number, text);
+    if (!line.isAtEnd && line.problem === undefined) this.#read(line);
+    if (line.problem !== undefined) this.#problems.push(line.problem);
+  }
+
+  end(): Parsed {
+    for (const { head } of [...this.#outer, this.#block]) {
+      if (head === null) continue;
+      this.#wrong(head.line, head.column, `this ${head.body.kind} has no end`);
+    }
+    for (const heading of ["title", "shows", "nodes"] as const) {
+      if (!this.#seen.has(heading))
+        this.#wrong(1, 1, `the scenario has no line that begins with ${heading}`);
+    }
+    if (this.#problems.length === 0 && this.#block.steps.length === 0) {
+      this.#wrong(this.#lines, 1, "the scenario has no steps");
+    }
+    if (this.#problems.length > 0) {
+      const problems = this.#problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
+      return { kind: "problems", problems };
+    }
+    const scenario = {
+      title: this.#title,
+      shows: this.#shows,
+      size: this.#size,
+      seed: this.#seed,
+      weather: this.#weather,
+      timing: this.#timing,
+      extensions: this.#extensions,
+      settings: this.#settings,
+      isByHand: this.#isByHand,
+      ignoring: this.#ignoring,
+      breaks: this.#breaks,
+      breaksLine: this.#breaksLine,
+      nodes: this.#nodes,
+      steps: this.#block.steps,
+    };
+    return { kind: "scenario", scenario };
+  }
+
+  #read(line: Line): void {
+    const { column } = line;
+    // After the first step, the word `weather` begins a step, not a heading.
+    const isHeading = !this.#inSteps && headings.some((heading) => heading === line.peek());
+    if (isHeading) {
+      const heading = line.oneOf(headings);
+      if (heading === undefined || !this.#isFirst(heading, line.number)) return;
+      this.#readHeading(heading, line);
+      line.ends();
+      return;
+    }
+    if (line.has("end")) return this.#endBlock(line, column);
+    this.#inSteps = true;
+    const first = line.peek() ?? "";
+    const opensBlock = ["repeat", "when"].includes(first);
+    const body = readStep(line, this.#block.names);
+    if (body !== undefined) line.ends();
+    if (first in handReaders && !this.#isByHand)
+      line.wrong(`${first} is for scenarios with the heading: by hand`, column);
+    // If the first line of a block is wrong, we still open a block. Otherwise its `end` would look wrong,
+    // too.
+    const added = body ?? (opensBlock ? nothingRepeated : undefined);
+    if (added !== undefined) this.#add(added, line, column);
+  }
+
+  #readHeading(heading: Heading, line: Line): void {
+    switch (heading) {
+      case "title":
+      case "shows":
+        return line.expected("a sentence");
+      case "nodes":
+        // If the number is wrong, we assume the greatest one. Otherwise later lines would seem to name
+        // unknown nodes.
+        this.#size = line.whole("how many nodes", { min: 1, max: mostNodes }) ?? mostNodes;
+        for (let i = 1; i <= this.#size; i++) this.#block.names.add(`n${i}`);
+        return;
+      case "seed":
+        this.#seed = line.whole("a seed", { min: 0, max: 999_999_999 }) ?? 0;
+        return;
+      case "weather":
+        this.#weather = line.oneOf(weatherNames) ?? "calm";
+        return;
+      case "timing":
+        this.#timing = readTiming(line) ?? paperTiming;
+        return;
+      case "extensions":
+        this.#extensions = readExtensions(line) ?? paperOnly;
+        return;
+      case "snapshots":
+        this.#settings = { ...this.#settings, ...readSnapshots(line, this.#settings.limits) };
+        return;
+      case "messages":
+        this.#settings = { ...this.#settings, ...readMessages(line, this.#settings.limits) };
+        return;
+      case "by":
+        this.#isByHand = line.oneOf(["hand"]) !== undefined;
+        return;
+      case "without":
+        this.#ignoring = readSome(line, ruleIds);
+        return;
+      case "breaks":
+        this.#breaks = readSome(line, checkIds);
+        this.#breaksLine = line.number;
+        return;
+      default:
+        return this.#readNode(line);
+    }
+  }
+
+  /** `node n1 log 1 1 2 term 3 timeout 100..150 ms` */
+  #readNode(line: Line): void {
+    if (!this.#seen.has("nodes")) return line.wrong("a line with nodes must come first");
+    const name = line.oneOf([...this.#block.names]);
+    if (name === undefined) return;
+    if (this.#nodes.has(name)) return line.wrong(`${name} has a line already`);
+    const start = readNodeStart(line);
+    if (start !== undefined) this.#nodes.set(name, start);
+  }
+
+  #isFirst(heading: Heading, line: number): boolean {
+    if (!this.#seen.has(heading) || heading === "node") {
+      this.#seen.add(heading);
+      return true;
+    }
+    this.#wrong(line, 1, `there is a line that begins with ${heading} already`);
+    return false;
+  }
+
+  #add(body: StepBody, line: Line, column: number): void {
+    if (body.kind === "let") this.#block.names.add(body.name);
+    // The new node has a name, too, which later lines may use.
+    if (body.kind === "add") this.#block.names.add(`n${this.#size + ++this.#added}`);
+    if (body.kind !== "repeat" && body.kind !== "when") {
+      this.#block.steps.push({ ...body, line: line.number });
+      return;
+    }
+    if (this.#outer.length >= deepest)
+      line.wrong(`blocks stand in each other ${deepest} deep at most`, column);
+    this.#outer.push(this.#block);
+    const head = { body, line: line.number, column };
+    // A block may never run. So the names that it defines are unknown after it.
+    this.#block = { head, steps: [], names: new Set(this.#block.names) };
+  }
+
+  #endBlock(line: Line, column: number): void {
+    const { head, steps } = this.#block;
+    const outer = this.#outer.pop();
+    if (outer === undefined || head === null) {
+      line.wrong("there is no repeat or when before this end", column);
+      return;
+    }
+    line.ends();
+    if (steps.length === 0) this.#wrong(head.line, head.column, "there is nothing in this block");
+    outer.steps.push(withSteps(head.body, head.line, steps));
+    this.#block = outer;
+  }
+
+  #wrong(line: number, column: number, text: string): void {
+    this.#problems.push({ line, column, text });
+  }
+}
+
+const ruleIds = rules.map(({ id }) => id);
+const checkIds = checks.map(({ id }) => id);
+
+/** Reads one or more of these words. */
+function readSome<T extends string>(line: Line, words: readonly T[]): readonly T[] {
+  const chosen: T[] = [];
+  do {
+    const word = line.oneOf(words);
+    if (word === undefined) return chosen;
+    chosen.push(word);
+  } while (!line.isAtEnd);
+  return chosen;
+}
+
+const nothingRepeated: StepBody = { kind: "repeat", times: 1, steps: [] };
+
+function withSteps(body: StepBody, line: number, steps: readonly Step[]): Step {
+  return body.kind === "repeat" || body.kind === "when"
+    ? { ...body, steps, line }
+    : { ...body, line };
+}
+
+/** The clock drift that nodes with leases must allow for. The clocks in a scenario do not drift. */
+const clockDrift = 0.1;
+
+/** `snapshots every 10 entries`, `snapshots every 10 entries keep 5 chunks of 100 characters` */
+function readSnapshots(line: Line, limits = usualLimits): DriverSettings | undefined {
+  const most = { min: 1, max: 999_999 };
+  const entries = line.oneOf(["every"]) && line.whole("a number of entries", most);
+  if (entries === undefined || line.oneOf(["entries"]) === undefined) return undefined;
+  const keep = line.has("keep") ? line.whole("how many stay", { min: 0, max: 999_999 }) : 0;
+  if (keep === undefined) return undefined;
+  const snapshots = { entries, keep };
+  if (!line.has("chunks")) return { snapshots };
+  const chunkCharacters = line.oneOf(["of"]) && line.whole("a number of characters", most);
+  if (chunkCharacters === undefined || line.oneOf(["characters"]) === undefined) return undefined;
+  return { snapshots, limits: { ...limits, chunkCharacters } };
+}
+
+/** `messages of 1 entry`, `messages of 5 entries` */
+function readMessages(line: Line, limits = usualLimits): DriverSettings | undefined {
+  const entries = line.oneOf(["of"]) && line.whole("how many entries", { min: 1, max: 1000 });
+  const noun = entries && line.oneOf([entries === 1 ? "entry" : "entries"]);
+  if (entries === undefined || noun === undefined) return undefined;
+  return { limits: { ...limits, message: { ...limits.message, entries } } };
+}
+
+/** `extensions preVote checkQuorum lease`, or some of them */
+function readExtensions(line: Line): Extensions | undefined {
+  const { column } = line;
+  const chosen = new Set<keyof Extensions>();
+  while (chosen.size === 0 || !line.isAtEnd) {
+    const extension = line.oneOf(["preVote", "checkQuorum", "lease"]);
+    if (extension === undefined) return undefined;
+    chosen.add(extension);
+  }
+  const both = { preVote: chosen.has("preVote"), checkQuorum: chosen.has("checkQuorum") };
+  if (!chosen.has("lease")) return both;
+  if (!both.checkQuorum) return line.wrong("leases rest on checkQuorum", column);
+  return { ...both, lease: { clockDrift } };
+}
+
+/** `timing election 150..300 ms heartbeat 50 ms` */
+function readTiming(line: Line): Timing | undefined {
+  const electionTimeoutMillis = line.oneOf(["election"]) && readDurations(line);
+  const { column } = line;
+  const heartbeatMillis = electionTimeoutMillis && line.oneOf(["heartbeat"]) && readDuration(line);
+  if (electionTimeoutMillis === undefined || heartbeatMillis === undefined) return undefined;
+  if (heartbeatMillis < 10 || heartbeatMillis >= electionTimeoutMillis.min) {
+    return line.wrong("a heartbeat takes 10 ms or more, and less than an election timeout", column);
+  }
+  return { electionTimeoutMillis, heartbeatMillis };
+}
+
+function readNodeStart(line: Line): NodeStart | undefined {
+  const { column } = line;
+  const log = line.has("log") ? readTerms(line) : [];
+  if (log === undefined) return undefined;
+  const lastTerm: number = log.at(-1) ?? 0;
+  const currentTerm = line.has("term")
+    ? line.whole("the current term", { min: lastTerm, max: 999_999 })
+    : lastTerm;
+  if (currentTerm === undefined) return undefined;
+  if (!line.has("timeout")) {
+    if (line.column === column) return line.expected("log, term or timeout");
+    return { log, currentTerm, electionTimeoutMillis: null };
+  }
+  const { column: at } = line;
+  const electionTimeoutMillis = readDurations(line);
+  if (electionTimeoutMillis === undefined) return undefined;
+  if (electionTimeoutMillis.min < shortestTimeout) {
+    return line.wrong(`an election timeout takes ${shortestTimeout} ms or more`, at);
+  }
+  return { log, currentTerm, electionTimeoutMillis };
+}

@@ -1,0 +1,363 @@
+import { ClientSessions, type ClientSession } from "../../cluster/index.ts";
+import type { Finding } from "../../rules/checks/index.ts";
+import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { playByHand } from "./hand-steps.ts";
+import { claimOf } from "./judge.ts";
+import { shownLog } from "./shown.ts";
+import type { Commands, Condition, Nodes, Scenario, Step } from "./scenario.ts";
+import { eventLimit, Stage } from "./stage.ts";
+import type { Fate } from "./witness.ts";
+
+/** The result of a scenario. It has passed if there are no failures and no findings. */
+export interface Outcome {
+  readonly failures: readonly Failure[];
+  /** What the checks found, if the scenario expects no violation. */
+  readonly findings: readonly Finding[];
+  /**
+   * What the checks found, if the scenario expects a violation. One violation often leads to others, so
+   * all of them are here.
+   */
+  readonly expected: readonly Finding[];
+  readonly events: number;
+  /** How much time passed in the cluster. */
+  readonly millis: Millis;
+}
+
+/** A line whose step was impossible or whose expectation was false. */
+export interface Failure {
+  readonly line: number;
+  readonly text: string;
+  /** The number of events up to the failure. */
+  readonly events: number;
+}
+
+/** The limits for a whole scenario. Repeated blocks could otherwise run without an end in sight. */
+const limits = { steps: 100_000, millis: 600_000 };
+
+/** How long a client waits for an answer before it submits its command again. */
+const patienceMillis = 2000;
+/** The client looks for an answer this often, and for a leader if there is none. */
+const turnMillis = 20;
+
+/**
+ * Runs a scenario, and gives every event to all checks. The same scenario always gives the same trace.
+ *
+ * If an expectation is false, the run reports it and goes on. If a step is impossible, the run ends.
+ * `wentWrong` is called at every failure and finding, with the number of events up to it.
+ */
+export function runScenario(
+  scenario: Scenario,
+  listener: (event: TraceEvent) => void = () => {},
+  wentWrong: (events: number) => void = () => {},
+): Outcome {
+  const run = new Run(scenario, listener, wentWrong);
+  run.play();
+  return run.outcome();
+}
+
+class Run {
+  readonly #scenario: Scenario;
+  readonly #stage: Stage;
+  /** The first failure of each line. */
+  readonly #failures = new Map<number, Failure>();
+  #cutLinks: ReadonlySet<string> = new Set();
+  #steps = 0;
+  #clients = 0;
+  readonly #sessions = new ClientSessions(
+    () => `client ${++this.#clients}`,
+    () => 0,
+  );
+  readonly #wentWrong: (events: number) => void;
+  #told = 0;
+
+  constructor(
+    scenario: Scenario,
+    listener: (event: TraceEvent) => void,
+    wentWrong: (events: number) => void,
+  ) {
+    this.#scenario = scenario;
+    this.#wentWrong = wentWrong;
+    this.#stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
+  }
+
+  play(): void {
+    this.#stage.run(0);
+    this.#playAll(this.#scenario.steps);
+  }
+
+  outcome(): Outcome {
+    const { breaks, breaksLine } = this.#scenario;
+    const { findings } = this.#stage;
+    for (const check of breaks) {
+      if (findings.some((finding) => finding.check === check)) continue;
+      this.#fail(breaksLine, `${check} did not break`);
+    }
+    return {
+      failures: [...this.#failures.values()].toSorted((one, other) => one.line - other.line),
+      findings: breaks.length > 0 ? [] : findings,
+      expected: breaks.length > 0 ? findings : [],
+      events: this.#stage.eventCount,
+      millis: this.#stage.now,
+    };
+  }
+
+  /** Carries out the steps. False if the run must end. */
+  #playAll(steps: readonly Step[]): boolean {
+    return steps.every((step) => {
+      const goesOn = this.#play(step);
+      this.#tellFailedNodes(step.line);
+      return goesOn && this.#isWithinLimits(step.line);
+    });
+  }
+
+  #play(step: Step): boolean {
+    const stage = this.#stage;
+    switch (step.kind) {
+      case "run":
+        stage.run(stage.chance.within(step.millis));
+        return true;
+      case "let": {
+        const nodes = stage.choose(step.nodes);
+        stage.name(step.name, nodes);
+        return (
+          nodes.length > 0 || this.#fail(step.line, `there is no node to be called ${step.name}`)
+        );
+      }
+      case "submit":
+        return this.#submit(step);
+      case "agree":
+        return this.#agree(step);
+      case "crash":
+      case "restart":
+        return this.#change(step, step.nodes);
+      case "transfer":
+        return this.#transfer(step);
+      case "add":
+        return this.#add(step);
+      case "remove":
+        return this.#remove(step);
+      case "snapshot":
+        return this.#snapshot(step);
+      case "isolate":
+      case "rejoin":
+      case "partition":
+        stage.links[step.kind](stage.choose(step.nodes));
+        return this.#relink();
+      case "cut":
+        stage.links.cut(stage.choose(step.from), stage.choose(step.to));
+        return this.#relink();
+      case "heal":
+        stage.links.heal();
+        return this.#relink();
+      case "weather":
+        stage.setWeather(step.weather);
+        return true;
+      case "slow":
+        return this.#slow(step);
+      case "count":
+        stage.witness.countAnew();
+        return true;
+      case "read":
+        return this.#read(step);
+      case "expect":
+        this.#expect(step);
+        return true;
+      case "repeat":
+        for (let i = 0; i < step.times; i++) if (!this.#playAll(step.steps)) return false;
+        return true;
+      case "when":
+        return !this.#isSo(step.condition) || this.#playAll(step.steps);
+      case "wake":
+      case "sync":
+      case "deliver":
+      case "lose":
+      case "talk":
+      case "elect": {
+        const obstacle = playByHand(step, stage);
+        return obstacle === undefined || this.#fail(step.line, obstacle);
+      }
+      default:
+        return unreachable(step);
+    }
+  }
+
+  #submit({ commands, to, by, line }: StepOf<"submit">): boolean {
+    const stage = this.#stage;
+    const receivers = to === null ? stage.of("leader") : stage.choose(to);
+    if (receivers.length === 0) {
+      const why = to === null ? "nobody leads" : "no node was chosen";
+      return this.#fail(line, `there is nobody to submit to: ${why}`);
+    }
+    const texts = this.#textsOf(commands);
+    const fates = receivers.flatMap((node) =>
+      texts.map((text, at) => {
+        const session = by && { client: by.name, sequence: by.sequence + at, opened: 0 };
+        return stage.submit(node, text, session);
+      }),
+    );
+    stage.run(0);
+    const refused = fates.map((fateOf) => fateOf()).find((fate) => fate?.kind === "refused");
+    return refused === undefined || this.#fail(line, refusalText(refused));
+  }
+
+  /** Submits each command again and again until enough nodes have applied it, like a patient client. */
+  #agree({ commands, on, within, line }: StepOf<"agree">): boolean {
+    const stage = this.#stage;
+    const wanted = on === "all" ? stage.members.length : on;
+    const isDone = (text: string): boolean =>
+      stage.members.filter((id) => stage.witness.hasApplied(id, text)).length >= wanted;
+    let open = this.#textsOf(commands).map((text): Attempt => {
+      return { text, session: this.#sessions.begin(), since: 0, fate: null };
+    });
+    const end = stage.now + within;
+    while (open.length > 0 && stage.now < end && !stage.isExhausted) {
+      open = open.map((attempt) => this.#tried(attempt));
+      const pause = Math.min(turnMillis, end - stage.now);
+      stage.run(pause, () => open.every(({ text }) => isDone(text)));
+      for (const { text, session } of open) if (isDone(text)) this.#sessions.end(session);
+      open = open.filter(({ text }) => !isDone(text));
+    }
+    if (open.length > 0) {
+      const missing = shownLog(open.map(({ text }) => text.trim()));
+      this.#fail(line, `after ${within} ms these were not on ${wanted} nodes: ${missing}`);
+    }
+    return true;
+  }
+
+  #tried(attempt: Attempt): Attempt {
+    const stage = this.#stage;
+    const fate = attempt.fate?.();
+    const isUnderWay = attempt.fate !== null && (fate === undefined || fate.kind === "committed");
+    if (isUnderWay && stage.now - attempt.since < patienceMillis) return attempt;
+    const leader = stage.leader();
+    if (leader === undefined) return attempt;
+    const { text, session } = attempt;
+    return { text, session, since: stage.now, fate: stage.submit(leader, text, session) };
+  }
+
+  #textsOf(commands: Commands): readonly string[] {
+    if (commands.kind === "these") return commands.commands;
+    return Array.from({ length: commands.count }, () => this.#stage.newCommand(commands.bytes));
+  }
+
+  #change({ kind, line }: StepOf<"crash" | "restart">, nodes: Nodes): boolean {
+    return this.#stage.choose(nodes).every((node) => {
+      const fate = this.#stage.act({ kind, node });
+      return fate?.kind !== "refused" || this.#fail(line, `${kind} ${refusalText(fate)}`);
+    });
+  }
+
+  #transfer({ to, line }: StepOf<"transfer">): boolean {
+    return this.#stage.choose(to).every((node) => {
+      const fate = this.#stage.act({ kind: "transfer", to: node });
+      return fate?.kind !== "refused" || this.#fail(line, `transfer ${refusalText(fate)}`);
+    });
+  }
+
+  #add({ as, line }: StepOf<"add">): boolean {
+    const fate = this.#stage.act({ kind: "addNode", as });
+    return fate?.kind !== "refused" || this.#fail(line, `add ${refusalText(fate)}`);
+  }
+
+  #remove({ nodes, line }: StepOf<"remove">): boolean {
+    return this.#stage.choose(nodes).every((node) => {
+      const fate = this.#stage.act({ kind: "removeNode", node });
+      return fate?.kind !== "refused" || this.#fail(line, `remove ${refusalText(fate)}`);
+    });
+  }
+
+  #read({ name, from, line }: StepOf<"read">): boolean {
+    const stage = this.#stage;
+    const readers = from === null ? stage.of("leader") : stage.choose(from);
+    if (readers.length === 0) return this.#fail(line, "there is nobody to read from");
+    for (const node of readers) stage.read(node, name);
+    stage.run(0);
+    const refused = readers
+      .map((node) => stage.readAt(node)?.fate)
+      .find((fate) => fate?.kind === "refused");
+    return refused === undefined || this.#fail(line, `read ${refusalText(refused)}`);
+  }
+
+  #snapshot({ nodes, line }: StepOf<"snapshot">): boolean {
+    return this.#stage.choose(nodes).every((node) => {
+      const fate = this.#stage.act({ kind: "compact", node });
+      return fate?.kind !== "refused" || this.#fail(line, `snapshot ${refusalText(fate)}`);
+    });
+  }
+
+  #slow({ messages, side, nodes, more }: StepOf<"slow">): boolean {
+    const { members } = this.#stage;
+    const chosen = this.#stage.choose(nodes);
+    const [from, to] = side === "from" ? [chosen, members] : [members, chosen];
+    this.#stage.slow({ kinds: [messages], from, to, chance: 1, more });
+    return true;
+  }
+
+  #relink(): boolean {
+    this.#cutLinks = this.#stage.relink(this.#cutLinks);
+    return true;
+  }
+
+  #expect({ expectation, time, line }: StepOf<"expect">): void {
+    const stage = this.#stage;
+    const claim = claimOf(expectation, stage);
+    if (time.kind === "within") stage.run(time.millis, () => claim.holds());
+    if (time.kind === "for" && claim.holds()) stage.run(time.millis, () => !claim.holds());
+    if (claim.holds()) return;
+    this.#fail(line, `after ${stage.now} ms this is not so: ${claim.instead()}`);
+  }
+
+  #isSo(condition: Condition): boolean {
+    switch (condition.kind) {
+      case "leader":
+        return this.#stage.leader() !== undefined;
+      case "fewer":
+        return this.#stage.of(condition.set).length < condition.than;
+      case "chance":
+        return this.#stage.chance.happens(condition.percent / 100);
+      default:
+        return unreachable(condition);
+    }
+  }
+
+  #isWithinLimits(line: number): boolean {
+    this.#steps++;
+    if (this.#steps > limits.steps) return this.#fail(line, `more than ${limits.steps} steps`);
+    if (this.#stage.now > limits.millis) return this.#fail(line, `more than ${limits.millis} ms`);
+    return !this.#stage.isExhausted || this.#fail(line, `more than ${eventLimit} events`);
+  }
+
+  /** Reports nodes that stopped because of a bug, even if the line says nothing about them. */
+  #tellFailedNodes(line: number): void {
+    if (this.#scenario.breaks.length > 0) return;
+    for (const { node, why } of this.#stage.witness.failed.slice(this.#told)) {
+      this.#fail(line, `${node} contradicts itself: ${why}`);
+      this.#told++;
+    }
+  }
+
+  #fail(line: number, text: string): false {
+    const events = this.#stage.eventCount;
+    if (!this.#failures.has(line)) this.#failures.set(line, { line, text, events });
+    this.#wentWrong(events);
+    return false;
+  }
+}
+
+type StepOf<K extends Step["kind"]> = Extract<Step, { kind: K }>;
+
+/** A command that a client still waits for. */
+interface Attempt {
+  readonly text: string;
+  readonly session: ClientSession;
+  readonly since: Millis;
+  /** Null before it was first submitted. */
+  readonly fate: (() => Fate | undefined) | null;
+}
+
+function refusalText(fate: Extract<Fate, { kind: "refused" }>): string {
+  const { reason } = fate;
+  const node: NodeId = "node" in reason ? `: ${reason.node}` : "";
+  return `is refused, ${reason.kind}${node}`;
+}

@@ -1,0 +1,255 @@
+import type {
+  Extensions,
+  Message,
+  Millis,
+  NodeId,
+  RuleId,
+  Term,
+  Timing,
+} from "../../raft/index.ts";
+import type { DriverSettings, Range } from "../simulator/index.ts";
+
+/**
+ * A cluster, the steps that happen to it, and the results that are expected. docs/scenarios.md describes
+ * the text of a scenario.
+ */
+export interface Scenario {
+  readonly title: string;
+  /** A sentence that says what a reader learns from the scenario. */
+  readonly shows: string;
+  /** The number of nodes. Their names are n1, n2 and so on. */
+  readonly size: number;
+  readonly seed: number;
+  readonly weather: WeatherName;
+  readonly timing: Timing;
+  readonly extensions: Extensions;
+  /** When nodes take snapshots without a request, and how much they send in one message. */
+  readonly settings: DriverSettings;
+  /** True if the scenario is played by hand: nothing happens without a step. */
+  readonly isByHand: boolean;
+  /**
+   * The rules of Raft that the nodes ignore. Because of that, each check in `breaks` must find a
+   * violation.
+   */
+  readonly ignoring: readonly RuleId[];
+  readonly breaks: readonly string[];
+  /** The line that names the checks in `breaks`. */
+  readonly breaksLine: number;
+  /** The nodes that start with entries, a term or a timeout of their own. All others start empty. */
+  readonly nodes: ReadonlyMap<NodeId, NodeStart>;
+  readonly steps: readonly Step[];
+}
+
+/**
+ * How a node starts if it is not empty, for example like a node in a figure of the paper. `log` has the
+ * terms of its entries.
+ */
+export interface NodeStart {
+  readonly log: readonly Term[];
+  readonly currentTerm: Term;
+  /** Null if the node has the same timeout as the others. */
+  readonly electionTimeoutMillis: Range | null;
+}
+
+export const weatherNames = ["calm", "unreliable", "reordering"] as const;
+export type WeatherName = (typeof weatherNames)[number];
+
+/** The steps of a scenario that is played by hand. In such a scenario, nothing happens without a step. */
+export type HandStep =
+  /** The deadlines of these nodes pass, one node after the other. */
+  | { readonly kind: "wake"; readonly nodes: Nodes }
+  /** The disks of these nodes finish all writes, or with `isOnce` only the oldest one. */
+  | { readonly kind: "sync"; readonly nodes: Nodes; readonly isOnce: boolean }
+  /**
+   * All messages that are under way between these nodes arrive. With a `number`, only that one arrives: 1
+   * is the first message that was ever sent over the link. It can arrive again, even if it has arrived
+   * before.
+   */
+  | {
+      readonly kind: "deliver";
+      readonly from: Nodes;
+      readonly to: Nodes;
+      readonly number: number | null;
+    }
+  | { readonly kind: "lose"; readonly from: Nodes; readonly to: Nodes }
+  /** These nodes exchange messages and save what they learn, until no message is left. */
+  | { readonly kind: "talk"; readonly nodes: Nodes }
+  /**
+   * The node starts elections until it leads, and only the nodes in `by` vote. Its messages to all other
+   * nodes stay under way.
+   */
+  | { readonly kind: "elect"; readonly node: Nodes; readonly by: Nodes };
+
+/** One line of a scenario, or the block that it opens. */
+export type Step = StepBody & { readonly line: number };
+
+export type StepBody =
+  | HandStep
+  /** Lets time pass. */
+  | { readonly kind: "run"; readonly millis: Range }
+  /** Gives a name to the nodes that are chosen at this moment. */
+  | { readonly kind: "let"; readonly name: string; readonly nodes: Nodes }
+  /** Submits commands to these nodes, or to the leader if `to` is null. It does not wait for answers. */
+  | {
+      readonly kind: "submit";
+      readonly commands: Commands;
+      readonly to: Nodes | null;
+      readonly by: Client | null;
+    }
+  /** Submits each command again and again until this many nodes have applied it, like a patient client. */
+  | {
+      readonly kind: "agree";
+      readonly commands: Commands;
+      readonly on: Count;
+      readonly within: Millis;
+    }
+  | { readonly kind: "crash" | "restart"; readonly nodes: Nodes }
+  /** The leader hands its leadership to this node. The scenario does not wait for that. */
+  | { readonly kind: "transfer"; readonly to: Nodes }
+  /** These nodes take a snapshot of their state machine, and remove old entries from their log (§7). */
+  | { readonly kind: "snapshot"; readonly nodes: Nodes }
+  /** A new node starts, and the leader adds it to the cluster. */
+  | { readonly kind: "add"; readonly as: "voter" | "learner" }
+  /**
+   * The leader removes these nodes from the cluster, and then they stop. The scenario does not wait for
+   * that.
+   */
+  | { readonly kind: "remove"; readonly nodes: Nodes }
+  | { readonly kind: "isolate" | "rejoin" | "partition"; readonly nodes: Nodes }
+  /** From now on, no message from the nodes in `from` arrives at the nodes in `to`. */
+  | { readonly kind: "cut"; readonly from: Nodes; readonly to: Nodes }
+  | { readonly kind: "heal" }
+  | { readonly kind: "weather"; readonly weather: WeatherName }
+  /** From now on, messages of this kind take longer if they come from these nodes, or go to them. */
+  | {
+      readonly kind: "slow";
+      readonly messages: Message["kind"];
+      readonly side: "from" | "to";
+      readonly nodes: Nodes;
+      readonly more: Range;
+    }
+  /** The numbers of requests and bytes start again at 0. */
+  | { readonly kind: "count" }
+  /**
+   * Asks these nodes, or the leader if `from` is null, for the value of a name. It does not wait for
+   * answers.
+   */
+  | { readonly kind: "read"; readonly name: string; readonly from: Nodes | null }
+  | { readonly kind: "expect"; readonly expectation: Expectation; readonly time: Time }
+  | { readonly kind: "repeat"; readonly times: number; readonly steps: readonly Step[] }
+  | { readonly kind: "when"; readonly condition: Condition; readonly steps: readonly Step[] };
+
+/** A description of some nodes. The nodes are chosen when the run reaches the line. */
+export interface Nodes {
+  readonly of: readonly Choice[];
+  readonly except: readonly Choice[];
+}
+
+export type Choice =
+  /** A node, or a name that a `let` has defined. */
+  | { readonly kind: "name"; readonly name: string }
+  | { readonly kind: "set"; readonly set: NodeSet }
+  /** Some nodes of the set, chosen at random with the seed. */
+  | { readonly kind: "any"; readonly count: number; readonly set: NodeSet };
+
+/** `leader` and `followers` are only nodes that run and are not isolated. */
+export const nodeSets = [
+  "all",
+  "up",
+  "down",
+  "connected",
+  "isolated",
+  "leader",
+  "followers",
+] as const;
+export type NodeSet = (typeof nodeSets)[number];
+
+export type Commands =
+  | { readonly kind: "these"; readonly commands: readonly string[] }
+  /** `count` new commands. Each has at least `bytes` bytes. */
+  | { readonly kind: "new"; readonly count: number; readonly bytes: number };
+
+/**
+ * A client with a session. `sequence` is the number of its first command here. A client that repeats a
+ * command uses its old number.
+ */
+export interface Client {
+  readonly name: string;
+  readonly sequence: number;
+}
+
+/** A number of nodes; `all` means every node of the cluster. */
+export type Count = number | "all";
+
+export type Time =
+  | { readonly kind: "now" }
+  /** The expectation must become true within this time. */
+  | { readonly kind: "within"; readonly millis: Millis }
+  /** The expectation must be true now and stay true for this time. */
+  | { readonly kind: "for"; readonly millis: Millis };
+
+export type Condition =
+  | { readonly kind: "leader" }
+  /** Fewer nodes than this are up, or are not isolated. */
+  | { readonly kind: "fewer"; readonly set: "up" | "connected"; readonly than: number }
+  | { readonly kind: "chance"; readonly percent: number };
+
+export type Expectation =
+  /**
+   * One of these nodes leads, and the others follow it. Null means all nodes that run and are not
+   * isolated.
+   */
+  | { readonly kind: "leader"; readonly among: Nodes | null }
+  | { readonly kind: "noLeader" }
+  /** The leader's configuration is committed, and has exactly these voters. */
+  | { readonly kind: "voters"; readonly are: Nodes }
+  | { readonly kind: "role"; readonly role: RoleName; readonly on: Nodes }
+  | { readonly kind: "log"; readonly terms: readonly Term[]; readonly on: Nodes }
+  /** The number of entries that are in the log (`kept`), or that a snapshot has replaced (`gone`). */
+  | {
+      readonly kind: "entries";
+      readonly which: "kept" | "gone";
+      readonly comparison: "<=" | ">=";
+      readonly amount: number;
+      readonly on: Nodes;
+    }
+  | { readonly kind: "same"; readonly what: "logs" | "terms"; readonly on: Nodes }
+  /** Exactly these commands were applied, in this order. */
+  | { readonly kind: "applied"; readonly commands: readonly string[]; readonly on: Nodes }
+  | { readonly kind: "committed"; readonly what: Committed; readonly on: Count }
+  /** No node has ever known this to be committed. */
+  | { readonly kind: "uncommitted"; readonly what: Commanded }
+  | {
+      readonly kind: "total";
+      readonly of: "requests" | "bytes";
+      readonly comparison: "<=" | ">=";
+      readonly amount: number;
+    }
+  /** The result of the newest read at each of these nodes. */
+  | { readonly kind: "read"; readonly what: ReadResult; readonly on: Nodes };
+
+export type ReadResult =
+  /** The node answered that `name` has this value. */
+  | { readonly kind: "value"; readonly name: string; readonly value: string }
+  /** The node has not answered with a value. */
+  | { readonly kind: "nothing" }
+  | { readonly kind: "refused" };
+
+export const roleNames = ["leader", "follower", "candidate"] as const;
+export type RoleName = (typeof roleNames)[number];
+
+export type Commanded =
+  | { readonly kind: "commands"; readonly commands: readonly string[] }
+  | { readonly kind: "index"; readonly index: number };
+
+export type Committed =
+  | Commanded
+  /** Every command that was reported to its client as committed. */
+  | { readonly kind: "acknowledged" };
+
+/** A problem in the text of a scenario. The first line and the first column have the number 1. */
+export interface Problem {
+  readonly line: number;
+  readonly column: number;
+  readonly text: string;
+}

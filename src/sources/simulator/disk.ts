@@ -1,0 +1,98 @@
+import {
+  append,
+  logWithSnapshot,
+  nothingSaved,
+  truncateFrom,
+  unreachable,
+  type Change,
+  type Entry,
+  type LogIndex,
+  type Persistent,
+  type SnapshotChange,
+} from "../../raft/index.ts";
+
+/**
+ * One piece of a write to the write-ahead log. The pieces are written in order, so a crash may keep the
+ * first ones and lose the rest.
+ */
+type Piece =
+  | ({ readonly kind: "vote" } & Pick<Persistent, "currentTerm" | "votedFor">)
+  | { readonly kind: "entry"; readonly index: LogIndex; readonly entry: Entry }
+  | ({ readonly kind: "snapshot" } & SnapshotChange)
+  | { readonly kind: "truncation"; readonly from: LogIndex };
+
+/**
+ * The disk of one node. A crash keeps everything that was synced. Of the pieces that were written after
+ * the last sync, it keeps any number.
+ */
+export class Disk {
+  #saved: Persistent;
+  #unsynced: Piece[] = [];
+
+  /** `saved` is what the disk has at the start. By default it is empty. */
+  constructor(saved: Persistent = nothingSaved) {
+    this.#saved = saved;
+  }
+
+  get saved(): Persistent {
+    return this.#saved;
+  }
+
+  /** True if something was written but not synced yet. */
+  get isWriting(): boolean {
+    return this.#unsynced.length > 0;
+  }
+
+  write(changes: readonly Change[]): void {
+    for (const change of changes) this.#unsynced.push(...piecesOf(change));
+  }
+
+  /** Makes everything durable that was written. */
+  sync(): void {
+    this.#keep(this.#unsynced.length);
+  }
+
+  /**
+   * `keeps` decides how many of the unsynced pieces survive. They were written in order, so the last ones are
+   * lost.
+   */
+  crash(keeps: (pieces: number) => number): void {
+    if (this.#unsynced.length > 0) this.#keep(keeps(this.#unsynced.length));
+  }
+
+  #keep(count: number): void {
+    for (const piece of this.#unsynced.slice(0, count)) this.#saved = withPiece(this.#saved, piece);
+    this.#unsynced = [];
+  }
+}
+
+function piecesOf({ vote, log, snapshot }: Change): readonly Piece[] {
+  const pieces: Piece[] = [];
+  if (vote !== null) pieces.push({ kind: "vote", ...vote });
+  if (snapshot !== undefined) pieces.push({ kind: "snapshot", ...snapshot });
+  if (log === null) return pieces;
+  if (log.entries.length === 0) pieces.push({ kind: "truncation", from: log.from });
+  for (const [offset, entry] of log.entries.entries()) {
+    pieces.push({ kind: "entry", index: log.from + offset, entry });
+  }
+  return pieces;
+}
+
+/**
+ * Applies one piece to the saved state. A new entry replaces the old one at its index and all later ones,
+ * as in a write-ahead log.
+ */
+function withPiece(saved: Persistent, piece: Piece): Persistent {
+  switch (piece.kind) {
+    case "vote":
+      return { ...saved, currentTerm: piece.currentTerm, votedFor: piece.votedFor };
+    case "entry":
+      return { ...saved, log: append(truncateFrom(saved.log, piece.index), [piece.entry]) };
+    case "truncation":
+      return { ...saved, log: truncateFrom(saved.log, piece.from) };
+    case "snapshot":
+      return { ...saved, snapshot: piece.snapshot, log: logWithSnapshot(saved.log, piece) };
+    default:
+      return unreachable(piece);
+  }
+}

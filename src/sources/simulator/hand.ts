@@ -1,0 +1,157 @@
+import type { Appointment } from "../../driver/index.ts";
+import type { Message, Millis, NodeId } from "../../raft/index.ts";
+import type { MessageId, Recorder } from "../../trace/index.ts";
+import type { Agenda, Due } from "./agenda.ts";
+
+interface Item extends Appointment {
+  readonly due: Due;
+}
+
+/** A message that was sent. It stays in the list even after it has arrived or was lost. */
+interface Letter {
+  readonly id: MessageId;
+  readonly message: Message;
+  readonly appointment: Appointment;
+}
+
+/** What the hand needs from the world that it moves. */
+export interface Held {
+  readonly recorder: Recorder;
+  /** Moves the time forward to `time`. It never moves the time back. */
+  readonly moveTo: (time: Millis) => void;
+  /** Sends the same message once more. */
+  readonly repeat: (id: MessageId, message: Message) => void;
+}
+
+/**
+ * Moves a world in which nothing happens without a command. A scenario says which node's deadline passes,
+ * which disk finishes and which message arrives. So it can show what would hardly ever happen by chance.
+ *
+ * Each of these steps takes at least its normal time, so that users can watch it.
+ */
+export class Hand implements Agenda {
+  readonly #held: Held;
+  /** The unfinished work of each node's disk and state machine, oldest first. */
+  readonly #work = new Map<NodeId, Item[]>();
+  readonly #alarms = new Map<NodeId, Item>();
+  /** All messages that were ever sent over each link, in order. */
+  readonly #letters = new Map<string, Letter[]>();
+  /** Everything that happens without a command, such as the start of a node. */
+  #others: Item[] = [];
+  #made = 0;
+
+  constructor(held: Held) {
+    this.#held = held;
+  }
+
+  add(time: Millis, due: Due, act: () => void): Appointment {
+    const item: Item = { time, order: this.#made++, act, due, cancelled: false };
+    switch (due.kind) {
+      case "alarm":
+        this.#alarms.set(due.node, item);
+        break;
+      case "work":
+        this.#work.set(due.node, [...(this.#work.get(due.node) ?? []), item]);
+        break;
+      case "message": {
+        const { id, message } = due;
+        const letters = this.#lettersOf(message.from, message.to);
+        letters.push({ id, message, appointment: item });
+        break;
+      }
+      case "other":
+        this.#others.push(item);
+    }
+    return item;
+  }
+
+  /** Does everything that needs no command. */
+  settle(): void {
+    for (let next = this.#others.shift(); next !== undefined; next = this.#others.shift()) {
+      next.act();
+    }
+  }
+
+  /** The node's deadline passes, and the time moves forward to it. False if the node has no deadline. */
+  wake(node: NodeId): boolean {
+    // The deadline may have moved after the alarm was set. Then the first alarm only sets a new one.
+    for (let rings = 0; rings < 2; rings++) {
+      const alarm = this.#alarms.get(node);
+      if (alarm === undefined || alarm.cancelled) return rings > 0;
+      this.#alarms.delete(node);
+      this.#held.moveTo(alarm.time);
+      const before = this.#held.recorder.count;
+      alarm.act();
+      if (this.#held.recorder.count > before) return true;
+    }
+    return true;
+  }
+
+  /** The node's disk and state machine finish all their work, or with `isOnce` only the oldest part of it. */
+  finish(node: NodeId, isOnce = false): void {
+    for (;;) {
+      const [item, ...others] = this.#work.get(node) ?? [];
+      if (item === undefined) return;
+      this.#work.set(node, others);
+      const before = this.#held.recorder.count;
+      this.#held.moveTo(item.time);
+      item.act();
+      // Work from before a crash has no effect any more, so it does not count.
+      if (isOnce && this.#held.recorder.count > before) return;
+    }
+  }
+
+  /**
+   * All messages that are under way over this link arrive, oldest first. Replies to them stay under way.
+   * Answers how many messages arrived.
+   */
+  deliver(from: NodeId, to: NodeId): number {
+    const underWay = this.#lettersOf(from, to).filter(({ appointment }) => !appointment.cancelled);
+    for (const { appointment } of underWay) this.#arrive(appointment);
+    return underWay.length;
+  }
+
+  /**
+   * The message with this number arrives; 1 is the first that was ever sent over this link. If it has
+   * arrived before, a copy arrives. False if there is no such message.
+   */
+  deliverNumber(from: NodeId, to: NodeId, number: number): boolean {
+    const letters = this.#lettersOf(from, to);
+    const letter = letters[number - 1];
+    if (letter === undefined) return false;
+    if (letter.appointment.cancelled) {
+      this.#held.repeat(letter.id, letter.message);
+      // The copy must not stay in the list, because it would change the numbers of later messages.
+      const copy = letters.pop();
+      if (copy !== undefined) this.#arrive(copy.appointment);
+    } else this.#arrive(letter.appointment);
+    return true;
+  }
+
+  /** All messages that are under way over this link are lost. */
+  lose(from: NodeId, to: NodeId): void {
+    for (const { id, appointment } of this.#lettersOf(from, to)) {
+      if (appointment.cancelled) continue;
+      appointment.cancelled = true;
+      this.#held.recorder.cluster({ kind: "dropped", id, reason: "lost" });
+    }
+  }
+
+  /** True if a message is under way over this link. */
+  isUnderWay(from: NodeId, to: NodeId): boolean {
+    return this.#lettersOf(from, to).some(({ appointment }) => !appointment.cancelled);
+  }
+
+  #lettersOf(from: NodeId, to: NodeId): Letter[] {
+    const link = `${from} ${to}`;
+    let letters = this.#letters.get(link);
+    if (letters === undefined) this.#letters.set(link, (letters = []));
+    return letters;
+  }
+
+  #arrive(appointment: Appointment): void {
+    appointment.cancelled = true;
+    this.#held.moveTo(appointment.time);
+    appointment.act();
+  }
+}

@@ -1,0 +1,201 @@
+import type { Appointment } from "../../driver/index.ts";
+import type { Message, Millis, NodeId } from "../../raft/index.ts";
+import type { Agenda } from "./agenda.ts";
+import {
+  disturbanceOf,
+  linkName,
+  linksAfter,
+  wholeLinks,
+  type ActionId,
+  type ClusterHappening,
+  type Links,
+  type MessageId,
+  type Moment,
+  type Recorder,
+} from "../../trace/index.ts";
+import type { Chance, Range } from "./chance.ts";
+import { drawDelay, messageDelay, type Weather } from "./weather.ts";
+
+export interface NetworkOptions {
+  readonly weather: Weather;
+  readonly chance: Chance;
+  readonly agenda: Agenda;
+  readonly recorder: Recorder;
+  readonly now: () => Millis;
+  /** When the node can receive messages again. If it is not frozen, that is now. */
+  readonly awakeAt: (node: NodeId) => Millis;
+  /** Gives a message to its receiver. False if the receiver is down. */
+  readonly deliver: (id: MessageId, message: Message) => boolean;
+}
+
+/** Makes messages of these kinds, between these nodes, take longer than others. */
+export interface Slowness {
+  readonly kinds: readonly Message["kind"][];
+  readonly from: readonly NodeId[];
+  readonly to: readonly NodeId[];
+  /** The probability that one of these messages takes longer. */
+  readonly chance: number;
+  readonly more: Range;
+}
+
+/** A message that is under way. */
+interface Flight {
+  readonly message: Message;
+  readonly arrival: Millis;
+  appointment?: Appointment;
+}
+
+/** The network remembers this many messages, so that it can send a copy of an old one. */
+const remembered = 60;
+
+/** The network between the nodes. It delays, loses and copies messages, as the weather says. */
+export class Network {
+  weather: Weather;
+  slowness: readonly Slowness[] = [];
+  readonly #options: NetworkOptions;
+  readonly #flights = new Map<MessageId, Flight>();
+  #links: Links = wholeLinks;
+  readonly #past: { readonly id: MessageId; readonly message: Message }[] = [];
+  #made = 0;
+
+  constructor(options: NetworkOptions) {
+    this.#options = options;
+    this.weather = options.weather;
+  }
+
+  /** Continues another run from a moment: with the same links, and with the messages that were under way. */
+  takeOver({ seq, view, inFlight }: Pick<Moment, "seq" | "view" | "inFlight">): void {
+    const { now, recorder } = this.#options;
+    this.#links = { cutLinks: view.cutLinks, disturbances: view.disturbances };
+    // Each message had an event of its own. So a number above the count of events is free.
+    this.#made = seq === 0 ? 0 : Math.max(seq, ...inFlight.keys()) + 1;
+    for (const [id, { message, arrival }] of inFlight) {
+      if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
+      else this.#carry(id, message, Math.max(arrival, now()));
+    }
+  }
+
+  send(message: Message): void {
+    const { chance, recorder } = this.#options;
+    const { loss, duplication, replay, replayDelay } = this.weather;
+    const id = this.#made++;
+    const disturbance = disturbanceOf(this.#links, message.from, message.to);
+    const lost = chance.happens(loss) || chance.happens(disturbance?.loss ?? 0);
+    const arrival = lost ? null : this.#arrival(message);
+    recorder.node(message.from, { kind: "sent", id, message, arrival });
+    if (arrival === null) recorder.cluster({ kind: "dropped", id, reason: "lost" });
+    else this.#carry(id, message, arrival);
+
+    if (chance.happens(duplication)) {
+      this.#copy(id, message, this.#arrival(message), { replay: false });
+    }
+    if (chance.happens(replay)) {
+      const old = chance.pick(this.#past);
+      const late = this.#options.now() + chance.within(replayDelay);
+      if (old !== undefined) this.#copy(old.id, old.message, late, { replay: true });
+    }
+    this.#past[id % remembered] = { id, message };
+  }
+
+  /** Sends a copy of an earlier message. */
+  repeat(id: MessageId, message: Message): void {
+    this.#copy(id, message, this.#options.now(), { replay: true });
+  }
+
+  isCut(from: NodeId, to: NodeId): boolean {
+    const { cutLinks } = this.#links;
+    return cutLinks.size > 0 && cutLinks.has(linkName(from, to));
+  }
+
+  isInFlight(id: MessageId): boolean {
+    return this.#flights.has(id);
+  }
+
+  /** Updates the links, if the event changes them. */
+  take(happening: ClusterHappening): void {
+    this.#links = linksAfter(this.#links, happening);
+  }
+
+  /** A user drops a message that is under way. */
+  drop(id: MessageId, action: ActionId): void {
+    if (this.#takeOut(id) === undefined) return;
+    this.#options.recorder.cluster({ kind: "dropped", id, reason: "lost", action });
+  }
+
+  /** A user makes a message that is under way arrive twice. */
+  duplicate(id: MessageId, action: ActionId): void {
+    const flight = this.#flights.get(id);
+    if (flight === undefined) return;
+    const { message } = flight;
+    this.#copy(id, message, this.#arrival(message), { replay: false, action });
+  }
+
+  /** A user delays a message that is under way. */
+  hold(id: MessageId, millis: Millis, action: ActionId): void {
+    const flight = this.#takeOut(id);
+    if (flight === undefined) return;
+    // If the receiver is frozen, the message may have arrived already and still be waiting.
+    const arrival = Math.max(flight.arrival, this.#options.now()) + millis;
+    this.#options.recorder.cluster({ kind: "delayed", id, arrival, action });
+    this.#carry(id, flight.message, arrival);
+  }
+
+  #takeOut(id: MessageId): Flight | undefined {
+    const flight = this.#flights.get(id);
+    if (flight?.appointment !== undefined) flight.appointment.cancelled = true;
+    this.#flights.delete(id);
+    return flight;
+  }
+
+  #copy(
+    id: MessageId,
+    message: Message,
+    arrival: Millis,
+    how: { readonly replay: boolean; readonly action?: ActionId },
+  ): void {
+    const copy = this.#made++;
+    this.#options.recorder.cluster({ kind: "duplicated", id, copy, arrival, ...how });
+    this.#past[copy % remembered] = { id: copy, message };
+    this.#carry(copy, message, arrival);
+  }
+
+  #carry(id: MessageId, message: Message, arrival: Millis): void {
+    const { agenda, recorder } = this.#options;
+    const flight: Flight = { message, arrival };
+    this.#flights.set(id, flight);
+    flight.appointment = agenda.add(arrival, { kind: "message", id, message }, () => {
+      if (!this.isCut(message.from, message.to)) return this.#handOver(id, flight);
+      this.#flights.delete(id);
+      recorder.cluster({ kind: "dropped", id, reason: "cut" });
+    });
+  }
+
+  #handOver(id: MessageId, flight: Flight): void {
+    // While the receiver was frozen, a user may have dropped or delayed the message.
+    if (this.#flights.get(id) !== flight) return;
+    const { agenda, recorder, deliver, awakeAt, now } = this.#options;
+    const { message } = flight;
+    const time = awakeAt(message.to);
+    if (time > now()) {
+      agenda.add(time, { kind: "other" }, () => this.#handOver(id, flight));
+      return;
+    }
+    this.#flights.delete(id);
+    if (!deliver(id, message)) recorder.cluster({ kind: "dropped", id, reason: "down" });
+  }
+
+  #arrival(message: Message): Millis {
+    const { now, chance } = this.#options;
+    let arrival = now() + drawDelay(messageDelay(this.weather), chance);
+    const disturbance = disturbanceOf(this.#links, message.from, message.to);
+    if (disturbance !== undefined) arrival += chance.within(disturbance.delay);
+    for (const slow of this.slowness) {
+      if (isSlow(slow, message) && chance.happens(slow.chance)) arrival += chance.within(slow.more);
+    }
+    return arrival;
+  }
+}
+
+function isSlow({ kinds, from, to }: Slowness, message: Message): boolean {
+  return kinds.includes(message.kind) && from.includes(message.from) && to.includes(message.to);
+}

@@ -1,0 +1,211 @@
+import type { Action, Cluster, Listener, Member, Unsubscribe } from "../../cluster/index.ts";
+import type { Millis } from "../../raft/index.ts";
+import type { ActionId } from "../../trace/index.ts";
+import { Rerun, type PlacedAction, type Recipe } from "./recipe.ts";
+import { Simulator } from "./simulator.ts";
+
+/** The real time. A simulated cluster needs it to run at the chosen speed. */
+export interface RealTime {
+  /** Milliseconds since any fixed moment. */
+  now(): number;
+  /** Calls `act` once, after this many milliseconds. Answers a function that cancels this. */
+  after(millis: number, act: () => void): () => void;
+}
+
+export interface SimulatedClusterOptions {
+  /** The recipe of the run that the cluster continues, or of a new run. */
+  readonly recipe: Recipe;
+  readonly realTime: RealTime;
+  /** Gets every event after those of the recipe. */
+  readonly listener: Listener;
+}
+
+/** One turn may block the extension host for this long, in real milliseconds. */
+const sliceMillis = 8;
+/** The cluster looks at the real time at least this often, in milliseconds, even if nothing will happen. */
+const longestWait = 100;
+/**
+ * At most this much real time counts in one turn, in milliseconds. If more has passed, the machine slept,
+ * or the process was stopped.
+ */
+const longestLapse = 500;
+
+/**
+ * A simulated cluster that runs in real time, and on which a user can act. It needs no files and no
+ * ports. It remembers its recipe, so that the same run can be repeated.
+ *
+ * If the machine is too slow for the chosen speed, the cluster runs more slowly. It never blocks the
+ * machine.
+ */
+export class SimulatedCluster implements Cluster {
+  readonly #simulator: Simulator;
+  readonly #realTime: RealTime;
+  /** The recipe at the start of the cluster. After `close`, the recipe of the whole run. */
+  #recipe: Recipe;
+  /** The cluster may continue another run. Listeners know the events before this one from there. */
+  readonly #firstEvent: number;
+  readonly #rerun: Rerun;
+  /** All actions that took effect, beginning with those of the recipe. */
+  readonly #actions: PlacedAction[];
+  #asked: { readonly id: ActionId; readonly action: Action }[] = [];
+  #phase: "repeating" | "playing" | "closed" = "repeating";
+  #standsStill = false;
+  /** The cluster's time at the real time `#realNow`. */
+  #time: Millis = 0;
+  #realNow = 0;
+  #told: Millis = 0;
+  #callOff = (): void => {};
+  #begun = (): void => {};
+
+  constructor({ recipe, realTime, listener }: SimulatedClusterOptions) {
+    this.#simulator = new Simulator(recipe.options);
+    this.#recipe = recipe;
+    this.#firstEvent = recipe.events;
+    this.#rerun = new Rerun(this.#simulator, recipe);
+    this.#actions = [...recipe.actions];
+    this.#realTime = realTime;
+    this.subscribe(listener);
+  }
+
+  /**
+   * Repeats the recipe in short slices, and then runs in real time. Calls `begun` when all nodes are
+   * there.
+   */
+  start(begun: () => void = () => {}): void {
+    this.#begun = begun;
+    this.#goOnIn(0);
+  }
+
+  get members(): readonly Member[] {
+    return this.#simulator.members;
+  }
+
+  /** All nodes that were ever members. */
+  get known(): readonly Member[] {
+    return this.#simulator.known;
+  }
+
+  /** The recipe that repeats this run up to now. */
+  get recipe(): Recipe {
+    if (this.#phase !== "playing") return this.#recipe;
+    const { options } = this.#recipe;
+    return { options, actions: [...this.#actions], events: this.#simulator.eventCount };
+  }
+
+  /** The current time. The listeners have received every event up to this time. */
+  readTime(): Millis {
+    if (this.#phase !== "playing") return this.#told;
+    this.#moveOn();
+    const { now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
+    this.#told = Math.max(this.#told, now, Math.min(this.#time, nextTime));
+    return this.#told;
+  }
+
+  /** The time that decides whether a client's session has expired (dissertation §6.3). */
+  get logTime(): Millis {
+    return this.#simulator.logTime;
+  }
+
+  /** The action takes effect in the next turn, which comes soon, even while the cluster is paused. */
+  act(id: ActionId, action: Action): void {
+    if (this.#isClosed) return this.#simulator.refuse(id, { kind: "stopped" });
+    this.#asked.push({ id, action });
+    if (this.#phase === "playing") this.#goOnIn(0);
+  }
+
+  subscribe(listener: Listener): Unsubscribe {
+    return this.#simulator.subscribe((event) => {
+      if (event.seq < this.#firstEvent) return;
+      try {
+        listener(event);
+      } catch (error) {
+        // An error in a listener must not stop a node in the middle of a step. So we throw it later,
+        // outside of the simulation.
+        this.#realTime.after(0, () => {
+          throw error;
+        });
+      }
+    });
+  }
+
+  /** Stops the time until `goOn`. The trace does not show this, but actions still take effect. */
+  standStill(): void {
+    if (this.#phase === "playing") this.#moveOn();
+    this.#standsStill = true;
+  }
+
+  goOn(): void {
+    if (!this.#standsStill) return;
+    if (this.#phase === "playing") this.#moveOn();
+    this.#standsStill = false;
+    if (this.#phase === "playing") this.#goOnIn(0);
+  }
+
+  /** Ends the cluster. If it was still repeating its recipe, `begun` is never called. */
+  close(): void {
+    this.#callOff();
+    this.#recipe = this.recipe;
+    this.#phase = "closed";
+    for (const { id } of this.#asked.splice(0)) this.#simulator.refuse(id, { kind: "stopped" });
+  }
+
+  get #isClosed(): boolean {
+    return this.#phase === "closed";
+  }
+
+  #turn(): void {
+    const end = this.#realTime.now() + sliceMillis;
+    // A listener may close the cluster at any event.
+    const isLate = (): boolean => this.#isClosed || this.#realTime.now() >= end;
+    const isFirst = this.#phase === "repeating";
+    if (isFirst) {
+      if (!this.#rerun.goOn(isLate)) return this.#goOnIn(0);
+      this.#phase = "playing";
+      this.#time = this.#simulator.now;
+      this.#realNow = this.#realTime.now();
+    }
+    // Actions come before the time moves on. So a cluster that is paused before it starts stays at its
+    // first moment.
+    for (const { id, action } of this.#asked.splice(0)) this.#perform(id, action);
+    this.#moveOn();
+    // We stop as soon as there is a new action. So a listener can pause the run exactly at an event.
+    this.#simulator.runUntil(this.#time, () => this.#asked.length > 0 || isLate());
+    this.#setAlarm();
+    if (isFirst && !this.#isClosed) this.#begun();
+  }
+
+  #perform(id: ActionId, action: Action): void {
+    const simulator = this.#simulator;
+    // We round up to whole milliseconds, unless something happens before. Fractions would make the trace
+    // hard to read.
+    const { nextTime = Number.POSITIVE_INFINITY } = simulator;
+    const time = Math.min(Math.ceil(this.readTime()), nextTime);
+    this.#actions.push({ id, action, time, steps: simulator.steps, events: simulator.eventCount });
+    simulator.actAt(time, id, action);
+  }
+
+  #moveOn(): void {
+    const { isPaused, speed } = this.#simulator;
+    const real = this.#realTime.now();
+    if (!isPaused && !this.#standsStill)
+      this.#time += Math.min(real - this.#realNow, longestLapse) * speed;
+    this.#realNow = real;
+  }
+
+  #setAlarm(): void {
+    const { isPaused, speed, now, nextTime = Number.POSITIVE_INFINITY } = this.#simulator;
+    if (this.#asked.length > 0) return this.#goOnIn(0);
+    if (isPaused || this.#standsStill) return;
+    // If the slice was too short for everything that was due, the cluster gets slower and does not catch
+    // up later.
+    if (nextTime <= this.#time) this.#time = Math.max(now, this.#told);
+    const wait = Math.ceil((nextTime - this.#time) / speed);
+    this.#goOnIn(Math.min(Math.max(wait, 0), longestWait));
+  }
+
+  #goOnIn(millis: number): void {
+    this.#callOff();
+    if (this.#isClosed) return;
+    this.#callOff = this.#realTime.after(millis, () => this.#turn());
+  }
+}

@@ -1,0 +1,355 @@
+import {
+  beginWork,
+  Driver,
+  type Appointment,
+  type Asked,
+  type DriverOptions,
+  type World,
+} from "../../driver/index.ts";
+import {
+  unreachable,
+  type Change,
+  type Extensions,
+  type MembershipRequest,
+  type Message,
+  type Millis,
+  type NodeId,
+  type RaftState,
+  type Timing,
+} from "../../raft/index.ts";
+import type { ActionId, ClientRead, Failure, MessageId, Recorder } from "../../trace/index.ts";
+import type { Agenda } from "./agenda.ts";
+import type { Chance } from "./chance.ts";
+import { Disk } from "./disk.ts";
+import { NodeClock } from "./node-clock.ts";
+import { walOf, type LifeBefore, type NodePast } from "./past.ts";
+import { diskDelay, drawDelay, type Weather } from "./weather.ts";
+
+/** What each node gets from its simulator. */
+export interface Surroundings {
+  /** The first members of the cluster. */
+  readonly founders: readonly NodeId[];
+  readonly timing: Timing;
+  readonly extensions: Extensions;
+  readonly settings: DriverSettings;
+  readonly chance: Chance;
+  readonly agenda: Agenda;
+  /** Of `pieces` writes that were not synced, how many survive a crash. */
+  readonly keeps: (pieces: number) => number;
+  readonly recorder: Recorder;
+  readonly now: () => Millis;
+  readonly weather: () => Weather;
+  readonly send: (message: Message) => void;
+}
+
+/** The settings of a node's driver. For a missing one, the driver has a default. */
+export type DriverSettings = Pick<
+  DriverOptions,
+  "snapshots" | "limits" | "sessionMillis" | "ignoring"
+>;
+
+/** Something bad that happens to a node without a user's action. */
+export type Mishap =
+  /** The node does nothing for this time, like a program that gets no processor time. */
+  | { readonly kind: "freeze"; readonly millis: Millis }
+  /** From now on, the node's clock counts `rate` milliseconds during one true second. */
+  | { readonly kind: "clockRate"; readonly rate: number }
+  /** The node's clock jumps forward, or back if `by` is negative. */
+  | { readonly kind: "clockJump"; readonly by: Millis }
+  /** The data on the node's disk is damaged, so the node cannot start again. */
+  | { readonly kind: "damage" };
+
+/**
+ * One node, which can crash and start many times. Its disk and its clock stay the same. It has a driver
+ * only while it is up.
+ */
+export class SimulatedNode {
+  readonly #id: NodeId;
+  readonly #around: Surroundings;
+  readonly #disk: Disk;
+  readonly #clock: NodeClock;
+  #life: Life | undefined;
+  #driver: Driver | undefined;
+  /** Why the node cannot start again, if it cannot. */
+  #failure: Failure | undefined;
+  /** The node is frozen until this time. What arrives before has to wait. */
+  #frozenUntil: Millis = 0;
+  #delayed: (() => void)[] = [];
+
+  /**
+   * `past` has the disk of the node and the error of its clock, if the simulation continues another run.
+   * It also says why the node cannot start, if it cannot.
+   */
+  constructor(id: NodeId, around: Surroundings, past?: Omit<NodePast, "life">) {
+    this.#id = id;
+    this.#around = around;
+    this.#disk = new Disk(past?.disk);
+    this.#clock = new NodeClock(around.now, past?.clockError);
+    this.#failure = past?.failure;
+  }
+
+  get isUp(): boolean {
+    return this.#driver !== undefined;
+  }
+
+  get state(): RaftState | undefined {
+    return this.#driver?.state;
+  }
+
+  /**
+   * The time that decides whether a session has expired, as far as this node knows it. 0 while the node
+   * is down.
+   */
+  get logTime(): Millis {
+    return this.#driver?.logTime ?? 0;
+  }
+
+  start(action: ActionId | null): void {
+    if (this.#failure === undefined) this.#begin(action);
+    else this.#around.recorder.node(this.#id, { kind: "failed", failure: this.#failure, action });
+  }
+
+  /** Continues what the node was doing in the run that the simulation continues. */
+  takeOver(life: LifeBefore): void {
+    this.#begin(null, life);
+  }
+
+  #begin(action: ActionId | null, takenOver?: LifeBefore): void {
+    const { founders, timing, extensions, chance, settings } = this.#around;
+    const id = this.#id;
+    // A node that was added later learns the members from its log.
+    const members = founders.includes(id) ? founders : [];
+    const life = new Life({
+      id,
+      disk: this.#disk,
+      clock: this.#clock,
+      around: this.#around,
+      whenAwake: (act) => this.#whenAwake(act),
+      crashMidWrite: (by) => this.crash(by, true),
+      ended: () => (this.#driver = undefined),
+      plannedCrash: takenOver?.plannedCrash,
+    });
+    this.#life = life;
+    const { saved } = this.#disk;
+    const seed = chance.seed();
+    const driver = life.begin({
+      id,
+      members,
+      timing,
+      extensions,
+      seed,
+      saved,
+      action,
+      ...settings,
+      ...(takenOver === undefined ? {} : { takenOver }),
+    });
+    // If the node comes from another run, a bug may stop it at once.
+    this.#driver = driver.isRunning ? driver : undefined;
+  }
+
+  befall(mishap: Mishap): void {
+    switch (mishap.kind) {
+      case "freeze":
+        this.#frozenUntil = Math.max(this.#frozenUntil, this.#around.now() + mishap.millis);
+        return;
+      case "clockRate":
+        this.#clock.goAt(mishap.rate);
+        return this.#life?.clockChanged();
+      case "clockJump":
+        this.#clock.jump(mishap.by);
+        return this.#life?.clockChanged();
+      case "damage":
+        this.#failure = { kind: "damagedWal", file: walOf(this.#id), line: 1 };
+        return;
+      default:
+        return unreachable(mishap);
+    }
+  }
+
+  /** Calls `act` now, or after the node has been frozen. The order of the calls stays the same. */
+  #whenAwake(act: () => void): void {
+    if (this.#around.now() >= this.#frozenUntil && this.#delayed.length === 0) return act();
+    this.#delayed.push(act);
+    this.#proceedWhenAwake();
+  }
+
+  #proceedWhenAwake(): void {
+    const { now, agenda } = this.#around;
+    agenda.add(this.awakeAt, { kind: "other" }, () => {
+      if (now() < this.#frozenUntil) return this.#proceedWhenAwake();
+      for (const act of this.#delayed.splice(0)) act();
+    });
+  }
+
+  /**
+   * With `midWrite`, the first half of the current write is on the disk. Otherwise, `keeps` decides how
+   * much of it is there.
+   */
+  crash(action: ActionId | null, midWrite = false): void {
+    // After its next start, the node is not frozen.
+    this.#frozenUntil = 0;
+    this.#driver?.crash(action, midWrite);
+    this.#driver = undefined;
+    this.#disk.crash(midWrite ? (pieces) => Math.floor(pieces / 2) : this.#around.keeps);
+  }
+
+  /** The node crashes in the middle of its current write, or of the next one. */
+  crashAtWrite(action: ActionId): void {
+    this.#life?.planCrash(action);
+    if (this.#disk.isWriting) this.crash(action, true);
+  }
+
+  receive(id: MessageId, message: Message): boolean {
+    if (this.#driver === undefined) return false;
+    this.#driver.receive(id, message);
+    return true;
+  }
+
+  /** When the node can receive messages again. If it is not frozen, that is now. */
+  get awakeAt(): Millis {
+    return Math.max(this.#frozenUntil, this.#around.now());
+  }
+
+  request(asked: readonly Asked[]): void {
+    this.#whenAwake(() => this.#driver?.request(asked));
+  }
+
+  transfer(action: ActionId, to: NodeId): void {
+    this.#whenAwake(() => this.#driver?.transfer(action, to));
+  }
+
+  timeOut(action: ActionId): void {
+    this.#whenAwake(() => this.#driver?.timeOut(action));
+  }
+
+  changeMembership(action: ActionId, request: MembershipRequest): void {
+    this.#whenAwake(() => this.#driver?.changeMembership(action, request));
+  }
+
+  compact(action: ActionId): void {
+    this.#whenAwake(() => this.#driver?.compact(action));
+  }
+
+  /** Stops the node for ever. Its disk is kept. */
+  close(): void {
+    this.#driver?.close();
+    this.#driver = undefined;
+  }
+
+  read(reads: readonly ClientRead[]): void {
+    this.#whenAwake(() => this.#driver?.read(reads));
+  }
+}
+
+const diskFull = { kind: "disk", file: "wal", error: "ENOSPC" } as const;
+
+/** What a `Life` gets from its node. */
+interface Body {
+  readonly id: NodeId;
+  readonly disk: Disk;
+  readonly clock: NodeClock;
+  readonly around: Surroundings;
+  readonly whenAwake: (act: () => void) => void;
+  readonly crashMidWrite: (action: ActionId) => void;
+  readonly ended: () => void;
+  readonly plannedCrash: ActionId | undefined;
+}
+
+/** The world of a node from one start to the next stop. Work that is not finished by then has no effect. */
+class Life implements World {
+  readonly #body: Body;
+  readonly #around: Surroundings;
+  #driver: Driver | undefined;
+  #alarm: Appointment | undefined;
+  /** The time of the alarm, on the node's own clock. */
+  #wakeTime: Millis = 0;
+  /** The action after which the node must crash in the middle of its next write. */
+  #plannedCrash: ActionId | undefined;
+
+  constructor(body: Body) {
+    this.#body = body;
+    this.#around = body.around;
+    this.#plannedCrash = body.plannedCrash;
+  }
+
+  begin(options: Omit<ConstructorParameters<typeof Driver>[0], "world">): Driver {
+    this.#driver = new Driver({ ...options, world: this });
+    return this.#driver;
+  }
+
+  now(): Millis {
+    return this.#body.clock.now();
+  }
+
+  wakeAt(time: Millis): void {
+    const { id, clock, whenAwake } = this.#body;
+    if (this.#alarm !== undefined) this.#alarm.cancelled = true;
+    this.#wakeTime = time;
+    const due = Math.max(clock.whenItShows(time), this.#around.now());
+    this.#alarm = this.#around.agenda.add(due, { kind: "alarm", node: id }, () => {
+      this.#alarm = undefined;
+      whenAwake(() => this.#driver?.wake());
+    });
+  }
+
+  /** Sets the alarm again, because the clock will now show its time earlier or later than planned. */
+  clockChanged(): void {
+    if (this.#alarm !== undefined) this.wakeAt(this.#wakeTime);
+  }
+
+  planCrash(action: ActionId): void {
+    this.#plannedCrash = action;
+    this.record({ kind: "crashPlanned", action });
+  }
+
+  send(message: Message): void {
+    this.#around.send(message);
+  }
+
+  save(changes: readonly Change[], saved: () => void): void {
+    const { chance, weather } = this.#around;
+    const { disk, whenAwake, crashMidWrite } = this.#body;
+    disk.write(changes);
+    const isRefused = chance.happens(weather().refusedWrites);
+    this.#begin(() => {
+      // If the node has stopped, `Disk.crash` has already decided how much of this write survives.
+      if (this.#driver?.isRunning !== true) return;
+      if (this.#plannedCrash !== undefined) return crashMidWrite(this.#plannedCrash);
+      if (!isRefused) disk.sync();
+      whenAwake(isRefused ? () => this.#driver?.fail(diskFull) : saved);
+    });
+  }
+
+  work<T>(steps: Generator<void, T>, done: (result: T) => void): void {
+    const finish = beginWork(steps, done);
+    // The work takes as long as a write to the disk. The node may stop in the meantime.
+    this.#begin(() =>
+      this.#body.whenAwake(() => {
+        if (this.#driver?.isRunning === true) finish();
+      }),
+    );
+  }
+
+  #begin(end: () => void): void {
+    const { chance, agenda, weather, now } = this.#around;
+    const due = { kind: "work", node: this.#body.id } as const;
+    agenda.add(now() + drawDelay(diskDelay(weather()), chance), due, end);
+  }
+
+  apply(): void {
+    // The trace already tells what was applied, so the simulation needs no state machine here.
+  }
+
+  restore(): void {
+    // The trace already tells what was restored, too.
+  }
+
+  record(happening: Parameters<World["record"]>[0]): void {
+    this.#around.recorder.node(this.#body.id, happening, this.now());
+  }
+
+  stopped(): void {
+    this.#body.disk.crash(this.#around.keeps);
+    this.#body.ended();
+  }
+}

@@ -1,0 +1,392 @@
+import {
+  happeningOf,
+  nextMember,
+  newestLeader,
+  refusalOf,
+  type Action,
+  type Cluster,
+  type Listener,
+  type Member,
+  type Situation,
+  type Unsubscribe,
+} from "../../cluster/index.ts";
+import { askedBy } from "../../driver/index.ts";
+import {
+  paperOnly,
+  unreachable,
+  type Extensions,
+  type Millis,
+  type NodeId,
+  type Persistent,
+  type RaftState,
+  type Timing,
+} from "../../raft/index.ts";
+import { Recorder, type ActionId, type Refusal } from "../../trace/index.ts";
+import { TimedAgenda, type Agenda } from "./agenda.ts";
+import { Chance } from "./chance.ts";
+import { Hand } from "./hand.ts";
+import { Network, type Slowness } from "./network.ts";
+import { noPast, type Past } from "./past.ts";
+import {
+  SimulatedNode,
+  type DriverSettings,
+  type Mishap,
+  type Surroundings,
+} from "./simulated-node.ts";
+import type { Weather } from "./weather.ts";
+
+export interface SimulatorOptions extends DriverSettings {
+  readonly seed: number;
+  /** The number of nodes. */
+  readonly size: number;
+  readonly timing: Timing;
+  /** If missing, the nodes do only what Figure 2 says. */
+  readonly extensions?: Extensions;
+  readonly weather: Weather;
+  /** If true, nothing happens unless `hand` makes it happen. */
+  readonly isByHand?: boolean;
+  /** What is on the disks of some nodes when they first start. All other disks are empty. */
+  readonly saved?: ReadonlyMap<NodeId, Persistent>;
+  /** The moment of another run from which the simulation continues. If missing, a new run begins. */
+  readonly past?: Past;
+  /** The timing of the nodes that have another timing than the rest. */
+  readonly timings?: ReadonlyMap<NodeId, Timing>;
+}
+
+/** A speed that no computer can reach, so a simulation with this speed never waits. */
+export const asFastAsItGoes = 1_000_000;
+
+function isAsFastAsItGoes(action: Action): boolean {
+  return action.kind === "setSpeed" && action.speed === asFastAsItGoes;
+}
+
+/**
+ * A simulated cluster in virtual time. All its random numbers come from one seed, so the same seed and the
+ * same actions always give the same trace. Nothing happens between the calls of its methods.
+ */
+export class Simulator implements Cluster {
+  /** Everything that will happen, in the order of time. It stays empty if the cluster is moved by hand. */
+  readonly #agenda = new TimedAgenda();
+  readonly #recorder: Recorder;
+  readonly #nodes: Map<NodeId, SimulatedNode>;
+  readonly #around: Surroundings;
+  /** All nodes that were ever members. */
+  readonly #known: Member[];
+  readonly #network: Network;
+  /** Null unless the cluster is moved by hand. */
+  readonly hand: Hand | null;
+  readonly #situation: Situation = {
+    lifeOf: (id) => {
+      const node = this.#nodes.get(id);
+      return node && (node.isUp ? "up" : "down");
+    },
+    leader: () => newestLeader([...this.#nodes.values()].map(({ state }) => state)),
+    isLeader: (id) => this.#nodes.get(id)?.state?.role.kind === "leader",
+    isCut: (from, to) => this.#network.isCut(from, to),
+    isInFlight: (id) => this.#network.isInFlight(id),
+    isPaused: () => this.#paused,
+    members: () => [...this.#nodes.keys()],
+  };
+  #asked: { readonly id: ActionId; readonly action: Action }[] = [];
+  /**
+   * The run that this one continues, until `takeOver` has finished with it. `#lives` starts the nodes
+   * that were up.
+   */
+  #past: Past | undefined;
+  readonly #lives: (() => void)[] = [];
+  #now: Millis;
+  #paused: boolean;
+  #speed: number;
+  #steps = 0;
+
+  /** The nodes start at the first `runUntil`. So a listener that subscribes before that sees them start. */
+  constructor(options: SimulatorOptions) {
+    const { seed, size, timing, extensions = paperOnly, weather, saved, timings } = options;
+    const { snapshots, limits, sessionMillis, ignoring, past = noPast(size, saved) } = options;
+    const chance = new Chance(seed);
+    const { moment, members, founders } = past;
+    this.#past = past;
+    this.#known = [...past.known];
+    this.#now = moment.time;
+    this.#paused = moment.view.paused;
+    this.#speed = moment.view.speed;
+    const now = () => this.#now;
+    const recorder = new Recorder(now, past.seq);
+    this.#recorder = recorder;
+    this.hand = options.isByHand === true ? this.#newHand() : null;
+    const agenda: Agenda = this.hand ?? this.#agenda;
+    this.#network = new Network({
+      weather,
+      chance,
+      agenda,
+      recorder,
+      now,
+      awakeAt: (node) => this.#nodes.get(node)?.awakeAt ?? this.#now,
+      deliver: (id, message) => this.#nodes.get(message.to)?.receive(id, message) ?? false,
+    });
+    this.#around = {
+      founders,
+      timing,
+      extensions,
+      settings: {
+        ...(snapshots === undefined ? {} : { snapshots }),
+        ...(limits === undefined ? {} : { limits }),
+        ...(sessionMillis === undefined ? {} : { sessionMillis }),
+        ...(ignoring === undefined ? {} : { ignoring }),
+      },
+      chance,
+      agenda,
+      keeps: (pieces: number) => (this.hand === null ? chance.below(pieces + 1) : 0),
+      recorder,
+      now,
+      weather: () => this.#network.weather,
+      send: (message: Parameters<Network["send"]>[0]) => this.#network.send(message),
+    };
+    this.#nodes = new Map(
+      members.map(({ id }) => {
+        const own = { ...this.#around, timing: timings?.get(id) ?? timing };
+        return [id, new SimulatedNode(id, own, past.nodes.get(id))];
+      }),
+    );
+    for (const [id, node] of this.#nodes) {
+      const life = past.nodes.get(id)?.life;
+      if (life?.kind === "up") this.#lives.push(() => node.takeOver(life));
+      if (life?.kind === "unborn") {
+        agenda.add(this.#now, { kind: "other" }, () => node.start(null));
+      }
+    }
+  }
+
+  #newHand(): Hand {
+    return new Hand({
+      recorder: this.#recorder,
+      moveTo: (time) => (this.#now = Math.max(this.#now, time)),
+      repeat: (id, message) => this.#network.repeat(id, message),
+    });
+  }
+
+  get members(): readonly Member[] {
+    return this.#known.filter(({ id }) => this.#nodes.has(id));
+  }
+
+  /** All nodes that were ever members. */
+  get known(): readonly Member[] {
+    return this.#known;
+  }
+
+  get now(): Millis {
+    return this.#now;
+  }
+
+  get isPaused(): boolean {
+    return this.#paused;
+  }
+
+  /** The speed that the user has chosen. The simulator itself never waits; `SimulatedCluster` does. */
+  get speed(): number {
+    return this.#speed;
+  }
+
+  get eventCount(): number {
+    return this.#recorder.count;
+  }
+
+  /**
+   * The number of things that have happened from the agenda. Together with the time, it marks a place in
+   * the run.
+   */
+  get steps(): number {
+    return this.#steps;
+  }
+
+  /** The time of the next thing on the agenda; undefined if there is none. */
+  get nextTime(): Millis | undefined {
+    return this.#agenda.nextTime;
+  }
+
+  /** The time that decides whether a client's session has expired (dissertation §6.3). */
+  get logTime(): Millis {
+    return Math.max(0, ...[...this.#nodes.values()].map(({ logTime }) => logTime));
+  }
+
+  /** The whole state of a node; undefined while it is down. */
+  stateOf(id: NodeId): RaftState | undefined {
+    return this.#nodes.get(id)?.state;
+  }
+
+  /** The weather from now on. */
+  set weather(weather: Weather) {
+    this.#network.weather = weather;
+  }
+
+  /** From now on, these messages take longer than the weather says. */
+  set slowness(slowness: readonly Slowness[]) {
+    this.#network.slowness = slowness;
+  }
+
+  /** Something bad happens to a node without a user's action. */
+  befall(node: NodeId, mishap: Mishap): void {
+    this.#nodes.get(node)?.befall(mishap);
+  }
+
+  subscribe(listener: Listener): Unsubscribe {
+    return this.#recorder.subscribe(listener);
+  }
+
+  /** The action takes effect when the simulation next runs. */
+  act(id: ActionId, action: Action): void {
+    this.#asked.push({ id, action });
+  }
+
+  /**
+   * Continues everything that was under way in the run before this one. This comes before anything else.
+   *
+   * The nodes are continued one by one, because it can take long to rebuild a state machine. If `enough`
+   * is true before the last node, this stops and answers false. The next call goes on.
+   */
+  takeOver(enough: () => boolean = () => false): boolean {
+    const past = this.#past;
+    if (past !== undefined) {
+      this.#past = undefined;
+      for (const { node, time, clock = time, seq: _, ...happening } of past.rest) {
+        this.#recorder.node(node, happening, clock);
+      }
+      this.#network.takeOver(past.moment);
+    }
+    for (let next = this.#lives.shift(); next !== undefined; next = this.#lives.shift()) {
+      next();
+      if (enough()) return this.#lives.length === 0;
+    }
+    return true;
+  }
+
+  /** Carries out an action at once, at `time`. Nothing may be due before that time. */
+  actAt(time: Millis, id: ActionId, action: Action): void {
+    this.takeOver();
+    this.#now = Math.max(this.#now, time);
+    this.act(id, action);
+    this.#answerActions();
+  }
+
+  /** Records that an action was refused. */
+  refuse(action: ActionId, reason: Refusal): void {
+    this.#recorder.cluster({ kind: "refused", action, reason });
+  }
+
+  /** Lets everything happen that is due until `time`, but stops as soon as `enough` is true. */
+  runUntil(time: Millis, enough: () => boolean = () => false): void {
+    this.takeOver();
+    this.hand?.settle();
+    this.#answerActions();
+    while (!this.#paused && !enough()) {
+      const due = this.#agenda.take(time);
+      if (due === undefined) {
+        this.#now = Math.max(this.#now, time);
+        return;
+      }
+      this.#now = due.time;
+      this.#steps++;
+      due.act();
+      this.#answerActions();
+    }
+  }
+
+  #answerActions(): void {
+    while (this.#asked.length > 0) {
+      const asked = this.#asked;
+      this.#asked = [];
+      for (const { id, action } of asked) {
+        const reason = isAsFastAsItGoes(action) ? null : refusalOf(action, this.#situation);
+        if (reason === null) this.#do(id, action);
+        else this.refuse(id, reason);
+      }
+    }
+  }
+
+  #do(id: ActionId, action: Action): void {
+    switch (action.kind) {
+      case "submit": {
+        const receiver = action.node ?? this.#situation.leader() ?? "";
+        return this.#nodes.get(receiver)?.request([askedBy(id, action)]);
+      }
+      case "transfer":
+        return this.#nodes.get(this.#situation.leader() ?? "")?.transfer(id, action.to);
+      case "addNode":
+        return this.#addNode(id, action.as);
+      case "removeNode":
+        return this.#removeNode(id, action.node);
+      case "compact":
+        return this.#nodes.get(action.node)?.compact(id);
+      case "crash":
+        if (action.midWrite === true) return this.#nodes.get(action.node)?.crashAtWrite(id);
+        return this.#nodes.get(action.node)?.crash(id);
+      case "restart":
+        return this.#nodes.get(action.node)?.start(id);
+      case "timeOut":
+        return this.#nodes.get(action.node)?.timeOut(id);
+      case "dropMessage":
+        return this.#network.drop(action.message, id);
+      case "duplicateMessage":
+        return this.#network.duplicate(action.message, id);
+      case "holdMessage":
+        return this.#network.hold(action.message, action.millis, id);
+      case "cutLink":
+      case "healLink":
+      case "partition":
+      case "healAll":
+      case "disturb":
+        break; // `#network.take` below changes the links.
+      case "pause":
+        this.#paused = true;
+        break;
+      case "resume":
+        this.#paused = false;
+        break;
+      case "setSpeed":
+        this.#speed = action.speed;
+        break;
+      case "read": {
+        const receiver = action.node ?? this.#situation.leader() ?? "";
+        return this.#nodes.get(receiver)?.read([{ id, name: action.name }]);
+      }
+      default:
+        return unreachable(action);
+    }
+    const happening = happeningOf(id, action, this.#situation.members());
+    this.#network.take(happening);
+    this.#recorder.cluster(happening);
+  }
+
+  #addNode(action: ActionId, as: "voter" | "learner"): void {
+    const member = nextMember(this.#known);
+    const { id, name, address } = member;
+    this.#known.push(member);
+    const node = new SimulatedNode(id, this.#around);
+    this.#nodes.set(id, node);
+    this.#recorder.cluster({ kind: "nodeAdded", member: id, name, address, action });
+    node.start(null);
+    const request = { add: [id], remove: [], as: `${as}s` } as const;
+    this.#nodes.get(this.#situation.leader() ?? "")?.changeMembership(action, request);
+  }
+
+  #removeNode(action: ActionId, member: NodeId): void {
+    const unsubscribe = this.#recorder.subscribe((event) => {
+      const isAnswer = event.kind === "membershipEnded" || event.kind === "unanswered";
+      if (!isAnswer || event.action !== action) return;
+      unsubscribe();
+      if (event.kind !== "membershipEnded" || event.outcome.kind !== "done") return;
+      // We do not stop the node within this event, because the event may belong to a step of that node.
+      (this.hand ?? this.#agenda).add(this.#now, { kind: "other" }, () =>
+        this.#close(action, member),
+      );
+    });
+    const request = { add: [], remove: [member], as: "voters" } as const;
+    this.#nodes.get(this.#situation.leader() ?? "")?.changeMembership(action, request);
+  }
+
+  #close(action: ActionId, member: NodeId): void {
+    this.#nodes.get(member)?.close();
+    this.#nodes.delete(member);
+    this.#recorder.cluster({ kind: "nodeRemoved", member, action });
+  }
+}

@@ -1,0 +1,68 @@
+import type { Preset } from "../../cluster/index.ts";
+import type { Millis } from "../../raft/index.ts";
+import type { Range } from "./chance.ts";
+
+/** How often the network and the disks cause trouble. Each probability is for one message or one write. */
+export interface Weather {
+  readonly delay: Range;
+  readonly loss: number;
+  /** The probability that the network also delivers a copy of the message. */
+  readonly duplication: number;
+  /**
+   * The probability that the network also delivers a copy of an old message. Its receiver may have
+   * restarted since.
+   */
+  readonly replay: number;
+  readonly replayDelay: Range;
+  /** The probability that a message takes `spikeDelay` longer, so that many others overtake it. */
+  readonly spike: number;
+  readonly spikeDelay: Range;
+  readonly disk: Range;
+  /** The probability that a write takes `stallDelay` longer. */
+  readonly stall: number;
+  readonly stallDelay: Range;
+  /** The probability that a write fails, as on a full disk. Then the node stops. */
+  readonly refusedWrites: number;
+}
+
+/** A network and a disk that do nothing wrong. */
+export const fairWeather: Weather = {
+  delay: { min: 5, max: 15 },
+  loss: 0,
+  duplication: 0,
+  replay: 0,
+  replayDelay: { min: 0, max: 0 },
+  spike: 0,
+  spikeDelay: { min: 0, max: 0 },
+  disk: { min: 1, max: 3 },
+  stall: 0,
+  stallDelay: { min: 0, max: 0 },
+  refusedWrites: 0,
+};
+
+/** Fair weather, in which messages take as long as in a live cluster with this preset. */
+export function weatherOf({ delayMillis }: Preset): Weather {
+  return { ...fairWeather, delay: delayMillis ?? fairWeather.delay };
+}
+
+/** How long a message or a write takes: `usual`, and with the probability `rare` also `more`. */
+export interface Delay {
+  readonly usual: Range;
+  readonly rare: number;
+  readonly more: Range;
+}
+
+export function messageDelay({ delay, spike, spikeDelay }: Weather): Delay {
+  return { usual: delay, rare: spike, more: spikeDelay };
+}
+
+export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
+  return { usual: disk, rare: stall, more: stallDelay };
+}
+
+export function drawDelay(
+  { usual, rare, more }: Delay,
+  chance: { within(range: Range): Millis; happens(probability: number): boolean },
+): Millis {
+  return chance.within(usual) + (chance.happens(rare) ? chance.within(more) : 0);
+}

@@ -1,0 +1,110 @@
+import { type FolderView, type LogDocument } from "../../../sources/files/index.ts";
+import { met, partly, untold, type Found } from "./found.ts";
+
+/** The least numbers of nodes and entries that a task requires. */
+export interface Wanted {
+  readonly nodes: number;
+  readonly entries: number;
+}
+
+/**
+ * Checks whether every node holds the required number of entries from clients. An entry that every node holds
+ * is committed for good, because every later leader has it.
+ */
+export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Found {
+  const gone = goneFrom(view);
+  const logs = view.logs.filter(({ node }) => !gone.has(node));
+  const packed = packedIn(view);
+  if (packed !== undefined) return packed;
+  const [first] = logs;
+  if (first === undefined) return untold("No log of a node is here, such as 127.0.0.1_8000.log.");
+  const missing = missingLogs(view, gone, nodes);
+  if (missing !== null) return partly(0, missing);
+  const count = entriesOnAll(logs);
+  const shortest = logs.reduce((one, other) => (endOf(other) < endOf(one) ? other : one));
+  const place = { file: shortest.file, line: null };
+  if (shortest.shape.entries.length === 0 && shortest.text.trim() !== "") {
+    return partly(0, `${shortest.file} is damaged: no line of it is an entry.`, place);
+  }
+  const reason = committedText(count, entries, "on every node");
+  return count >= entries ? met(reason, place) : partly(count / entries, reason, place);
+}
+
+/**
+ * Says that the logs cannot be read, because raftos wrote them in its default format; undefined for other
+ * logs.
+ */
+export function packedIn({ logs }: FolderView): Found | undefined {
+  const packed = logs.find(({ shape }) => shape.isPacked);
+  if (packed === undefined) return undefined;
+  const { file } = packed;
+  const reason = `${file} is written with MessagePack, the default of raftos, and cannot be read.`;
+  return untold(reason, { file, line: null });
+}
+
+/** `Only 1 of 3 entries is committed on every node.` */
+export function committedText(count: number, wanted: number, where: string): string {
+  const verb = count === 1 ? "is" : "are";
+  const noun = count === 1 ? "entry" : "entries";
+  if (count >= wanted) return `${count} ${noun} ${verb} committed ${where}.`;
+  if (count === 0) return `No entry is committed ${where}.`;
+  return `Only ${count} of ${wanted} entries ${verb} committed ${where}.`;
+}
+
+/**
+ * A sentence about a missing log; null if none is missing. The other files may name its node, or the task
+ * requires more nodes than there are logs.
+ */
+function missingLogs(
+  { logs, logOf, members, states, storages }: FolderView,
+  gone: ReadonlySet<string>,
+  nodes: number,
+): string | null {
+  const known = [...storages, ...states].map(({ node }) => node);
+  for (const address of members?.addresses.values() ?? []) known.push(fileStem(address));
+  const without = known.find((node) => !logOf.has(node) && !gone.has(node));
+  if (without !== undefined) return `${without}.log is missing, though other files name that node.`;
+  // The log of a node that has left the cluster counts, too.
+  if (logs.length >= nodes) return null;
+  return `The logs of only ${logs.length} of ${nodes} nodes are here.`;
+}
+
+/** The nodes that left the cluster. They need not hold entries that were written later. */
+function goneFrom({ members }: FolderView): ReadonlySet<string> {
+  const gone = new Set<string>();
+  try {
+    const { departed }: { readonly departed?: unknown } = JSON.parse(members?.text ?? "{}");
+    for (const member of Array.isArray(departed) ? departed : []) {
+      gone.add(fileStem(String(member?.address)));
+    }
+  } catch {
+    // Text that is not JSON names no node.
+  }
+  return gone;
+}
+
+/** The names of a node's files begin with its address, which has `_` in place of `:`. */
+function fileStem(address: string): string {
+  return address.replaceAll(":", "_");
+}
+
+/** Counts the entries from clients that are in all logs. */
+function entriesOnAll(logs: readonly LogDocument[]): number {
+  const end = Math.min(...logs.map(endOf));
+  let count = 0;
+  for (let index = 1; index < end; index++) {
+    const entries = logs.flatMap(({ shape }) => shape.entries[index - shape.firstIndex] ?? []);
+    const [first, ...others] = entries;
+    // If terms are equal but commands differ, somebody edited a file. The entry still counts here, because
+    // the requirement `agree` reports the difference.
+    const isAlike = others.every(({ term, hash }) => term === first?.term || hash === first?.hash);
+    // If no log holds this entry any more, snapshots have replaced it. Then it counts, too.
+    if (first === undefined || (isAlike && first.writes.length > 0)) count++;
+  }
+  return count;
+}
+
+/** The index after the last entry of a log. */
+function endOf({ shape }: LogDocument): number {
+  return shape.firstIndex + shape.entries.length;
+}

@@ -1,0 +1,127 @@
+import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
+import type { OpenedRun } from "../../../sources/saved/index.ts";
+import type { RequirementId } from "../task.ts";
+import { committedText, type Wanted } from "./entries.ts";
+import { met, missed, partly, untold, type Found } from "./found.ts";
+
+type Run = Extract<OpenedRun, { readonly kind: "run" }>;
+
+/** Judges each requirement by a saved run. `file` is the path of the run. */
+export function foundInRun(
+  run: Run,
+  file: string,
+  wanted: Wanted,
+): Readonly<Record<RequirementId, Found>> {
+  const place = { file, line: null };
+  const named = (node: NodeId): string => {
+    return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
+  };
+  const leaders = leadersOf(run);
+  const broken = [...run.verdicts].flatMap(([id, verdict]) =>
+    verdict.kind === "broken" ? [{ id, text: verdict.finding.text }] : [],
+  );
+  const rule = (isAbout: (id: string) => boolean, holds: string): Found => {
+    const found = broken.find(({ id }) => isAbout(id));
+    return found === undefined ? met(holds, place) : missed(found.text, place);
+  };
+  return {
+    leader:
+      leaders.first === null
+        ? missed("The saved run has no leader.", place)
+        : met(`${named(leaders.first)} was leader in the saved run.`, place),
+    crash: crashFound(leaders, named, place),
+    entries: entriesFound(run, wanted, place),
+    agree: rule((id) => aboutLogs.has(id), "The logs agree in the saved run."),
+    rules: rule((id) => !aboutLogs.has(id), "The saved run breaks no rule."),
+  };
+}
+
+/** These checks compare the data that nodes hold. All other checks are about how a node acts. */
+const aboutLogs: ReadonlySet<string> = new Set([
+  "log-matching",
+  "same-state",
+  "state-machine-safety",
+  "commits-agree",
+]);
+
+/** The leaders of a run. A field is null if there was no such leader. */
+interface Leaders {
+  readonly first: NodeId | null;
+  /** Another node that became leader later. */
+  readonly other: NodeId | null;
+  /** The leader that crashed, and the next leader after it. */
+  readonly crashed: NodeId | null;
+  readonly next: NodeId | null;
+}
+
+function leadersOf({ exploration }: Run): Leaders {
+  const { start, count } = exploration;
+  const { nodes } = exploration.moment(start.seq).view;
+  const leading = new Set<NodeId>();
+  for (const { id, role } of nodes.values()) if (role === "leader") leading.add(id);
+  let [first = null] = leading;
+  let other: NodeId | null = null;
+  let crashed: NodeId | null = null;
+  for (const event of exploration.events(start.seq, count)) {
+    if (event.kind === "testBegan") {
+      // Each test has a new cluster.
+      leading.clear();
+      [first, other, crashed] = [null, null, null];
+    } else if (event.kind === "roleChanged" && event.role === "leader") {
+      const { node } = event;
+      leading.add(node);
+      first ??= node;
+      if (node !== first) other = node;
+      if (crashed !== null && node !== crashed) return { first, other, crashed, next: node };
+    } else if (event.kind === "roleChanged") leading.delete(event.node);
+    else if (event.kind === "crashed" || event.kind === "failed") {
+      if (leading.delete(event.node)) crashed = event.node;
+    }
+  }
+  return { first, other, crashed, next: null };
+}
+
+function crashFound(
+  { first, other, crashed, next }: Leaders,
+  named: (node: NodeId) => string,
+  place: { readonly file: string; readonly line: null },
+): Found {
+  if (crashed !== null) {
+    const begins = `${named(crashed)} crashed as leader in the saved run`;
+    if (next !== null) return met(`${begins}, and ${named(next)} followed it.`, place);
+    return partly(1 / 2, `${begins}, but no other node became leader after it.`, place);
+  }
+  if (first === null || other === null) {
+    return missed("No leader crashed in the saved run.", place);
+  }
+  const change = `${named(other)} became leader after ${named(first)} in the saved run`;
+  return partly(1 / 2, `${change}, but no node crashed while it was leader.`, place);
+}
+
+function entriesFound(
+  { exploration }: Run,
+  { nodes: least, entries }: Wanted,
+  place: { readonly file: string; readonly line: null },
+): Found {
+  const nodes = [...exploration.moment(exploration.count).view.nodes.values()];
+  if (exploration.isObserved) {
+    return untold("A recording of a program does not tell how far each node has come.", place);
+  }
+  if (nodes.length < least) {
+    return missed(`The saved run has only ${nodes.length} of ${least} nodes.`, place);
+  }
+  const [log = emptyLog, ...others] = nodes.map((node) => node.log);
+  let count = 0;
+  for (let index = 1; index <= lastIndex(log); index++) {
+    const entry = entryAt(log, index);
+    const isEverywhere = others.every((other) => {
+      // If an entry is no longer in the log of a node, the node has it in a snapshot.
+      const theirs = entryAt(other, index);
+      return index <= lastIndex(other) && (!entry || !theirs || theirs.term === entry.term);
+    });
+    const isOfClient = entry === undefined || (entry.kind === "command" && entry.command !== "{}");
+    if (isEverywhere && isOfClient) count++;
+  }
+  const reason = committedText(count, entries, "on every node of the saved run");
+  return count >= entries ? met(reason, place) : partly(count / entries, reason, place);
+}

@@ -1,0 +1,27 @@
+export {
+  mainReason,
+  isFull,
+  type Likeness,
+  type MarkedClass,
+  type MarkedRequirement,
+  type MarkedSubmission,
+  type SubmissionPlace,
+  type Verdict,
+} from "./marked.ts";
+export { isZip, markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
+export { readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
+export { isPassedOver } from "./node/folder-files.ts";
+export { pathsIn, readFileIn } from "./reading/submission.ts";
+export { Unreadable } from "./reading/held-file.ts";
+export { exampleTask, requirementText, usualTask, type Task } from "./task.ts";
+export {
+  classroom50Text,
+  gradescopeText,
+  missingForClassroom50,
+  type Surroundings,
+} from "./results/autograders.ts";
+export { csvText } from "./results/csv.ts";
+export { jsonText } from "./results/json.ts";
+export { markdownText } from "./results/markdown.ts";
+export { singleText, tableText } from "./results/table.ts";
+export { findTask } from "./node/find-task.ts";

@@ -1,0 +1,86 @@
+import type { LabFolder } from "../../sources/files/index.ts";
+import type { OpenedRun } from "../../sources/saved/index.ts";
+import { entriesIn } from "./evidence/entries.ts";
+import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
+import { better, untold, type Found } from "./evidence/found.ts";
+import { crashIn, leaderIn } from "./evidence/leaders.ts";
+import { foundInRun } from "./evidence/run.ts";
+import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
+import type { RequirementId, Task } from "./task.ts";
+
+/** The contents of a submission, ready to be judged. */
+export interface Evidence {
+  /** The node files of one folder; null if there are none. */
+  readonly lab: LabFolder | null;
+  /** The path of that folder inside the submission; "" if it is the submission's own folder. */
+  readonly folder: string;
+  readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
+}
+
+export type Judged = Pick<MarkedSubmission, "requirements" | "uncounted">;
+
+/** Compares a submission with the task. */
+export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judged {
+  const ofFiles = lab === null ? undefined : foundInFiles(lab, task);
+  const ofRun = run?.opened.kind === "run" ? foundInRun(run.opened, run.file, task) : undefined;
+  const requirements = task.requirements.map(({ id, points: most }): MarkedRequirement => {
+    const file = placed(ofFiles?.found[id], folder);
+    const { share, reason, place } = together(id, file, ofRun?.[id]);
+    return {
+      id,
+      verdict: share === null ? "notJudged" : share >= 1 ? "met" : "missed",
+      // Points are rounded down. So a requirement that is met only in part never gets all of its points.
+      points: share === null ? 0 : share >= 1 ? most : Math.floor(most * share),
+      most,
+      reason: firstSentence(reason),
+      place,
+    };
+  });
+  return { requirements, uncounted: ofFiles?.uncounted ?? [] };
+}
+
+/**
+ * Combines what the node files and the saved run show. For something that must have happened once, the better
+ * of the two counts. The requirements `agree` and `rules` must always hold: there the files decide, and the
+ * run counts only if the files do not tell.
+ */
+function together(id: RequirementId, files: Found | undefined, run: Found | undefined): Found {
+  const first = files ?? run ?? untold("Nothing in this submission tells.");
+  if (run === undefined) return first;
+  if (id === "agree" || id === "rules") return first.share === null ? run : first;
+  return better(first, run);
+}
+
+function foundInFiles(
+  lab: LabFolder,
+  task: Task,
+): {
+  readonly found: Readonly<Record<RequirementId, Found>>;
+  readonly uncounted: readonly string[];
+} {
+  const view = lab.view();
+  const problems = [...lab.allProblems()].flatMap(([file, found]) =>
+    found.map((problem) => ({ file, problem })),
+  );
+  return {
+    found: {
+      leader: leaderIn(view),
+      crash: crashIn(view),
+      entries: entriesIn(view, task),
+      agree: agreementIn(view, problems),
+      rules: rulesIn(view, problems),
+    },
+    uncounted: uncountedIn(view, problems).map(firstSentence),
+  };
+}
+
+function placed(found: Found | undefined, folder: string): Found | undefined {
+  if (found === undefined || found.place === null || folder === "") return found;
+  return { ...found, place: { ...found.place, file: `${folder}/${found.place.file}` } };
+}
+
+/** Keeps only the first sentence. A problem has a long explanation, but a table has room for one sentence. */
+function firstSentence(text: string): string {
+  const end = /[.?!](?=\s|$)/.exec(text);
+  return end === null ? text : text.slice(0, end.index + 1);
+}

@@ -1,0 +1,44 @@
+import { visible } from "../../../cluster/index.ts";
+import { reasonsOf, type MarkedClass } from "../marked.ts";
+
+/**
+ * A table for a spreadsheet, with a row for each submission. The byte order mark at the start tells Excel
+ * that the text is in UTF-8.
+ */
+export function csvText({ task, submissions, likenesses }: MarkedClass): string {
+  const heads = task.requirements.map(({ id }) => id);
+  const rows = submissions.map((submission) => {
+    const { name, folder, points, most, requirements, remarks } = submission;
+    const alike = likenesses.find(({ folders }) => folders.includes(folder));
+    return [
+      name,
+      folder,
+      points,
+      most,
+      ...heads.map((head) => requirements.find(({ id }) => id === head)?.points ?? 0),
+      reasonsOf(submission).join(" "),
+      remarks.join(" "),
+      alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),
+    ];
+  });
+  const head = [
+    "submission",
+    "folder",
+    "points",
+    "of",
+    ...heads,
+    "reason",
+    "remarks",
+    "same run as",
+  ];
+  return `\ufeff${[head, ...rows].map((row) => row.map(cellText).join(",")).join("\r\n")}\r\n`;
+}
+
+function cellText(cell: string | number): string {
+  if (typeof cell === "number") return String(cell);
+  const text = visible(cell);
+  // Spreadsheets treat a text that begins with one of these characters as a formula. A formula could read the
+  // other cells and send them away.
+  const safe = /^\s*[=+\-@＝＋－＠]/.test(text) ? `'${text}` : text;
+  return /[",\r\n;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}

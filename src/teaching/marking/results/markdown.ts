@@ -1,0 +1,33 @@
+import { visible } from "../../../cluster/index.ts";
+import { mainReason, type MarkedClass } from "../marked.ts";
+import { countsText, likenessText, namesIn, signOf } from "./summary.ts";
+
+/** The table of marks as Markdown. Texts from submissions are escaped, so that they do not become markup. */
+export function markdownText(marked: MarkedClass): string {
+  const { task, submissions, likenesses, notes } = marked;
+  const names = namesIn(submissions);
+  const heads = ["submission", ...task.requirements.map(({ id }) => id), "points", "reason"];
+  const rows = submissions.map((submission) => {
+    const { folder, points, most, requirements, remarks } = submission;
+    const cells = task.requirements.map(({ id }) => {
+      const found = requirements.find((each) => each.id === id);
+      return found === undefined ? "" : signOf(found);
+    });
+    const name = plain(names.get(folder) ?? folder);
+    return [
+      name,
+      ...cells,
+      `${points}/${most}`,
+      plain([mainReason(submission), ...remarks].join(" ")),
+    ];
+  });
+  const between = heads.map((_, at) => (at === 0 || at === heads.length - 1 ? "---" : ":-:"));
+  const table = [heads, between, ...rows].map((row) => `| ${row.join(" | ")} |`);
+  const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
+  const paragraphs = said.map((text) => `\n${plain(text)}`);
+  return [`# Marks`, "", countsText(marked), "", ...table, ...paragraphs, ""].join("\n");
+}
+
+function plain(text: string): string {
+  return visible(text).replace(/[\\`*_[\]<>|&~$#]/g, "\\$&");
+}

@@ -1,0 +1,123 @@
+import { visible } from "../../../cluster/index.ts";
+import {
+  mainReason,
+  type MarkedClass,
+  type MarkedRequirement,
+  type MarkedSubmission,
+} from "../marked.ts";
+import { countsText, likenessText, namesIn, signOf } from "./summary.ts";
+
+const columns = 80;
+const indent = "    ";
+const longestName = 26;
+
+/** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
+export function tableText(marked: MarkedClass): string {
+  const { task, submissions, likenesses, notes } = marked;
+  const names = namesIn(submissions);
+  const heads = task.requirements.map(({ id }) => id);
+  const shown = submissions.map(({ folder }) => cut(visible(names.get(folder) ?? folder)));
+  const width = Math.max("submission".length, ...shown.map(widthOf));
+  const lines = submissions.flatMap((submission, at) => {
+    const cells = heads.map((head) => {
+      const found = submission.requirements.find(({ id }) => id === head);
+      return centred(found === undefined ? " " : signOf(found), head.length);
+    });
+    const row = [padded(shown[at] ?? "", width), ...cells, pointsOf(submission).padStart(7)];
+    const said = [mainReason(submission), ...submission.remarks].filter(Boolean);
+    return [row.join("  "), ...(said.length === 0 ? [] : reasonLines(submission, said, names))];
+  });
+  const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
+  const paragraphs = said.flatMap((text) => ["", ...wrapped(visible(text).split(" "), "")]);
+  const head = [padded("submission", width), ...heads, " points"].join("  ");
+  return [head, ...lines, ...paragraphs, "", countsText(marked), ""].join("\n");
+}
+
+/** One submission, with a line for each requirement. */
+export function singleText({
+  requirements,
+  problem,
+  points,
+  most,
+  remarks,
+  uncounted,
+}: MarkedSubmission): string {
+  const lines = requirements.map((each) => `${signOf(each)} ${each.reason}${pointsText(each)}`);
+  const all = [
+    ...(problem === null ? lines : [problem]),
+    ...remarks,
+    ...uncounted,
+    `${points} of ${most} points.`,
+  ];
+  return `${all.flatMap((line) => wrapped(visible(line).split(" "), "")).join("\n")}\n`;
+}
+
+function pointsText({ points, most }: MarkedRequirement): string {
+  return ` (${points} of ${most})`;
+}
+
+function pointsOf({ points, most }: MarkedSubmission): string {
+  return `${points}/${most}`;
+}
+
+/**
+ * The lines that explain a submission. If its row does not show the folder, they end with it. The name of the
+ * folder is never broken at its spaces.
+ */
+function reasonLines(
+  { folder }: MarkedSubmission,
+  said: readonly string[],
+  names: ReadonlyMap<string, string>,
+): readonly string[] {
+  const words = visible(said.join(" ")).split(" ");
+  return wrapped(names.get(folder) === folder ? words : [...words, `(${visible(folder)})`]);
+}
+
+function wrapped(words: readonly string[], start = indent): readonly string[] {
+  const lines: string[] = [];
+  let line = start;
+  for (const word of words) {
+    const isFirst = line === start || line === indent;
+    if (!isFirst && widthOf(line) + 1 + widthOf(word) > columns) {
+      lines.push(line);
+      line = indent + word;
+    } else line += isFirst ? word : ` ${word}`;
+  }
+  return [...lines, line];
+}
+
+function cut(name: string): string {
+  if (widthOf(name) <= longestName) return name;
+  let start = "";
+  for (const character of name) {
+    if (widthOf(start + character) >= longestName) break;
+    start += character;
+  }
+  return `${start}…`;
+}
+
+function padded(text: string, width: number): string {
+  return text + " ".repeat(Math.max(0, width - widthOf(text)));
+}
+
+function centred(sign: string, width: number): string {
+  const before = Math.floor((width - 1) / 2);
+  return " ".repeat(before) + sign + " ".repeat(width - 1 - before);
+}
+
+/**
+ * How many columns a text takes in a terminal. East Asian characters take two, and combining marks take none.
+ */
+function widthOf(text: string): number {
+  let width = 0;
+  for (const character of text) {
+    if (/\p{M}/u.test(character)) continue;
+    width +=
+      /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1faff}\u{20000}-\u{3fffd}]/u.test(
+        character,
+      )
+        ? 2
+        : 1;
+  }
+  return width;
+}

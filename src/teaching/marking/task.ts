@@ -1,0 +1,79 @@
+import { unreachable } from "../../raft/index.ts";
+
+/** All requirements that a task can have. */
+export const requirementIds = ["leader", "crash", "entries", "agree", "rules"] as const;
+
+export type RequirementId = (typeof requirementIds)[number];
+
+/** What every submission of a class must show, and the points for it. */
+export interface Task {
+  /** The cluster must have at least this number of nodes. */
+  readonly nodes: number;
+  /** Every node must hold at least this number of entries. */
+  readonly entries: number;
+  /** In the order in which the results list them. */
+  readonly requirements: readonly Requirement[];
+  /** Files or folders that were given to everybody. The paths are relative to the folder of the task file. */
+  readonly handout: readonly string[];
+}
+
+export interface Requirement {
+  readonly id: RequirementId;
+  /** A whole number, because Classroom 50 takes no other. */
+  readonly points: number;
+}
+
+/**
+ * The usual lab has three nodes. A leader writes an entry and crashes, and another leader follows it. The
+ * crashed node often stays down, so it holds only what the first leader wrote. That is why one entry is
+ * enough.
+ */
+export const usualTask: Task = {
+  nodes: 3,
+  entries: 1,
+  requirements: requirementIds.map((id) => ({ id, points: 2 })),
+  handout: [],
+};
+
+/** The requirement as a sentence, for people and for the files of autograders. */
+export function requirementText(id: RequirementId, { entries }: Task): string {
+  switch (id) {
+    case "leader":
+      return "A leader was elected";
+    case "crash":
+      return "The leader crashed, and another node followed it";
+    case "entries":
+      return `At least ${entries === 1 ? "1 entry is" : `${entries} entries are`} committed on every node`;
+    case "agree":
+      return "The files of the nodes agree";
+    case "rules":
+      return "No rule of Raft was broken";
+    default:
+      return unreachable(id);
+  }
+}
+
+/**
+ * The text that `raft-lab mark --example` prints: the usual task, with every property that a task can have.
+ */
+export const exampleTask = `// What a Raft lab has to show, for raft-lab mark and for Raft Lab: Mark a Class… in VS Code.
+{
+  // How many nodes the cluster has at least.
+  "nodes": 3,
+
+  // How many entries every node must hold. The empty entry with which a leader begins does not count.
+  "entries": 1,
+
+  // Points for each requirement, as whole numbers. Leave out what you do not ask for.
+  "points": {
+    "leader": 2, // a leader was elected
+    "crash": 2, // the leader crashed, and another node followed it; half for one of the two
+    "entries": 2, // that many entries are committed on every node; fewer give a part of the points
+    "agree": 2, // the files of the nodes agree
+    "rules": 2 // no rule of Raft was broken
+  },
+
+  // Files and folders that you gave to everybody, as paths from this file. They count as no copy.
+  "handout": []
+}
+`;

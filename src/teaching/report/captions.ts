@@ -1,0 +1,232 @@
+import { clusterCommit, type Moment } from "../../run/history/index.ts";
+import {
+  lastIndex,
+  membersIn,
+  sameEntry,
+  slice,
+  type Log,
+  type LogIndex,
+  type NodeId,
+} from "../../raft/index.ts";
+import type { Words } from "../../views/presenter/index.ts";
+import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
+import { timeText } from "../../views/wording/index.ts";
+import { namesText } from "./names.ts";
+import { partsOf } from "./reach.ts";
+import type { Election, Story, Succession } from "./story.ts";
+
+// Captions for the pictures of a report. Their sentences are made from the events of the run.
+
+/** Says which node leads, which nodes follow it, which are down, and which cannot be reached. */
+export function clusterCaption({ view, time }: Moment, words: Words): string {
+  const { say } = words;
+  const nodes = [...view.nodes.values()];
+  const up = nodes.filter(({ life }) => life.kind === "running");
+  const leader = leaderIn(view);
+  const sentences = [
+    leader === undefined
+      ? say("At {0} no node leads.", timeText(time, 10))
+      : say(
+          "At {0} {1} leads term {2}.",
+          timeText(time, 10),
+          words.nameOf(leader.id),
+          leader.currentTerm,
+        ),
+  ];
+  const about = (
+    found: readonly NodeView[],
+    one: (names: string) => string,
+    several: (names: string) => string,
+  ): void => {
+    const names = namesText(
+      found.map(({ id }) => id),
+      words,
+    );
+    if (found.length > 0) sentences.push((found.length === 1 ? one : several)(names));
+  };
+  const followers = up.filter(({ role }) => role === "follower");
+  const termOf = leader?.currentTerm ?? Infinity;
+  const [newer, others] = [
+    followers.filter(({ currentTerm }) => currentTerm > termOf),
+    followers.filter(({ currentTerm }) => currentTerm <= termOf),
+  ];
+  const isKnowing = ({ leaderId }: NodeView): boolean =>
+    leader !== undefined && leaderId === leader.id;
+  about(
+    others.filter(isKnowing),
+    (name) => say("{0} follows it.", name),
+    (names) => say("{0} follow it.", names),
+  );
+  about(
+    newer,
+    (name) => say("{0} is in a newer term.", name),
+    (names) => say("{0} are in a newer term.", names),
+  );
+  if (leader !== undefined) {
+    about(
+      others.filter((node) => !isKnowing(node)),
+      (name) => say("{0} does not know this leader.", name),
+      (names) => say("{0} do not know this leader.", names),
+    );
+  }
+  about(
+    up.filter(({ role, id }) => role === "leader" && id !== leader?.id),
+    (name) => say("{0} still believes that it leads, in an earlier term.", name),
+    (names) => say("{0} still believe that they lead, in earlier terms.", names),
+  );
+  about(
+    up.filter(({ role }) => role === "candidate"),
+    (name) => say("{0} stands for election.", name),
+    (names) => say("{0} stand for election.", names),
+  );
+  about(
+    nodes.filter(({ life }) => life.kind !== "running"),
+    (name) => say("{0} is down.", name),
+    (names) => say("{0} are down.", names),
+  );
+  return [...sentences, ...cutTexts(view, words)].join(" ");
+}
+
+function cutTexts(view: ClusterView, words: Words): readonly string[] {
+  const { say } = words;
+  const [first = [], second = [], ...others] = partsOf(view);
+  if (second.length > 0 && others.length === 0) {
+    return [say("{0} cannot reach {1}.", namesText(first, words), namesText(second, words))];
+  }
+  if (second.length > 0) return [say("The network is in {0} parts.", others.length + 2)];
+  const ids = [...view.nodes.keys()];
+  const links = ids.flatMap((from) => ids.filter((to) => view.cutLinks.has(linkName(from, to))));
+  if (links.length === 0) return [];
+  return links.length === 1
+    ? [say("One link between the nodes is cut.")]
+    : [say("{0} links between the nodes are cut, counted in each direction.", links.length)];
+}
+
+/** Says which nodes stood for election in one term, which of them won, and with whose votes. */
+export function electionText({ term, candidates, votes, leader }: Election, words: Words): string {
+  const { say } = words;
+  const standing = candidates.map(({ node }) => node);
+  if (leader === null) {
+    if (standing.length === 0)
+      return say("Term {0} begins, and no node stands for election.", term);
+    return standing.length === 1
+      ? say(
+          "{0} stands for election in term {1} and does not win.",
+          namesText(standing, words),
+          term,
+        )
+      : say(
+          "{0} stand for election in term {1}, and none of them wins.",
+          namesText(standing, words),
+          term,
+        );
+  }
+  const name = words.nameOf(leader.node);
+  const rivals = standing.filter((each) => each !== leader.node);
+  const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, words)];
+  const voters = namesText(votes, words);
+  const won =
+    votes.length === 0
+      ? say("{0} becomes the leader of term {1}.", name, term)
+      : votes.length === 1
+        ? say("{0} stands for election in term {1} and wins with its own vote.", name, term)
+        : say(
+            "{0} stands for election in term {1}, gets the votes of {2}, and becomes the leader.",
+            name,
+            term,
+            voters,
+          );
+  return [won, ...others].join(" ");
+}
+
+function rivalsText(rivals: readonly NodeId[], term: number, words: Words): string {
+  const { say } = words;
+  const names = namesText(rivals, words);
+  return rivals.length === 1
+    ? say("{0} stands in term {1}, too, and does not win.", names, term)
+    : say("{0} stand in term {1}, too, and do not win.", names, term);
+}
+
+/** Says how one leader replaced another, and what happened in the terms between them. */
+export function successionText(story: Story, told: Succession, words: Words): string {
+  const { before, next, fall } = told;
+  const name = words.nameOf(before.leader.node);
+  const first =
+    fall === null
+      ? words.say("{0} has led term {1}.", name, before.term)
+      : words.say(
+          "{0}, the leader of term {1}, goes down at {2}.",
+          name,
+          before.term,
+          timeText(fall.time, 10),
+        );
+  const between = story.elections.filter(({ term }) => term > before.term && term < next.term);
+  const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
+  const skipped = between.length - lost.length;
+  const more =
+    skipped === 0 ? [] : [words.say("In the first {0} terms after that, no node wins.", skipped)];
+  const texts = lost.map((election) => electionText(election, words));
+  return [first, ...more, ...texts, electionText(next, words)].join(" ");
+}
+
+/** Says how long the logs of the nodes are, and whether they agree. */
+export function logsCaption(moment: Moment, known: KnownCommits, words: Words): string {
+  const { say } = words;
+  const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
+  const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
+  if (last === 0) return say("No node has an entry in its log.");
+  const longest = nodes.find(({ log }) => lastIndex(log) === last)?.log;
+  const others = nodes.filter(({ log }) => longest !== undefined && !agree(longest, log));
+  const behind = nodes.filter((node) => !others.includes(node) && lastIndex(node.log) < last);
+  const isSame = others.length + behind.length === 0;
+  const texts = [
+    isSame
+      ? say("All logs are the same and end with entry {0}.", last)
+      : say("The longest log ends with entry {0}.", last),
+  ];
+  const shorter = namesText(
+    behind.map(({ id }) => id),
+    words,
+  );
+  if (behind.length === 1) texts.push(say("The log of {0} is shorter.", shorter));
+  if (behind.length > 1) texts.push(say("The logs of {0} are shorter.", shorter));
+  const differing = namesText(
+    others.map(({ id }) => id),
+    words,
+  );
+  if (others.length === 1) texts.push(say("The log of {0} holds other entries.", differing));
+  if (others.length > 1) texts.push(say("The logs of {0} hold other entries.", differing));
+  const commit = clusterCommit(moment);
+  const committed =
+    isSame && commit >= last
+      ? [say("All entries are committed.")]
+      : commitTexts(commit, known, words);
+  return [...texts, ...(known === "notAtAll" ? [] : committed)].join(" ");
+}
+
+/** How much the source tells about commits: everything, a part (node files), or nothing. */
+export type KnownCommits = "wholly" | "partly" | "notAtAll";
+
+function commitTexts(commit: LogIndex, known: KnownCommits, { say }: Words): readonly string[] {
+  if (commit === 0) return known === "wholly" ? [say("No entry is known to be committed.")] : [];
+  if (known === "partly") return [say("At least the entries up to {0} are committed.", commit)];
+  return [say("The entries up to {0} are committed.", commit)];
+}
+
+/** False for a node that has left the cluster: its log is old, and the report ignores it. */
+function isMember(id: NodeId, { view }: Moment): boolean {
+  const configuration = leaderIn(view)?.configuration;
+  return configuration === undefined || membersIn(configuration).includes(id);
+}
+
+/** Whether two logs hold the same entries at all indices that both of them have. */
+function agree(one: Log, other: Log): boolean {
+  if (one === other) return true;
+  const from = Math.max(one.start, other.start) + 1;
+  const to = Math.min(lastIndex(one), lastIndex(other));
+  const others = slice(other, from, to);
+  return slice(one, from, to).every((entry, at) => {
+    const there = others[at];
+    return there !== undefined && sameEntry(entry, there);
+  });
+}

@@ -1,0 +1,21 @@
+import type { NodeId } from "../../raft/index.ts";
+import type { Words } from "../../views/presenter/index.ts";
+import { joined } from "../../views/wording/index.ts";
+
+/** A sentence with more names than this is hard to read. */
+const mostNames = 6;
+
+/** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
+export function namesText(nodes: readonly NodeId[], { say, nameOf }: Words): string {
+  return listed(nodes.map(nameOf).toSorted(inOrder), say);
+}
+
+/** Like `namesText`, for names instead of the ids of nodes. */
+export function listed(names: readonly string[], say: Words["say"]): string {
+  return names.length > mostNames ? say("{0} nodes", names.length) : joined(names, say);
+}
+
+/** Sorts numbers in names by value, so that `node2` comes before `node10`. */
+function inOrder(one: string, other: string): number {
+  return one.localeCompare(other, "en", { numeric: true });
+}

@@ -1,0 +1,120 @@
+import type { Member } from "../../cluster/index.ts";
+import {
+  strandsAround,
+  type DrawnPicture,
+  type PictureKind,
+  type PictureRequest,
+} from "../../views/pictures/index.ts";
+import type { Exploration } from "../../run/history/index.ts";
+import { invariant, unreachable, type Millis } from "../../raft/index.ts";
+import { PanelSession, type Words } from "../../views/presenter/index.ts";
+import type { Figure } from "./model.ts";
+
+export type Draw = (request: PictureRequest) => DrawnPicture;
+
+/** A picture that the report needs, and the moment that it shows. */
+export interface PictureToDraw {
+  readonly kind: PictureKind;
+  readonly seq: number;
+  readonly caption: string;
+  readonly span?: Span;
+}
+
+export interface Span {
+  readonly from: Millis;
+  readonly to: Millis;
+}
+
+/**
+ * Widths in CSS pixels: an A4 page without its margins, and a smaller one that is enough for a ring of few
+ * nodes.
+ */
+const pageWidth = 660;
+const ringWidth = 440;
+const mostInSmallRing = 9;
+
+function widthOf(kind: PictureKind, { picture }: PictureRequest["opened"]): number {
+  // If links are cut, the parts of the network are drawn apart and need more room.
+  const isSmall =
+    kind === "cluster" &&
+    picture.members.length <= mostInSmallRing &&
+    picture.cutLinks.length === 0;
+  return isSmall ? ringWidth : pageWidth;
+}
+
+/** This many entries fit beside each other on a page. */
+const ledgerColumns = 24;
+
+/** Draws the figures of one run and numbers them. */
+export class Figures {
+  readonly #options: FiguresOptions;
+  #count = 0;
+
+  constructor(options: FiguresOptions) {
+    this.#options = options;
+  }
+
+  draw({ kind, seq, caption, span }: PictureToDraw): Figure {
+    const { draw, words } = this.#options;
+    const opened = this.#opened(seq);
+    const request = { kind, opened, width: widthOf(kind, opened), title: caption };
+    const picture = draw(
+      span === undefined ? request : { ...request, span: seenSpan(span, opened) },
+    );
+    const alternative = alternativeOf(kind, words);
+    return { kind: "figure", number: ++this.#count, caption, alternative, picture };
+  }
+
+  /** What the panel shows at one moment of the run. */
+  #opened(seq: number): PictureRequest["opened"] {
+    const { exploration, members, words } = this.#options;
+    const session = new PanelSession({
+      exploration,
+      members,
+      say: words.say,
+      source: () => ({ kind: "stopped" }),
+    });
+    session.request({ kind: "look", first: null, columns: ledgerColumns });
+    session.seek(seq);
+    const update = session.nextUpdate();
+    invariant(update?.kind === "opened", "a panel that knows nothing is told everything");
+    return update;
+  }
+}
+
+export interface FiguresOptions {
+  readonly exploration: Exploration;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  readonly words: Words;
+  readonly draw: Draw;
+}
+
+function alternativeOf(kind: PictureKind, { say }: Words): string {
+  switch (kind) {
+    case "cluster":
+      return say("The nodes of the cluster, with the messages between them");
+    case "logs":
+      return say("The logs of all nodes, one row for each");
+    case "time":
+      return say("The messages between the nodes over time, one line for each node");
+    default:
+      return unreachable(kind);
+  }
+}
+
+/**
+ * Shortens the time that a picture shows. The panel knows only the newest messages, so a picture that begins
+ * earlier would lack some.
+ */
+function seenSpan({ from, to }: Span, { picture }: PictureRequest["opened"]): Span {
+  const { strands } = picture;
+  const [first] = strands;
+  return {
+    from:
+      strands.length < strandsAround.limit || first === undefined
+        ? from
+        : Math.max(from, first.sent),
+    to,
+  };
+}

@@ -1,0 +1,24 @@
+import type { NodeId } from "../../raft/index.ts";
+import { linkName, type ClusterView } from "../../trace/index.ts";
+
+/**
+ * Divides the nodes into the parts of the network. The nodes of one part reach each other, directly or
+ * through other nodes.
+ */
+export function partsOf({ nodes, cutLinks }: ClusterView): readonly (readonly NodeId[])[] {
+  const left = new Set(nodes.keys());
+  const parts: NodeId[][] = [];
+  for (const first of nodes.keys()) {
+    if (!left.delete(first)) continue;
+    const part = [first];
+    for (const from of part) {
+      for (const to of left) {
+        if (cutLinks.has(linkName(from, to)) && cutLinks.has(linkName(to, from))) continue;
+        left.delete(to);
+        part.push(to);
+      }
+    }
+    parts.push(part);
+  }
+  return parts;
+}

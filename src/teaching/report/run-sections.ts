@@ -1,0 +1,328 @@
+import type { Member } from "../../cluster/index.ts";
+import type { Exploration } from "../../run/history/index.ts";
+import {
+  eventText,
+  linksText,
+  isOfLinks,
+  isSameWork,
+  stepTexts,
+  type Words,
+} from "../../views/presenter/index.ts";
+import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
+import { timeText } from "../../views/wording/index.ts";
+import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
+import { firstWrite } from "./first-write.ts";
+import type { Block, Section } from "./model.ts";
+import { comparisonsOf, type NodeFiles } from "./node-files.ts";
+import type { Figures, Span } from "./pictures.ts";
+import {
+  fallWithoutHeir,
+  leadsAlready,
+  settledAt,
+  successionToTell,
+  wonElections,
+  type Deed,
+  type Story,
+} from "./story.ts";
+import { electionsTable, entriesTable, membersTable } from "./tables.ts";
+import type { RunAccounts } from "./told-accounts.ts";
+import { withoutPaths } from "./without-paths.ts";
+
+/** The data from which the sections of a run's report are made. */
+export interface Telling {
+  readonly story: Story;
+  /** The members of the cluster at the end of the story. */
+  readonly members: readonly Member[];
+  readonly accounts: RunAccounts;
+  readonly figures: Figures;
+  readonly words: Words;
+}
+
+/**
+ * In milliseconds. A picture covers at most this time, because the panel knows no older messages
+ * (`strandsAround`).
+ */
+const longestSpan = 18_000;
+
+export function clusterSection(
+  { story, members, words }: Telling,
+  run: TraceAbout["run"],
+): Section {
+  const { say } = words;
+  const { timing } = story.exploration.moment(story.to);
+  const texts = [sourceText(run, story, words)];
+  if (timing !== null) {
+    const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
+    texts.push(
+      say(
+        "The leader sends a heartbeat every {0} ms. A node that hears no leader for {1} to {2} ms stands for election.",
+        heartbeatMillis,
+        timeout.min,
+        timeout.max,
+      ),
+    );
+  }
+  const { exploration, from, to } = story;
+  const lasted = exploration.timeAt(to) - exploration.timeAt(from + 1);
+  texts.push(say("The run lasts {0}.", timeText(lasted, 100)));
+  const blocks: readonly Block[] = [
+    { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
+    membersTable(story, members, words),
+  ];
+  return { heading: say("The cluster"), blocks };
+}
+
+function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): string {
+  const name = run?.kind === "recording" ? run.test : test?.name;
+  if (test !== undefined && name !== undefined) {
+    return say("This is a recording of a Raft program in Go while the test {0} runs.", test.name);
+  }
+  switch (run?.kind) {
+    case "live":
+      return say("The nodes talk over sockets and keep their logs in files.");
+    case "simulation":
+      return say("The cluster is simulated.");
+    case "scenario":
+      return say("The cluster is simulated and follows the scenario “{0}”.", run.name);
+    default:
+      return "";
+  }
+}
+
+export function firstElectionSection({ story, accounts, figures, words }: Telling): Section {
+  const { say } = words;
+  const heading = say("The first election");
+  const [first] = wonElections(story);
+  if (first === undefined) {
+    const text = say("No node has become the leader in this run.");
+    const blocks = accounts.between(story.from, story.to, say("What the nodes tell"));
+    return { heading, blocks: [{ kind: "paragraph", text }, ...blocks] };
+  }
+  if (leadsAlready(story, first)) {
+    const { from, exploration } = story;
+    const text = say(
+      "The beginning of the run was not kept, and so the first election is not known.",
+    );
+    const caption = clusterCaption(exploration.moment(from), words);
+    return {
+      heading: say("The first leader"),
+      blocks: [paragraph(text), figures.draw({ kind: "cluster", seq: from, caption })],
+    };
+  }
+  const settled = settledAt(story, first);
+  const moment = story.exploration.moment(settled);
+  const span = spanOf(story.exploration, first.candidates[0] ?? first.leader, settled);
+  return {
+    heading,
+    blocks: [
+      figures.draw({ kind: "time", seq: settled, span, caption: electionText(first, words) }),
+      ...accounts.between(
+        story.from,
+        settled,
+        say("What the nodes tell until the first leader is known"),
+      ),
+      figures.draw({ kind: "cluster", seq: settled, caption: clusterCaption(moment, words) }),
+    ],
+  };
+}
+
+/**
+ * Tells what happened after the first leader: its crash and the next election, or that no other node was
+ * elected.
+ */
+export function successionSection(telling: Telling): Section {
+  const { story, accounts, figures, words } = telling;
+  const { say, nameOf } = words;
+  const told = successionToTell(story);
+  if (told === undefined) return withoutSuccession(telling);
+  const { before, next, fall } = told;
+  const { exploration } = story;
+  const settled = settledAt(story, next);
+  const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const start =
+    fall ?? story.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
+  const took = timeText(next.leader.time - start.time, 10);
+  const terms = next.term - before.term;
+  const heading =
+    fall === null ? say("The next leader") : say("The crash of {0} and the next election", name);
+  const first =
+    fall === null
+      ? say("{0} leads term {1} after {2}, which led term {3}.", heir, next.term, name, before.term)
+      : say("{0} goes down at {1}.", name, timeText(fall.time, 10));
+  const second = say("{0} is elected {1} later, in term {2}.", heir, took, next.term);
+  const lost =
+    terms === 1
+      ? ""
+      : terms === 2
+        ? say("In the term between them no node wins.")
+        : say("In the {0} terms between them no node wins.", terms - 1);
+  const span = spanOf(exploration, start, settled);
+  const reasons = whyTexts(telling, before.leader.seq, next.leader.seq);
+  return {
+    heading,
+    blocks: [
+      paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
+      ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
+      figures.draw({
+        kind: "time",
+        seq: settled,
+        span,
+        caption: successionText(story, told, words),
+      }),
+      ...accounts.between(
+        start.seq - 1,
+        settled,
+        fall === null
+          ? say("What the nodes tell until the next leader is known")
+          : say("What the nodes tell from the crash until the next leader is known"),
+      ),
+      figures.draw({
+        kind: "cluster",
+        seq: settled,
+        caption: clusterCaption(exploration.moment(settled), words),
+      }),
+    ],
+  };
+}
+
+function withoutSuccession({ story, accounts, figures, words }: Telling): Section {
+  const { say, nameOf } = words;
+  const fall = fallWithoutHeir(story);
+  if (fall === undefined) {
+    const text = say("No other node became the leader until the end of the run.");
+    const isLed = wonElections(story).length > 0;
+    return { heading: say("After the election"), blocks: isLed ? [paragraph(text)] : [] };
+  }
+  const { exploration, to } = story;
+  const text = say(
+    "{0}, the leader, goes down at {1}. No other node becomes the leader after that.",
+    nameOf(fall.node),
+    timeText(fall.time, 10),
+  );
+  const caption = clusterCaption(exploration.moment(to), words);
+  return {
+    heading: say("The crash of {0}", nameOf(fall.node)),
+    blocks: [
+      paragraph(text),
+      figures.draw({ kind: "cluster", seq: to, caption }),
+      ...accounts.between(fall.seq - 1, to, say("What the nodes tell from the crash on")),
+    ],
+  };
+}
+
+const mostReasons = 6;
+
+/** Explains why nodes stood for election between two leaders, and why the new leader won. */
+function whyTexts({ story, words }: Telling, from: number, to: number): readonly string[] {
+  const deeds = story.elections
+    .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
+    .filter(({ seq }) => seq > from && seq <= to)
+    .toSorted((one, other) => one.seq - other.seq);
+  const shown =
+    deeds.length <= mostReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - mostReasons)];
+  return shown.flatMap(({ seq }) => {
+    const [why] = stepTexts(story.exploration.explain(seq), words);
+    if (why === undefined) return [];
+    return [
+      why.section === "" ? why.text : words.say("{0} (Raft paper {1})", why.text, why.section),
+    ];
+  });
+}
+
+const mostIncidents = 16;
+
+/** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
+export function historySection({ story, figures, words }: Telling): Section {
+  const { say } = words;
+  const { parted, exploration } = story;
+  const groups = inGroups(story.incidents);
+  const rows = groups.slice(0, mostIncidents).map((group) => {
+    const [first] = group;
+    const text = isOfLinks(group) ? linksText(group, words) : eventText(first, words);
+    return [timeText(first.time, 10), first.kind === "failed" ? withoutPaths(text) : text];
+  });
+  const columns = [
+    { title: say("Time"), looks: "number" },
+    { title: say("What happens") },
+  ] as const;
+  const caption = say("Crashes, restarts and changes of the network");
+  const left = groups.length - rows.length;
+  return {
+    heading: say("Elections and faults"),
+    blocks: [
+      ...electionsTable(story, words),
+      ...(rows.length === 0 ? [] : [{ kind: "table", caption, columns, rows } as const]),
+      ...(left > 0 ? [paragraph(say("The table leaves out {0} later events.", left))] : []),
+      ...(parted === null
+        ? []
+        : [
+            figures.draw({
+              kind: "cluster",
+              seq: parted,
+              caption: clusterCaption(exploration.moment(parted), words),
+            }),
+          ]),
+    ],
+  };
+}
+
+type Group = readonly [TraceEvent, ...TraceEvent[]];
+
+/**
+ * Groups the events that one action causes. For example, several links that are cut together make one row.
+ */
+function inGroups(events: readonly TraceEvent[]): readonly Group[] {
+  const groups: [TraceEvent, ...TraceEvent[]][] = [];
+  for (const event of events) {
+    const group = groups.at(-1);
+    const before = group?.at(-1);
+    if (group !== undefined && before !== undefined && isSameWork(before, event)) group.push(event);
+    else groups.push([event]);
+  }
+  return groups;
+}
+
+export function entriesSection({ story, accounts, figures, words }: Telling): Section {
+  const { say } = words;
+  const { exploration, to } = story;
+  const moment = exploration.moment(to);
+  const known = exploration.isObserved ? "notAtAll" : "wholly";
+  const caption = logsCaption(moment, known, words);
+  const write = firstWrite(story);
+  return {
+    heading: say("The entries"),
+    blocks: [
+      figures.draw({ kind: "logs", seq: to, caption }),
+      ...entriesTable(story, known, words),
+      ...(write === undefined
+        ? []
+        : accounts.of(write.events, say("What the nodes tell about entry {0}", write.index))),
+    ],
+  };
+}
+
+export function filesSection(files: readonly NodeFiles[], words: Words): Section {
+  const { say } = words;
+  if (files.length === 0) return { heading: "", blocks: [] };
+  return {
+    heading: say("What each node has stored"),
+    blocks: [
+      paragraph(
+        say(
+          "The .log file holds the entries, .state_machine holds the values that they set, and .storage holds the term and the vote.",
+        ),
+      ),
+      ...comparisonsOf(files, words),
+    ],
+  };
+}
+
+function spanOf(exploration: Exploration, { time }: Pick<Deed, "time">, until: number): Span {
+  const to = exploration.timeAt(until);
+  const margin = (to - time) / 20;
+  return { from: Math.max(time - margin, to - longestSpan), to: to + margin };
+}
+
+export function paragraph(text: string): Block {
+  return { kind: "paragraph", text };
+}

@@ -1,0 +1,53 @@
+import { clusterCommit } from "../../run/history/index.ts";
+import type { Words } from "../../views/presenter/index.ts";
+import { isObserved } from "../../trace/index.ts";
+import { timeText } from "../../views/wording/index.ts";
+import { leadsAlready, successionToTell, wonElections, type Story } from "./story.ts";
+
+/** A summary of the run, for teachers who read many reports. */
+export function summaryOf(story: Story, words: Words): string {
+  return [
+    ...leaderTexts(story, words),
+    ...entryTexts(story, words),
+    ...ruleTexts(story, words),
+  ].join(" ");
+}
+
+function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
+  const won = wonElections(story);
+  const [first] = won;
+  if (first === undefined) return [say("No node becomes the leader.")];
+  const name = nameOf(first.leader.node);
+  const texts = [
+    leadsAlready(story, first)
+      ? say("{0} leads when the run begins.", name)
+      : say("{0} wins the first election.", name),
+  ];
+  const told = successionToTell(story);
+  if (told?.fall === null || told === undefined) return texts;
+  const { before, next, fall } = told;
+  const took = timeText(next.leader.time - fall.time, 10);
+  const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const then =
+    old === heir
+      ? say("{0} goes down while it leads, and leads again {1} later.", old, took)
+      : say("{0} goes down while it leads, and {1} becomes the leader {2} later.", old, heir, took);
+  return [...texts, then];
+}
+
+function entryTexts({ exploration, to }: Story, { say }: Words): readonly string[] {
+  const moment = exploration.moment(to);
+  if (isObserved(moment)) return [];
+  const count = clusterCommit(moment);
+  if (count === 0) return [say("No entry is committed.")];
+  return [count === 1 ? say("One entry is committed.") : say("{0} entries are committed.", count)];
+}
+
+function ruleTexts({ exploration, from, to }: Story, { say }: Words): readonly string[] {
+  const found = exploration.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+  const count = new Set(found.map(({ check }) => check)).size;
+  if (count === 0) return [say("No broken rule of Raft was found.")];
+  return [
+    count === 1 ? say("One rule of Raft is broken.") : say("{0} rules of Raft are broken.", count),
+  ];
+}

@@ -1,0 +1,255 @@
+import type { Verdict } from "../../rules/checks/index.ts";
+import type { Member } from "../../cluster/index.ts";
+import { clusterCommit } from "../../run/history/index.ts";
+import { lastIndex, type LogIndex } from "../../raft/index.ts";
+import { entryText, findingLines, roleText, type Words } from "../../views/presenter/index.ts";
+import { timeText } from "../../views/wording/index.ts";
+import type { KnownCommits } from "./captions.ts";
+import type { Block, Table } from "./model.ts";
+import { namesText } from "./names.ts";
+import type { Election, Story } from "./story.ts";
+
+/** A table has at most this many rows. A sentence below it names what is left out. */
+const mostRows = 24;
+const mostMembers = 25;
+
+/** The members of the cluster, with the role and the term of each at the end of the run. */
+export function membersTable(story: Story, members: readonly Member[], words: Words): Table {
+  const { say } = words;
+  const { view } = story.exploration.moment(story.to);
+  const rows = members.slice(0, mostMembers).map(({ id, name, address }) => {
+    const node = view.nodes.get(id);
+    const isUp = node?.life.kind === "running";
+    const what = node === undefined || !isUp ? say("down") : roleText(node.role, words);
+    return [
+      name,
+      address,
+      what,
+      String(node?.currentTerm ?? 0),
+      String(node === undefined ? 0 : lastIndex(node.log)),
+    ];
+  });
+  const columns = [
+    { title: say("Node") },
+    { title: say("Address"), looks: "code" },
+    { title: say("At the end") },
+    { title: say("Term"), looks: "number" },
+    { title: say("Last entry"), looks: "number" },
+  ] as const;
+  const caption =
+    rows.length === members.length
+      ? say("The nodes")
+      : say("The first {0} of {1} nodes", rows.length, members.length);
+  return withoutEmptyColumns({ kind: "table", caption, columns, rows });
+}
+
+/** One row for each term in which a node stood for election. */
+export function electionsTable({ elections }: Story, words: Words): readonly Block[] {
+  const { say } = words;
+  const held = elections.filter(
+    ({ candidates, leader }) => candidates.length > 0 || leader !== null,
+  );
+  // If there are too many terms, only those with a winner are shown.
+  const won = held.filter(({ leader }) => leader !== null);
+  const told = held.length <= mostRows ? held : won.slice(-mostRows);
+  if (told.length === 0) return [];
+  const table: Table = {
+    kind: "table",
+    caption: say("Elections"),
+    columns: [
+      { title: say("Term"), looks: "number" },
+      { title: say("Candidates") },
+      { title: say("Leader") },
+      { title: say("Votes"), looks: "number" },
+      { title: say("Begins"), looks: "number" },
+      { title: say("Takes"), looks: "number" },
+    ],
+    rows: told.map((election) => electionRow(election, words)),
+  };
+  if (told.length === held.length) return [table];
+  const count = held.length - told.length;
+  const text =
+    told.length === won.length && count > 1
+      ? words.say("The table leaves out {0} terms in which no node was elected.", count)
+      : leftOutText(count, words);
+  return [table, { kind: "paragraph", text }];
+}
+
+function leftOutText(count: number, { say }: Words): string {
+  return count === 1
+    ? say("The table leaves out one term.")
+    : say("The table leaves out {0} terms.", count);
+}
+
+function electionRow({ term, candidates, votes, leader }: Election, words: Words): string[] {
+  const [first] = candidates;
+  const standing = namesText(
+    candidates.map(({ node }) => node),
+    words,
+  );
+  // If the start of the election was not recorded, we do not know how long it took.
+  const isWhole = first !== undefined && first !== leader;
+  const begins = isWhole ? timeText(first.time, 10) : "";
+  if (leader === null) return [String(term), standing, words.say("none"), "", begins, ""];
+  const millis = isWhole ? leader.time - first.time : 0;
+  const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
+  const count = votes.length === 0 ? "" : String(votes.length);
+  return [String(term), standing, words.nameOf(leader.node), count, begins, takes];
+}
+
+/** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
+export function entriesTable(
+  story: Pick<Story, "exploration" | "to" | "elections">,
+  known: KnownCommits,
+  words: Words,
+): readonly Block[] {
+  const { say } = words;
+  const { exploration, to } = story;
+  const moment = exploration.moment(to);
+  const nodes = [...moment.view.nodes.values()];
+  const first = Math.min(...nodes.map(({ log }) => log.start)) + 1;
+  const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
+  if (last < first) return [];
+  const leaders = new Map(story.elections.map(({ term, leader }) => [term, leader?.node]));
+  const commit = clusterCommit(moment);
+  const { shown, hidden } = indicesToTell(first, last);
+  const committed = (index: LogIndex): string => {
+    if (index > commit) return known === "wholly" ? say("no") : "";
+    const found = exploration.commitOf(index);
+    return known === "partly" || found === undefined
+      ? say("yes")
+      : timeText(exploration.timeAt(found.seq), 10);
+  };
+  const rows = shown.flatMap((index) => {
+    const { entry, copies } = exploration.standingOf(index, moment);
+    if (entry === null) return [];
+    const by = leaders.get(entry.term);
+    const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
+    return [
+      [
+        String(index),
+        String(entry.term),
+        entryText(entry, words),
+        by === undefined ? "" : words.nameOf(by),
+        committed(index),
+        say("{0} of {1}", holders.length, copies.length),
+      ],
+    ];
+  });
+  const table: Table = {
+    kind: "table",
+    caption: say("Entries"),
+    columns: [
+      { title: say("Entry"), looks: "number" },
+      { title: say("Term"), looks: "number" },
+      { title: say("Command"), looks: "code" },
+      { title: say("Written by") },
+      { title: say("Committed"), looks: "number" },
+      { title: say("In the logs of"), looks: "number" },
+    ],
+    rows,
+  };
+  const hasNoOp = shown.some((index) => {
+    return exploration.standingOf(index, moment).entry?.kind === "noOp";
+  });
+  return [
+    withoutEmptyColumns(table),
+    ...hiddenText(hidden, words),
+    ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(words) } as const] : []),
+  ];
+}
+
+/** Tells readers who have counted what they submitted why there are more entries. */
+function noOpText({ say }: Words): string {
+  return say("A no-op is an empty entry, which each new leader writes when its term begins.");
+}
+
+function hiddenText(
+  hidden: readonly [LogIndex, LogIndex] | null,
+  { say }: Words,
+): readonly Block[] {
+  if (hidden === null) return [];
+  return [
+    { kind: "paragraph", text: say("The table leaves out the entries {0} to {1}.", ...hidden) },
+  ];
+}
+
+/** Leaves out columns without any value. */
+function withoutEmptyColumns({ columns, rows, ...table }: Table): Table {
+  const isTold = columns.map((_, at) => rows.some((row) => row[at] !== ""));
+  return {
+    ...table,
+    columns: columns.filter((_, at) => isTold[at]),
+    rows: rows.map((row) => row.filter((_, at) => isTold[at])),
+  };
+}
+
+/** Chooses the entries to show. If there are many, these are only the first and the last ones. */
+export function indicesToTell(
+  first: LogIndex,
+  last: LogIndex,
+): { readonly shown: readonly LogIndex[]; readonly hidden: readonly [LogIndex, LogIndex] | null } {
+  const range = (from: LogIndex, to: LogIndex) =>
+    Array.from({ length: to - from + 1 }, (_, at) => from + at);
+  // A few rows more are better than a note that a few are missing.
+  if (last - first < mostRows + 6) return { shown: range(first, last), hidden: null };
+  const [head, tail] = [first + mostRows / 3 - 1, last - (mostRows * 2) / 3 + 1];
+  return { shown: [...range(first, head), ...range(tail, last)], hidden: [head + 1, tail - 1] };
+}
+
+const mostFindings = 12;
+
+/** Lists the rules that the run breaks, and why each of them matters. */
+export function findingsBlocks(
+  { exploration, from, to }: Story,
+  verdicts: ReadonlyMap<string, Verdict>,
+  words: Words,
+): readonly Block[] {
+  const { say } = words;
+  const inTest = exploration.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+  const judged = [...verdicts.values()];
+  const holding = judged.filter(({ kind }) => kind === "holds").length;
+  const unknown = judged.filter(({ kind }) => kind === "notJudged").length;
+  const texts = [
+    inTest.length === 0
+      ? holding === 0
+        ? say("No broken rule was found.")
+        : say(
+            "No broken rule was found. Raft Lab has checked {0} rules of Raft on every event.",
+            holding,
+          )
+      : inTest.length === 1
+        ? say("Raft Lab has found one violation of a rule of Raft.")
+        : say("Raft Lab has found {0} violations of rules of Raft.", inTest.length),
+  ];
+  if (unknown > 0)
+    texts.push(say("{0} more rules cannot be judged by what this run records.", unknown));
+  const paragraph: Block = { kind: "paragraph", text: texts.join(" ") };
+  if (inTest.length === 0) return [paragraph];
+  const table: Table = {
+    kind: "table",
+    caption: say("Broken rules"),
+    columns: [
+      { title: say("Time"), looks: "number" },
+      { title: say("What happens") },
+      { title: say("Why it matters") },
+      { title: say("Raft paper") },
+    ],
+    rows: findingLines(inTest.slice(0, mostFindings), words).map((line) => {
+      const time = timeText(exploration.timeAt(line.seq), 10);
+      return [
+        time,
+        line.isHint === true ? say("Likely: {0}", line.text) : line.text,
+        line.details,
+        line.section,
+      ];
+    }),
+  };
+  const left = inTest.length - mostFindings;
+  if (left <= 0) return [paragraph, table];
+  return [
+    paragraph,
+    table,
+    { kind: "paragraph", text: say("The table leaves out {0} later findings.", left) },
+  ];
+}

@@ -1,0 +1,58 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { Say } from "../../wording/index.ts";
+import type { MarkedCell, Marks, RequirementId } from "../protocol.ts";
+
+/** The head of a requirement's column. */
+export function headOf(id: RequirementId, say: Say): string {
+  switch (id) {
+    case "leader":
+      return say("Leader");
+    case "crash":
+      return say("Crash");
+    case "entries":
+      return say("Entries");
+    case "agree":
+      return say("Agree");
+    case "rules":
+      return say("Rules");
+    default:
+      return unreachable(id);
+  }
+}
+
+/** What a requirement asks for. */
+export function requirementOf(id: RequirementId, { entries }: Marks, say: Say): string {
+  switch (id) {
+    case "leader":
+      return say("A leader was elected");
+    case "crash":
+      return say("The leader crashed, and another node followed it");
+    case "entries":
+      return say("Entries that must be committed on every node: {0}", entries);
+    case "agree":
+      return say("The files of the nodes agree");
+    case "rules":
+      return say("No rule of Raft was broken");
+    default:
+      return unreachable(id);
+  }
+}
+
+export function isPartlyMet({ verdict, points }: MarkedCell): boolean {
+  return verdict === "missed" && points > 0;
+}
+
+export function verdictOf(cell: MarkedCell, say: Say): string {
+  const { verdict } = cell;
+  if (isPartlyMet(cell)) return say("met in part");
+  switch (verdict) {
+    case "met":
+      return say("met");
+    case "missed":
+      return say("not met");
+    case "notJudged":
+      return say("the files do not tell");
+    default:
+      return unreachable(verdict);
+  }
+}

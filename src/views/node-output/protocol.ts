@@ -1,0 +1,88 @@
+import type { AccountLine } from "../../run/node-output/index.ts";
+import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import type { Strings } from "../wording/index.ts";
+
+export type { Strings };
+
+// The requests and updates between the page with the accounts and the extension host. They are plain JSON,
+// and each side decodes what it gets from `unknown`.
+
+/** An update from the extension host to the page. */
+export type FollowUpdate =
+  /** There are no accounts to show. */
+  | { readonly kind: "closed"; readonly why: NothingBecause; readonly strings: Strings }
+  /**
+   * All that the page needs. It comes at the start, and whenever the page must show other lines than
+   * before.
+   */
+  | {
+      readonly kind: "opened";
+      readonly surroundings: Surroundings;
+      readonly lines: readonly FollowedLine[];
+      /** For each node, its last line before `lines`. */
+      readonly before: readonly FollowedLine[];
+      readonly strings: Strings;
+    }
+  /** New lines, which follow those that the page has already. */
+  | {
+      readonly kind: "changed";
+      readonly surroundings: Surroundings;
+      readonly lines: readonly FollowedLine[];
+    };
+
+export type NothingBecause = "noCluster" | "starting" | "stopping" | "untrusted";
+
+export interface FollowedLine extends AccountLine {
+  /** The number of the line among all lines of all nodes. */
+  readonly at: number;
+}
+
+/** All that the page knows apart from the lines. */
+export interface Surroundings {
+  readonly nodes: readonly FollowedNode[];
+  /** How many events have happened at the moment that the panel shows; null while it is live. */
+  readonly moment: number | null;
+  /** Lines that are this close in time stand at the same height. */
+  readonly closeMillis: Millis;
+  /** Whether there are lines before and after those that the page has. */
+  readonly hasEarlier: boolean;
+  readonly hasLater: boolean;
+  /** Whether the accounts are in files. Those of a simulation are not. */
+  readonly hasFiles: boolean;
+}
+
+/** The state of a node at the moment that is shown. */
+export interface FollowedNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly address: string;
+  readonly what: Role["kind"] | "down";
+  readonly term: Term;
+}
+
+/** Keys of the panel that go through time. They work on this page, too. package.json has the same ones. */
+export const travelKeys = {
+  ",": "stepBack",
+  ".": "stepForward",
+  e: "nextEvent",
+  "shift+e": "previousEvent",
+} as const;
+
+/** The only commands that the page may run, without their prefix `raftLab.`. */
+export const followCommands = ["startCluster", "startTour", ...Object.values(travelKeys)] as const;
+
+export type FollowCommand = (typeof followCommands)[number];
+
+/** A request from the page to the extension host. */
+export type FollowRequest =
+  /** The page has loaded, and needs everything. */
+  | { readonly kind: "ready" }
+  /** Shows the moment of a line on the panel. */
+  | { readonly kind: "travel"; readonly seq: number }
+  /** Returns to the present, on the panel, too. */
+  | { readonly kind: "newest" }
+  /** Asks for the lines around the one with this number. */
+  | { readonly kind: "look"; readonly at: number }
+  /** Opens the account of a node in an editor. */
+  | { readonly kind: "open"; readonly node: NodeId }
+  | { readonly kind: "run"; readonly command: FollowCommand };

@@ -1,0 +1,110 @@
+import type { NodeId, Role, Term } from "../../raft/index.ts";
+import type { FollowedLine } from "./protocol.ts";
+
+/** The state of a node after one of its lines. */
+export interface Lane {
+  readonly what: Role["kind"] | "down";
+  readonly term: Term;
+}
+
+/** A line in its column. */
+export interface ToldLine {
+  readonly line: FollowedLine;
+  readonly lane: Lane;
+  /** Whether the line is the first of its term in this column. */
+  readonly isNewTerm: boolean;
+}
+
+/** The lines of one node in one row. */
+export interface Cell {
+  readonly node: NodeId;
+  readonly lines: readonly ToldLine[];
+  /** The state of the node after these lines; null if it is not known yet. */
+  readonly lane: Lane | null;
+}
+
+/** The lines of all nodes that stand at the same height. */
+export interface Row {
+  /** The number of its first line. */
+  readonly key: number;
+  /** The time of its first line; null if the row above shows the same time. */
+  readonly time: number | null;
+  readonly cells: readonly Cell[];
+}
+
+export interface Columns {
+  readonly nodes: readonly NodeId[];
+  readonly closeMillis: number;
+  /** For each node, its last line before those in the rows. */
+  readonly before: readonly FollowedLine[];
+}
+
+/**
+ * Puts the accounts side by side. Lines of the same time stand at the same height.
+ *
+ * A row holds lines that are close in time. Times without any line take no room. An election or a crash
+ * begins a new row, so that it stands at the top, beside its time.
+ */
+export function rowsOf(lines: readonly FollowedLine[], columns: Columns): readonly Row[] {
+  const lanes = lanesBefore(columns);
+  return groupsOf(lines, columns.closeMillis).map((group) => ({
+    key: group[0].at,
+    time: group[0].time,
+    cells: columns.nodes.map((node) => {
+      const own = group.filter((line) => line.node === node);
+      return cellOf(node, own, lanes);
+    }),
+  }));
+}
+
+/** Puts each line in a row of its own. The time is only shown if it differs from the row above. */
+export function rowsByTime(lines: readonly FollowedLine[], columns: Columns): readonly Row[] {
+  const lanes = lanesBefore(columns);
+  return lines.map((line, place) => ({
+    key: line.at,
+    time: lines[place - 1]?.time === line.time ? null : line.time,
+    cells: [cellOf(line.node, [line], lanes)],
+  }));
+}
+
+type Group = [FollowedLine, ...FollowedLine[]];
+
+function groupsOf(lines: readonly FollowedLine[], closeMillis: number): readonly Group[] {
+  const groups: Group[] = [];
+  for (const line of lines) {
+    const group = groups.at(-1);
+    const passed = group === undefined ? Infinity : line.time - group[0].time;
+    // All nodes start at nearly the same time. These lines must stand side by side, not in new rows.
+    const isTurn = turns.has(line.sign) && passed > closeMillis / 4;
+    if (group === undefined || isTurn || passed >= closeMillis) groups.push([line]);
+    else group.push(line);
+  }
+  return groups;
+}
+
+/** Lines of these kinds begin a new row, because a reader looks for them in all accounts. */
+const turns: ReadonlySet<FollowedLine["sign"]> = new Set(["leads", "election", "down", "started"]);
+
+function lanesBefore({ before }: Columns): Map<NodeId, Lane> {
+  return new Map(before.map((line) => [line.node, laneAfter(line)]));
+}
+
+/** Makes the cell of a node, and brings `lanes` up to date with its lines. */
+function cellOf(node: NodeId, lines: readonly FollowedLine[], lanes: Map<NodeId, Lane>): Cell {
+  const told = lines.map((line): ToldLine => {
+    const before = lanes.get(node);
+    const lane = laneAfter(line, before);
+    lanes.set(node, lane);
+    return { line, lane, isNewTerm: before?.term !== line.term };
+  });
+  return { node, lines: told, lane: lanes.get(node) ?? null };
+}
+
+/**
+ * After a crash, an account may still tell what the node left unanswered. The node stays down until it
+ * starts again.
+ */
+function laneAfter({ sign, role, term }: FollowedLine, before?: Lane): Lane {
+  const isDown = sign === "down" || (before?.what === "down" && sign !== "started");
+  return { what: isDown ? "down" : role, term };
+}

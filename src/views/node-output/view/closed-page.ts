@@ -1,0 +1,39 @@
+import { html, type TemplateResult } from "lit";
+import { unreachable } from "../../../raft/index.ts";
+import type { FollowCommand, NothingBecause, Strings } from "../protocol.ts";
+import { sayIn, type Say } from "../../wording/index.ts";
+
+/** The page while there are no accounts to show. */
+export function closedPage(
+  { why, strings }: { readonly why: NothingBecause; readonly strings: Strings },
+  run: (command: FollowCommand) => void,
+): TemplateResult {
+  const say = sayIn(strings);
+  return html` <p>${textOf(why, say)}</p>
+    <div class="buttons" ?hidden=${why !== "noCluster"}>
+      <button class="button primary" @click=${() => run("startCluster")}>
+        <i class="codicon codicon-play" aria-hidden="true"></i>${say("Start Raft Cluster")}
+      </button>
+      <button class="button" @click=${() => run("startTour")}>
+        <i class="codicon codicon-mortar-board" aria-hidden="true"></i
+        >${say("Take the Guided Tour")}
+      </button>
+    </div>`;
+}
+
+function textOf(why: NothingBecause, say: Say): string {
+  switch (why) {
+    case "noCluster":
+      return say("Here you follow what every node tells of itself, side by side.");
+    case "starting":
+      return say("The cluster is starting");
+    case "stopping":
+      return say("The cluster is stopping");
+    case "untrusted":
+      return say(
+        "A cluster writes files and opens sockets, so it runs in trusted workspaces only.",
+      );
+    default:
+      return unreachable(why);
+  }
+}

@@ -1,0 +1,114 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { guard } from "lit/directives/guard.js";
+import { repeat } from "lit/directives/repeat.js";
+import type { NodeId } from "../../../raft/index.ts";
+import type { Arrangement, OpenModel } from "../model.ts";
+import type { FollowedLine } from "../protocol.ts";
+import { rowsByTime, rowsOf, type Cell, type Lane, type Row, type ToldLine } from "../rows.ts";
+import { bareTimeText, sayIn, timeText, type Say } from "../../wording/index.ts";
+import { roleOf } from "./head-row.ts";
+import { iconOfLine, termClass } from "./line-look.ts";
+
+interface Surrounding {
+  readonly say: Say;
+  readonly isMerged: boolean;
+  /**
+   * The moment on the panel, and the event of the last line before it. Both are null while the panel is
+   * live.
+   */
+  readonly moment: number | null;
+  readonly now: number | null;
+  readonly nodes: ReadonlyMap<string, string>;
+  readonly addresses: ReadonlyMap<string, string>;
+}
+
+/** Draws all lines in rows. A row that has not changed is not drawn again. */
+export function lineRows(model: OpenModel, arrangement: Arrangement): unknown {
+  const { surroundings, lines, before } = model;
+  const { nodes, closeMillis, moment } = surroundings;
+  const columns = { nodes: nodes.map(({ id }) => id), closeMillis, before };
+  const isMerged = arrangement === "merged";
+  const rows = isMerged ? rowsByTime(lines, columns) : rowsOf(lines, columns);
+  const around: Surrounding = {
+    say: sayIn(model.strings),
+    isMerged,
+    moment,
+    now: moment === null ? null : (lines.findLast(({ seq }) => seq < moment)?.seq ?? null),
+    nodes: new Map(nodes.map(({ id, name }) => [id, name])),
+    addresses: new Map(nodes.map(({ address, name }) => [address, name])),
+  };
+  return repeat(
+    rows,
+    ({ key }) => `${arrangement} ${key}`,
+    (row) => guard([signatureOf(row, around)], () => rowOf(row, around)),
+  );
+}
+
+/** A text that changes only if the row must be drawn again. */
+function signatureOf({ time, cells }: Row, { moment, now }: Surrounding): string {
+  const parts = cells.map(({ node, lines, lane }) => {
+    const told = lines.map(({ line }) => `${line.at}${stateOf(line, moment, now)}`);
+    return `${node} ${told.join(" ")} ${lane?.what} ${lane?.term}`;
+  });
+  return `${time} ${parts.join(" | ")}`;
+}
+
+function stateOf({ seq }: FollowedLine, moment: number | null, now: number | null): string {
+  if (moment !== null && seq >= moment) return "is-future";
+  return seq === now ? "is-now" : "";
+}
+
+function rowOf({ time, cells }: Row, around: Surrounding): TemplateResult {
+  return html`<div class=${time === null ? "row" : "row begins"} role="row">
+    <div class="time" role="gridcell">${time === null ? nothing : bareTimeText(time)}</div>
+    ${cells.map((cell) => cellOf(cell, around))}
+  </div>`;
+}
+
+/** The lines of a node in one row. If other nodes have more lines there, the room below stays empty. */
+function cellOf({ node, lines, lane }: Cell, around: Surrounding): TemplateResult {
+  return html`<div class="cell" role="gridcell">
+    ${lines.map((line) => lineOf(node, line, around))}
+    <div class=${`rest ${lookOf(lane)}`}></div>
+  </div>`;
+}
+
+function lookOf(lane: Lane | null): string {
+  return lane === null ? "" : `lane-${lane.what} ${termClass(lane.term)}`;
+}
+
+function lineOf(
+  node: NodeId,
+  { line, lane, isNewTerm }: ToldLine,
+  around: Surrounding,
+): TemplateResult {
+  const { moment, now, say, isMerged, nodes } = around;
+  const state = stateOf(line, moment, now);
+  const name = nodes.get(node) ?? node;
+  const role = roleOf(line.role, say);
+  const head = say("{0}, {1}, term {2}, {3}:", name, timeText(line.time), line.term, role);
+  const icon = iconOfLine(line);
+  return html`<div
+    class=${`line ${lookOf(lane)} ${line.sign ?? "plain"} ${state}`}
+    role="button"
+    tabindex="-1"
+    data-at=${line.at}
+    data-seq=${line.seq}
+    data-node=${node}
+    aria-current=${state === "is-now" ? "true" : nothing}
+  >
+    <span class="visually-hidden">${head}</span>
+    ${isMerged ? html`<span class="name" aria-hidden="true">${name}</span>` : nothing}
+    <i class=${icon === null ? "sign" : `sign codicon codicon-${icon}`} aria-hidden="true"></i>
+    <span class="words"><span class="text">${line.text}</span>${whoOf(line, around)}</span>
+    ${isNewTerm ? html`<span class="term-chip" aria-hidden="true">t${line.term}</span>` : nothing}
+  </div>`;
+}
+
+/**
+ * The name of the leader in a line. The account has only its address, and the name helps to find the node.
+ */
+function whoOf({ sign, text }: FollowedLine, { addresses }: Surrounding): unknown {
+  const who = sign === "leader" ? addresses.get(text.split(" ").at(-1) ?? "") : undefined;
+  return who === undefined ? nothing : html` <span class="who">${who}</span>`;
+}

@@ -1,0 +1,224 @@
+import { unreachable, type NodeId } from "../../raft/index.ts";
+import type {
+  ClosedBecause,
+  EventLine,
+  FlightPicture,
+  PanelUpdate,
+  Picture,
+  PictureChange,
+  Selection,
+  Strings,
+  TapeChange,
+  TapePicture,
+} from "./protocol.ts";
+
+/** All that the page knows. A part that an update does not change stays the same object. */
+export interface Model {
+  readonly phase: "loading" | "closed" | "open";
+  readonly closedBecause: ClosedBecause | null;
+  /** In phase `closed`: true if the user can open the last run. */
+  readonly hasLastRun: boolean;
+  /** The run that all of this belongs to; null if there was none yet. */
+  readonly run: string | null;
+  readonly strings: Strings;
+  /** Null unless `open`. */
+  readonly picture: Picture | null;
+  /** What the user has selected. The host sends its details as `picture.detail`. */
+  readonly selection: Selection | null;
+  /** The nodes that the user chooses to cut off from the others. */
+  readonly group: readonly NodeId[];
+  /** What could not be done last, and why; null after a success. */
+  readonly refusal: string | null;
+  /** True if there was a cluster before the window was reloaded. */
+  readonly hadCluster: boolean;
+}
+
+export const loading: Model = {
+  phase: "loading",
+  closedBecause: null,
+  hasLastRun: false,
+  run: null,
+  strings: {},
+  picture: null,
+  selection: null,
+  group: [],
+  refusal: null,
+  hadCluster: false,
+};
+
+/** The page keeps only this many lines, messages and marks. Older ones are not shown. */
+const keptEvents = 300;
+const keptStrands = 500;
+const keptMarks = 3000;
+/**
+ * A message that has arrived is still drawn for this long, because the page draws a little behind
+ * the host.
+ */
+const landedShownMillis = 1500;
+
+export function modelAfter(model: Model, update: PanelUpdate): Model {
+  switch (update.kind) {
+    case "closed": {
+      const { why, hasLastRun = false, strings } = update;
+      const { hadCluster } = model;
+      const closed = { phase: "closed", closedBecause: why, hasLastRun } as const;
+      return { ...loading, ...closed, strings, hadCluster };
+    }
+    case "opened": {
+      const { run, picture, strings } = update;
+      // The selection belongs to one run, because a message of another run may have the same
+      // number.
+      const isSame = run === model.run;
+      const selection = isSame ? model.selection : null;
+      const group = isSame ? model.group : [];
+      const open = {
+        phase: "open",
+        closedBecause: null,
+        refusal: null,
+        hadCluster: false,
+      } as const;
+      return { ...model, ...open, run, selection, group, strings, picture };
+    }
+    case "moved": {
+      if (model.picture === null) return model;
+      const { picture, tape } = update;
+      const before = model.picture.tape;
+      const known = tape === undefined ? before : tapeAfter(before, tape);
+      return { ...model, refusal: null, picture: { ...picture, tape: known } };
+    }
+    case "changed":
+      if (model.picture === null) return model;
+      return { ...model, picture: pictureAfter(model.picture, update.change) };
+    case "refused":
+      return { ...model, refusal: update.text };
+    default:
+      return unreachable(update);
+  }
+}
+
+/** The picture with its changed parts in place of the old ones. */
+export function pictureAfter(picture: Picture, change: PictureChange): Picture {
+  const { source, members, clock, nodes, cutLinks, disturbances, ledger, tape } = change;
+  const { events, event, reason, findings, detail, tour, runs } = change;
+  const { bookmarks, rules, outlook } = change;
+  return {
+    ...picture,
+    ...(bookmarks === undefined ? {} : { bookmarks }),
+    ...(rules === undefined ? {} : { rules }),
+    ...(outlook === undefined ? {} : { outlook }),
+    ...(source === undefined ? {} : { source }),
+    ...(clock === undefined ? {} : { clock }),
+    ...(cutLinks === undefined ? {} : { cutLinks }),
+    ...(disturbances === undefined ? {} : { disturbances }),
+    ...(ledger === undefined ? {} : { ledger }),
+    ...(event === undefined ? {} : { event }),
+    ...(reason === undefined ? {} : { reason }),
+    ...(findings === undefined ? {} : { findings }),
+    ...(detail === undefined ? {} : { detail }),
+    ...(tour === undefined ? {} : { tour }),
+    ...(runs === undefined ? {} : { runs }),
+    ...(members === undefined ? {} : { members }),
+    ...(nodes === undefined && members === undefined
+      ? {}
+      : { nodes: nodesAfter(picture, members ?? picture.members, nodes ?? []) }),
+    ...(tape === undefined ? {} : { tape: tapeAfter(picture.tape, tape) }),
+    ...(events === undefined ? {} : { events: eventsAfter(picture.events, events) }),
+    ...flightsAfter(picture, change),
+  };
+}
+
+/** A node for each member, as it is now. */
+function nodesAfter(
+  { nodes }: Pick<Picture, "nodes">,
+  members: Picture["members"],
+  changed: Picture["nodes"],
+): Picture["nodes"] {
+  const byId = new Map([...nodes, ...changed].map((node) => [node.id, node]));
+  return members.flatMap(({ id }) => byId.get(id) ?? []);
+}
+
+/**
+ * Adds the changed messages. A message that has arrived stays for a while: the page draws a little
+ * behind the host, and the user must see the message arrive.
+ */
+function flightsAfter(
+  picture: Picture,
+  { flights = [], landed = [], clock }: PictureChange,
+): Pick<Picture, "flights" | "strands"> {
+  if (flights.length === 0 && landed.length === 0) {
+    const { strands } = picture;
+    return { flights: withoutOld(picture.flights, clock?.time), strands };
+  }
+  const time = (clock ?? picture.clock).time;
+  const gone = new Set(landed);
+  const merged = merge(picture.flights, flights).map((flight) =>
+    gone.has(flight.id) ? arrived(flight, time) : flight,
+  );
+  const strands = merge(picture.strands, flights).map((flight) =>
+    gone.has(flight.id) ? arrived(flight, time) : flight,
+  );
+  return { flights: withoutOld(merged, time), strands: strands.slice(-keptStrands) };
+}
+
+function arrived(flight: FlightPicture, time: number): FlightPicture {
+  if (flight.end !== null) return flight;
+  const end = Math.min(time, flight.arrival ?? time);
+  return { ...flight, end: { time: end, how: "received" } };
+}
+
+function withoutOld(
+  flights: readonly FlightPicture[],
+  time: number | undefined,
+): readonly FlightPicture[] {
+  if (time === undefined) return flights;
+  const isOld = ({ end }: FlightPicture) => end !== null && end.time < time - landedShownMillis;
+  return flights.some(isOld) ? flights.filter((flight) => !isOld(flight)) : flights;
+}
+
+/** Replaces the messages that have changed, then adds the new ones, in the order of sending. */
+function merge(
+  before: readonly FlightPicture[],
+  changed: readonly FlightPicture[],
+): readonly FlightPicture[] {
+  const byId = new Map(before.map((flight) => [flight.id, flight]));
+  for (const flight of changed) byId.set(flight.id, flight);
+  return [...byId.values()];
+}
+
+function eventsAfter(
+  before: readonly EventLine[],
+  added: readonly EventLine[],
+): readonly EventLine[] {
+  const last = before.at(-1)?.seq ?? -1;
+  return [...before, ...added.filter(({ seq }) => seq > last)].slice(-keptEvents);
+}
+
+function tapeAfter(before: TapePicture, change: TapeChange): TapePicture {
+  const { start, forgotten, end, terms = [], marks = [], lanes = {} } = change;
+  const chapters = change.chapters ?? before.chapters;
+  const all = { ...before.lanes };
+  for (const [id, stretches] of Object.entries(lanes)) {
+    all[id] = since(start, [...(all[id] ?? []), ...stretches]);
+  }
+  return {
+    start,
+    forgotten,
+    end,
+    terms: terms.length === 0 ? before.terms : since(start, [...before.terms, ...terms]),
+    marks:
+      marks.length === 0
+        ? before.marks
+        : [...before.marks, ...marks].filter(({ time }) => time >= start).slice(-keptMarks),
+    lanes: all,
+    ...(chapters && { chapters }),
+  };
+}
+
+/** Drops the items that had ended by `start`. An item ends where the next one begins. */
+function since<Item extends { readonly from: number }>(
+  start: number,
+  items: readonly Item[],
+): readonly Item[] {
+  const first = items.findLastIndex(({ from }) => from <= start);
+  return first > 0 ? items.slice(first) : items;
+}

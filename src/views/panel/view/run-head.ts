@@ -1,0 +1,128 @@
+import { html, type TemplateResult } from "lit";
+import { unreachable } from "../../../raft/index.ts";
+import type { Say } from "../../wording/index.ts";
+import {
+  isObserved,
+  type RecordingPicture,
+  type RunOf,
+  type SavedRunPicture,
+} from "../protocol.ts";
+import { rulesLeftOut } from "./scenario-head.ts";
+import type { Surroundings } from "./view.ts";
+
+/**
+ * The head of a saved run: its name, what kind of run it is, when it took place, and what is
+ * missing.
+ */
+export function runHead(
+  source: SavedRunPicture,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const { name, of, date, without, problem } = source;
+  const about = [
+    ...(of === null ? [] : [ofText(of, say)]),
+    ...(date === null ? [] : [whenText(date)]),
+  ];
+  const words = html`
+    ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}</p>`}
+    ${rulesLeftOut(without, say)} ${isObserved(source) ? unrecorded(say, of) : null}
+    ${
+      problem === null
+        ? null
+        : html`<p class="run-problem">
+            <i class="codicon codicon-warning" aria-hidden="true"></i>${problem}
+          </p>`
+    }
+  `;
+  return headOf(
+    { label: say("Saved Run"), name, words, close: say("Close the Run") },
+    surroundings,
+  );
+}
+
+/** Shows the name and the result of the recorded test. */
+export function recordingHead(
+  { test, outcome, complaint }: RecordingPicture,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const words = html`<p class="muted">${outcomeText(outcome, say)}</p>
+    ${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say)}`;
+  const close = say("Close the Test");
+  return headOf({ label: say("Recording"), name: test, words, close }, surroundings);
+}
+
+interface Head {
+  readonly label: string;
+  readonly name: string;
+  readonly words: TemplateResult;
+  readonly close: string;
+}
+
+function headOf({ label, name, words, close }: Head, { send }: Surroundings): TemplateResult {
+  return html`<section class="scenario" aria-label=${label}>
+    <div class="scenario-words">
+      <h2>${name}</h2>
+      ${words}
+    </div>
+    <button
+      class="tool"
+      title=${close}
+      aria-label=${close}
+      @click=${() => send({ kind: "run", command: "closeRun" })}
+    >
+      <i class="codicon codicon-close" aria-hidden="true"></i>
+    </button>
+  </section>`;
+}
+
+/** Says which values are missing, so that nobody takes this for a mistake of the program. */
+function unrecorded(say: Say, of: RunOf | null = null): TemplateResult {
+  return html`<p class="muted">
+    ${
+      of?.kind === "logs"
+        ? say("Only what the logs tell is shown.")
+        : say("Timers and nextIndex are not shown: they were not recorded.")
+    }
+  </p>`;
+}
+
+function outcomeText(outcome: RecordingPicture["outcome"], say: Say): string {
+  switch (outcome) {
+    case "passed":
+      return say("Recorded test · passed");
+    case "failed":
+      return say("Recorded test · failed");
+    case "unfinished":
+      return say("Recorded test · ended without a verdict");
+    case null:
+      return say("Recorded test · still running");
+    default:
+      return unreachable(outcome);
+  }
+}
+
+function ofText(of: RunOf, say: Say): string {
+  switch (of.kind) {
+    case "live":
+      return say("Run of a cluster");
+    case "simulation":
+      return of.seed === null ? say("Simulation") : say("Simulation, seed {0}", of.seed);
+    case "scenario":
+      return say("Scenario: {0}", of.title);
+    case "recording":
+      return say("Recording of {0}", of.test);
+    case "logs":
+      return say("Read from logs");
+    default:
+      return unreachable(of);
+  }
+}
+
+/** Writes a date in the language of the page and in the user's time zone. */
+function whenText(date: number): string {
+  const { lang } = document.documentElement;
+  const format = { dateStyle: "medium", timeStyle: "short" } as const;
+  return new Intl.DateTimeFormat(lang === "" ? undefined : lang, format).format(date);
+}

@@ -1,0 +1,173 @@
+import { unreachable } from "../../../raft/index.ts";
+import { html as template, render, type TemplateResult } from "lit";
+import type { Model } from "../model.ts";
+import { faultsText } from "../link-look.ts";
+import { isGoingOn, isObserved, type FindingLine, type Picture } from "../protocol.ts";
+import { happenedNow, sentenceOf, sentenceText, type Piece } from "../sentence.ts";
+import { sayIn, type Say } from "../../wording/index.ts";
+import { faultsChip } from "./faults-chip.ts";
+import { html } from "./html.ts";
+import { runsHead } from "./runs-head.ts";
+import { recordingHead, runHead } from "./run-head.ts";
+import { scenarioHead } from "./scenario-head.ts";
+import { simulationHead } from "./simulation-head.ts";
+import { termColour } from "./svg.ts";
+import type { Surroundings, View } from "./view.ts";
+
+/** A screen reader gets a new text at most this often. */
+const tellMillis = 1500;
+
+/** The sentence about the cluster's state now, and the name of the run. */
+export class StatusView implements View {
+  readonly element = html("header", "status");
+  readonly #shown = html("div", "status-line");
+  /**
+   * The text that is read aloud. It changes if something important happens, not with each committed
+   * entry.
+   */
+  readonly #spoken = html("div", "visually-hidden");
+  readonly #surroundings: Surroundings;
+  #drawn = "";
+  #told = "";
+  #isWaiting = false;
+
+  constructor(surroundings: Surroundings) {
+    this.#surroundings = surroundings;
+    this.#spoken.setAttribute("role", "status");
+    this.#spoken.setAttribute("aria-live", "polite");
+    this.element.append(this.#shown, this.#spoken);
+    this.element.addEventListener("keydown", (event) => {
+      if (event.key === " " || event.key === "Enter") event.stopPropagation();
+    });
+  }
+
+  draw({ picture, strings, refusal }: Model): void {
+    if (picture === null) return;
+    const say = sayIn(strings);
+    const pieces = sentenceOf(picture, say);
+    const { source, clock, findings, reason, runs } = picture;
+    const event = happenedNow(picture, pieces);
+    const why = reason?.why.map(({ text }) => text) ?? [];
+    const faults = faultsText(picture, say);
+    const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
+    const seen = [pieces, ...parts];
+    const key = JSON.stringify(seen);
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    render(
+      template`${runsHead(runs, say, this.#surroundings)} ${this.#head(picture, say)}
+        <p class="say">${pieces.map(pieceOf)}</p>
+        <div class="chips">${this.#chips(picture, say)}</div>
+        ${event === null ? null : template`<p class="status-event">${event}</p>`}
+        ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}`,
+      this.#shown,
+    );
+    const happened = event === null ? [] : [`${event}.`];
+    this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
+  }
+
+  /** Describes the run, unless it is the user's own cluster. */
+  #head({ source, runs }: Picture, say: Say): TemplateResult | null {
+    if (source.kind === "scenario") return scenarioHead(source, say, this.#surroundings);
+    if (source.kind === "run") return runHead(source, say, this.#surroundings);
+    if (source.kind === "recording") return recordingHead(source, say, this.#surroundings);
+    if (source.kind === "simulated" || source.simulation === undefined) return null;
+    return simulationHead(source.simulation, runs, say, this.#surroundings);
+  }
+
+  #speak(text: string): void {
+    if (text === this.#told) return;
+    this.#told = text;
+    if (this.#isWaiting) return;
+    this.#isWaiting = true;
+    setTimeout(() => {
+      this.#isWaiting = false;
+      this.#spoken.textContent = this.#told;
+    }, tellMillis);
+  }
+
+  #chips(picture: Picture, say: Say): readonly TemplateResult[] {
+    const { source, clock, findings } = picture;
+    const certain = findings.filter(({ isHint }) => isHint !== true);
+    const isLikely = certain.length === 0;
+    const counted = isLikely ? findings : certain;
+    const count = counted.length;
+    const [first] = counted;
+    const isPast = clock.position === "past";
+    return [
+      isPast ? this.#pastChip(source, say) : sourceChip(source, say),
+      ...faultsChip(picture, say, this.#surroundings),
+      first === undefined
+        ? template`<span class="chip"><i class="codicon codicon-check" aria-hidden="true"></i>${isObserved(source) ? say("no findings") : say("checks hold")}</span>`
+        : template`<button class="chip violation" title=${say("Go to the first violation")} @click=${() => this.#goTo(first)}>
+            <i class="codicon codicon-error" aria-hidden="true"></i>${
+              isLikely
+                ? count === 1
+                  ? say("1 hint")
+                  : say("{0} hints", count)
+                : count === 1
+                  ? say("1 violation")
+                  : say("{0} violations", count)
+            }</button>`,
+    ];
+  }
+
+  /**
+   * Says that the panel shows the past, and leads back to live. A simulation has no present, so it
+   * is called simulated.
+   */
+  #pastChip(source: Picture["source"], say: Say): TemplateResult {
+    const { kind } = source;
+    const isSimulated = kind === "scenario" || kind === "simulated";
+    const icon = isSimulated ? "beaker" : "history";
+    return template`<button class="chip past" @click=${() => this.#surroundings.send({ kind: "run", command: "goLive" })}>
+      <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${isSimulated ? say("Simulated") : say("Past")} ·
+      <b>${isGoingOn(source) ? say("Return to live") : say("Go to the end")}</b>
+    </button>`;
+  }
+
+  #goTo({ seq, check }: FindingLine): void {
+    this.#surroundings.select({ kind: "finding", seq, check });
+    this.#surroundings.send({ kind: "seek", seq });
+  }
+}
+
+function sourceChip(source: Picture["source"], say: Say): TemplateResult {
+  switch (source.kind) {
+    case "live":
+      return source.paused
+        ? template`<span class="chip strong"><i class="codicon codicon-debug-pause" aria-hidden="true"></i>${say("Paused")}</span>`
+        : template`<span class="chip"><i class="codicon codicon-broadcast" aria-hidden="true"></i>${say("Live")}</span>`;
+    case "stopped":
+      return template`<span class="chip strong"><i class="codicon codicon-debug-stop" aria-hidden="true"></i>${say("Stopped")}</span>`;
+    case "recording":
+      return source.outcome === null
+        ? template`<span class="chip"><i class="codicon codicon-record" aria-hidden="true"></i>${say("Recording")}</span>`
+        : template`<span class="chip"><i class="codicon codicon-archive" aria-hidden="true"></i>${say("Recorded")}</span>`;
+    case "run":
+      return template`<span class="chip"><i class="codicon codicon-archive" aria-hidden="true"></i>${say("Saved run")}</span>`;
+    case "scenario":
+    case "simulated":
+      return template`<span class="chip"><i class="codicon codicon-beaker" aria-hidden="true"></i>${say("Simulated")}</span>`;
+    default:
+      return unreachable(source);
+  }
+}
+
+function pieceOf(piece: Piece): TemplateResult {
+  switch (piece.kind) {
+    case "strong":
+      return template`<b>${piece.text}</b> `;
+    case "plain":
+      return template`${piece.text} `;
+    case "muted":
+      return template`<span class="muted">${piece.text}</span> `;
+    case "term": {
+      const chip = html("span", "term-chip", `t${piece.term}`);
+      chip.style.setProperty("--term", termColour(piece.term));
+      return template`${chip} `;
+    }
+    default:
+      return unreachable(piece);
+  }
+}

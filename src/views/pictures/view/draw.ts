@@ -1,0 +1,42 @@
+import { unreachable } from "../../../raft/index.ts";
+import { loading, modelAfter, mostInRing, nodeLabel, sayIn } from "../../panel/view/index.ts";
+import type { Drawing, PictureRequest } from "../index.ts";
+import { PageElement } from "../page.ts";
+import { svgText } from "../svg-text.ts";
+import { clusterPicture } from "./cluster-picture.ts";
+import { logsPicture } from "./logs-picture.ts";
+import type { Sheet } from "./sheet.ts";
+import { timePicture } from "./time-picture.ts";
+
+export const draw: Drawing["draw"] = (request) => {
+  const { element, height, description = nodesOf(request) } = sheetOf(request);
+  const { title } = request;
+  const width = Math.round(request.width);
+  const page: unknown = element;
+  if (!(page instanceof PageElement)) throw new Error("another page has taken the place of ours");
+  return { svg: svgText(page, { width, height, title, description }), width, height };
+};
+
+function nodesOf({ opened }: PictureRequest): string {
+  const { picture, strings } = opened;
+  return picture.nodes.map((node) => nodeLabel(node, picture, sayIn(strings))).join(". ");
+}
+
+function sheetOf({ kind, opened, width, span }: PictureRequest): Sheet {
+  const { picture, strings } = opened;
+  // Time stands still in a picture, even if the cluster runs.
+  const still = { ...picture, clock: { ...picture.clock, runs: false } };
+  const model = modelAfter(loading, { ...opened, picture: still });
+  switch (kind) {
+    case "cluster":
+      return picture.members.length > mostInRing
+        ? logsPicture(model, still, width)
+        : clusterPicture(model, still, width);
+    case "logs":
+      return logsPicture(model, still, width);
+    case "time":
+      return timePicture(still, sayIn(strings), width, span);
+    default:
+      return unreachable(kind);
+  }
+}

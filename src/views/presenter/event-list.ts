@@ -1,0 +1,191 @@
+import { checks } from "../../rules/checks/index.ts";
+import type { Exploration, Trouble } from "../../run/history/index.ts";
+import type { EventIcon, EventLine } from "../panel/index.ts";
+import type { MessageId, TraceEvent } from "../../trace/index.ts";
+import type { Words } from "./words.ts";
+import { inNames } from "./words.ts";
+import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
+import { lineText, lookOf } from "./panel-texts.ts";
+
+/** How many lines the list has before the shown moment, and after it if that moment is in the past. */
+const linesBefore = 60;
+const linesAfter = 40;
+/** How many events are searched for these lines at most. Many events have no line. */
+const mostLookedAt = 4096;
+const pieceSize = 512;
+
+/** The events around the moment that one panel shows, as lines. */
+export class EventList {
+  readonly #exploration: Exploration;
+  readonly #words: Words;
+  readonly #messageOf = (id: MessageId) => this.#exploration.journey(id)?.message;
+  /** The findings of the checks, by the `seq` of the event that showed them. */
+  readonly #found = new Map<number, Trouble>();
+  #findingCount = 0;
+  /** The panel has been told the lines up to this moment. */
+  #toldTo = 0;
+
+  constructor(exploration: Exploration, words: Words) {
+    this.#exploration = exploration;
+    this.#words = words;
+  }
+
+  /** All lines around the moment. Later events are included only if the moment is in the past. */
+  whole(seq: number, isPast: boolean): readonly EventLine[] {
+    this.#readFindings();
+    const before = this.#linesBefore(seq);
+    this.#toldTo = this.#reach(seq, isPast);
+    return [...before, ...this.#lines(seq, this.#toldTo)];
+  }
+
+  /** The lines that are new since the last call. If there are many, only the newest of them. */
+  change(seq: number, isPast: boolean): readonly EventLine[] {
+    this.#readFindings();
+    const from = this.#toldTo;
+    this.#toldTo = Math.max(from, this.#reach(seq, isPast));
+    const start = Math.max(from, this.#toldTo - mostLookedAt);
+    return this.#lines(start, this.#toldTo, linesBefore);
+  }
+
+  /** The moment of the newest line up to `seq`; undefined if many events before it have no line. */
+  newest(seq: number): number | undefined {
+    this.#readFindings();
+    const oldest = Math.max(0, seq - mostLookedAt);
+    for (let to = seq; to > oldest; to -= pieceSize) {
+      const events = this.#exploration.events(Math.max(oldest, to - pieceSize), to);
+      const found = events.findLast((event) => this.#hasLine(event));
+      if (found !== undefined) return found.seq + 1;
+    }
+    return undefined;
+  }
+
+  /** The line of the event that led to a moment, even if the list leaves out events of its kind. */
+  at(seq: number): EventLine | null {
+    const event = this.#exploration.eventBefore(seq);
+    if (event === undefined) return null;
+    this.#readFindings();
+    const [line] = this.#line(event);
+    if (line !== undefined) return line;
+    const text = lineText(event, this.#messageOf, this.#words);
+    return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
+  }
+
+  /** The moment up to which the panel is told lines. */
+  #reach(seq: number, isPast: boolean): number {
+    if (!isPast) return seq;
+    let left = linesAfter;
+    const events = this.#exploration.events(seq, seq + mostLookedAt);
+    for (const event of events) {
+      if (this.#hasLine(event) && --left === 0) return event.seq + 1;
+    }
+    return seq + events.length;
+  }
+
+  #linesBefore(seq: number): readonly EventLine[] {
+    let lines: readonly EventLine[] = [];
+    const oldest = Math.max(0, seq - mostLookedAt);
+    for (let to = seq; to > oldest && lines.length < linesBefore; to -= pieceSize) {
+      const more = this.#lines(Math.max(oldest, to - pieceSize), to, linesBefore - lines.length);
+      lines = [...more, ...lines];
+    }
+    return lines;
+  }
+
+  /** The lines of the events between two moments. If there are more than `most`, only the newest of them. */
+  #lines(from: number, to: number, most = Infinity): readonly EventLine[] {
+    const newestFirst: EventLine[] = [];
+    for (const event of this.#exploration.events(from, to).toReversed()) {
+      newestFirst.push(...this.#line(event));
+      if (newestFirst.length >= most) break;
+    }
+    return newestFirst.toReversed();
+  }
+
+  #hasLine(event: TraceEvent): boolean {
+    if (this.#found.has(event.seq)) return true;
+    return lookOf(event, this.#messageOf) !== null && !this.#goesOn(event);
+  }
+
+  /**
+   * True if the tester cuts or heals another link right after this one. Only the last of these
+   * links gets a line.
+   */
+  #goesOn(event: TraceEvent): boolean {
+    if (!this.#exploration.isObserved || !isOfLinks([event])) return false;
+    const next = this.#exploration.eventBefore(event.seq + 2);
+    return next !== undefined && isSameWork(event, next);
+  }
+
+  /** The events, up to this one, in which the tester cut or healed links in one go. */
+  #linksUpTo(event: TraceEvent): readonly TraceEvent[] {
+    const links = [event];
+    let before = this.#exploration.eventBefore(event.seq);
+    while (before !== undefined && isSameWork(before, event)) {
+      links.push(before);
+      before = this.#exploration.eventBefore(before.seq);
+    }
+    return links;
+  }
+
+  #textOf(event: TraceEvent): string {
+    const links = this.#exploration.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
+    return links.length > 1 && isOfLinks(links)
+      ? linksText(links, this.#words)
+      : lineText(event, this.#messageOf, this.#words);
+  }
+
+  /**
+   * The line of an event, if it has one. If the event shows a violation, the line tells the
+   * violation.
+   */
+  #line(event: TraceEvent): readonly EventLine[] {
+    const at = { seq: event.seq + 1, time: event.time };
+    const finding = this.#found.get(event.seq);
+    if (finding !== undefined) {
+      const text = inNames(finding.text, this.#words);
+      return [{ ...at, icon: "violation", text, section: sectionOf(finding) }];
+    }
+    const look = lookOf(event, this.#messageOf);
+    if (look === null || this.#goesOn(event)) return [];
+    return [{ ...at, ...look, text: this.#textOf(event) }];
+  }
+
+  #readFindings(): void {
+    const { findings } = this.#exploration;
+    for (const finding of findings.slice(this.#findingCount)) {
+      if (!this.#found.has(finding.at.seq)) this.#found.set(finding.at.seq, finding);
+    }
+    this.#findingCount = findings.length;
+  }
+}
+
+/** The icon for an event that the list usually leaves out. */
+function iconOfRoutine({ kind }: TraceEvent): EventIcon {
+  switch (kind) {
+    case "received":
+      return "receive";
+    case "sent":
+    case "duplicated":
+      return "send";
+    case "dropped":
+      return "lost";
+    case "saving":
+    case "saved":
+    case "snapshotTaken":
+      return "store";
+    case "woke":
+      return "timeout";
+    default:
+      return "note";
+  }
+}
+
+/** The section of the paper that a check is about. */
+export function sectionOf({ check, section }: Pick<Trouble, "check" | "section">): string {
+  return section ?? checks.find(({ id }) => id === check)?.section ?? "";
+}
+
+/** What goes wrong if the rule of a check is broken, for users who do not know the rule yet. */
+export function otherwiseOf(check: string): string {
+  return checks.find(({ id }) => id === check)?.otherwise ?? "";
+}

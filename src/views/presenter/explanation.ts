@@ -1,0 +1,213 @@
+import { shortened, type Member } from "../../cluster/index.ts";
+import type { Chapter, Exploration, Trouble } from "../../run/history/index.ts";
+import type { MessageId, TraceEvent } from "../../trace/index.ts";
+import { timeText } from "../wording/index.ts";
+import { otherwiseOf, sectionOf } from "./event-list.ts";
+import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
+import { lineText, lookOf, messageFields } from "./panel-texts.ts";
+import { inNames, namesOf, type Words } from "./words.ts";
+
+/** How many characters an explanation may have. Users paste it into questions. */
+export const explanationLimit = 6000;
+
+/** How many events an explanation lists at most, and how many events we search for them. */
+const mostEvents = 40;
+const mostLookedAt = 5000;
+const pieceSize = 1024;
+const mostMessages = 6;
+const mostLeaders = 10;
+
+export interface Explained {
+  readonly exploration: Exploration;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  /** The name of the test or the run. */
+  readonly title: string;
+}
+
+/**
+ * Explains in Markdown what led to the first error of a run, or to its end. The text is written for
+ * readers who have not seen the run.
+ */
+export function explanationOf(explained: Explained, say: Words["say"]): string {
+  const { exploration, members, title } = explained;
+  const words = { say, nameOf: namesOf(members, exploration) };
+  const matter = matterOf(exploration);
+  const head = [`# ${inLine(title)}`, ...verdictText(matter, title, words)];
+  const leaders = leadersText(exploration, matter, words);
+  const messages = messagesText(exploration, matter, words);
+  const fixed = [...head, ...leaders, ...messages].join("\n\n");
+  const heading = `## ${say("The last events before this moment")}`;
+  const room = explanationLimit - fixed.length - heading.length - 8;
+  const events = eventsText(exploration, matter, words, room);
+  const told = events === "" ? [] : [`${heading}\n\n${events}`];
+  const text = [...head, ...leaders, ...told, ...messages].join("\n\n");
+  return `${shortened(text, explanationLimit - 1)}\n`;
+}
+
+/** What an explanation is about. */
+interface Matter {
+  readonly finding: Trouble | undefined;
+  /** The test in which it happened; undefined if the run was no test, or if its start was not kept. */
+  readonly test: Chapter | undefined;
+  readonly verdict: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
+  /** The moment after the event that is explained. */
+  readonly seq: number;
+}
+
+/**
+ * Chooses what to explain: the first certain finding, else the newest hint, else the first failed test,
+ * else the end of the run. The newest hint is the one about the tester's complaint.
+ */
+function matterOf(exploration: Exploration): Matter {
+  const { start, count, findings } = exploration;
+  const { chapters } = exploration.tape;
+  const known = findings.filter(({ at }) => at.seq >= start.seq);
+  const finding = known.find(({ isHint }) => isHint !== true) ?? known.at(-1);
+  const test =
+    finding === undefined
+      ? (chapters.find(({ end }) => end?.outcome === "failed") ?? chapters.at(-1))
+      : chapters.findLast(({ seq }) => seq <= finding.at.seq + 1);
+  const verdict = verdictOf(test, exploration);
+  const end = verdict?.outcome === "failed" ? verdict.seq + 1 : count;
+  return { finding, test, verdict, seq: finding === undefined ? end : finding.at.seq + 1 };
+}
+
+function verdictOf(test: Chapter | undefined, exploration: Exploration): Matter["verdict"] {
+  const { count } = exploration;
+  const event =
+    test === undefined
+      ? exploration.events(count - pieceSize, count).findLast(({ kind }) => kind === "testEnded")
+      : test.end && exploration.eventBefore(test.end.seq);
+  return event?.kind === "testEnded" ? event : undefined;
+}
+
+function verdictText(
+  { finding, verdict, test }: Matter,
+  title: string,
+  words: Words,
+): readonly string[] {
+  const { say } = words;
+  const paragraphs: string[] = [];
+  if (verdict !== undefined) {
+    const name = inLine(test?.name ?? title);
+    const [time, said] = [timeText(verdict.time - (test?.from ?? 0), 100), inLine(verdict.text)];
+    const how =
+      verdict.outcome === "passed"
+        ? say("The test {0} passed after {1}.", name, time)
+        : say("The test {0} failed after {1}.", name, time);
+    paragraphs.push(said === "" ? how : `${how}\n\n> ${said}`);
+  }
+  if (finding !== undefined) {
+    const section = sectionOf(finding);
+    const text = inNames(finding.text, words);
+    const paper = section === "" ? "" : ` (${say("Raft paper {0}", section)})`;
+    const details = inNames(finding.details ?? otherwiseOf(finding.check), words);
+    const label = finding.isHint === true ? say("What is likely wrong:") : say("What is wrong:");
+    paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
+    if (details !== "") paragraphs.push(inLine(details));
+  }
+  if (paragraphs.length === 0) paragraphs.push(say("No broken rule was found in this run."));
+  return paragraphs;
+}
+
+function leadersText(
+  exploration: Exploration,
+  { seq, test }: Matter,
+  { say, nameOf }: Words,
+): readonly string[] {
+  const leaders = exploration.tape.marks.items.flatMap(({ event }) => {
+    const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
+    if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
+    const time = timeText(event.time, 10);
+    return [say("{0} in term {1} from {2} on", nameOf(event.node), event.term, time)];
+  });
+  if (leaders.length === 0) return [say("No node had been the leader until then.")];
+  return [`${say("Leaders until then:")} ${leaders.slice(-mostLeaders).join("; ")}.`];
+}
+
+/** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */
+function eventsText(
+  exploration: Exploration,
+  { seq, test }: Matter,
+  words: Words,
+  room: number,
+): string {
+  const messageOf = (id: MessageId) => exploration.journey(id)?.message;
+  const first = Math.max(exploration.start.seq, test?.seq ?? 0, seq - mostLookedAt);
+  const lines: string[] = [];
+  let left = room;
+  for (const group of inGroups(newestFirst(exploration, first, seq))) {
+    const [newest] = group;
+    const text = isOfLinks(group) ? linksText(group, words) : lineText(newest, messageOf, words);
+    const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
+    left -= line.length + 1;
+    if (left < 0 || lines.length === mostEvents) break;
+    lines.push(line);
+  }
+  return lines.toReversed().join("\n");
+}
+
+/** The events between two moments that are worth a line, newest first. The last one always is. */
+function* newestFirst(exploration: Exploration, first: number, last: number): Iterable<TraceEvent> {
+  const messageOf = (id: MessageId) => exploration.journey(id)?.message;
+  for (let to = last; to > first; to -= pieceSize) {
+    for (const event of exploration.events(Math.max(first, to - pieceSize), to).toReversed()) {
+      const isTold = lookOf(event, messageOf) !== null && !isLostAtOnce(event, exploration);
+      if (isTold || event.seq + 1 === last) yield event;
+    }
+  }
+}
+
+type Group = readonly [TraceEvent, ...TraceEvent[]];
+
+/** Puts links that the tester cuts or heals in one go into one group. Other events stand alone. */
+function* inGroups(events: Iterable<TraceEvent>): Iterable<Group> {
+  let group: [TraceEvent, ...TraceEvent[]] | undefined;
+  for (const event of events) {
+    if (group !== undefined && isSameWork(event, group[0])) {
+      group.push(event);
+    } else {
+      if (group !== undefined) yield group;
+      group = [event];
+    }
+  }
+  if (group !== undefined) yield group;
+}
+
+/** Whether a message was lost as soon as it was sent. Then one line for the loss is enough. */
+function isLostAtOnce(event: TraceEvent, exploration: Exploration): boolean {
+  if (event.kind !== "sent") return false;
+  const end = exploration.journey(event.id)?.end;
+  return end !== undefined && end !== null && end.how !== "received" && end.time === event.time;
+}
+
+/** Lists the messages that prove the finding, with the field names of the student's program. */
+function messagesText(
+  exploration: Exploration,
+  { finding }: Matter,
+  words: Words,
+): readonly string[] {
+  if (finding === undefined) return [];
+  const ids = [...finding.because, finding.at].flatMap((event) =>
+    event.kind === "sent" || event.kind === "received" ? [event.id] : [],
+  );
+  const lines = [...new Set(ids)].slice(-mostMessages).flatMap((id) => {
+    const journey = exploration.journey(id);
+    if (journey === undefined) return [];
+    const { message, original, sent } = journey;
+    const fields = (original?.fields ?? messageFields(message, words)).map(
+      ([name, value]) => `${name} ${shortened(value, 60)}`,
+    );
+    const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
+    const what = `${original?.method ?? message.kind}, ${from} → ${to}, ${timeText(sent)}`;
+    return [`- ${inLine(`${what}: ${fields.join(", ")}`)}`];
+  });
+  if (lines.length === 0) return [];
+  return [`## ${words.say("The messages that show this")}\n\n${lines.join("\n")}`];
+}
+
+/** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */
+function inLine(text: string): string {
+  return text.replaceAll(/\s+/g, " ").replaceAll(/[`*_<>[\]\\#|]/g, "\\$&");
+}

@@ -1,0 +1,41 @@
+import type { FollowUpdate } from "../node-output/index.ts";
+import type { FollowSession, PanelMoment } from "./follow-session.ts";
+import { Pump, type PumpOptions } from "./pump.ts";
+
+/** Seven updates a second at most. */
+const restMillis = 140;
+/** How long events are read before other work gets its turn. */
+const sliceMillis = 6;
+
+/** The accounts that the page shows, and the moment that the panel shows. */
+export interface Followed {
+  readonly session: Pick<FollowSession, "read" | "nextUpdate">;
+  readonly moment: PanelMoment;
+  /** True while the panel plays the past, so that its moment changes without a request. */
+  readonly isPlaying: boolean;
+}
+
+export interface FollowPumpOptions extends Omit<
+  PumpOptions<FollowUpdate>,
+  "subject" | "restMillis"
+> {
+  readonly followed: () => Followed | undefined;
+}
+
+/**
+ * Sends the accounts to their page. A long past is read in slices, so that the extension host can
+ * do other work in between.
+ */
+export class FollowPump extends Pump<FollowUpdate> {
+  constructor({ followed: followedNow, ...page }: FollowPumpOptions) {
+    const next = ({ session, moment }: Followed) => {
+      const late = page.now() + sliceMillis;
+      return session.read(() => page.now() >= late) ? session.nextUpdate(moment) : "later";
+    };
+    const subject = () => {
+      const followed = followedNow();
+      return followed && { runs: followed.isPlaying, next: () => next(followed) };
+    };
+    super({ ...page, restMillis: () => restMillis, subject });
+  }
+}

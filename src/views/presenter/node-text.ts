@@ -1,0 +1,24 @@
+import type { NodePicture } from "../panel/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import type { Words } from "./words.ts";
+import { entriesText, roleText } from "./texts.ts";
+
+/** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
+export function nodeText(node: NodePicture, words: Words): string {
+  const name = (id: NodeId | null) => (id === null ? words.say("nobody") : words.nameOf(id));
+  const what = node.life === "running" ? roleText(node.role, words) : words.say("down");
+  const peers = Object.entries(node.peers ?? {});
+  // A node that goes down loses what it keeps in memory.
+  const inMemory = (index: number) => (node.life === "running" ? index : words.say("lost"));
+  return [
+    words.say("{0}: {1}", words.nameOf(node.id), what),
+    `currentTerm  ${node.currentTerm}`,
+    `votedFor     ${name(node.votedFor)}`,
+    `log[]        ${words.say("{0}, the last of term {1}", entriesText(node.lastLogIndex, words), node.lastLogTerm)}`,
+    `commitIndex  ${inMemory(node.commitIndex)}`,
+    `lastApplied  ${inMemory(node.lastApplied)}`,
+    ...peers.map(([id, { nextIndex, matchIndex }]) => {
+      return `${words.nameOf(id)}: nextIndex ${nextIndex}, matchIndex ${matchIndex}`;
+    }),
+  ].join("\n");
+}

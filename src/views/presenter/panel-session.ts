@@ -1,0 +1,396 @@
+import type { Member } from "../../cluster/index.ts";
+import { entriesThatCount, type Exploration, type Moment } from "../../run/history/index.ts";
+import {
+  decodePanelRequest,
+  type PanelCommand,
+  type PanelUpdate,
+  type MomentPicture,
+  type Picture,
+  type PictureChange,
+  type Selection,
+  type Source,
+  type Strings,
+  type Target,
+  type TourPicture,
+} from "../panel/index.ts";
+import {
+  invariant,
+  paperTiming,
+  unreachable,
+  type LogIndex,
+  type Millis,
+  type NodeId,
+} from "../../raft/index.ts";
+import { cutLinksAmong } from "../../trace/index.ts";
+import { Aids } from "./aids.ts";
+import { Bookmarks, type Bookmark } from "./bookmarks.ts";
+import { inEnglish, namesOf, type Words } from "./words.ts";
+import { inNames } from "./words.ts";
+import { detailOf } from "./detail.ts";
+import { EventList } from "./event-list.ts";
+import { findingLines } from "./finding-lines.ts";
+import { FlightFeed } from "./flight-feed.ts";
+import { ledgerPicture, type LedgerWindow } from "./ledger.ts";
+import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
+import { nodeText } from "./node-text.ts";
+import { Playhead } from "./playhead.ts";
+import { RunList, type OpenRun } from "./run-list.ts";
+import { Remembered } from "./remembered.ts";
+import { TapeFeed } from "./tape-feed.ts";
+import { commandText, entryText, outdatedText } from "./panel-texts.ts";
+import { stepTexts } from "./why.ts";
+
+export interface SessionOptions {
+  readonly exploration: Exploration;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  readonly source: () => Source;
+  /** The current time of a running cluster. No new event will have an earlier time. */
+  readonly now?: () => Millis;
+  /** Translates texts. If it is left out, they are in English. */
+  readonly say?: Words["say"];
+  /** Translations of the panel's own texts. */
+  readonly strings?: Strings;
+  readonly tour?: () => TourPicture | null;
+  /** All runs that the panel can show, including this one. */
+  readonly runs?: () => readonly OpenRun[];
+  /** How fast a past is played, compared to real time. By default, as fast as the cluster ran. */
+  readonly speed?: number;
+  /** The bookmarks that a saved run contains. */
+  readonly bookmarks?: readonly Bookmark[];
+}
+
+/** A command that the extension must run, because it goes beyond this panel. */
+export interface Run {
+  readonly kind: "run";
+  readonly command: PanelCommand;
+  readonly target: Target;
+}
+
+/** A request to show another run. */
+export interface ShowRun {
+  readonly kind: "showRun";
+  readonly id: number;
+}
+
+/** These parts are sent whole when they have changed. */
+type SmallParts = Omit<
+  MomentPicture,
+  "timing" | "nodes" | "flights" | "strands" | "events" | "findings"
+>;
+
+const defaultColumns = 40;
+
+/**
+ * What one panel shows of an exploration: the moment, the selection, and what the panel has been
+ * told. This class uses neither VS Code nor the page itself.
+ */
+export class PanelSession {
+  /** The moments of this run that the user has marked. */
+  readonly bookmarks: Bookmarks;
+  /** The id of this run. No other run has the same id, even in another window. */
+  readonly #run = crypto.randomUUID();
+  readonly #options: SessionOptions;
+  readonly #words: Words;
+  readonly #playhead: Playhead;
+  readonly #flights: FlightFeed;
+  readonly #tape: TapeFeed;
+  readonly #events: EventList;
+  readonly #runs: RunList;
+  readonly #aids: Aids;
+  readonly #told = new Remembered<SmallParts>();
+  #window: LedgerWindow = { first: null, columns: defaultColumns };
+  #selection: Selection | null = null;
+  /** The node that the page shows while nothing is selected. */
+  #inspected: Selection | null = null;
+  /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
+  #moment: Moment | undefined;
+  #jumps = 0;
+  #findingCount = 0;
+
+  constructor(options: SessionOptions) {
+    const { exploration, members, say = inEnglish } = options;
+    this.#options = options;
+    this.#words = { say, nameOf: namesOf(members, exploration) };
+    this.#playhead = new Playhead(options);
+    this.#flights = new FlightFeed(exploration, this.#words);
+    this.#tape = new TapeFeed(exploration, this.#words);
+    this.#events = new EventList(exploration, this.#words);
+    this.#runs = new RunList(exploration, this.#words);
+    this.bookmarks = new Bookmarks(options.bookmarks);
+    this.#aids = new Aids({
+      exploration,
+      bookmarks: this.bookmarks,
+      playhead: this.#playhead,
+      words: this.#words,
+    });
+  }
+
+  get isPast(): boolean {
+    return this.#playhead.isPast;
+  }
+
+  /** True while the past is played. `tick` must then be called. */
+  get isPlaying(): boolean {
+    return this.#playhead.isPlaying;
+  }
+
+  /** True while time goes on by itself, so there is news even if nothing happens. */
+  get runs(): boolean {
+    return this.#playhead.runs;
+  }
+
+  /** The moment that is shown. */
+  get seq(): number {
+    return this.#playhead.seq;
+  }
+
+  /** True if the user can travel to a moment. The beginning of a long run is dropped. */
+  isKept(seq: number): boolean {
+    const { start, count } = this.#options.exploration;
+    return seq >= start.seq && seq <= count;
+  }
+
+  timeAt(seq: number): Millis {
+    return this.#options.exploration.timeAt(seq);
+  }
+
+  get selection(): Selection | null {
+    return this.#selection;
+  }
+
+  /** The values of Figure 2 for a node at the moment shown, as text; undefined if the node is unknown. */
+  textOf(node: NodeId): string | undefined {
+    const moment = this.#options.exploration.moment(this.seq);
+    if (this.#members(moment).every(({ id }) => id !== node)) return undefined;
+    return nodeText(nodePicture(node, moment, this.#words), this.#words);
+  }
+
+  /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
+  commandAt(index: LogIndex): string | undefined {
+    const moment = this.#options.exploration.moment(this.seq);
+    const entry = entriesThatCount(moment)(index);
+    if (entry?.kind !== "command") return entry && entryText(entry, this.#words);
+    return commandText(entry.command, Infinity);
+  }
+
+  /** Handles a request from the panel. Answers what the extension must still do, or a refusal. */
+  request(raw: unknown): PanelUpdate | Run | ShowRun | undefined {
+    const request = decodePanelRequest(raw);
+    if (request === undefined) return { kind: "refused", text: outdatedText(this.#words) };
+    switch (request.kind) {
+      case "ready":
+        this.reset();
+        return undefined;
+      case "seek":
+        this.seek(request.seq);
+        return undefined;
+      case "seekTime":
+        this.#playhead.seekTime(request.time);
+        return undefined;
+      case "showRun":
+        return request;
+      case "run": {
+        const { kind, command, ...target } = request;
+        return { kind, command, target };
+      }
+      case "look":
+        this.#window = { first: request.first, columns: request.columns };
+        return undefined;
+      case "select":
+        this.#selection = request.selection;
+        return undefined;
+      case "inspect":
+        this.#inspected = { kind: "node", node: request.node };
+        return undefined;
+      case "removeBookmark":
+        this.bookmarks.remove(request.seq);
+        return undefined;
+      case "toRule": {
+        const seq = this.#options.exploration.nextFollowing(request.rule, this.seq);
+        if (seq !== undefined) this.seek(seq);
+        return undefined;
+      }
+      // These do not depend on the run, so the panel handles them and not its session.
+      case "answered":
+      case "attention":
+      case "focus":
+        return undefined;
+      default:
+        return unreachable(request);
+    }
+  }
+
+  /** The panel has lost everything, so the next update is the whole picture. */
+  reset(): void {
+    this.#moment = undefined;
+  }
+
+  /** Travels to the moment after `seq` events. The last moment is live. */
+  seek(seq: number): void {
+    this.#playhead.seek(seq);
+  }
+
+  goLive(): void {
+    this.#playhead.goLive();
+  }
+
+  /** Travels to the next or the previous event, of whatever kind. */
+  step(direction: 1 | -1): void {
+    this.seek(this.seq + direction);
+  }
+
+  /** Travels to the next or the previous moment that is marked on the tape. */
+  jump(direction: 1 | -1): void {
+    const { exploration } = this.#options;
+    const end = direction === 1 ? exploration.count : exploration.start.seq;
+    this.seek(exploration.nextInteresting(this.seq, direction) ?? end);
+  }
+
+  /** Starts or stops playing the past. Answers false if the panel is live and has no past to play. */
+  playOrPause(): boolean {
+    return this.#playhead.playOrPause();
+  }
+
+  /** How fast a past is played, compared to real time. */
+  get speed(): number {
+    return this.#playhead.speed;
+  }
+
+  setSpeed(speed: number): void {
+    this.#playhead.setSpeed(speed);
+  }
+
+  /** Plays from the shown moment to the moment `until`, then stops. */
+  playTo(until: number, speed: number): void {
+    this.#playhead.playTo(until, speed);
+  }
+
+  /** Moves a played past on by this much real time. */
+  tick(realMillis: number): void {
+    this.#playhead.tick(realMillis);
+  }
+
+  /** The first update for a new panel, at this moment or at another time. This session does not change. */
+  opened(time?: Millis): Extract<PanelUpdate, { readonly kind: "opened" }> {
+    const other = new PanelSession(this.#options);
+    other.#window = this.#window;
+    if (time !== undefined) other.#playhead.seekTime(time);
+    else if (this.isPast) other.seek(this.seq);
+    const update = other.nextUpdate();
+    invariant(update?.kind === "opened", "whoever was told nothing is told everything");
+    return update;
+  }
+
+  /** The next update for the panel; undefined if nothing has changed. */
+  nextUpdate(): PanelUpdate | undefined {
+    const { exploration, strings = {} } = this.#options;
+    this.#playhead.keepWithin();
+    const moment = exploration.moment(this.seq);
+    const before = this.#moment;
+    const hasJumped = this.#jumps !== this.#playhead.jumps;
+    this.#jumps = this.#playhead.jumps;
+    this.#moment = moment;
+    // The timing becomes known with the first event. A `changed` update cannot carry it, so the
+    // panel gets the whole picture again.
+    if (before === undefined || before.timing !== moment.timing) {
+      const picture = { ...this.#momentPicture(moment), tape: this.#tape.whole() };
+      return { kind: "opened", run: this.#run, picture, strings };
+    }
+    if (hasJumped) {
+      const tape = this.#tape.change();
+      const picture = this.#momentPicture(moment);
+      return { kind: "moved", picture, ...(tape === undefined ? {} : { tape }) };
+    }
+    const change = this.#change(before, moment);
+    return Object.keys(change).length === 0 ? undefined : { kind: "changed", change };
+  }
+
+  /** The members of the cluster at a moment. */
+  #members({ seq }: Moment): readonly Member[] {
+    return this.#options.exploration.membersAt(seq, this.#options.members);
+  }
+
+  #momentPicture(moment: Moment): MomentPicture {
+    const { exploration } = this.#options;
+    const { isPast, time } = this.#playhead;
+    this.#findingCount = exploration.findings.length;
+    return {
+      ...this.#told.tell(this.#smallParts(moment)),
+      timing: moment.timing ?? paperTiming,
+      nodes: this.#members(moment).map(({ id }) => nodePicture(id, moment, this.#words)),
+      flights: this.#flights.whole(moment, time),
+      // In the past, the lanes also show messages that were sent later.
+      strands: this.#flights.around(time, isPast ? exploration.count : moment.seq),
+      events: this.#events.whole(moment.seq, isPast),
+      findings: findingLines(exploration.findings, this.#words),
+    };
+  }
+
+  #change(before: Moment, moment: Moment): PictureChange {
+    const { exploration } = this.#options;
+    const { isPast, time } = this.#playhead;
+    const known = this.#members(before);
+    const nodes = this.#members(moment)
+      .filter((member) => !known.includes(member) || isDifferent(member.id, before, moment))
+      .map(({ id }) => nodePicture(id, moment, this.#words));
+    const events = this.#events.change(moment.seq, isPast);
+    const tape = this.#tape.change();
+    const hasFindings = this.#findingCount !== exploration.findings.length;
+    this.#findingCount = exploration.findings.length;
+    return {
+      ...this.#told.news(this.#smallParts(moment)),
+      ...this.#flights.change(moment, time),
+      ...(nodes.length === 0 ? {} : { nodes }),
+      ...(tape === undefined ? {} : { tape }),
+      ...(events.length === 0 ? {} : { events }),
+      ...(hasFindings ? { findings: findingLines(exploration.findings, this.#words) } : {}),
+    };
+  }
+
+  #smallParts(moment: Moment): SmallParts {
+    const { source, tour, runs } = this.#options;
+    const members = this.#members(moment);
+    return {
+      ...this.#aids.at(moment, this.#selection),
+      source: source(),
+      members: members.map(memberPicture),
+      clock: this.#playhead.clock(moment),
+      cutLinks: cutLinksAmong(members, moment.view),
+      disturbances: moment.view.disturbances,
+      ledger: ledgerPicture(moment, members, this.#window, this.#words),
+      event: this.#event(),
+      reason: this.#reason(),
+      detail: this.#detail(moment),
+      tour: tour?.() ?? null,
+      runs: this.#runs.pictures(runs?.() ?? []),
+    };
+  }
+
+  /** Only for a past that stands still. The list lacks routine events, so the panel gets this one apart. */
+  #event(): Picture["event"] {
+    return this.isPast && !this.isPlaying ? this.#events.at(this.seq) : null;
+  }
+
+  /** Only for a past that stands still, because nobody can read sentences that pass by. */
+  #reason(): Picture["reason"] {
+    if (!this.isPast || this.isPlaying) return null;
+    const seq = this.#events.newest(this.seq);
+    if (seq === undefined) return null;
+    const { exploration } = this.#options;
+    const details = exploration.findings
+      .filter(({ at }) => at.seq + 1 === seq)
+      .flatMap(({ details: text = "" }) =>
+        text === "" ? [] : [{ text: inNames(text, this.#words), section: "" }],
+      );
+    const why = [...details, ...stepTexts(exploration.explain(seq), this.#words)];
+    return why.length === 0 ? null : { seq, why };
+  }
+
+  #detail(moment: Moment): Picture["detail"] {
+    const { exploration } = this.#options;
+    const members = this.#members(moment);
+    const shown = this.#selection ?? this.#inspected;
+    return detailOf(shown, moment, { exploration, members, words: this.#words });
+  }
+}

@@ -1,0 +1,103 @@
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import * as v from "valibot";
+
+// Tests the files for translators: package.nls.json for package.json, and l10n/bundle.l10n.json for
+// the source. UPDATE=1 writes the second one again.
+
+const root = join(import.meta.dirname, "../../../..");
+const bundleFile = join(root, "l10n/bundle.l10n.json");
+const texts = v.record(v.string(), v.string());
+
+/**
+ * A call whose first parameter is a single string literal. Tools for translators read nothing else.
+ */
+const literal = String.raw`\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')\s*(,(?!\s*\))|)`;
+
+interface Speaker {
+  readonly folder: string;
+  /**
+   * The function that translates texts in this folder. Code that does not know VS Code gets one as
+   * a parameter.
+   */
+  readonly call: string;
+}
+
+const speakers: readonly Speaker[] = [
+  { folder: "src/hosts/vscode", call: String.raw`\bl10n\.t` },
+  { folder: "src/views/presenter", call: String.raw`\b(?:words\.)?say` },
+  { folder: "src/teaching/report", call: String.raw`\b(?:words\.)?say` },
+  { folder: "src/views/panel", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/views/pictures", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/teaching/tour", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/views/marks", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/views/node-output", call: String.raw`(?<!function |\.)\bsay` },
+];
+
+const files = speakers.flatMap(({ folder, call }) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".ts"))
+    .map((name) => join(folder, name))
+    .map((name) => ({ name, call, source: readFileSync(join(root, name), "utf8") })),
+);
+
+const messages = files.flatMap(({ name, call, source }) =>
+  [...source.matchAll(new RegExp(call + literal, "g"))].map(([, text = "", end]) => {
+    return { name, text: unquoted(text), hasValues: end === "," };
+  }),
+);
+
+test("every text is one literal", () => {
+  for (const { folder } of speakers) {
+    const { length } = messages.filter(({ name }) => name.startsWith(folder));
+    assert(length > 9, `only ${length} texts in ${folder}`);
+  }
+  for (const { name, call, source } of files) {
+    // Does not count the place where `l10n.t` itself is passed to the tour as a function.
+    const calls = source.match(new RegExp(`${call}\\((?!text, \\.\\.\\.values)`, "g"))?.length ?? 0;
+    assert.equal(messages.filter((message) => message.name === name).length, calls, name);
+  }
+});
+
+test("a text has values if and only if it has places for them, counted from 0", () => {
+  for (const { name, text, hasValues } of messages) {
+    const places = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
+    assert.equal(places.size > 0, hasValues, `${name}: ${text}`);
+    assert.equal(Math.max(-1, ...places), places.size - 1, `${name}: ${text}`);
+  }
+});
+
+test("no text is shown that is not translated", () => {
+  const shown =
+    /\b(?:show\w+Message|prompt:|placeholder:|title:|label:|refuse|notify)\(?\s*["'`](?=[A-Z])/;
+  for (const { name, source } of files) {
+    if (name.startsWith("src/hosts/vscode")) assert.doesNotMatch(source, shown, name);
+  }
+});
+
+test("l10n/bundle.l10n.json holds the texts of the source and no others", () => {
+  const expected = Object.fromEntries(
+    [...new Set(messages.map(({ text }) => text))].toSorted().map((text) => [text, text]),
+  );
+  if (process.env["UPDATE"] === "1") {
+    writeFileSync(bundleFile, `${JSON.stringify(expected, undefined, 2)}\n`);
+  }
+  const bundle = v.parse(texts, JSON.parse(readFileSync(bundleFile, "utf8")));
+  assert.deepEqual(bundle, expected);
+});
+
+test("package.nls.json holds the texts of package.json and no others", () => {
+  const manifest = readFileSync(join(root, "package.json"), "utf8");
+  const used = [...manifest.matchAll(/"%([\w.]+)%"/g)].map(([, key = ""]) => key);
+  const nls = v.parse(texts, JSON.parse(readFileSync(join(root, "package.nls.json"), "utf8")));
+  assert.deepEqual([...new Set(used)].toSorted(), Object.keys(nls).toSorted());
+});
+
+/** The text of a string literal, read like JSON. */
+function unquoted(quoted: string): string {
+  const inner = quoted.slice(1, -1);
+  const text = quoted.startsWith("'") ? inner.replaceAll('"', '\\"') : inner;
+  return v.parse(v.string(), JSON.parse(`"${text}"`));
+}

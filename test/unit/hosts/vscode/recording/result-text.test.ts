@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TestRecorded } from "../../../../../src/hosts/vscode/ui/api.ts";
+import { vscodeCalls } from "../vscode-calls.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { tellResult } = await import("../../../../../src/hosts/vscode/recording/result-text.ts");
+
+const passed = { name: "TestRejoin3B", outcome: "passed", millis: 900 } as const;
+const finding = {
+  check: "one-vote-per-term",
+  text: "node 2 votes for 1 and for 0 in term 1",
+  section: "§5.2",
+  isHint: false,
+  method: "RequestVote",
+};
+
+/** The notifications about a result, with their buttons. */
+function said(result: Partial<TestRecorded>, isRepeated = false, isShown = true) {
+  const calls = vscodeCalls(vscode);
+  const recorded = { tests: [passed], exitCode: 0, run: 1, messages: 9, missing: [], findings: [] };
+  tellResult({ name: "TestRejoin3B", recorded: { ...recorded, ...result }, isRepeated, isShown });
+  return calls.shown.map(({ text, choices }) => [text, ...choices].join(" | "));
+}
+
+test("the user is told about a broken rule even if the test has passed", () => {
+  assert.deepEqual(said({ findings: [finding] }), [
+    `TestRejoin3B passed, but breaks a rule of Raft: ${finding.text} | Show Problems | Explain`,
+  ]);
+  assert.match(said({ findings: [finding], exitCode: 1 }).join(), /failed, and breaks a rule/);
+});
+
+test("a hint alone does not say that a solution is wrong", () => {
+  const hints = said({ findings: [{ ...finding, isHint: true }] });
+  assert(!hints.join().includes("breaks"), hints.join());
+  const failed = said({ findings: [{ ...finding, isHint: true }], exitCode: 1 });
+  assert.deepEqual(failed, [`TestRejoin3B failed. A hint: ${finding.text} | Explain`]);
+});
+
+test("Explain is not offered if the program was not built, or if the panel shows another run", () => {
+  assert.deepEqual(said({ tests: [], exitCode: 1 }), [
+    "Go could not build or start TestRejoin3B. | Show Test Output",
+  ]);
+  assert(!said({ exitCode: 1 }, false, false).join().includes("Explain"));
+});
+
+test("after repeated runs, the user is told which run failed, or how many runs passed", () => {
+  assert.match(said({ exitCode: 1, run: 37 }, true).join(), /failed in run 37\./);
+  assert.match(said({ run: 500 }, true).join(), /did not fail in 500 runs\./);
+});

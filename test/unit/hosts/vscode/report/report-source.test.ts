@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { vscodeCalls } from "../vscode-calls.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/report-source.ts");
+
+const lastRun = { settled: () => Promise.resolve(), keepForgotten: () => Promise.resolve() };
+const panelFrom = (seq: number) => ({
+  explored: { source: () => null, exploration: { start: { seq } } },
+});
+
+test("who wants a report before anything has run is offered to start a cluster", async () => {
+  const calls = vscodeCalls(vscode);
+  const given: string[] = [];
+  Object.assign(vscode.commands, { executeCommand: (command: string) => void given.push(command) });
+  calls.press(0);
+  // The stand-ins have only what the question needs.
+  const extension = { globalState: { get: () => undefined }, globalStorageUri: {} };
+  const parts = { extension, lastRun, panel: { explored: undefined } };
+  assert.equal(await Reflect.apply(chooseSubject, undefined, [parts]), undefined);
+  assert.deepEqual(
+    calls.shown.map(({ choices }) => choices),
+    [["Start Raft Cluster", "A saved run…", "A folder with files of nodes…"]],
+  );
+  assert.deepEqual(given, ["raftLab.startCluster"]);
+});
+
+test("who has started the cluster again can still report on the run before", async () => {
+  const calls = vscodeCalls(vscode);
+  const joinPath = (_base: unknown, ...names: readonly string[]) => ({ fsPath: names.join("/") });
+  Object.assign(vscode.Uri, { joinPath });
+  Object.assign(vscode.workspace.fs, { stat: () => Promise.resolve({}) });
+  calls.press(1);
+  const parts = {
+    extension: { globalStorageUri: {} },
+    lastRun,
+    panel: panelFrom(0),
+  };
+  const subject = await Reflect.apply(chooseSubject, undefined, [parts]);
+  assert.equal(calls.shown[0]?.choices[1], "The run before");
+  assert.deepEqual(subject, { kind: "file", uri: { fsPath: "previous.rafttrace" } });
+});
+
+test("a report can be about work that the panel has forgotten", async (context) => {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-storage-"));
+  context.after(() => rm(folder, { recursive: true }));
+  const copy = join(folder, `until-${new Date(2026, 11, 1, 11, 45).getTime()}.rafttrace`);
+  const calls = vscodeCalls(vscode);
+  Object.assign(vscode.Uri, {
+    joinPath: () => ({ fsPath: folder }),
+    file: (fsPath: string) => ({ fsPath }),
+  });
+  calls.press(1);
+  const parts = {
+    extension: { globalStorageUri: {} },
+    lastRun: { keepForgotten: () => writeFile(copy, "") },
+    panel: panelFrom(512),
+  };
+  const subject = await Reflect.apply(chooseSubject, undefined, [parts]);
+  assert.match(calls.shown[0]?.choices[1] ?? "", /^Work until .*11.45/);
+  assert(calls.texts.includes("Only its newest part: the panel has forgotten the beginning"));
+  assert.deepEqual(subject, { kind: "file", uri: { fsPath: copy } });
+});

@@ -1,0 +1,61 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { decodePanelUpdate } from "../../../../../src/views/panel/decode-update.ts";
+import { openRun } from "../../../../../src/sources/saved/index.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const { exploredOf } = await import("../../../../../src/hosts/vscode/saved/open-run.ts");
+const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
+
+const fixtures = join(import.meta.dirname, "../../../../fixtures");
+
+/** The panel just after a run was opened. */
+async function shown(file: string, name: string) {
+  const run = await openRun(join(fixtures, file));
+  assert(run.kind === "run");
+  const explored = exploredOf(run, name);
+  const session = new PanelSession(explored);
+  const update = session.nextUpdate();
+  assert(update?.kind === "opened");
+  assert.deepEqual(decodePanelUpdate(update), update);
+  return { explored, session, picture: update.picture };
+}
+
+test("the panel names a saved run, what it is of, and what its scenario found", async () => {
+  const { explored, session, picture } = await shown("runs/version-2.rafttrace", "my run");
+  assert.deepEqual(picture.source, {
+    kind: "run",
+    name: "my run",
+    of: { kind: "scenario", title: "Messages come twice" },
+    date: 1_797_705_401_466,
+    without: [],
+    problem: null,
+  });
+  // The other nodes had left before the first saved moment.
+  assert.deepEqual(
+    picture.members.map(({ name }) => name),
+    ["node1", "node5"],
+  );
+  assert.equal(picture.findings[0]?.check, "scenario");
+  assert.equal(picture.clock.position, "live");
+  // The run is at its end, so playing starts from the beginning, slowly enough to follow.
+  assert(session.playOrPause());
+  assert.equal(session.seq, explored.exploration.start.seq);
+  assert(session.speed < 1);
+});
+
+test("a trace of the first version has no names, and is shown all the same", async () => {
+  const file = "released/e9fd98e/traces/live.rafttrace";
+  const { picture, session } = await shown(file, "live.rafttrace");
+  const { source } = picture;
+  assert(source.kind === "run");
+  assert.deepEqual([source.of, source.date], [null, null]);
+  assert.deepEqual(
+    picture.members.map(({ name }) => name),
+    ["node1", "node2", "node3"],
+  );
+  session.jump(-1);
+  assert(session.isPast);
+});

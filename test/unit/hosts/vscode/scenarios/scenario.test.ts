@@ -1,0 +1,232 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { Exploration } from "../../../../../src/run/history/index.ts";
+import { openScenario } from "../../../../../src/hosts/vscode/scenarios/node/open-scenario.ts";
+import { runScenario, parseScenario } from "../../../../../src/sources/scenario/index.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+import { longTest } from "../../../../support/long-test.ts";
+
+standInForVscode();
+const { exploredOf, play } =
+  await import("../../../../../src/hosts/vscode/scenarios/show-scenario.ts");
+const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
+
+const root = join(import.meta.dirname, "../../../../..");
+const module = join(root, "src/hosts/vscode/scenarios/node/scenario-worker.ts");
+const { signal } = new AbortController();
+const lesson = readFileSync(join(root, "scenarios/without-majority-commits.raft"), "utf8");
+
+/** A scenario of three nodes with these steps. The first step is on line 4. */
+const scenario = (steps: string) => `title  A test\nshows  It works.\nnodes  3\n${steps}\n`;
+
+async function opened(text: string, keep?: number) {
+  const run = await openScenario({ module, text, signal, ...(keep === undefined ? {} : { keep }) });
+  assert(run.kind === "run", JSON.stringify(run));
+  return run;
+}
+
+/** The panel just after a scenario was run. */
+async function played(text: string, keep?: number) {
+  const run = await opened(text, keep);
+  const session = new PanelSession(exploredOf(run, text));
+  play(run, session);
+  /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
+  const arrive = (): number => {
+    let millis = 0;
+    for (; session.isPlaying && millis < 600_000; millis += 33) session.tick(33);
+    return millis;
+  };
+  const told = () => {
+    session.reset();
+    const update = session.nextUpdate();
+    assert(update?.kind === "opened");
+    return update.picture;
+  };
+  return { run, session, arrive, told };
+}
+
+test("the thread hands over the trace of the scenario, event for event, and how it went", async () => {
+  const { exploration, outcome } = await opened(lesson);
+  const parsed = parseScenario(lesson);
+  assert(parsed.kind === "scenario");
+  const events: TraceEvent[] = [];
+  assert.deepEqual(
+    runScenario(parsed.scenario, (event) => events.push(event)),
+    outcome,
+  );
+  assert.deepEqual(exploration.events(0, exploration.count), events);
+});
+
+test("a text that is no scenario is told by its problems, and nothing is run", async () => {
+  const text = scenario("run 1 s\ncrash n4");
+  const said = await openScenario({ module, text, signal });
+  assert(said.kind === "problems");
+  assert.deepEqual(
+    said.problems.map(({ line, column }) => [line, column]),
+    [[5, 7]],
+  );
+});
+
+test("a run that is cancelled ends, however long it would have taken", async () => {
+  const cancelling = new AbortController();
+  const text = scenario("repeat 1000\nrun 500 ms\nagree 20 commands on all within 1 s\nend");
+  const running = openScenario({ module, text, signal: cancelling.signal });
+  setTimeout(() => cancelling.abort(), 300);
+  await assert.rejects(running, { name: "AbortError" });
+});
+
+longTest(
+  "of a long run the beginning is shown, or the part in which something first went wrong",
+  async () => {
+    const long = "repeat 80\nrun 500 ms\nend";
+    const sound = await played(scenario(long), 1024);
+    const { exploration, outcome } = sound.run;
+    assert(outcome.events > 2048);
+    assert.deepEqual([exploration.start.seq, exploration.count], [0, 1024]);
+    const { source } = sound.told();
+    assert.equal(source.kind === "scenario" && source.total, outcome.events);
+
+    const broken = await played(scenario(`${long}\nexpect no leader\n${long}`), 1024);
+    const [failure] = broken.run.outcome.failures;
+    assert(failure !== undefined && failure.events > 1024);
+    assert(broken.run.exploration.start.seq > 0);
+    assert(broken.run.exploration.start.seq < failure.events);
+    assert.equal(broken.run.exploration.count, failure.events + 512);
+    assert.deepEqual(
+      broken.told().findings.map(({ seq }) => seq),
+      [failure.events],
+    );
+  },
+);
+
+longTest(
+  "of a run that goes wrong late, the panel has the newest events as they were, and the members",
+  async () => {
+    const text = scenario(
+      "expect leader within 5 s\nadd voter\nrepeat 80\nrun 500 ms\nend\nexpect no leader\nrun 5 s",
+    );
+    const { exploration, members, outcome } = await opened(text, 1024);
+    const [failure] = outcome.failures;
+    assert(failure !== undefined && failure.events > 2048);
+    const parsed = parseScenario(text);
+    assert(parsed.kind === "scenario");
+    const whole = new Exploration();
+    runScenario(parsed.scenario, (event) => whole.take(event));
+    const { start, count } = exploration;
+    assert(start.seq > 1024 && count > failure.events);
+    assert.deepEqual(exploration.events(start.seq, count), whole.events(start.seq, count));
+    for (const seq of [start.seq, count]) {
+      assert.deepEqual(exploration.moment(seq), whole.moment(seq));
+    }
+    assert.deepEqual(
+      members.map(({ id }) => id),
+      ["n1", "n2", "n3", "n4"],
+    );
+  },
+);
+
+longTest("what is missed only at the end of a long run is shown with its end", async () => {
+  const long = "breaks  election-safety\nrepeat 80\nrun 500 ms\nend";
+  const { exploration, outcome } = await opened(scenario(long), 1024);
+  assert.equal(outcome.failures[0]?.events, outcome.events);
+  assert.equal(exploration.count, outcome.events);
+  assert(exploration.start.seq > 0);
+});
+
+test("a lesson is played from where all nodes are up, slowly, to each thing that breaks", async () => {
+  const { run, session, arrive, told } = await played(lesson);
+  assert.equal(session.seq, 3);
+  assert(told().nodes.every(({ life }) => life === "running"));
+  assert.deepEqual(told().clock.runs, true);
+  const breaks = run.outcome.expected.map(({ at }) => at.seq + 1);
+  assert(breaks.length > 2);
+  for (const [turn, seq] of breaks.entries()) {
+    if (turn > 0) session.playOrPause();
+    const millis = arrive();
+    assert.equal(session.seq, seq);
+    assert(millis > 0 && millis < 10_000, `${millis} ms to event ${seq}`);
+  }
+  session.playOrPause();
+  arrive();
+  assert.equal(session.seq, run.exploration.count);
+});
+
+test("a scenario that is at its end begins anew, whether it was played to there or not", async () => {
+  const { run, session, arrive } = await played(scenario("run 500 ms"));
+  arrive();
+  assert.equal(session.seq, run.exploration.count);
+  for (const toEnd of [() => {}, () => session.goLive()]) {
+    toEnd();
+    assert(session.playOrPause());
+    assert.equal(session.seq, 0);
+    assert(arrive() > 1000);
+    assert.equal(session.seq, run.exploration.count);
+  }
+});
+
+test("a scenario is played as fast as one says, also if it is under way or was paused", async () => {
+  const { run, session, arrive, told } = await played(scenario("run 500 ms"));
+  const takes = (speed: number) => {
+    assert.equal(told().clock.speed, speed);
+    const late = arrive() - run.exploration.end / speed;
+    assert(late >= 0 && late <= 33, `${late} ms too late at ${speed}`);
+  };
+  takes(0.05);
+  session.playOrPause();
+  session.setSpeed(0.5);
+  takes(0.5);
+  session.playOrPause();
+  session.playOrPause();
+  session.setSpeed(1);
+  assert.equal(told().clock.speed, 1);
+  session.playOrPause();
+  takes(1);
+});
+
+test("the panel is told what a lesson is called, what it shows and which rule is left out", async () => {
+  const { told } = await played(lesson);
+  const { source, members, findings, tape } = told();
+  assert.deepEqual(source, {
+    kind: "scenario",
+    title: "A client is told that its entry is stored, and only the leader has it",
+    shows:
+      "Without the rule that a majority must hold an entry (§5.3), a crash of one node loses it.",
+    without: [
+      { text: "An entry is committed once a majority of the nodes holds it.", section: "§5.3" },
+    ],
+    total: null,
+  });
+  assert.deepEqual(
+    members.map(({ id, name }) => `${id} ${name}`),
+    ["n1 node1", "n2 node2", "n3 node3"],
+  );
+  assert(findings.some(({ check }) => check === "leader-completeness"));
+  const marks = tape.marks.filter(({ kind }) => kind === "violation");
+  assert.equal(marks.length, findings.length);
+});
+
+test("a line that fails is found where it failed, with what it says and what was so instead", async () => {
+  const { session, arrive, told } = await played(
+    scenario("expect leader within 5 s\nexpect no leader\nexpect role follower on all\nrun 1 s"),
+  );
+  arrive();
+  const { findings, clock, reason } = told();
+  assert.deepEqual(
+    findings.map(({ check, seq }) => [check, seq]),
+    [
+      ["scenario", session.seq],
+      ["scenario", session.seq],
+    ],
+  );
+  assert(clock.seq < clock.count);
+  assert.equal(findings[0]?.text, "Line 5: “expect no leader”.");
+  assert.match(findings[0]?.details ?? "", /^after \d+ ms this is not so: node\d leads$/);
+  assert.equal(reason?.seq, clock.seq);
+  assert.deepEqual(
+    reason.why.slice(0, 2).map(({ text }) => text),
+    findings.map(({ details }) => details),
+  );
+});

@@ -1,0 +1,217 @@
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
+import type { Explored } from "../../../../../src/hosts/vscode/window/panel.ts";
+import type { RunningCluster } from "../../../../../src/hosts/vscode/window/running-cluster.ts";
+import { PanelSession, type OpenRun } from "../../../../../src/views/presenter/index.ts";
+import { leaderIn } from "../../../../../src/trace/index.ts";
+import { observedRun } from "../../../../support/observed-run.ts";
+import { until } from "../../../../support/until.ts";
+import { explorationOf } from "../../../run/history/runs.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+// From any moment of a run the user can let it go on in another way, and can come back.
+
+standInForVscode();
+const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
+const { startSimulation } =
+  await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
+const { goOnFromHere } = await import("../../../../../src/hosts/vscode/simulation/go-on.ts");
+const { hostSimulation } =
+  await import("../../../../../src/hosts/vscode/simulation/host-simulation.ts");
+const { closeSimulation } = await import("../../../../../src/hosts/vscode/window/show-run.ts");
+const { showOtherRun } = await import("../../../../../src/hosts/vscode/timeline/show-other-run.ts");
+const bundle: ClusterBundle =
+  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
+
+/** Made when it is needed, because all test files are loaded before the first test begins. */
+const soon = () => AbortSignal.timeout(20_000);
+
+/** A lab with a panel. The panel shows the lab's run, or another run that it was asked to show. */
+function newLab(context: TestContext) {
+  const lab = new Lab();
+  context.after(() => lab.close());
+  let guest: Explored | undefined;
+  const sessions = new Map<Explored, PanelSession>();
+  const panel = {
+    get explored() {
+      return guest ?? lab.explored;
+    },
+    get session() {
+      const { explored } = panel;
+      if (explored === undefined) return undefined;
+      const session =
+        sessions.get(explored) ?? new PanelSession({ ...explored, runs: () => lab.runs.all });
+      sessions.set(explored, session);
+      return session;
+    },
+    explore: (other: Explored | undefined) => void (guest = other),
+    show: () => {},
+  };
+  return { lab, panel, parts: { lab, panel } };
+}
+
+function inFront({ lab }: Pick<ReturnType<typeof newLab>, "lab">): RunningCluster {
+  const { running } = lab;
+  assert(running !== undefined);
+  return running;
+}
+
+const hasLeader = (running: RunningCluster) =>
+  running.watch.until((view) => leaderIn(view) !== undefined, soon());
+
+function happened({ exploration }: RunningCluster, count: number): Promise<boolean> {
+  return until(`event ${count}`, () => (exploration.count >= count ? true : undefined));
+}
+
+/** The place at which the run that is shown begins to differ from the run called `name`. */
+function difference(panel: ReturnType<typeof newLab>["panel"], name: string) {
+  panel.session?.reset();
+  const update = panel.session?.nextUpdate();
+  assert(update?.kind === "opened");
+  return update.picture.runs.find((run) => run.name === name)?.difference;
+}
+
+test("a branch of a simulation goes on as the simulation did, until the user acts in it", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, bundle, parts);
+  const origin = inFront({ lab });
+  await happened(origin, 500);
+  await origin.perform({ kind: "pause" }, soon());
+  const { count } = origin.exploration;
+
+  const branched = await goOnFromHere({ event: 40 }, bundle, parts);
+  assert.deepEqual(branched, { name: "Branch 1", event: 40, members: origin.cluster.members });
+  const branch = inFront({ lab });
+  assert(branch !== origin);
+  assert.equal(branch.watch.view.paused, true, "it stands still until the user goes on");
+  assert.equal(difference(panel, "Simulation 7"), null);
+
+  await branch.perform({ kind: "resume" }, soon());
+  await happened(branch, count + 10);
+  assert.equal(difference(panel, "Simulation 7"), null);
+
+  await showOtherRun("Simulation 7", parts);
+  await goOnFromHere({ event: 40 }, bundle, parts);
+  const other = inFront({ lab });
+  assert.deepEqual(await other.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
+  assert.match(difference(panel, "Simulation 7")?.here ?? "", /^node2 .*crash/);
+  assert.equal(origin.exploration.count, count, "the run that it came from stands still");
+  assert.equal(origin.watch.view.nodes.get("n2")?.life.kind, "running");
+  assert.deepEqual(branch.watch.findings, []);
+
+  await showOtherRun("Branch 1", parts);
+  assert.equal(inFront({ lab }), branch);
+  closeSimulation(parts);
+  assert.equal(inFront({ lab }), origin, "who closes a branch is back where it came from");
+  assert.deepEqual(
+    lab.runs.all.map(({ name }) => name),
+    ["Simulation 7", "Branch 2"],
+  );
+});
+
+test("a branch of a live cluster has its logs, terms and members, and leaves it alone", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+  context.after(() => rm(folder, { recursive: true, force: true }));
+  const own = await lab.start({
+    bundle,
+    signal: soon(),
+    open: async (listener, signal) => {
+      const fileFailed = (_node: string, _file: string, error: unknown) =>
+        assert.fail(String(error));
+      const options = { folder, size: 3, startAnew: false, preset: "paper", fileFailed } as const;
+      const cluster = await bundle.openCluster({ ...options, listener, signal });
+      return { cluster, files: cluster };
+    },
+  });
+  await hasLeader(own);
+  const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
+  assert(stored.kind === "answered" && stored.answer.kind === "committed");
+  const { term } = stored.answer;
+  const event = own.exploration.count;
+
+  await goOnFromHere({ event, seed: 3 }, bundle, parts);
+  const branch = inFront({ lab });
+  assert(branch !== own && branch.files === null);
+  await branch.perform({ kind: "resume" }, soon());
+  const read = await branch.perform({ kind: "read", node: null, name: "x" }, soon());
+  assert(read.kind === "answered" && read.answer.kind === "read", JSON.stringify(read));
+  assert.equal(read.answer.value, "1", "what was stored is there");
+  const leader = leaderIn(branch.watch.view);
+  assert(leader !== undefined && leader.currentTerm >= term);
+  await branch.perform({ kind: "crash", node: leader.id }, soon());
+  await branch.watch.until(
+    (view) => (leaderIn(view)?.currentTerm ?? 0) > leader.currentTerm,
+    soon(),
+  );
+  assert.deepEqual(branch.watch.findings, []);
+  assert.equal(own.watch.view.nodes.get(leader.id)?.life.kind, "running");
+  assert(difference(panel, "Your Cluster"), "no two networks are the same");
+});
+
+test("a branch that is cancelled while its run is read does not begin", async (context) => {
+  const { lab, parts } = newLab(context);
+  await startSimulation({ size: 1, seed: 7 }, bundle, parts);
+  const { recipe } = inFront({ lab }).cluster;
+  assert(recipe !== undefined);
+  const signal = AbortSignal.abort();
+  await assert.rejects(hostSimulation({ recipe, bundle, first: [], signal }, lab), {
+    name: "AbortError",
+  });
+});
+
+test("a run goes on from its own events only, and where there is none that is said", async (context) => {
+  const { lab, parts } = newLab(context);
+  const refused: string[] = [];
+  const vscode = await import("vscode");
+  Object.assign(vscode.window, {
+    showWarningMessage: (text: string) => (refused.push(text), Promise.resolve(undefined)),
+  });
+  await goOnFromHere(undefined, bundle, parts);
+  await startSimulation({ size: 1, seed: 1 }, bundle, parts);
+  await goOnFromHere({ event: 1e9 }, bundle, parts);
+  assert.equal(refused.length, 2);
+  assert.match(refused[0] ?? "", /no run to go on from/);
+  assert.match(refused[1] ?? "", /from the events 0 to \d+/);
+  assert.equal(lab.runs.all.length, 1);
+});
+
+test("two branches differ from each other where the second of their acts came", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  await startSimulation({ size: 3, seed: 9, speed: 100 }, bundle, parts);
+  const origin = inFront({ lab });
+  await hasLeader(origin);
+  await origin.perform({ kind: "pause" }, soon());
+  const event = Math.floor(origin.exploration.count / 2);
+  const acts = [];
+  for (const node of ["n1", "n2"]) {
+    await showOtherRun("Simulation 9", parts);
+    await goOnFromHere({ event }, bundle, parts);
+    const branch = inFront({ lab });
+    acts.push(branch.exploration.count);
+    assert.deepEqual(await branch.perform({ kind: "crash", node }, soon()), { kind: "done" });
+  }
+  const found = difference(panel, "Branch 1");
+  assert(found);
+  assert.match(`${found.here} ${found.there}`, /node2 .*node1 /);
+  const runs: readonly OpenRun[] = lab.runs.all;
+  assert.deepEqual(
+    runs.map(({ origin: from }) => from?.seq ?? null),
+    [null, event, event],
+  );
+});
+
+test("a recording cannot go on, because we cannot run its nodes", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  const source = { kind: "recording", test: "TestBackup3B", outcome: "failed" } as const;
+  const exploration = explorationOf(observedRun());
+  panel.explore({ exploration, members: [], source: () => source, bundle });
+  const answer = await goOnFromHere({ event: 30 }, bundle, parts);
+  assert(answer !== undefined && "refused" in answer);
+  assert.match(answer.refused, /^You cannot go on from a recording/);
+  assert.equal(lab.running, undefined);
+});

@@ -1,0 +1,145 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
+import { vscodeCalls } from "../vscode-calls.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+// Tests Run Until. In the past it moves to the next moment at which something happens. Live, it
+// lets the cluster run until it happens.
+
+standInForVscode();
+const vscode = await import("vscode");
+const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
+const { runUntil } = await import("../../../../../src/hosts/vscode/timeline/run-until.ts");
+const { startSimulation } =
+  await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
+const bundle: ClusterBundle =
+  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
+
+/** A simulated cluster that runs fast, and a panel that shows it. */
+async function simulated(context: TestContext) {
+  const calls = vscodeCalls(vscode);
+  const lab = new Lab();
+  context.after(() => lab.close());
+  const nothing = () => {};
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, bundle, {
+    lab,
+    panel: { show: nothing },
+  });
+  const { explored, running } = lab;
+  assert(explored !== undefined && running !== undefined);
+  const session = new bundle.PanelSession(explored);
+  const panel = { session, explored, isOpen: true, show: nothing, refresh: nothing };
+  // The stand-ins have only what the command uses.
+  const until = (raw?: unknown): Promise<unknown> =>
+    Promise.resolve(Reflect.apply(runUntil, undefined, [raw, { panel, lab }]));
+  const reached = async (raw: unknown): Promise<number> => {
+    const answer = await until(raw);
+    assert(
+      typeof answer === "object" && answer !== null && "seq" in answer,
+      JSON.stringify(answer),
+    );
+    return Number(answer.seq);
+  };
+  const refused = async (raw: unknown): Promise<unknown> => {
+    const answer = await until(raw);
+    assert(
+      typeof answer === "object" && answer !== null && "refused" in answer,
+      JSON.stringify(answer),
+    );
+    return answer.refused;
+  };
+  return { lab, running, session, calls, until, reached, refused };
+}
+
+test("a cluster goes on until it happens, and pauses itself there", async (context) => {
+  const { running, session, reached } = await simulated(context);
+  const seq = await reached({ until: "leader" });
+  const event = running.exploration.eventBefore(seq);
+  assert(event?.kind === "roleChanged" && event.role === "leader");
+  assert.equal(running.watch.view.paused, true);
+  assert.equal(session.isPast, false);
+  // The cluster stopped at the right place: the step came to its end, and nothing else happened.
+  const since = running.exploration.events(seq, running.exploration.count);
+  assert.deepEqual(new Set(since.map(({ node }) => node)), new Set([event.node, null]));
+});
+
+test("a cluster that is paused is left so when the user calls it off", async (context) => {
+  const { running, until, calls } = await simulated(context);
+  await running.perform({ kind: "pause" }, new AbortController().signal);
+  Object.assign(vscode.window, {
+    withProgress: (_: unknown, task: (...given: readonly unknown[]) => unknown) =>
+      task({}, { onCancellationRequested: (cancel: () => void) => setTimeout(cancel) }),
+  });
+  assert.equal(await until({ until: "finding" }), undefined);
+  assert.equal(running.watch.view.paused, true);
+  assert.deepEqual(calls.shown, []);
+});
+
+test("a new wait takes the place of the one before", async (context) => {
+  const { running, until, reached } = await simulated(context);
+  const never = new AbortController().signal;
+  await running.perform({ kind: "pause" }, never);
+  const first = until({ until: "finding" });
+  await running.watch.until(({ paused }) => !paused, AbortSignal.timeout(20_000));
+  const seq = await reached({ until: "commit", index: 1 });
+  assert.equal(await first, undefined);
+  assert(seq > 0);
+});
+
+test("in the past one goes to where it next happened, and the cluster is left alone", async (context) => {
+  const { running, session, reached } = await simulated(context);
+  const first = await reached({ until: "commit", index: 1 });
+  session.seek(0);
+  const found = await reached({ until: "leader" });
+  assert(found < first);
+  assert.deepEqual([session.seq, session.isPast, session.isPlaying], [found, true, false]);
+  assert.equal(running.watch.view.paused, true);
+});
+
+test("by hand the past is played to that moment", async (context) => {
+  const { session, until, reached, calls } = await simulated(context);
+  await reached({ until: "leader" });
+  session.seek(3);
+  // Chooses the second item of the list, "A node becomes the leader".
+  calls.press(1);
+  const answer = await until();
+  assert.deepEqual(calls.shown.at(-1)?.choices.slice(0, 2), [
+    "A node becomes a candidate",
+    "A node becomes the leader",
+  ]);
+  assert.equal(session.isPlaying, true);
+  session.tick(60_000);
+  assert.equal(session.isPlaying, false);
+  assert.deepEqual(answer, { seq: session.seq, time: session.timeAt(session.seq) });
+});
+
+test("what does not come about is told", async (context) => {
+  const { lab, running, refused } = await simulated(context);
+  const waiting = refused({ until: "finding" });
+  await running.perform({ kind: "pause" }, new AbortController().signal);
+  assert.match(
+    String(await waiting),
+    /^The cluster was paused before this happened: a check finds/,
+  );
+  const again = refused({ until: "finding" });
+  await running.watch.until(({ paused }) => !paused, AbortSignal.timeout(20_000));
+  await lab.stop();
+  assert.match(String(await again), /^The cluster was stopped before this happened/);
+  assert.match(String(await refused({ until: "finding" })), /^This does not happen in the rest/);
+});
+
+test("what cannot be waited for is refused, with what could be", async (context) => {
+  const { reached, refused } = await simulated(context);
+  assert.match(
+    String(await refused({ until: "rain" })),
+    /^Run Until can wait for one of these: election, /,
+  );
+  assert.match(String(await refused({ until: "term" })), /^Which term\?/);
+  assert.match(String(await refused({ until: "role", node: "node9" })), /^Which node\?/);
+  await reached({ until: "leader" });
+  assert.match(
+    String(await refused({ until: "term", term: 1 })),
+    /^This has happened already: term 1/,
+  );
+});

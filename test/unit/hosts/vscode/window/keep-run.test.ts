@@ -1,0 +1,66 @@
+import assert from "node:assert/strict";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { Exploration } from "../../../../../src/run/history/index.ts";
+import { openRun } from "../../../../../src/sources/saved/index.ts";
+import { runOf } from "../../../run/history/runs.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { keepRun } = await import("../../../../../src/hosts/vscode/window/keep-run.ts");
+
+/** Keeps runs in a storage folder, and records the messages to the output. */
+async function storage(context: TestContext) {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-storage-"));
+  context.after(() => rm(folder, { recursive: true }));
+  const told: string[] = [];
+  // Set here, because other tests in this process use another `Uri`.
+  Object.assign(vscode.Uri, {
+    joinPath: ({ fsPath }: { fsPath: string }, ...path: readonly string[]) => ({
+      fsPath: join(fsPath, ...path),
+    }),
+  });
+  const parts = {
+    extension: { storageUri: { fsPath: folder } },
+    channel: { warn: (text: string) => void told.push(text) },
+  };
+  // The stand-ins have only what is used here.
+  const cluster = { members: [], subscribe: () => () => {} };
+  const keep = (exploration: Exploration): ReturnType<typeof keepRun> =>
+    Reflect.apply(keepRun, undefined, [{ cluster, exploration }, parts]);
+  return { folder, told, keep };
+}
+
+test("the run of a cluster is kept in the storage of the extension, with the one before", async (context) => {
+  const { folder, told, keep } = await storage(context);
+  const lengths: number[] = [];
+  for (const seed of [3, 4]) {
+    const run = new Exploration();
+    const kept = keep(run);
+    for (const event of runOf(seed, 20).events) run.take(event);
+    await kept.close();
+    lengths.unshift(run.count);
+  }
+  assert.deepEqual(await readdir(join(folder, "runs")), ["last.rafttrace", "previous.rafttrace"]);
+  for (const [at, name] of ["last.rafttrace", "previous.rafttrace"].entries()) {
+    const opened = await openRun(join(folder, "runs", name));
+    assert(opened.kind === "run");
+    assert.equal(opened.exploration.count, lengths[at]);
+  }
+  assert.deepEqual(told, []);
+});
+
+test("where nothing can be written that is told once, and the run goes on", async (context) => {
+  const { folder, told, keep } = await storage(context);
+  await writeFile(join(folder, "runs"), "a file has the name of the folder");
+  const run = new Exploration();
+  const kept = keep(run);
+  for (const event of runOf(3, 20).events) run.take(event);
+  await kept.close();
+  await kept.close();
+  assert.equal(told.length, 1);
+  assert.match(told[0] ?? "", /^This run is not kept any more, but the cluster goes on\. EEXIST/);
+});

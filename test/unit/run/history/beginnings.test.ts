@@ -1,0 +1,124 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Exploration } from "../../../../src/run/history/index.ts";
+import type { Message } from "../../../../src/raft/index.ts";
+import { Chance } from "../../../../src/sources/simulator/index.ts";
+import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
+import { drawn } from "../../../support/drawn.ts";
+import { explorationOf, runOf } from "./runs.ts";
+
+// A run can be explored from any of its moments on, and can go on from there in more than one way.
+
+const seeds = Array.from({ length: drawn(30) }, (_, i) => i + 1);
+
+/** Everything that an exploration shows from the moment `from` on. */
+function told(exploration: Exploration, from: number) {
+  const { count, end, tape, findings } = exploration;
+  const moments = [from, Math.floor((from + count) / 2), count];
+  return {
+    count,
+    end,
+    findings,
+    marks: tape.marks.items.filter(({ seq }) => seq > from),
+    moments: moments.map((seq) => exploration.moment(seq)),
+    explained: moments.map((seq) => exploration.explain(seq)),
+    sent: exploration.sentBetween(from, count, 50),
+  };
+}
+
+function landedBefore(events: readonly TraceEvent[], seq: number): ReadonlyMap<MessageId, Message> {
+  const sent = new Map<MessageId, Message>();
+  for (const event of events.slice(0, seq)) {
+    if (event.kind === "sent") sent.set(event.id, event.message);
+    if (event.kind !== "duplicated") continue;
+    const message = sent.get(event.id);
+    if (message !== undefined) sent.set(event.copy, message);
+  }
+  return sent;
+}
+
+test("a run that is explored from a moment on shows every later one as it was", () => {
+  let copies = 0;
+  for (const seed of seeds) {
+    const { events } = runOf(seed, 40);
+    const whole = explorationOf(events);
+    const begin = 1 + new Chance(seed).below(events.length);
+    const landed = landedBefore(events, begin);
+    const part = new Exploration({ from: whole.moment(begin), landed });
+    assert.equal(part.start.seq, begin);
+    for (const event of events.slice(begin)) {
+      part.take(event);
+      if (event.kind === "duplicated" && landed.has(event.id)) copies++;
+    }
+    assert.deepEqual(part.moment(begin), whole.moment(begin));
+    const later = Math.min(begin + 700, events.length);
+    assert.deepEqual(told(part, later).moments, told(whole, later).moments, `seed ${seed}`);
+  }
+  assert(copies > 0, "no copy of an old message was made");
+});
+
+test("its tape begins with what each node was", () => {
+  const { events } = runOf(2, 60);
+  const whole = explorationOf(events);
+  const from = whole.moment(Math.floor(events.length / 2));
+  const { tape } = new Exploration({ from });
+  for (const { id, life, role, currentTerm: term } of from.view.nodes.values()) {
+    const what = life.kind === "running" ? role : "down";
+    assert.deepEqual(tape.lanes.get(id)?.items, [{ from: from.time, what, term }]);
+  }
+  const newest = Math.max(...[...from.view.nodes.values()].map((node) => node.currentTerm));
+  assert.deepEqual(tape.terms.items, [{ term: newest, from: from.time }]);
+});
+
+test("a fork that is told the same events shows the same run", () => {
+  for (const seed of seeds) {
+    const { events } = runOf(seed, 50);
+    const cut = new Chance(seed).below(events.length + 1);
+    const whole = new Exploration();
+    for (const at of events) {
+      whole.take(at);
+      if (at.seq % 300 === 7) whole.note({ check: "x", text: "y", at, because: [] });
+    }
+    const fork = whole.fork(cut);
+    assert.equal(fork.count, cut);
+    for (const at of events.slice(cut)) {
+      fork.take(at);
+      if (at.seq % 300 === 7) fork.note({ check: "x", text: "y", at, because: [] });
+    }
+    assert.deepEqual(told(fork, 0), told(whole, 0), `seed ${seed}, fork at ${cut}`);
+    assert.deepEqual(fork.tape.terms.items, whole.tape.terms.items);
+    assert.deepEqual(fork.tape.marks.items, whole.tape.marks.items);
+    assert.deepEqual(
+      [...fork.tape.lanes].map(([id, { items }]) => [id, items]),
+      [...whole.tape.lanes].map(([id, { items }]) => [id, items]),
+    );
+  }
+});
+
+test("what happens in a fork is nothing to the run that it came from", () => {
+  const { events } = runOf(9, 50);
+  const run = explorationOf(events.slice(0, 1500));
+  const before = structuredClone(told(run, 0));
+  const fork = run.fork(1200);
+  const { time } = fork.moment(1200);
+  for (const id of fork.moment(1200).inFlight.keys()) {
+    fork.take({ seq: fork.count, time, node: null, kind: "dropped", id, reason: "lost" });
+  }
+  assert.equal(fork.moment(fork.count).inFlight.size, 0);
+  assert.deepEqual(structuredClone(told(run, 0)), before);
+  for (const event of events.slice(1500)) run.take(event);
+  assert.deepEqual(told(run, 0), told(explorationOf(events), 0));
+});
+
+test("a run that has forgotten its beginning can be forked all the same", () => {
+  const { events } = runOf(4, 150);
+  const run = explorationOf(events, 512);
+  assert(run.start.seq > 0);
+  for (const seq of [0, run.start.seq, run.start.seq + 700, run.count]) {
+    const fork = run.fork(seq);
+    const from = Math.max(seq, run.start.seq);
+    assert.equal(fork.start.seq, run.start.seq);
+    for (const event of events.slice(from)) fork.take(event);
+    assert.deepEqual(told(fork, fork.start.seq).moments.at(-1), run.moment(run.count));
+  }
+});

@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Exploration } from "../../../../src/run/history/index.ts";
+import type { TraceEvent } from "../../../../src/trace/index.ts";
+import { drawn } from "../../../support/drawn.ts";
+import { explorationOf, runOf } from "./runs.ts";
+
+// Tests the explanations of events, each asked of the run to which the event belongs.
+
+const runs = Array.from({ length: drawn(16) }, (_, at) => {
+  const { events } = runOf(at + 1, 60, at % 2 === 1);
+  return { events, exploration: explorationOf(events), where: `runOf(${at + 1})` };
+});
+
+function textsOf(exploration: Exploration, { seq }: TraceEvent): readonly string[] {
+  return exploration.explain(seq + 1).map(({ text }) => text);
+}
+
+test("a refusal is explained by the step that it was decided in, however late it left the node", () => {
+  let [refused, late] = [0, 0];
+  for (const { events, exploration, where } of runs) {
+    for (const event of events) {
+      if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") continue;
+      const { from, to, voteGranted } = event.message;
+      const texts = textsOf(exploration, event);
+      const start = voteGranted ? `${from} votes for ${to} ` : `${from} refuses ${to} its vote`;
+      const at = `${where}, event ${event.seq}: ${texts.join(" ")}`;
+      assert(
+        texts.some((text) => text.startsWith(start)),
+        at,
+      );
+      if (!voteGranted) refused++;
+      // A disk had to finish a write in between, which is its own step.
+      if (events.slice(event.seq - 2, event.seq).some(({ kind }) => kind === "saved")) late++;
+    }
+  }
+  assert(refused > 10 && late > 10, `${refused} refusals, ${late} behind a disk`);
+});
+
+test("what a step changed is explained as the input that did", () => {
+  const changes = ["termChanged", "roleChanged", "voted", "truncated", "committed"];
+  let compared = 0;
+  for (const { events, exploration, where } of runs) {
+    for (const event of events.filter(({ kind }) => changes.includes(kind))) {
+      const input = events.findLast(
+        ({ seq, node, kind }) =>
+          seq < event.seq &&
+          node === event.node &&
+          ["received", "woke", "timedOut", "saved", "requested"].includes(kind),
+      );
+      assert(input !== undefined);
+      const texts = textsOf(exploration, event);
+      assert(texts.length > 0, `${where}, event ${event.seq}`);
+      assert.deepEqual(texts, textsOf(exploration, input), `${where}, event ${event.seq}`);
+      if (++compared % 50 === 0) break;
+    }
+  }
+  assert(compared > 50, `only ${compared}`);
+});
+
+test("births, deaths, writes to the disk and what users do have no rule behind them", () => {
+  const plain = new Set(["started", "crashed", "saving", "applied", "linkCut", "linkHealed"]);
+  let asked = 0;
+  for (const { events, exploration } of runs) {
+    for (const event of events.filter(({ kind }) => plain.has(kind)).slice(0, 60)) {
+      assert.deepEqual(textsOf(exploration, event), [], event.kind);
+      asked++;
+    }
+  }
+  assert(asked > 100);
+});
+
+test("what is asked of the past leaves every moment as it was", () => {
+  const { events } = runOf(3);
+  const [asked, other] = [explorationOf(events), explorationOf(events)];
+  for (let seq = events.length; seq > 0; seq -= 37) {
+    const explained = asked.explain(seq);
+    assert.deepEqual(asked.moment(seq), other.moment(seq));
+    assert.deepEqual(asked.explain(seq), explained);
+  }
+});
+
+test("what is forgotten, or has not happened, is not explained", () => {
+  const { events } = runOf(3, 400);
+  const exploration = explorationOf(events, 600);
+  assert(exploration.start.seq > 0);
+  assert.deepEqual(exploration.explain(exploration.start.seq), []);
+  assert.deepEqual(exploration.explain(events.length + 1), []);
+  const kept = events.slice(exploration.start.seq);
+  assert(kept.some((event) => textsOf(exploration, event).length > 0));
+});

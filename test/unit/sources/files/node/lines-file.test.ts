@@ -1,0 +1,149 @@
+import assert from "node:assert/strict";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { checkFolder } from "../../../../../src/hosts/cli/check-folder.ts";
+import { meanings, readTemplate } from "../../../../../src/sources/files/index.ts";
+import { findLines, readLines } from "../../../../../src/sources/files/node/lines-file.ts";
+import { folderFor } from "../../live/folders.ts";
+import { TestEditor, until, uriOf } from "../../../hosts/language-server/test-editor.ts";
+
+const taught = `{
+  // Two leaders in one term.
+  "lines": [{ "line": "peer {node} 当选 term={term}", "says": "leads" }],
+}`;
+const log = "peer 1 当选 term=2\npeer 2 当选 term=2\n";
+
+/** Each mistake with the text at its place. */
+function mistakesIn(text: string): readonly string[] {
+  const lines = text.split("\n");
+  return readLines(text).problems.map(({ range: { start, end }, message }) => {
+    const place = lines[start.line]?.slice(start.character, end.character) ?? "";
+    return `${place}: ${message}`;
+  });
+}
+
+test("a mistake in the file is told at its place, and the other lines count", () => {
+  const text = `{ "lines": [
+    { "line": "{nod} wins", "says": "leads" },
+    { "line": "{node} wins", "says": "wins" },
+    { "line": "{node} commits", "says": "commits" },
+    { "says": "leads" },
+    7,
+    { "line": "{node} wins", "says": "leads" }
+  ] }`;
+  const [place, says, index, line, seven, ...others] = mistakesIn(text);
+  assert.match(place ?? "", /^"\{nod\} wins": \{nod\} is not known/);
+  assert.match(says ?? "", /^"wins": "says" must be one of stands, votes/);
+  assert.match(index ?? "", /^"\{node\} commits": .* needs \{index\}/);
+  assert.match(line ?? "", /^\{ "says": "leads" \}: "line" is missing/);
+  assert.match(seven ?? "", /^7: "line" is missing/);
+  assert.deepEqual(others, []);
+  assert.equal(readLines(text).forms.length, 1);
+});
+
+test("a text that is no such file has one mistake, however strange it is", () => {
+  const texts = [
+    "",
+    "[",
+    "7",
+    "{}",
+    '{"lines": 7}',
+    '{"lines": [}',
+    "[".repeat(200_000),
+    "x".repeat(2e6),
+  ];
+  for (const text of texts) {
+    const { forms, problems } = readLines(text);
+    assert.deepEqual([forms.length, problems.length], [0, 1], text.slice(0, 20));
+  }
+});
+
+test("the schema knows the same words, and its examples are right", async () => {
+  const path = join(import.meta.dirname, "../../../../../media/schemas/raft-lines.json");
+  const { properties } = JSON.parse(await readFile(path, "utf8"));
+  const { line, says } = properties.lines.items.properties;
+  assert.deepEqual(says.enum, meanings);
+  assert.equal(says.enumDescriptions.length, meanings.length);
+  for (const example of line.examples)
+    assert.equal(typeof readTemplate(example), "object", example);
+});
+
+test("the nearest file counts, and none above the workspace", async (t) => {
+  const top = await folderFor(t);
+  const logs = join(top, "project", "logs");
+  await mkdir(logs, { recursive: true });
+  await writeFile(join(top, "raft-lines.json"), taught);
+  assert.equal(await findLines(logs, join(top, "project")), null);
+  assert.equal((await findLines(logs, top))?.up, 2);
+  await writeFile(join(logs, "raft-lines.json"), taught);
+  assert.equal((await findLines(logs, top))?.up, 0);
+});
+
+test("raft-lab check reads logs by the forms that were taught above them", async (t) => {
+  const top = await folderFor(t);
+  const logs = join(top, "logs");
+  await mkdir(join(top, ".git"), { recursive: true });
+  await mkdir(logs);
+  await writeFile(join(logs, "out.log"), log);
+  assert.equal((await checkFolder(logs)).files, 0);
+  await writeFile(join(top, "raft-lines.json"), taught.replace("}],", '}, { "line": "x" }],'));
+  const { files, findings } = await checkFolder(logs);
+  assert.equal(files, 1);
+  assert.deepEqual(
+    findings.map(({ file, line, code }) => [file, line, code]),
+    [
+      ["../raft-lines.json", 3, "wrong-form"],
+      ["out.log", 2, "election-safety"],
+    ],
+  );
+});
+
+test("the editor reads the logs anew when the file changes", async (t) => {
+  const folder = await folderFor(t);
+  const [file, uri] = [join(folder, "raft-lines.json"), uriOf(join(folder, "out.log"))];
+  const editor = await TestEditor.open(t);
+  await editor.show(uri, log, "raft-output");
+  await until(
+    () => editor.watched.some((each) => each.includes("**/raft-lines.json")),
+    () => "a watched file",
+  );
+  await writeFile(file, taught);
+  await editor.changedOnDisk(uriOf(file));
+  await editor.hasCodes(uri, "election-safety");
+
+  await writeFile(file, taught.replace("{term}", "{trem}"));
+  await editor.changedOnDisk(uriOf(file));
+  await editor.hasCodes(uri);
+  await editor.hasCodes(uriOf(file), "wrong-form");
+
+  // The text counts as it is typed, before it is saved.
+  await editor.show(uriOf(file), taught, "jsonc");
+  await editor.hasCodes(uriOf(file));
+  await editor.hide(uriOf(file));
+  await editor.hasCodes(uriOf(file), "wrong-form");
+
+  await rm(file);
+  await editor.changedOnDisk(uriOf(file));
+  await editor.hasCodes(uriOf(file));
+  assert.deepEqual(editor.errors, []);
+});
+
+test("a line of a log leads to the call in the Go source that printed it", async (t) => {
+  const folder = await folderFor(t);
+  await mkdir(join(folder, "raft"));
+  const source = join(folder, "raft", "raft.go");
+  await writeFile(
+    source,
+    'package raft\n\n\tDPrintf("peer %d 当选 term=%d", rf.me, rf.currentTerm)\n',
+  );
+  const uri = uriOf(join(folder, "out.log"));
+  const editor = await TestEditor.open(t);
+  await editor.show(uri, log, "raft-output");
+  const ask = (line: number, method = "textDocument/definition") =>
+    editor.ask(method, uri, { position: { line, character: 3 } });
+  const range = { start: { line: 2, character: 0 }, end: { line: 3, character: 0 } };
+  assert.deepEqual(await ask(1), { uri: uriOf(source), range });
+  assert.deepEqual(await ask(1, "textDocument/implementation"), { uri: uriOf(source), range });
+  assert.equal(await ask(2), null);
+});

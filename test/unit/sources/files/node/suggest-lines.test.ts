@@ -1,0 +1,113 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { bestFor } from "../../../../../src/sources/files/node/print-of-line.ts";
+import { printsIn, templateOf } from "../../../../../src/sources/files/node/go-prints.ts";
+import { readLines } from "../../../../../src/sources/files/node/lines-file.ts";
+import { suggestLines } from "../../../../../src/sources/files/node/suggest-lines.ts";
+import { addLines, newLinesFile } from "../../../../../src/sources/files/node/write-lines.ts";
+import { longTest } from "../../../../support/long-test.ts";
+
+const source = `package raft
+
+func DPrintf(format string, a ...interface{}) { log.Printf(format, a...) }
+
+func (rf *Raft) elect() {
+	// DPrintf("a comment %d", rf.me)
+	DPrintf("peer %d 当选 term=%d\\n", rf.me, rf.currentTerm)
+	Debug(dVote, "S%d 把票投给 S%d, (%v)", rf.me, args.CandidateId, f(a, "),"))
+	log.Println("node", rf.me, "commits", rf.commitIndex)
+	DPrintf("S%d becomes leader T%d", rf.me, rf.currentTerm)
+	fmt.Printf("{%d}: 日志 %d"+" 完成 100%%", rf.me, lastIndex)
+	fmt.Printf("listening on %s", address)
+	x := fmt.Sprintf("%d wins", rf.me)
+}
+`;
+
+const prints = printsIn(source).map((print) => ({ ...print, path: "/lab/raft.go" }));
+
+test("the print calls of a Go file tell the form of its lines, and where each is printed", () => {
+  assert.deepEqual(
+    prints.map((print) => [print.line + 1, templateOf(print, () => "{*}")]),
+    [
+      [7, "peer {*} 当选 term={*}"],
+      [8, "S{*} 把票投给 S{*}, ({*})"],
+      [9, "node {*} commits {*}"],
+      [10, "S{*} becomes leader T{*}"],
+      [11, "{{*}}: 日志 {*} 完成 100%"],
+      [12, "listening on {*}"],
+    ],
+  );
+});
+
+test("lines that are read without a form, and those about other things, are not suggested", () => {
+  assert.deepEqual(
+    suggestLines(prints, []).map(({ line, says, becomes }) => [line, says, becomes]),
+    [
+      ["peer {node} 当选 term={term}", "leads", "node 1 becomes leader in term 3."],
+      ["S{node} 把票投给 S{other}, ({*})", "votes", "S1 votes for S2."],
+      ["{{node}}: 日志 {index} 完成 100%", null, ""],
+    ],
+  );
+});
+
+test("the file that is written can be read, and has the same lines", () => {
+  const text = newLinesFile(suggestLines(prints, []));
+  assert.match(
+    text,
+    /\/\/ raft.go:7: peer 1 当选 term=3\n {4}\/\/ → node 1 becomes leader in term 3/,
+  );
+  const { forms, problems } = readLines(text);
+  assert.deepEqual([forms.length, problems], [2, []]);
+  assert.deepEqual(
+    suggestLines(prints, forms).map(({ says }) => says),
+    [null],
+  );
+  assert.deepEqual(readLines(newLinesFile([])).forms.length, 1);
+});
+
+test("lines are added to a file without a change to what stands there", () => {
+  const suggested = suggestLines(prints, []);
+  const own = '{ "line": "x {node}", "says": "leads" }';
+  const files = [
+    `{"lines": []}`,
+    `{"lines": [${own}]}`,
+    `{"lines": [${own}, // mine, and ]\n]}`,
+    `{"lines": [${own} // mine\n], "$schema": "x"}`,
+    `{"lines": [\n  // none, yet\n]}`,
+  ];
+  for (const text of files) {
+    const added = addLines(text, suggested) ?? "";
+    const { forms, problems } = readLines(added);
+    assert.deepEqual(problems, [], added);
+    assert.equal(forms.length, text.includes(own) ? 3 : 2, added);
+    for (const comment of text.match(/\/\/.*/g) ?? []) assert(added.includes(comment), added);
+  }
+  assert.equal(addLines("{}", suggested), null);
+});
+
+test("a line leads to the call that fits it best", () => {
+  const lineOf = (line: string) => (bestFor(line, prints)?.line ?? -1) + 1;
+  assert.equal(lineOf("2025/03/02 10:15:04 peer 2 当选 term=4"), 7);
+  assert.equal(lineOf("000300 LEAD S1 becomes leader T4"), 10);
+  assert.equal(lineOf("node 2 commits 7"), 9);
+  assert.equal(lineOf("somebody else says this"), 0);
+});
+
+longTest("broken Go hangs nothing", () => {
+  const pieces = [
+    'DPrintf("',
+    "DPrintf(",
+    'Print("%d", ((',
+    "`",
+    "/*",
+    '"\\\\',
+    "log.log.",
+    "Debug(a,",
+  ];
+  for (const piece of pieces) {
+    const begin = performance.now();
+    printsIn(piece.repeat(20_000));
+    const millis = performance.now() - begin;
+    assert(millis < 5_000, `${piece} took ${millis} ms`);
+  }
+});

@@ -1,0 +1,187 @@
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { Verdict } from "../../../../src/rules/checks/index.ts";
+import { runSeed } from "../../../../tools/hunt/index.ts";
+import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
+import type { Rule } from "../../../../src/raft/index.ts";
+import { drawn } from "../../../support/drawn.ts";
+import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
+import { writeRun } from "../../../logs/written-runs.ts";
+import { lab, log, one, two } from "./lab.ts";
+
+/** The results of the checks for these files, grouped by their kind. */
+function told(folder: LabFolder): Readonly<Record<Verdict["kind"], readonly string[]>> {
+  const all = checksOn(folder);
+  const of = (kind: Verdict["kind"]) =>
+    all.filter(({ verdict }) => verdict.kind === kind).map(({ id }) => id);
+  return { holds: of("holds"), broken: of("broken"), notJudged: of("notJudged") };
+}
+
+function verdictOf(folder: LabFolder, check: string): Verdict | undefined {
+  return checksOn(folder).find(({ id }) => id === check)?.verdict;
+}
+
+function folderOf(files: Files): LabFolder {
+  return lab(Object.fromEntries(files));
+}
+
+/** The checks that can judge accounts and logs without the state machines and the storages. */
+const judgedByAccounts = [
+  "election-safety",
+  "log-matching",
+  "commits-agree",
+  "commit-never-goes-back",
+];
+const judgedByFiles = [
+  "election-safety",
+  "log-matching",
+  "state-machine-safety",
+  "commits-agree",
+  "terms-in-order",
+  "commit-never-goes-back",
+];
+
+test("the files of a correct cluster are judged by what they tell, at any moment", () => {
+  for (let seed = 1; seed <= drawn(12); seed++) {
+    const { end, middles } = writeRun(seed);
+    assert(end !== null);
+    for (const files of [end, ...middles]) {
+      const { holds, broken, notJudged } = told(folderOf(files));
+      assert.deepEqual(broken, [], `seed ${seed}`);
+      if (files !== end) continue;
+      assert.deepEqual(holds, judgedByFiles);
+      assert(notJudged.includes("promise-after-save") && notJudged.length > 15);
+    }
+  }
+});
+
+/**
+ * Whether the files of nodes that all ignore `rule` break the check `wanted`. The files are judged
+ * again and again while the nodes run.
+ */
+function brokenWithout(rule: Rule["id"], wanted: string): boolean {
+  for (let seed = 1; seed <= 40; seed++) {
+    const cluster = new WrittenCluster();
+    let isFound = false;
+    let changes = 0;
+    runSeed(
+      seed,
+      (event) => {
+        cluster.take(event);
+        if (isFound || event.kind !== "committed" || ++changes % 20 !== 0) return;
+        isFound = told(folderOf(cluster.files())).broken.includes(wanted);
+      },
+      { isFixed: true, ignoring: [rule], checks: [] },
+    );
+    if (isFound) return true;
+  }
+  return false;
+}
+
+for (const [rule, check] of [
+  ["majority-elects", "election-safety"],
+  ["majority-elects", "log-matching"],
+  ["majority-commits", "commits-agree"],
+] as const) {
+  test(`without the rule ${rule} the files of the nodes show that ${check} is broken`, () => {
+    assert(brokenWithout(rule, check));
+  });
+}
+
+/** The account of a node, one line for each sentence. */
+function account(...said: readonly string[]): string {
+  return said.map((each) => `2026-11-25 12:20:31.250 | term 1 | follower  | ${each}\n`).join("");
+}
+
+test("an account in which less is committed than before is found, unless the node started anew", () => {
+  const [started, all, less] = [
+    "started with 0 entries",
+    "knows to be committed: all up to 3",
+    "knows to be committed: all up to 2",
+  ];
+  assert.deepEqual(told(lab({ "node1.log": account(started, all, less) })).broken, [
+    "commit-never-goes-back",
+  ]);
+  assert.deepEqual(told(lab({ "node1.log": account(started, all, started, less) })).broken, []);
+});
+
+test("what is committed is compared where a file begins behind a snapshot, too (§7)", () => {
+  const cluster = JSON.stringify({
+    version: 1,
+    cluster: "c",
+    members: [8000, 8001].map((port, at) => {
+      return { id: `n${at + 1}`, name: `node${at + 1}`, address: `127.0.0.1:${port}` };
+    }),
+  });
+  const files = (end: string) => {
+    return lab({
+      "cluster.json": cluster,
+      [one.log]: log("1:1 1:2 1:3 1:4"),
+      "node1.log": account("started with 0 entries", "knows to be committed: all up to 4"),
+      [two.log]: log(end),
+      "node2.log": account(
+        "started with 0 entries",
+        `${two.log} begins after entry 2`,
+        "knows to be committed: all up to 4",
+      ),
+    });
+  };
+  assert.deepEqual(told(files("1:3 1:4")).holds, judgedByAccounts);
+  assert.deepEqual(told(files("1:3 2:5")).broken, ["commits-agree"]);
+});
+
+test("logs alone are compared, and of what no account tells it is said that it is missing", () => {
+  const same = lab({ [one.log]: log("1:5 1:6"), [two.log]: log("1:5") });
+  assert.deepEqual(told(same).holds, ["log-matching"]);
+  assert.deepEqual(verdictOf(same, "commits-agree"), {
+    kind: "notJudged",
+    missing: ["committed"],
+  });
+  const different = lab({ [one.log]: log("1:5 1:6"), [two.log]: log("1:5 1:7") });
+  const verdict = verdictOf(different, "log-matching");
+  assert(verdict?.kind === "broken");
+  assert.equal(
+    verdict.finding.text,
+    'Entry 2 is “{"x": 6}” of term 1 on 127.0.0.1_8000, but “{"x": 7}” of term 1 on 127.0.0.1_8001.',
+  );
+});
+
+test("of an empty folder nothing can be judged", () => {
+  assert.deepEqual(told(new LabFolder()).holds, []);
+});
+
+test("raftos's output has no terms, but its files tell how each node stands at the end", () => {
+  const fixtures = join(import.meta.dirname, "../../../fixtures/raftos");
+  const folder = join(fixtures, "a2_writes");
+  const files = readdirSync(folder).map(
+    (name) => [name, readFileSync(join(folder, name), "utf8")] as const,
+  );
+  const standing = ["log-matching", "state-machine-safety", "commits-agree", "terms-in-order"];
+  assert.deepEqual(told(folderOf(new Map(files))).holds, standing);
+  const [first, ...others] = files.filter(([name]) => name.endsWith(".state_machine"));
+  assert(first !== undefined && others.length > 0);
+  const less = new Map(files);
+  less.delete(first[0]);
+  assert.deepEqual(told(folderOf(less)).holds, ["log-matching", "terms-in-order"]);
+});
+
+test("state machines prove that their nodes applied different entries", () => {
+  const files = {
+    [one.log]: log("1:5 1:6"),
+    [one.state]: '{"x": 6}',
+    [two.log]: log("1:5 2:7"),
+    [two.state]: '{"x": 7}',
+  };
+  assert.deepEqual(told(lab(files)).broken, ["state-machine-safety", "commits-agree"]);
+  // This state needs only the entry that both logs have.
+  assert.deepEqual(told(lab({ ...files, [two.state]: '{"x": 5}' })).broken, []);
+});
+
+test("a storage of an older term than the last entry is found", () => {
+  const storage = (term: number) => JSON.stringify({ term, voted_for: null });
+  const files = (term: number) => lab({ [one.log]: log("1:5 3:6"), [one.storage]: storage(term) });
+  assert.deepEqual(told(files(3)).holds, ["log-matching", "terms-in-order"]);
+  assert.deepEqual(told(files(2)).broken, ["terms-in-order"]);
+});

@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Entries } from "../../../../src/sources/go-tests/entries.ts";
+import { StudentLog } from "../../../../src/sources/go-tests/student-log.ts";
+
+/** Entries as a student saves them. The student's own index counts only commands. */
+function saved(entries: Entries, ...list: readonly (readonly [term: number, index: number])[]) {
+  const values = list.map(([Term, CommandIndex]) => ({
+    Term,
+    CommandIndex,
+    Command: CommandIndex === 0 ? null : `c${CommandIndex}`,
+  }));
+  const read = entries.list(values, "save");
+  assert(read !== undefined);
+  return read;
+}
+
+/**
+ * The entries of a leader. The first one is the empty entry with which it begins its term. The student's
+ * own index does not count it.
+ */
+function sent(count: number) {
+  const entries = new Entries();
+  const all = Array.from({ length: count }, (_, at) => [1, at] as const);
+  for (const [at, { entry }] of saved(entries, ...all).entries()) entries.place(entry, at + 1);
+  return { entries, all };
+}
+
+test("an index that counts only commands is not taken for the index in the log", () => {
+  const { entries, all } = sent(12);
+  const log = new StudentLog();
+  assert.equal(log.save(saved(entries, ...all), entries)?.placed.start, 0);
+  // A snapshot replaces the entries up to 8. An empty entry is the placeholder at index 8.
+  const cut = log.save(saved(entries, [1, 0], ...all.slice(8)), entries);
+  assert.equal(cut?.placed.start, 8);
+  assert.equal(log.lastIndex, 12);
+});
+
+test("the log begins at the right index although all placeholders of snapshots look the same", () => {
+  const { entries, all } = sent(30);
+  const log = new StudentLog();
+  log.save(saved(entries, ...all.slice(0, 12)), entries);
+  log.save(saved(entries, [1, 0], ...all.slice(8, 12)), entries);
+  // The placeholder alone does not show where the list begins.
+  log.save(saved(entries, [1, 0]), entries);
+  const next = log.save(saved(entries, [1, 0], ...all.slice(20)), entries);
+  assert.equal(next?.placed.start, 20);
+  assert.equal(log.lastIndex, 30);
+});
+
+test("before the first snapshot, a log begins with entry 1 or with a placeholder before it", () => {
+  for (const term of [0, 1]) {
+    const entries = new Entries();
+    const log = new StudentLog();
+    const list = saved(entries, [term, 0], [1, term + 1]);
+    assert.equal(log.save(list, entries)?.placed.start, 0);
+    assert.equal(log.lastIndex, term === 0 ? 1 : 2);
+  }
+});

@@ -1,0 +1,37 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { TesterOutput } from "../../../../src/sources/go-tests/tester-output.ts";
+
+function outputOf(...texts: readonly string[]): TesterOutput {
+  const output = new TesterOutput();
+  for (const text of texts) output.add(text);
+  return output;
+}
+
+test("the tester's reason is the text below the name of the failed test", () => {
+  const output = outputOf(
+    "Test (2B): basic agreement ...\n--- FAIL: TestBasic",
+    "Agree2B (4.75s)\n    config.go:143: one(200) failed to reach agreement\nTest (2B): more\n",
+  );
+  const verdict = "config.go:143: one(200) failed to reach agreement";
+  assert.equal(output.verdictOf("TestBasicAgree2B"), verdict);
+  assert.equal(output.verdictOf("TestCount2B"), undefined);
+  assert.deepEqual([...output.failed], ["TestBasicAgree2B"]);
+});
+
+test("a line with Fatal belongs only to the test that fails next", () => {
+  const output = outputOf(
+    "Fatal: one(99) failed to reach agreement\n--- FAIL: TestRPCBytes3B (10.04s)\n",
+    "--- FAIL: TestCount3B (0.96s)\n    raft_test.go:680: Start() failed\nFAIL\n",
+  );
+  assert.equal(output.verdictOf("TestRPCBytes3B"), "one(99) failed to reach agreement");
+  assert.equal(output.verdictOf("TestCount3B"), "raft_test.go:680: Start() failed");
+});
+
+test("if a program ends in the middle of a test, its last line or its panic is the reason", () => {
+  const end = "exit status 1\nFAIL\tstandin/raft\t0.4s\n";
+  const error = "2026/12/19 22:00:00 apply error: server 1 apply out of order 3";
+  assert.equal(outputOf("Test ...\n", `${error}\n`, end).lastWords, error);
+  const panic = "panic: runtime error: index out of range [3] with length 3";
+  assert.equal(outputOf(`${panic}\n\ngoroutine 7 [running]:\n`, end).lastWords, panic);
+});

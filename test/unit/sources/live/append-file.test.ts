@@ -1,0 +1,105 @@
+import assert from "node:assert/strict";
+import { appendFile, readFile, rm, stat, type FileHandle } from "node:fs/promises";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import * as fc from "fast-check";
+import { AppendFile } from "../../../../src/sources/live/append-file.ts";
+import { drawn } from "../../../support/drawn.ts";
+import { methodsOfFiles, savings, type Saving } from "./editors.ts";
+import { folderFor } from "./folders.ts";
+
+async function account(
+  t: TestContext,
+): Promise<{ readonly path: string; readonly file: AppendFile }> {
+  const path = join(await folderFor(t), "node1.log");
+  const file = new AppendFile(path, (error) => {
+    throw error;
+  });
+  return { path, file };
+}
+
+async function tell(file: AppendFile, text: string): Promise<void> {
+  file.write(text);
+  await file.settled();
+}
+
+test("an account goes on at the real end of its file, whatever was done to it", async (t) => {
+  const text = fc.oneof(fc.constantFrom("", "mine", "mine\n", "\n", "one\ntwo"), fc.string());
+  const way = fc.constantFrom<Saving | "deletes" | "adds">(
+    "inPlace",
+    "byRenaming",
+    "deletes",
+    "adds",
+  );
+  const { path, file } = await account(t);
+  let expected = "";
+  let count = 0;
+  await fc.assert(
+    fc.asyncProperty(text, way, async (theirs, how) => {
+      if (how === "deletes") {
+        await rm(path, { force: true });
+        expected = "";
+      } else if (how === "adds") {
+        await appendFile(path, theirs);
+        expected += theirs;
+      } else {
+        await savings[how](path, theirs);
+        expected = theirs;
+      }
+      for (let i = 0; i < 2; i++) {
+        const line = `line ${++count}\n`;
+        await tell(file, line);
+        expected += expected === "" || expected.endsWith("\n") ? line : `\n${line}`;
+      }
+      assert.equal(await readFile(path, "utf8"), expected);
+    }),
+    { numRuns: drawn(120) },
+  );
+});
+
+const skip = process.platform === "win32" && "nobody can replace an open file";
+
+test(
+  "what an account says while its file is replaced stands in the new one",
+  { skip },
+  async (t) => {
+    const { path, file } = await account(t);
+    await tell(file, "before\n");
+    // The editor saves between our check and our write, so the name of the file gets another file
+    // while we write the line.
+    const methods = await methodsOfFiles(path);
+    const write = t.mock.method(methods, "write", async function (this: FileHandle, ...all: never) {
+      write.mock.restore();
+      await savings.byRenaming(path, "mine\n");
+      return await methods.write.apply(this, all);
+    });
+    await tell(file, "meanwhile\n");
+    await tell(file, "after\n");
+    assert.equal(await readFile(path, "utf8"), "mine\nmeanwhile\nafter\n");
+  },
+);
+
+test("what comes soon after a write waits for the next, unless somebody waits for it", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  t.mock.method(performance, "now", () => 1000);
+  const { path, file } = await account(t);
+  await tell(file, "one\n");
+  file.write("two\n");
+  file.write("three\n");
+  // Waits for longer than the first write took. The next one must not have begun yet.
+  for (let turn = 0; turn < 10; turn++) await stat(path);
+  assert.equal(await readFile(path, "utf8"), "one\n");
+  t.mock.timers.tick(100);
+  await file.settled();
+  assert.equal(await readFile(path, "utf8"), "one\ntwo\nthree\n");
+  await tell(file, "four\n");
+  assert.equal(await readFile(path, "utf8"), "one\ntwo\nthree\nfour\n");
+});
+
+test("an account that is only followed keeps its file", async (t) => {
+  const { path, file } = await account(t);
+  await tell(file, "one\n");
+  const { ino } = await stat(path);
+  await tell(file, "two\n");
+  assert.equal((await stat(path)).ino, ino);
+});

@@ -1,0 +1,257 @@
+import assert from "node:assert/strict";
+import fs, { readdir, readFile, rm, stat, symlink, utimes, writeFile } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { nothingSaved } from "../../../../src/raft/index.ts";
+import { holdOver } from "../../../../src/platform/node/folder-holds.ts";
+import {
+  FolderInUse,
+  lockFolder,
+  type FolderLost,
+  type LockOptions,
+  type Unlock,
+} from "../../../../src/sources/live/folder-lock/folder-lock.ts";
+import {
+  processIn,
+  type FoundProcess,
+  type Machine,
+} from "../../../../src/sources/live/folder-lock/machine.ts";
+import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
+import { folderFor } from "./folders.ts";
+
+/**
+ * A folder that several computers share. Each computer sees it at another path.
+ *
+ * No process looks at its mark by itself, so each one is as good as killed until `t.mock.timers.tick`.
+ */
+async function sharedFolder(t: TestContext) {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const folder = await folderFor(t);
+  const links = await folderFor(t);
+  let count = 0;
+  const path = async (): Promise<string> => {
+    count++;
+    if (process.platform === "win32") return spelt(folder, count);
+    const link = join(links, String(count));
+    await symlink(folder, link);
+    return link;
+  };
+  const mark = join(folder, ".running.json");
+  /** Makes the mark older, as if no process had refreshed it since. */
+  const age = async (minutes: number): Promise<void> => {
+    const then = new Date(Date.now() - minutes * 60_000);
+    await utimes(mark, then, then);
+  };
+  return { folder, path, mark, age };
+}
+
+/**
+ * Writes a path with other capital letters. Some systems treat capital and small letters as the
+ * same.
+ */
+function spelt(path: string, way: number): string {
+  let letters = 0;
+  return path.replace(/[a-z]/gi, (letter) =>
+    (way >> letters++) & 1 ? letter.toUpperCase() : letter.toLowerCase(),
+  );
+}
+
+/** For a process whose question nobody answers: the other process has ended without a word. */
+const answerMillis = 30;
+
+const alive = (start: string | null = "100"): FoundProcess => ({ kind: "alive", start });
+
+function machine(host: string, processId: number, more: Partial<Machine> = {}): Machine {
+  const lookFor = async (): Promise<FoundProcess> => alive();
+  return { host, boot: `boot of ${host}`, processId, now: Date.now, lookFor, ...more };
+}
+
+test("of many that start at once, one gets the folder, whatever was left behind", async (t) => {
+  const { folder, path, mark, age } = await sharedFolder(t);
+  for (const leftover of ["nothing", "a stale mark", "half a mark", "a process id"]) {
+    if (leftover === "a stale mark") {
+      await lockFolder(await path(), { machine: machine("gone", 7) });
+      await age(2);
+    } else if (leftover === "half a mark") {
+      await writeFile(mark, '{"id": ');
+      await age(2);
+    } else if (leftover === "a process id") {
+      await writeFile(join(folder, ".running"), "4194305\n");
+    }
+    const paths = await Promise.all(Array.from({ length: 12 }, path));
+    const lookFor = async (id: number): Promise<FoundProcess> =>
+      id > 4_000_000 ? { kind: "gone" } : alive();
+    const taken = await Promise.allSettled(
+      paths.map((each, at) =>
+        lockFolder(each, {
+          machine: machine(`host ${at % 4}`, 1000 + at, { lookFor }),
+          answerMillis,
+        }),
+      ),
+    );
+    const unlocks = taken.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
+    assert.equal(unlocks.length, 1, leftover);
+    for (const each of taken) {
+      assert(each.status === "fulfilled" || each.reason instanceof FolderInUse, leftover);
+    }
+    await unlocks[0]?.();
+    assert.deepEqual(await readdir(folder), []);
+  }
+});
+
+test("a folder that another computer runs is refused, unless it does not answer", async (t) => {
+  const { path, mark, age } = await sharedFolder(t);
+  const unlock = await lockFolder(await path(), { machine: machine("desk", 7) });
+  // On this computer no process has that id.
+  const here = machine("laptop", 8, { lookFor: async () => ({ kind: "gone" }) });
+  const take = async (more: LockOptions = {}): Promise<Unlock> =>
+    lockFolder(await path(), { machine: here, ...more });
+  const refusal = { name: "FolderInUse", host: "desk", processId: 7 };
+  await assert.rejects(take({ answerMillis }), refusal);
+  await age(2);
+  const asked = take({ answerMillis: 3000 });
+  while (JSON.parse(await readFile(mark, "utf8")).beats === 0) t.mock.timers.tick(10_000);
+  await assert.rejects(asked, refusal);
+  await age(2);
+  const answered = await readFile(mark, "utf8");
+
+  const cancelled = take({ signal: AbortSignal.timeout(10) });
+  await assert.rejects(cancelled, { name: "AbortError" });
+  await take({ answerMillis });
+  assert.notEqual(await readFile(mark, "utf8"), answered);
+  await unlock();
+});
+
+test("a folder is left alone at rest, and marked anew while it is written to", async (t) => {
+  const { folder, mark } = await sharedFolder(t);
+  const files = (): Promise<[string, bigint][]> =>
+    Promise.all(
+      [folder, mark, join(folder, ".running")].map(async (path) => {
+        const { mtimeNs } = await stat(path, { bigint: true });
+        return [path, mtimeNs];
+      }),
+    );
+  let now = 0;
+  const unlock = await lockFolder(folder, { machine: machine("desk", 7, { now: () => now }) });
+  const atStart = await files();
+  now += 60_000;
+  t.mock.timers.tick(60_000);
+  // Waits for the look that has begun.
+  await holdOver(mark)?.confirm();
+  assert.deepEqual(await files(), atStart);
+
+  now += 60_000;
+  await holdOver(mark)?.confirm();
+  assert.equal(JSON.parse(await readFile(mark, "utf8")).beats, 1);
+  await unlock();
+});
+
+test("a clock that was wrong keeps nobody out for ever", async (t) => {
+  const { path, age } = await sharedFolder(t);
+  await lockFolder(await path(), { machine: machine("desk", 7) });
+  await age(-60 * 24 * 365);
+  await lockFolder(await path(), { machine: machine("laptop", 8), answerMillis });
+});
+
+test("of a killed process nothing is left, even if another program has its id", async (t) => {
+  const { folder, path } = await sharedFolder(t);
+  await lockFolder(await path(), { machine: machine("desk", 7) });
+  const lookFor = async (): Promise<FoundProcess> => alive("200");
+  const unlock = await lockFolder(await path(), { machine: machine("desk", 8, { lookFor }) });
+  assert.equal(await readFile(join(folder, ".running"), "utf8"), "8\n");
+  await unlock();
+  assert.deepEqual(await readdir(folder), []);
+});
+
+test("where a system does not tell such a program apart, the mark does, a minute later", async (t) => {
+  const { path, age } = await sharedFolder(t);
+  const lookFor = async (): Promise<FoundProcess> => alive(null);
+  await lockFolder(await path(), { machine: machine("desk", 7, { lookFor }) });
+  const next = { machine: machine("desk", 8, { lookFor }), answerMillis };
+  await assert.rejects(lockFolder(await path(), next), { host: null, isUncertain: false });
+  await age(2);
+  await lockFolder(await path(), next);
+});
+
+test("a process that is there keeps its folder, however old its mark is", async (t) => {
+  const { path, age } = await sharedFolder(t);
+  await lockFolder(await path(), { machine: machine("desk", 7) });
+  await age(60);
+  await assert.rejects(lockFolder(await path(), { machine: machine("desk", 8) }), FolderInUse);
+});
+
+test("who slept while another took the folder writes nothing more, and is told once", async (t) => {
+  const { folder, path, age } = await sharedFolder(t);
+  const owner = { node: "n1", cluster: "abcdefgh" };
+  const sleeper = await path();
+  let now = 0;
+  const lost: FolderLost[] = [];
+  const unlock = await lockFolder(sleeper, {
+    machine: machine("laptop", 7, { now: () => now }),
+    lost: (error) => lost.push(error),
+  });
+  await WalFile.create(join(sleeper, "a.wal"), owner, nothingSaved);
+  const opened = await WalFile.open(join(sleeper, "a.wal"), owner);
+  assert(opened.kind === "opened");
+  const vote = (currentTerm: number) => [{ vote: { currentTerm, votedFor: "n1" }, log: null }];
+  await opened.wal.append(vote(1));
+  const before = await readFile(join(folder, "a.wal"), "utf8");
+
+  await age(2);
+  const other = await lockFolder(await path(), { machine: machine("desk", 8), answerMillis });
+  now += 2 * 60_000;
+  await assert.rejects(opened.wal.append(vote(2)), {
+    name: "FolderLost",
+    loss: { kind: "taken", host: "desk" },
+  });
+  await assert.rejects(WalFile.create(join(sleeper, "b.wal"), owner, nothingSaved), {
+    name: "FolderLost",
+  });
+  await opened.wal.close();
+  assert.equal(await readFile(join(folder, "a.wal"), "utf8"), before);
+  assert.equal(lost.length, 1);
+
+  await unlock();
+  assert.equal(await readFile(join(folder, ".running"), "utf8"), "8\n");
+  await other();
+  assert.deepEqual(await readdir(folder), ["a.wal"]);
+});
+
+test("who slept alone goes on, and so does who finds the mark deleted", async (t) => {
+  const { folder, path, mark } = await sharedFolder(t);
+  const own = await path();
+  let now = 0;
+  const lost = (): never => assert.fail();
+  await lockFolder(own, { machine: machine("laptop", 7, { now: () => now }), lost });
+  const wal = join(own, "a.wal");
+  const write = (): Promise<void> =>
+    WalFile.create(wal, { node: "n1", cluster: "abcdefgh" }, nothingSaved);
+  now += 60 * 60_000;
+  await write();
+  await rm(wal);
+  await rm(mark);
+  await rm(join(folder, ".running"));
+  now += 60 * 60_000;
+  await write();
+  assert.equal(await readFile(join(folder, ".running"), "utf8"), "7\n");
+  await assert.rejects(lockFolder(await path(), { machine: machine("desk", 8) }), FolderInUse);
+});
+
+test("a folder is taken where there are no hard links", async (t) => {
+  const folder = await folderFor(t);
+  t.mock.method(fs, "link", () =>
+    Promise.reject(Object.assign(new Error("EPERM: operation not permitted"), { code: "EPERM" })),
+  );
+  syncBuiltinESMExports();
+  t.after(syncBuiltinESMExports);
+  const unlock = await lockFolder(folder);
+  assert.equal(await readFile(join(folder, ".running"), "utf8"), `${process.pid}\n`);
+  await unlock();
+});
+
+test("a process that has ended is gone, even before its parent asks how", () => {
+  const rest = "1 1 1 0 -1 4194560 1 0 0 0 0 0 0 0 20 0 1 0 4711 0";
+  assert.deepEqual(processIn(`7 (a) (b) S ${rest}`), { kind: "alive", start: "4711" });
+  assert.deepEqual(processIn(`7 (node) Z ${rest}`), { kind: "gone" });
+});

@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { exampleTask, readTask, usualTask } from "../../../../src/teaching/marking/index.ts";
+
+function problemsIn(text: string): readonly string[] {
+  const read = readTask(text);
+  return read.kind === "task"
+    ? []
+    : read.problems.map(({ line, text: said }) => `${line}: ${said}`);
+}
+
+test("the example is the usual task", () => {
+  assert.deepEqual(readTask(exampleTask), { kind: "task", task: usualTask });
+  // VS Code warns of a comma at the end of a list or an object.
+  assert.doesNotMatch(exampleTask, /,(?:\s|\/\/.*)*[}\]]/);
+});
+
+test("the schema knows what a task may say", async () => {
+  const path = join(import.meta.dirname, "../../../../media/schemas/task.json");
+  const { properties } = JSON.parse(await readFile(path, "utf8")).then;
+  assert.deepEqual(Object.keys(properties), ["$schema", "nodes", "entries", "points", "handout"]);
+  const { requirements } = usualTask;
+  assert.deepEqual(
+    Object.keys(properties.points.properties),
+    requirements.map(({ id }) => id),
+  );
+});
+
+test("what a task leaves out is as usual, and a requirement without points is not asked for", () => {
+  const read = readTask('{ "entries": 5, "points": { "rules": 0, "leader": 3 } } // short');
+  assert(read.kind === "task");
+  assert.equal(read.task.nodes, 3);
+  assert.equal(read.task.entries, 5);
+  assert.deepEqual(read.task.requirements, [
+    { id: "leader", points: 3 },
+    { id: "rules", points: 0 },
+  ]);
+});
+
+test("a mistake is told with its line and with what is allowed", () => {
+  const known = '"leader", "crash", "entries", "agree", "rules"';
+  assert.deepEqual(
+    problemsIn(
+      '{\n  "nodes": 0,\n  "entrys": 3,\n  "points": {\n    "leader": 1.5,\n    "luck": 1\n  },\n  "handout": "x"\n}',
+    ),
+    [
+      '2: "nodes" must be a whole number from 1 to 100.',
+      '3: "entrys" is not known. Allowed are "nodes", "entries", "points" and "handout".',
+      '5: The points for "leader" must be a whole number from 0 to 1000.',
+      `6: "luck" is no requirement. Allowed are ${known}.`,
+      '8: "handout" must be a list of paths, such as ["handout", "sample/node1.log"].',
+    ],
+  );
+  assert.deepEqual(problemsIn('{ "points": {} }'), [`1: "points" is empty. It may have ${known}.`]);
+  assert.match(problemsIn('{\n  "nodes": 3\n  "entries": 1\n}')[0] ?? "", /^3: .*missing comma/);
+  for (const text of ["", "[]", "3", "nonsense"]) assert.equal(problemsIn(text).length, 1, text);
+});

@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { markInThread } from "../../../../src/hosts/vscode/marking/node/mark-in-thread.ts";
+import { longTest } from "../../../support/long-test.ts";
+
+const root = join(import.meta.dirname, "../../../..");
+const module = join(root, "src/hosts/vscode/marking/node/mark-worker.ts");
+const never = new AbortController().signal;
+
+/** The folder of a class of three students, each with the same files of raftos. */
+async function classOf3(t: TestContext): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-thread-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const files = join(root, "test/fixtures/raftos-sets/b2_crash_task3_py39");
+  for (const name of ["anna", "ben", "cem"])
+    await cp(files, join(folder, name), { recursive: true });
+  return folder;
+}
+
+longTest("a class is marked in a thread, which says how far it is", async (t) => {
+  const folder = await classOf3(t);
+  const told: string[] = [];
+  const marking = await markInThread(module, { folder }, never, (done, all) => {
+    told.push(`${done} of ${all}`);
+  });
+  assert(marking?.kind === "marked");
+  assert.deepEqual(
+    marking.marked.submissions.map(({ name, points }) => `${name} ${points}`),
+    ["anna 10", "ben 10", "cem 10"],
+  );
+  assert.equal(marking.task, null);
+  assert.deepEqual(told, ["0 of 3", "1 of 3", "2 of 3", "3 of 3"]);
+});
+
+longTest("whoever cancels gets nothing, and the thread ends", async (t) => {
+  const folder = await classOf3(t);
+  const cancelling = new AbortController();
+  const marking = markInThread(module, { folder }, cancelling.signal, () => cancelling.abort());
+  assert.equal(await marking, undefined);
+  assert.equal(await markInThread(module, { folder }, cancelling.signal, () => {}), undefined);
+});
+
+longTest("what goes wrong in the thread is told to who waits for it", async () => {
+  const folder = join(tmpdir(), "raft-lab-there-is-no-such-folder");
+  await assert.rejects(
+    markInThread(module, { folder }, never, () => {}),
+    /ENOENT/,
+  );
+});

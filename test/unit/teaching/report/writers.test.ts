@@ -1,0 +1,139 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Report } from "../../../../src/teaching/report/model.ts";
+import { toHtml } from "../../../../src/teaching/report/to-html.ts";
+import { toMarkdown } from "../../../../src/teaching/report/to-markdown.ts";
+import { usualLab } from "./told-run.ts";
+
+/**
+ * Texts that a user may have typed. Each would do something if it were taken for more than text.
+ */
+const hostile = [
+  "<script>alert(1)</script>",
+  "[a](command:workbench.action.quit)",
+  "![x](https://evil.example/x.png)",
+  "=cmd|'/C calc'!A0",
+  "`code` ``more`` | cell |",
+  "**bold** _it_ ~~gone~~ $x$ &lt;",
+  "# heading",
+  "1. item",
+  "\u202Egnp.exe",
+  "\u001b[31mred\nline",
+  '" onclick="x',
+];
+
+/** A report with this text in every place that can have text. */
+function saying(text: string): Report {
+  const picture = { svg: '<svg xmlns="http://www.w3.org/2000/svg"/>', width: 10, height: 10 };
+  const line = {
+    kind: "line",
+    time: "1",
+    node: text,
+    standing: text,
+    text,
+    isImportant: true,
+  } as const;
+  return {
+    title: text,
+    name: text,
+    date: text,
+    summary: text,
+    labels: {
+      language: "en",
+      name: "Name",
+      date: "Date",
+      figure: "Figure",
+      important: "important",
+      answer: "Answer",
+      hint: "",
+    },
+    sections: [
+      {
+        heading: text,
+        blocks: [
+          { kind: "paragraph", text },
+          { kind: "list", items: [text] },
+          { kind: "figure", number: 1, caption: text, alternative: text, picture },
+          {
+            kind: "table",
+            caption: text,
+            columns: [{ title: text }, { title: text, looks: "code" }],
+            rows: [[text, text]],
+          },
+          { kind: "account", caption: text, lines: [line, { kind: "gap", text }] },
+          {
+            kind: "files",
+            file: text,
+            text,
+            versions: [text, text],
+            rows: [
+              { kind: "same", text },
+              { kind: "different", texts: [text, null] },
+            ],
+          },
+          { kind: "questions", questions: [text] },
+        ],
+      },
+    ],
+  };
+}
+
+test("in HTML every text stays text", () => {
+  const expected = tagsIn(toHtml(saying("harmless")));
+  for (const text of hostile) {
+    const html = toHtml(saying(text));
+    assert.deepEqual(tagsIn(html), expected, text);
+    assert.doesNotMatch(html, /(?!\n)[\p{Cc}\p{Cf}]/u);
+  }
+});
+
+/** Every tag with the names of its attributes. */
+function tagsIn(html: string): readonly string[] {
+  const body = html.replace(/<style>[\s\S]*?<\/style>/, "");
+  return [...body.matchAll(/<[^>]*>/g)].map(([tag]) => tag.replaceAll(/"[^"]*"/g, '""'));
+}
+
+test("the HTML asks for nothing and runs nothing", () => {
+  const html = toHtml(usualLab().report());
+  assert.match(
+    html,
+    /Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'"/,
+  );
+  assert.doesNotMatch(html, /<script|<link|<iframe|@import|url\(|\son\w+=/);
+  const sources = [...html.matchAll(/(?:src|href)="([^"]{0,30})/g)].map(([, source]) => source);
+  assert.equal(sources.length, 5);
+  assert(sources.every((source) => source?.startsWith("data:image/svg+xml;base64,")));
+});
+
+test("in Markdown every sign of its own is escaped, or stands in code", () => {
+  for (const text of hostile) {
+    const { text: markdown } = toMarkdown(saying(text), "pictures");
+    const { code, rest } = partsOf(markdown);
+    // These three are a cell, the lines of an account, and the lines of a file.
+    assert.equal(code.length, 3, text);
+    assert.doesNotMatch(rest, /(?<!\\)[<`~$]|(?<!\\)\](?!\(pictures)|(?<!!|\\)\[/, text);
+    assert.doesNotMatch(rest, /https?:|^(?:=|#(?!#* ))|^1\. item/m, text);
+    assert.doesNotMatch(markdown, /(?!\n)[\p{Cc}\p{Cf}]/u);
+  }
+});
+
+/** Splits Markdown into the text in blocks and spans of code, and the rest. */
+function partsOf(markdown: string): { readonly code: readonly string[]; readonly rest: string } {
+  const code: string[] = [];
+  const keep = (whole: string): string => {
+    code.push(whole);
+    return "";
+  };
+  const withoutBlocks = markdown.replaceAll(/^(`{3,})text\n[\s\S]*?\n\1$/gm, keep);
+  const rest = withoutBlocks.replaceAll(/(?<![\\`])(`+)(?!`)[\s\S]*?(?<!`)\1(?!`)/g, keep);
+  return { code, rest };
+}
+
+test("the pictures of a Markdown report stand in a folder beside it", () => {
+  const { text, pictures } = toMarkdown(usualLab().report(), "my lab-pictures");
+  assert.deepEqual(
+    pictures.map(({ name }) => name),
+    [1, 2, 3, 4, 5].map((number) => `figure-${number}.svg`),
+  );
+  assert.match(text, /!\[[^\]]+\]\(my%20lab-pictures\/figure-1\.svg\)\n\n\*\*Figure 1\.\*\* /);
+});

@@ -1,0 +1,56 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Attention, type AttentionLevel } from "../../../../src/views/panel/attention.ts";
+import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
+import { SampleCluster } from "../../../support/sample-pictures.ts";
+
+/** A cluster with a leader, and a page that gets its updates. `pass` answers the level at the end. */
+function watched() {
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  const attention = new Attention();
+  let model = loading;
+  const pass = (millis: number): AttentionLevel => {
+    for (let passed = 0; passed < millis; passed += 500) {
+      cluster.run(500);
+      const update = cluster.session.nextUpdate();
+      if (update !== undefined) model = modelAfter(model, update);
+      attention.take(model.picture, cluster.simulator.now);
+    }
+    return attention.levelAt(cluster.simulator.now);
+  };
+  return { cluster, attention, pass };
+}
+
+test("with only heartbeats, a page is calm after seconds and unattended after a minute", () => {
+  const levels = [2000, 3000, 50_000, 10_000].map(watched().pass);
+  assert.deepEqual(levels, ["lively", "calm", "calm", "unattended"]);
+});
+
+test("a command makes an unattended page lively", () => {
+  const { cluster, pass } = watched();
+  assert.equal(pass(65_000), "unattended");
+  cluster.submit(1, 0);
+  assert.equal(pass(500), "lively");
+});
+
+test("an input makes an unattended page lively", () => {
+  const { cluster, attention, pass } = watched();
+  assert.equal(pass(65_000), "unattended");
+  attention.wake(cluster.simulator.now);
+  assert.equal(pass(500), "lively");
+});
+
+test("messages to a crashed node do not keep a page lively", () => {
+  const { cluster, pass } = watched();
+  cluster.act({ kind: "crash", node: cluster.follower(0) });
+  cluster.submit(1, 0);
+  assert.equal(pass(70_000), "unattended");
+});
+
+test("a page stays lively while it plays the past", () => {
+  const { cluster, pass } = watched();
+  cluster.session.seek(5);
+  assert(cluster.session.playOrPause());
+  assert.equal(pass(65_000), "lively");
+});

@@ -1,0 +1,104 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { DisplayClock, drawnBehindMillis } from "../../../../src/views/panel/clock.ts";
+import type { ClockPicture } from "../../../../src/views/panel/protocol.ts";
+import { Chance } from "../../../../src/sources/simulator/index.ts";
+
+const told = (time: number, more: Partial<ClockPicture> = {}): ClockPicture => ({
+  position: "live",
+  time,
+  seq: 0,
+  count: 0,
+  end: time,
+  runs: true,
+  speed: 1,
+  ...more,
+});
+
+test("time goes on between two updates, a little behind the host", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000), 0);
+  assert.equal(clock.at(10), 1010 - drawnBehindMillis);
+  assert.equal(clock.at(45), 1045 - drawnBehindMillis);
+});
+
+test("at half the speed half as much time passes", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000, { speed: 0.5 }), 0);
+  assert.equal(clock.at(drawnBehindMillis - 20), 990);
+});
+
+test("time waits where the host has told no more: a node may have crashed by then", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000), 0);
+  assert.equal(clock.at(500), 1000);
+  clock.tell(told(1600), 600);
+  assert.equal(clock.at(600), 1600 - drawnBehindMillis);
+});
+
+test("time does not go back when it is paused, nor when it goes on", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000), 0);
+  const running = clock.at(55);
+  clock.tell(told(1020, { runs: false }), 60);
+  assert(clock.at(61) >= running);
+  assert.equal(clock.at(61), 1020);
+  clock.tell(told(1020), 500);
+  assert.equal(clock.at(501), 1020);
+});
+
+test("a clock that stands shows the time it was told", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000, { runs: false }), 0);
+  assert.equal(clock.at(500), 1000);
+});
+
+test("time never goes back while it runs, however late updates come", () => {
+  for (let seed = 1; seed <= 50; seed++) {
+    const chance = new Chance(seed);
+    const clock = new DisplayClock();
+    let [now, known, last] = [0, 0, Number.NEGATIVE_INFINITY];
+    clock.tell(told(0), 0);
+    for (let turn = 0; turn < 300; turn++) {
+      now += chance.below(60);
+      // Updates from the host come late, some later than others, but always in their order.
+      if (chance.happens(0.4)) {
+        known = Math.max(known, now - chance.below(120));
+        clock.tell(told(known), now);
+      }
+      const shown = clock.at(now);
+      assert(shown >= last, `seed ${seed}: ${shown} after ${last}`);
+      last = shown;
+    }
+  }
+});
+
+test("what is shown stays near the host's time, however updates jitter", () => {
+  for (let seed = 1; seed <= 50; seed++) {
+    const chance = new Chance(seed);
+    const clock = new DisplayClock();
+    for (let now = 0; now < 20_000; now += 33) {
+      clock.tell(told(now - chance.below(30)), now);
+      const off = now - clock.at(now);
+      assert(off >= drawnBehindMillis - 31 && off < drawnBehindMillis + 60, `seed ${seed}: ${off}`);
+    }
+  }
+});
+
+test("a jump into the past is followed at once", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(9000), 0);
+  clock.at(100);
+  clock.tell(told(2000, { position: "past", runs: false }), 200);
+  assert.equal(clock.at(210), 2000);
+  clock.tell(told(9300), 300);
+  assert.equal(clock.at(300), 9300 - drawnBehindMillis);
+});
+
+test("played backwards to an earlier past it goes there", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(5000, { position: "past", runs: true }), 0);
+  clock.at(100);
+  clock.tell(told(1000, { position: "past", runs: true }), 200);
+  assert.equal(clock.at(200), 1000 - drawnBehindMillis);
+});

@@ -1,0 +1,97 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ledgerHeight, ledgerShape } from "../../../../src/views/panel/ledger-shape.ts";
+import { ringLayout } from "../../../../src/views/panel/ring-layout.ts";
+import {
+  narrowBelow,
+  railWidth,
+  stagePlan,
+  type StagePlan,
+  type StageRoom,
+} from "../../../../src/views/panel/stage-plan.ts";
+import { tapeShape } from "../../../../src/views/panel/view/tape-shape.ts";
+
+// The room that the page has for its parts. test/panel/sizes.test.ts measures the real page.
+
+function room(
+  nodes: number,
+  width: number,
+  height: number,
+  more: Partial<StageRoom> = {},
+): StageRoom {
+  const tape = {
+    lanes: tapeShape({ nodes }, width, false).height,
+    run: tapeShape({ nodes }, width, true).height,
+  };
+  return { nodes, width, height, tape, hasSelection: false, tourFocus: undefined, ...more };
+}
+
+/**
+ * The height that is left for the ring and the inspector when all rows of the ledger have their
+ * place.
+ */
+function left({ nodes, width, height, tape }: StageRoom, plan: StagePlan): number {
+  const main = width - (plan.inspector === "rail" || plan.tour === "rail" ? railWidth : 0);
+  const isNarrow = main < narrowBelow;
+  const shape = ledgerShape(nodes, { isNarrow, isLow: plan.isLow });
+  return height - (plan.hasLanes ? tape.lanes : tape.run) - ledgerHeight(shape, nodes);
+}
+
+test("up to nine nodes and all their rows are in sight at every size, whatever is selected", () => {
+  for (let nodes = 1; nodes <= 9; nodes++) {
+    for (let width = 400; width <= 1600; width += 40) {
+      for (let height = 420; height <= 900; height += 40) {
+        for (const hasSelection of [false, true]) {
+          const asked = room(nodes, width, height, { hasSelection });
+          const plan = stagePlan(asked);
+          const where = `${nodes} nodes, ${width} × ${height}, ${JSON.stringify(plan)}`;
+          const rest = left(asked, plan);
+          assert(rest >= 0, `the ledger is cut off: ${where}`);
+          if (plan.ring === "above") {
+            const main = width - (plan.inspector === "rail" ? railWidth : 0);
+            const ids = Array.from({ length: nodes }, (_, at) => `n${at}`);
+            assert.notEqual(ringLayout(ids, main, rest - 40), null, `no ring fits: ${where}`);
+          }
+          if (hasSelection) assert.notEqual(plan.inspector, "none", where);
+        }
+      }
+    }
+  }
+});
+
+test("with room for all nothing is saved: ring, full rows, lanes and the key to the signs", () => {
+  const { inspector, ...plan } = stagePlan(room(5, 1600, 830));
+  assert.deepEqual(plan, {
+    ring: "beside",
+    hasLegend: true,
+    hasLanes: true,
+    hasEvents: true,
+    isLow: false,
+    tour: "none",
+  });
+  assert.equal(inspector, "rail");
+});
+
+test("in a page of middle width the ring stands above the ledger, and what is selected beside both", () => {
+  const plan = stagePlan(room(5, 800, 820));
+  assert.deepEqual([plan.ring, plan.inspector], ["above", "none"]);
+  const selected = stagePlan(room(5, 800, 820, { hasSelection: true }));
+  assert.deepEqual([selected.ring, selected.inspector], ["above", "rail"]);
+});
+
+test("in a low page the lanes go before the ring does", () => {
+  const plan = stagePlan(room(5, 800, 520));
+  assert.deepEqual([plan.ring, plan.hasLanes, plan.isLow], ["above", false, true]);
+});
+
+test("where there is no room below the ledger, what is selected covers the ring", () => {
+  const plan = stagePlan(room(9, 1000, 420, { hasSelection: true }));
+  assert.deepEqual([plan.ring, plan.inspector], ["beside", "ring"]);
+});
+
+test("the tour's card has a column where there is room, and stands above the ring else", () => {
+  assert.equal(stagePlan(room(3, 800, 800, { tourFocus: "ring" })).tour, "rail");
+  const narrow = stagePlan(room(3, 400, 500, { tourFocus: "ring" }));
+  assert.deepEqual([narrow.tour, narrow.ring], ["top", "alone"]);
+  assert.equal(stagePlan(room(3, 400, 500, { tourFocus: "ledger" })).ring, "none");
+});

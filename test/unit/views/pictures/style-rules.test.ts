@@ -1,0 +1,109 @@
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { format } from "oxfmt";
+import { plainValue } from "../../../../src/views/pictures/colour.ts";
+import { rules, variables } from "../../../../src/views/pictures/style-rules.ts";
+import { mono, sans } from "../../../../src/views/pictures/text-width.ts";
+import { themeVariables } from "../../../panel/themes.ts";
+
+// A picture in its own file has no style sheet. So src/views/pictures/style-rules.ts has the rules of
+// media/*.css that the elements of pictures need. UPDATE=1 writes that file again.
+
+const root = join(import.meta.dirname, "../../../..");
+const file = join(root, "src/views/pictures/style-rules.ts");
+const sheets = ["page.css", "panel.css", "panel-views.css"].map((name) =>
+  readFileSync(join(root, "media", name), "utf8"),
+);
+
+/** Sections that only the page needs: a picture has none of their elements. */
+const left = /^(?:frame|status|toolbar|tour|events|inspector|nothing to look at)$/;
+/** Selectors that apply only with a pointer, a keyboard or another theme. */
+const unseen =
+  /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.tape-(?:flag|note|live)/;
+const painted =
+  /^(?:fill|stroke(?:-\w+)?|opacity|paint-order|font-(?:size|weight|family)|display|--\w+)$/;
+
+type Declarations = Record<string, string>;
+
+function declarationsIn(body: string): Declarations {
+  const all = body.split(";").flatMap((line): [string, string][] => {
+    const [, name = "", value = ""] = /^\s*([\w-]+):\s*([\s\S]+?)\s*$/.exec(line) ?? [];
+    if (name === "font") return fontIn(value);
+    return name === "" ? [] : [[name, value]];
+  });
+  return Object.fromEntries(all);
+}
+
+/** Splits a font like `600 11px var(--mono)` into its parts. */
+function fontIn(value: string): [string, string][] {
+  const [, weight = "400", size = "", family = ""] =
+    /^(?:(\d+) )?([\d.]+px)(?:\/\S+)? (.+)$/.exec(value) ?? [];
+  return [
+    ["font-weight", weight],
+    ["font-size", size],
+    ["font-family", family],
+  ];
+}
+
+function rulesIn(sheet: string): (readonly [string, Declarations])[] {
+  const sections = sheet.split(/\/\* -{20,} (.+?) \*\//);
+  return sections.flatMap((section, at) => {
+    if (at % 2 === 1 || left.test(sections[at - 1] ?? "")) return [];
+    const text = section.replaceAll(/\/\*[\s\S]*?\*\//g, "");
+    return [...text.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors = "", body = ""]) => {
+      const declarations = Object.fromEntries(
+        Object.entries(declarationsIn(body)).filter(
+          ([name, value]) => painted.test(name) && !value.includes("flex"),
+        ),
+      );
+      if (Object.keys(declarations).length === 0) return [];
+      return selectors
+        .split(",")
+        .map((selector) => selector.trim())
+        .filter((selector) => !unseen.test(selector))
+        .map((selector) => [selector, declarations] as const);
+    });
+  });
+}
+
+/** The values of the page's variables in the light theme, on white paper. */
+function variablesIn(all: readonly string[]): Declarations {
+  const bodies = [...all, themeVariables("light")].flatMap((sheet) => [
+    ...sheet.matchAll(/^:root \{([^}]*)\}/gm),
+  ]);
+  const values = new Map([
+    ...bodies.flatMap(([, body = ""]) => Object.entries(declarationsIn(body))),
+    ["--vscode-sideBar-background", "#ffffff"],
+    ["--vscode-font-family", sans],
+    ["--vscode-editor-font-family", mono],
+  ]);
+  const valueOf = (name: string): string | undefined => {
+    const value = values.get(name);
+    return value?.startsWith("#") === true ? value.toLowerCase() : value;
+  };
+  const names = [...values.keys()].filter(
+    (name) => !name.startsWith("--vscode-") || name === "--vscode-font-family",
+  );
+  return Object.fromEntries(names.map((name) => [name, plainValue(valueOf(name) ?? "", valueOf)]));
+}
+
+test("the rules of the pictures are those of the page", async () => {
+  const expected = { variables: variablesIn(sheets), rules: sheets.slice(1).flatMap(rulesIn) };
+  if (process.env["UPDATE"] === "1") {
+    const text = `// Written from media/*.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
+
+/** The variables of the page in the light theme, on white paper. */
+export const variables: Readonly<Record<string, string>> = ${JSON.stringify(expected.variables)};
+
+/** What the style sheets of the page say of the elements of a picture: selector and declarations. */
+export const rules: readonly (readonly [string, Readonly<Record<string, string>>])[] = ${JSON.stringify(expected.rules)};
+`;
+    const { code } = await format(file, text, { printWidth: 100 });
+    writeFileSync(file, code);
+    return;
+  }
+  assert(rules.length > 100, `only ${rules.length} rules`);
+  assert.deepEqual({ variables, rules }, expected);
+});

@@ -1,0 +1,110 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Exploration } from "../../../../src/run/history/index.ts";
+import { explanationLimit, explanationOf } from "../../../../src/views/presenter/explanation.ts";
+import { inEnglish } from "../../../../src/views/presenter/index.ts";
+import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
+
+type Line = NodeHappening & { readonly node: string };
+
+/** A recorded test with some `elections`. After them n2 votes for both n1 and n0 in one term. */
+function recorded(elections = 0): Exploration {
+  const exploration = new Exploration();
+  const take = (happening: Line | (ClusterHappening & { readonly node: null })): TraceEvent => {
+    const event: TraceEvent = {
+      ...happening,
+      seq: exploration.count,
+      time: exploration.count * 10,
+    };
+    exploration.take(event);
+    return event;
+  };
+  const members = ["n0", "n1", "n2"];
+  take({ node: null, kind: "testBegan", name: "TestReElection3A" });
+  for (const node of members) take({ node, kind: "appeared", members });
+  for (let term = 1; term <= elections; term++) {
+    take({ node: "n0", kind: "termChanged", term });
+    take({ node: "n0", kind: "roleChanged", role: "candidate", term });
+    take({ node: "n0", kind: "roleChanged", role: "leader", term });
+  }
+  const term = elections + 1;
+  const ask = (id: number, from: string) => {
+    const message = { kind: "RequestVote", from, to: "n2", term, lastLogIndex: 0, lastLogTerm: 0 };
+    const fields = [["Term", String(term)] as const, ["Candidate_Id", from.slice(1)] as const];
+    const original = { method: "Raft.RequestVote", fields };
+    take({
+      node: from,
+      kind: "sent",
+      id,
+      message: { ...message, kind: "RequestVote" },
+      arrival: null,
+      original,
+    });
+    return take({ node: "n2", kind: "received", id });
+  };
+  const first = ask(1, "n1");
+  take({ node: "n2", kind: "voted", candidate: "n1", term });
+  const second = ask(2, "n0");
+  const at = take({ node: "n2", kind: "voted", candidate: "n0", term });
+  const text = `n2 votes for n1 and for n0 in term ${term}.`;
+  exploration.note({ check: "one-vote-per-term", text, at, because: [first, second] });
+  take({ node: null, kind: "testEnded", outcome: "failed", text: "expected one *leader*" });
+  return exploration;
+}
+
+const explain = (exploration: Exploration) =>
+  explanationOf({ exploration, members: [], title: "TestReElection3A" }, inEnglish);
+
+test("an explanation names the test, its verdict, the broken rule, and the student's own fields", () => {
+  const text = explain(recorded());
+  assert.match(text, /^# TestReElection3A\n/);
+  assert.match(text, /The test TestReElection3A failed after 0\.\d s\./);
+  assert(text.includes("> expected one \\*leader\\*"), text);
+  assert.match(text, /votes for node 1 and for node 0 in term 1\. \(Raft paper §5\.2\)/);
+  assert.match(text, /- Raft\.RequestVote, node 1 → node 2, .*: Term 1, Candidate\\_Id 1\n/);
+  assert.match(text, /No node had been the leader until then\./);
+  assert.match(text, /The last events before this moment\n\n- .*\n/);
+});
+
+test("one line is enough to say that the tester cuts off a node", () => {
+  const exploration = new Exploration();
+  const members = ["n0", "n1", "n2", "n3"];
+  for (const node of members) {
+    exploration.take({ seq: exploration.count, time: 0, node, kind: "appeared", members });
+  }
+  for (const [from, to] of [0, 1, 3].flatMap(
+    (other) =>
+      [
+        [2, other],
+        [other, 2],
+      ] as const,
+  )) {
+    const link = { from: `n${from}`, to: `n${to}`, action: "tester" };
+    exploration.take({ seq: exploration.count, time: 10, node: null, kind: "linkCut", ...link });
+  }
+  const links = explain(exploration).match(/^- .*[Ll]ink.*$/gm);
+  assert.deepEqual(links, ["- 0.010 s: The links of node 2 are cut"]);
+});
+
+test("the explanation of a long run fits into a question, and keeps the events that matter", () => {
+  const text = explain(recorded(2000));
+  assert(text.length <= explanationLimit, `${text.length}`);
+  assert.match(text, /Raft\.RequestVote, node 0 → node 2/);
+  assert.match(text, /node 0 in term 2000 from/);
+});
+
+test("the explanation of a run without a finding or a verdict tells how the run ends", () => {
+  const exploration = new Exploration();
+  exploration.take({
+    seq: 0,
+    time: 0,
+    node: null,
+    kind: "linkCut",
+    from: "n1",
+    to: "n2",
+    action: "a",
+  });
+  const text = explain(exploration);
+  assert.match(text, /No broken rule was found in this run\./);
+  assert.match(text, /The link from n1 to n2 is cut/);
+});

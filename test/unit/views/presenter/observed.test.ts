@@ -1,0 +1,135 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { momentWorthSeeing } from "../../../../src/run/history/index.ts";
+import type { Picture, RecordingPicture } from "../../../../src/views/panel/index.ts";
+import { FollowSession } from "../../../../src/views/presenter/follow-session.ts";
+import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { decodePanelUpdate } from "../../../../src/views/panel/decode-update.ts";
+import { observedRun } from "../../../support/observed-run.ts";
+import { explorationOf } from "../../run/history/runs.ts";
+
+// Tests what the panel shows of a recorded program.
+
+const events = observedRun();
+
+function sessionOf(outcome: RecordingPicture["outcome"], count = events.length) {
+  const exploration = explorationOf(events.slice(0, count));
+  const source = { kind: "recording", test: "TestBackup3B", outcome } as const;
+  const session = new PanelSession({ exploration, members: [], source: () => source });
+  return { exploration, session };
+}
+
+function pictureOf(session: PanelSession): Picture {
+  session.reset();
+  const update = session.nextUpdate();
+  assert(update?.kind === "opened");
+  assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
+  return update.picture;
+}
+
+test("the page can show every moment of a recording, and no timer is invented", () => {
+  const { exploration, session } = sessionOf("failed");
+  for (let seq = 0; seq <= exploration.count; seq++) {
+    session.seek(seq);
+    session.request({ kind: "select", selection: { kind: "entry", index: 1 } });
+    for (const node of pictureOf(session).nodes) {
+      const { electionDeadline, heartbeatDeadline, peers } = node;
+      assert.deepEqual([electionDeadline, heartbeatDeadline, peers], [null, null, null]);
+    }
+  }
+});
+
+test("the updates during a test add up to the picture that a new panel gets", () => {
+  const { exploration, session } = sessionOf(null, 10);
+  pictureOf(session);
+  for (const event of events.slice(10)) {
+    exploration.take(event);
+    const update = session.nextUpdate();
+    assert(update !== undefined);
+    assert(decodePanelUpdate(JSON.parse(JSON.stringify(update))) !== undefined);
+  }
+  const { members, nodes, tape } = pictureOf(session);
+  assert.deepEqual(members[4], { id: "n4", name: "node 4", address: "" });
+  assert.equal(nodes.length, 5);
+  assert.deepEqual(
+    tape.chapters?.map(({ name, end }) => [name, end?.outcome]),
+    [
+      ["TestInitialElection3A", "passed"],
+      ["TestBackup3B", "failed"],
+    ],
+  );
+});
+
+test("links that the tester cuts in one go are one line, and each cut can still be seen", () => {
+  const { exploration, session } = sessionOf("failed");
+  const lines = pictureOf(session).events.filter(({ icon }) => icon === "cut");
+  assert.deepEqual(
+    lines.map(({ text }) => text),
+    ["The links of node 0 are cut"],
+  );
+  const first = exploration.events(0, exploration.count).find(({ kind }) => kind === "linkCut");
+  session.seek((first?.seq ?? 0) + 1);
+  assert.equal(pictureOf(session).event?.text, "The link from node 0 to node 1 is cut");
+});
+
+test("for a recorded entry, the panel tells only what the logs show", () => {
+  const { session } = sessionOf("failed");
+  session.request({ kind: "select", selection: { kind: "entry", index: 2 } });
+  const { detail } = pictureOf(session);
+  assert(detail?.kind === "entry");
+  assert.deepEqual(
+    detail.why.map(({ text }) => text),
+    [
+      "Entry 2 of term 1 is in 2 of 5 logs: node 0, node 1.",
+      "The recording does not show that the entry is committed.",
+      "node 2 and node 4 lack it: the links from the leader are cut.",
+      "node 3 lacks it, and is down.",
+    ],
+  );
+});
+
+test("the panel follows a recording that still runs, and stops when the user wants to look", () => {
+  const { exploration, session } = sessionOf(null, 60);
+  assert.equal(session.runs, true);
+  assert.equal(session.playOrPause(), true);
+  assert.deepEqual([session.isPast, session.seq, session.runs], [true, 60, false]);
+  for (const event of events.slice(60, 80)) exploration.take(event);
+  assert.equal(session.seq, 60);
+  session.goLive();
+  assert.deepEqual([session.seq, session.runs], [80, true]);
+});
+
+test("a finished recording is played from its beginning, slowly enough to see its messages", () => {
+  const { exploration, session } = sessionOf("passed");
+  assert.equal(session.runs, false);
+  assert.equal(session.playOrPause(), true);
+  assert.deepEqual([session.seq, session.isPlaying], [0, true]);
+  session.tick(1000);
+  assert.equal(session.seq, exploration.seqAt(100));
+});
+
+test("a recording opens at its first certain finding, else before the tester shuts down the cluster", () => {
+  const { exploration } = sessionOf("failed");
+  const rest = momentWorthSeeing(exploration);
+  assert.equal(exploration.eventBefore(rest)?.kind, "sent");
+  for (const node of ["n0", "n1"]) {
+    const crashed = { kind: "crashed", unsaved: 0, action: null } as const;
+    exploration.take({ seq: exploration.count, time: exploration.end, node, ...crashed });
+  }
+  assert.equal(momentWorthSeeing(exploration), rest);
+  const [at, later] = [exploration.eventBefore(70), exploration.eventBefore(90)];
+  assert(at !== undefined && later !== undefined);
+  const finding = { check: "logs-match", text: "n1 differs", because: [] };
+  exploration.note({ ...finding, at, isHint: true });
+  assert.equal(momentWorthSeeing(exploration), rest, "a hint may be wrong");
+  exploration.note({ ...finding, at: later });
+  assert.equal(momentWorthSeeing(exploration), 90);
+});
+
+test("the accounts of recorded nodes can be followed, too", () => {
+  const { exploration } = sessionOf("failed");
+  const session = new FollowSession({ exploration, members: [], hasFiles: false });
+  session.read(() => false);
+  const update = session.nextUpdate({ seq: exploration.count, isPast: false });
+  assert.match(JSON.stringify(update), /LEADER IS NOW NODE 0/);
+});

@@ -130,11 +130,14 @@ async function buildPages(): Promise<Metafile> {
     platform: "browser",
     // The Chromium of VS Code 1.100.
     target: "chrome132",
-    entryPoints: {
-      panel: "src/views/panel/main.ts",
-      follow: "src/views/node-output/main.ts",
-      marks: "src/views/marks/main.ts",
-    },
+    entryPoints: [
+      { in: "src/views/panel/main.ts", out: "panel" },
+      { in: "media/panel.css", out: "panel" },
+      { in: "src/views/node-output/main.ts", out: "follow" },
+      { in: "media/follow.css", out: "follow" },
+      { in: "src/views/marks/main.ts", out: "marks" },
+      { in: "media/marks.css", out: "marks" },
+    ],
     outdir: "dist",
     minify: true,
     sourcemap: true,

@@ -16,14 +16,7 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-/** All pages, with their style sheets. */
-const styles = {
-  panel: ["page.css", "panel.css", "panel-views.css"],
-  follow: ["page.css", "follow.css"],
-  marks: ["page.css", "marks.css"],
-} as const;
-
-export type PageName = keyof typeof styles;
+export type PageName = "panel" | "follow" | "marks";
 
 export interface PreviewOptions {
   readonly theme: PreviewTheme;
@@ -62,7 +55,7 @@ export class PreviewServer {
     const browser = await launchChromium();
     const server = createServer((request, response) => {
       const url = new URL(request.url ?? "/", "http://localhost");
-      const file = files.get(url.pathname) ?? madeFor(url, name);
+      const file = files.get(url.pathname) ?? madeFor(url);
       if (file === undefined) response.writeHead(404).end();
       else response.writeHead(200, { "Content-Type": file.kind }).end(file.body);
     });
@@ -178,11 +171,15 @@ interface File {
   readonly body: string | Buffer;
 }
 
-/** The files of a page. Its script is built from the sources, in the same way as build.ts does it. */
+/** The files of a page. Its script and its style sheet are built in the same way as build.ts does it. */
 async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: [`src/views/${name === "follow" ? "node-output" : name}/main.ts`],
+    entryPoints: [
+      { in: `src/views/${name === "follow" ? "node-output" : name}/main.ts`, out: "page" },
+      { in: `media/${name}.css`, out: "page" },
+    ],
+    outdir: "dist",
     bundle: true,
     format: "esm",
     platform: "browser",
@@ -196,25 +193,24 @@ async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
     kind,
     body: await readFile(join(root, path)),
   });
-  const sheets = styles[name].map(async (sheet): Promise<[string, File]> => {
-    return [`/${sheet}`, await read(`media/${sheet}`, "text/css")];
-  });
+  const built = (ending: string) =>
+    outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? "";
   return new Map<string, File>([
-    ["/page.js", { kind: "text/javascript", body: outputFiles[0]?.text ?? "" }],
+    ["/page.js", { kind: "text/javascript", body: built(".js") }],
+    ["/page.css", { kind: "text/css", body: built(".css") }],
     ["/host.js", { kind: "text/javascript", body: host }],
-    ...(await Promise.all(sheets)),
     ["/codicon.css", await read(`${codicons}/codicon.css`, "text/css")],
     ["/codicon.ttf", await read(`${codicons}/codicon.ttf`, "font/ttf")],
   ]);
 }
 
-function madeFor({ pathname, searchParams }: URL, name: PageName): File | undefined {
+function madeFor({ pathname, searchParams }: URL): File | undefined {
   const theme = searchParams.get("theme") ?? "dark";
   if (pathname === "/theme.css") return { kind: "text/css", body: themeVariables(theme) };
   if (pathname !== "/") return undefined;
   const isReduced = searchParams.get("motion") === "reduced";
   const state = searchParams.get("state") ?? "null";
-  return { kind: "text/html", body: pageOf(name, theme, isReduced, state) };
+  return { kind: "text/html", body: pageOf(theme, isReduced, state) };
 }
 
 /** Takes the place of the script that VS Code runs before the page's own script. */
@@ -239,10 +235,9 @@ function classesOf(theme: string, isReduced: boolean): string {
   return `${classes[theme] ?? "vscode-dark"}${isReduced ? " vscode-reduce-motion" : ""}`;
 }
 
-function pageOf(name: PageName, theme: string, isReduced: boolean, state: string): string {
+function pageOf(theme: string, isReduced: boolean, state: string): string {
   const policy =
     "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; img-src 'self' data:";
-  const sheets = styles[name].map((sheet) => `<link rel="stylesheet" href="/${sheet}">`).join("\n");
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -253,7 +248,7 @@ function pageOf(name: PageName, theme: string, isReduced: boolean, state: string
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="/theme.css?theme=${theme}">
 <link rel="stylesheet" href="/codicon.css">
-${sheets}
+<link rel="stylesheet" href="/page.css">
 </head>
 <body class="${classesOf(theme, isReduced)}" data-state="${escaped(state)}">
 <script src="/host.js"></script>

@@ -1,4 +1,4 @@
-// Written from media/*.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
+// Written from media/panel.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
 
 /** The variables of the page in the light theme, on white paper. */
 export const variables: Readonly<Record<string, string>> = {
@@ -39,6 +39,15 @@ export const rules: readonly (readonly [string, Readonly<Record<string, string>>
   ],
   ["svg text.mono", { "font-family": "var(--mono)" }],
   [".mono", { "font-family": "var(--mono)" }],
+  [".of-term1", { "--term": "var(--term1)" }],
+  [".of-term2", { "--term": "var(--term2)" }],
+  [".of-term3", { "--term": "var(--term3)" }],
+  [".of-term4", { "--term": "var(--term4)" }],
+  [".of-term5", { "--term": "var(--term5)" }],
+  [".of-term6", { "--term": "var(--term6)" }],
+  [".of-no-term", { "--term": "var(--muted)" }],
+  [".head-area", { fill: "transparent", stroke: "none" }],
+  [".hatch-line", { opacity: "0.6" }],
   [".link", { fill: "none", stroke: "var(--hair)" }],
   [".link.is-cut", { stroke: "var(--faint)" }],
   [".link.is-slow", { stroke: "var(--muted)", "stroke-width": "1.2" }],
@@ -190,15 +199,6 @@ export const rules: readonly (readonly [string, Readonly<Record<string, string>>
   [".flight-lost", { fill: "none", stroke: "var(--fg)", "stroke-width": "1.5" }],
   [".is-legend .flight-tail", { display: "none" }],
   [".legend-item", { "font-size": "11px" }],
-  [".of-term1", { "--term": "var(--term1)" }],
-  [".of-term2", { "--term": "var(--term2)" }],
-  [".of-term3", { "--term": "var(--term3)" }],
-  [".of-term4", { "--term": "var(--term4)" }],
-  [".of-term5", { "--term": "var(--term5)" }],
-  [".of-term6", { "--term": "var(--term6)" }],
-  [".of-no-term", { "--term": "var(--muted)" }],
-  [".head-area", { fill: "transparent", stroke: "none" }],
-  [".hatch-line", { opacity: "0.6" }],
   ["svg text.ledger-caption", { fill: "var(--muted)", "font-size": "10.5px" }],
   [".is-narrow svg text.ledger-caption", { "font-size": "10px" }],
   ["svg.is-narrow text.ledger-caption", { "font-size": "10px" }],

@@ -12,7 +12,18 @@ import { npmCommand } from "../../../tools/npm.mjs";
 const root = join(import.meta.dirname, "../../..");
 const run = promisify(execFile);
 const vsce = join("node_modules", "@vscode", "vsce", "vsce");
-const shipped = ["dist/panel.js", "dist/follow.js", "dist/extension.cjs", "dist/notices.txt"];
+const shipped = [
+  "dist/panel.js",
+  "dist/panel.css",
+  "dist/follow.js",
+  "dist/follow.css",
+  "dist/marks.css",
+  "dist/codicon.css",
+  "dist/codicon.ttf",
+  "media/icon.svg",
+  "dist/extension.cjs",
+  "dist/notices.txt",
+];
 const left = /^(?:src|test|tools|media\/readme)\/|\.map$/;
 
 let home: string;

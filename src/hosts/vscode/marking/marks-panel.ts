@@ -73,7 +73,7 @@ export class MarksPanel {
     webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
     showPage(webview, extensionUri, {
       script: "marks.js",
-      styles: ["page.css", "marks.css"],
+      style: "marks.css",
       title,
     });
   }

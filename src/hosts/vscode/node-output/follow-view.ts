@@ -83,7 +83,7 @@ export class FollowView implements WebviewViewProvider, Disposable {
     view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, bundle, pump));
     showPage(view.webview, this.#extension.extensionUri, {
       script: "follow.js",
-      styles: ["page.css", "follow.css"],
+      style: "follow.css",
       title: l10n.t("Raft Accounts"),
     });
   }

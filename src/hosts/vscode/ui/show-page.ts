@@ -2,9 +2,9 @@ import { env, Uri, type Webview } from "vscode";
 import { panelHtml } from "./panel-html.ts";
 
 export interface Page {
-  /** The names of files in `dist`, and of styles in `media`. */
+  /** The names of files in `dist`. */
   readonly script: string;
-  readonly styles: readonly string[];
+  readonly style: string;
   readonly title: string;
 }
 
@@ -12,18 +12,18 @@ export interface Page {
 export function showPage(
   webview: Webview,
   extensionUri: Uri,
-  { script, styles, title }: Page,
+  { script, style, title }: Page,
 ): void {
   const at = (...path: readonly string[]) => Uri.joinPath(extensionUri, ...path);
   const uri = (...path: readonly string[]) => webview.asWebviewUri(at(...path)).toString();
   webview.options = {
     enableScripts: true,
     enableCommandUris: false,
-    localResourceRoots: [at("dist"), at("media")],
+    localResourceRoots: [at("dist")],
   };
   webview.html = panelHtml({
     script: uri("dist", script),
-    styles: [uri("dist", "codicon.css"), ...styles.map((style) => uri("media", style))],
+    styles: [uri("dist", "codicon.css"), uri("dist", style)],
     source: webview.cspSource,
     nonce: crypto.randomUUID().replaceAll("-", ""),
     title,

@@ -230,7 +230,7 @@ export class ClusterPanel implements Disposable {
     });
     showPage(webview, extensionUri, {
       script: "panel.js",
-      styles: ["page.css", "panel.css", "panel-views.css"],
+      style: "panel.css",
       title: titleOfPanel(),
     });
     this.#changed.fire();

@@ -9,16 +9,16 @@ import { mono, sans } from "../../../../src/views/pictures/text-width.ts";
 import { themeVariables } from "../../../panel/themes.ts";
 
 // A picture in its own file has no style sheet. So src/views/pictures/style-rules.ts has the rules of
-// media/*.css that the elements of pictures need. UPDATE=1 writes that file again.
+// media/panel.css that the elements of pictures need. UPDATE=1 writes that file again.
 
 const root = join(import.meta.dirname, "../../../..");
 const file = join(root, "src/views/pictures/style-rules.ts");
-const sheets = ["page.css", "panel.css", "panel-views.css"].map((name) =>
-  readFileSync(join(root, "media", name), "utf8"),
-);
+const read = (path: string) => readFileSync(join(root, "media", path), "utf8");
+/** The style sheets of the panel, in their order. */
+const paths = [...read("panel.css").matchAll(/^@import "(.+)";$/gm)].map(([, path = ""]) => path);
 
-/** Sections that only the page needs: a picture has none of their elements. */
-const left = /^(?:frame|status|toolbar|tour|events|inspector|nothing to look at)$/;
+/** Style sheets that only the page needs: a picture has none of their elements. */
+const left = /\/(?:page|stage|status|toolbar|tour|events|inspector|failed|closed)\.css$/;
 /** Selectors that apply only with a pointer, a keyboard or another theme. */
 const unseen =
   /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.tape-(?:flag|note|live)/;
@@ -48,23 +48,19 @@ function fontIn(value: string): [string, string][] {
 }
 
 function rulesIn(sheet: string): (readonly [string, Declarations])[] {
-  const sections = sheet.split(/\/\* -{20,} (.+?) \*\//);
-  return sections.flatMap((section, at) => {
-    if (at % 2 === 1 || left.test(sections[at - 1] ?? "")) return [];
-    const text = section.replaceAll(/\/\*[\s\S]*?\*\//g, "");
-    return [...text.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors = "", body = ""]) => {
-      const declarations = Object.fromEntries(
-        Object.entries(declarationsIn(body)).filter(
-          ([name, value]) => painted.test(name) && !value.includes("flex"),
-        ),
-      );
-      if (Object.keys(declarations).length === 0) return [];
-      return selectors
-        .split(",")
-        .map((selector) => selector.trim())
-        .filter((selector) => !unseen.test(selector))
-        .map((selector) => [selector, declarations] as const);
-    });
+  const text = sheet.replaceAll(/\/\*[\s\S]*?\*\//g, "");
+  return [...text.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors = "", body = ""]) => {
+    const declarations = Object.fromEntries(
+      Object.entries(declarationsIn(body)).filter(
+        ([name, value]) => painted.test(name) && !value.includes("flex"),
+      ),
+    );
+    if (Object.keys(declarations).length === 0) return [];
+    return selectors
+      .split(",")
+      .map((selector) => selector.trim())
+      .filter((selector) => !unseen.test(selector))
+      .map((selector) => [selector, declarations] as const);
   });
 }
 
@@ -90,9 +86,15 @@ function variablesIn(all: readonly string[]): Declarations {
 }
 
 test("the rules of the pictures are those of the page", async () => {
-  const expected = { variables: variablesIn(sheets), rules: sheets.slice(1).flatMap(rulesIn) };
+  const expected = {
+    variables: variablesIn(paths.map(read)),
+    rules: paths
+      .filter((path) => !left.test(path))
+      .map(read)
+      .flatMap(rulesIn),
+  };
   if (process.env["UPDATE"] === "1") {
-    const text = `// Written from media/*.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
+    const text = `// Written from media/panel.css by UPDATE=1 node --test test/unit/views/pictures/style-rules.test.ts.
 
 /** The variables of the page in the light theme, on white paper. */
 export const variables: Readonly<Record<string, string>> = ${JSON.stringify(expected.variables)};

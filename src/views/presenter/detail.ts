@@ -16,7 +16,8 @@ import {
 } from "../../raft/index.ts";
 import type { Words } from "./words.ts";
 import { flightPicture } from "./flight-feed.ts";
-import { entryText, messageFields } from "./panel-texts.ts";
+import { entryText } from "./entry-text.ts";
+import { messageFields } from "./message-text.ts";
 import { stepTexts, whyTexts } from "./why.ts";
 
 /**

@@ -1,11 +1,10 @@
 import { checks } from "../../rules/checks/index.ts";
 import type { Exploration, Trouble } from "../../run/history/index.ts";
-import type { EventIcon, EventLine } from "../panel/index.ts";
+import type { EventLine } from "../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
-import type { Words } from "./words.ts";
-import { inNames } from "./words.ts";
+import { type Words, inNames } from "./words.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
-import { lineText, lookOf } from "./panel-texts.ts";
+import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
 const linesBefore = 60;
@@ -156,27 +155,6 @@ export class EventList {
       if (!this.#found.has(finding.at.seq)) this.#found.set(finding.at.seq, finding);
     }
     this.#findingCount = findings.length;
-  }
-}
-
-/** The icon for an event that the list usually leaves out. */
-function iconOfRoutine({ kind }: TraceEvent): EventIcon {
-  switch (kind) {
-    case "received":
-      return "receive";
-    case "sent":
-    case "duplicated":
-      return "send";
-    case "dropped":
-      return "lost";
-    case "saving":
-    case "saved":
-    case "snapshotTaken":
-      return "store";
-    case "woke":
-      return "timeout";
-    default:
-      return "note";
   }
 }
 

@@ -1,27 +1,21 @@
 import { unreachable, type MembershipRequest, type NodeId, lastIndex } from "../../raft/index.ts";
-import { causeOfLoss } from "../../trace/index.ts";
-import type {
-  Answer,
-  ClusterEvent,
-  Disturbance,
-  NodeEvent,
-  Notice,
-  TraceEvent,
-} from "../../trace/index.ts";
-import { messageText } from "./message-text.ts";
-import type { Words } from "./words.ts";
 import {
-  answerText,
-  dropText,
-  entriesText,
-  failureText,
-  noticeText,
-  refusalText,
-  roleText,
-  configurationText,
-  membershipText,
-  transferText,
-} from "./texts.ts";
+  causeOfLoss,
+  type Answer,
+  type ClusterEvent,
+  type Disturbance,
+  type NodeEvent,
+  type Notice,
+  type TraceEvent,
+} from "../../trace/index.ts";
+import { messageText, dropText } from "./message-text.ts";
+import type { Words } from "./words.ts";
+import { answerText, membershipText, transferText } from "./answer-text.ts";
+import { entriesText, configurationText } from "./entry-text.ts";
+import { failureText } from "./failure-text.ts";
+import { noticeText } from "./notice-text.ts";
+import { refusalText } from "./refusal-text.ts";
+import { roleText } from "./node-text.ts";
 
 /** One event as a sentence. Every kind has one, because findings show the events that prove them. */
 export function eventText(event: TraceEvent, words: Words): string {

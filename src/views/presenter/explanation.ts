@@ -4,7 +4,8 @@ import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../wording/index.ts";
 import { otherwiseOf, sectionOf } from "./event-list.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
-import { lineText, lookOf, messageFields } from "./panel-texts.ts";
+import { lineText, lookOf } from "./event-line.ts";
+import { messageFields } from "./message-text.ts";
 import { inNames, namesOf, type Words } from "./words.ts";
 
 /** How many characters an explanation may have. Users paste it into questions. */

@@ -7,7 +7,7 @@ import {
 import { strandsAround, type FlightPicture, type PictureChange } from "../panel/index.ts";
 import type { Message, Millis } from "../../raft/index.ts";
 import type { MessageId } from "../../trace/index.ts";
-import { messageLabel } from "./panel-texts.ts";
+import { messageLabel } from "./message-text.ts";
 import type { Words } from "./words.ts";
 
 /**

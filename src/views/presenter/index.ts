@@ -9,16 +9,11 @@ export { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 export { PanelPump } from "./panel-pump.ts";
 export { PanelSession, type Run, type SessionOptions } from "./panel-session.ts";
 export type { OpenRun } from "./run-list.ts";
-export { entryText, messageLabel } from "./panel-texts.ts";
-export {
-  answerText,
-  configurationText,
-  failureText,
-  membershipText,
-  ownerText,
-  refusalText,
-  roleText,
-  transferText,
-} from "./texts.ts";
+export { entryText, configurationText } from "./entry-text.ts";
+export { messageLabel } from "./message-text.ts";
+export { answerText, membershipText, transferText } from "./answer-text.ts";
+export { failureText, ownerText } from "./failure-text.ts";
+export { refusalText } from "./refusal-text.ts";
+export { roleText } from "./node-text.ts";
 export { stepTexts } from "./why.ts";
 export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./words.ts";

@@ -3,7 +3,7 @@ import { entriesThatCount, entryHeldBy, type Moment } from "../../run/history/in
 import type { LedgerPicture, OtherCommand } from "../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../raft/index.ts";
 import type { Words } from "./words.ts";
-import { entryText } from "./panel-texts.ts";
+import { entryText } from "./entry-text.ts";
 
 /** The part of the logs that a panel can show. */
 export interface LedgerWindow {

@@ -1,5 +1,6 @@
 import { unreachable, type Message } from "../../raft/index.ts";
-import { entriesText } from "./texts.ts";
+import type { LossCause } from "../../trace/index.ts";
+import { entriesText } from "./entry-text.ts";
 import type { Words } from "./words.ts";
 
 export function messageText(message: Message, id: number, words: Words): string {
@@ -73,5 +74,134 @@ function gist(message: Message, words: Words): string {
         : words.say("may read once it has applied entry {0}", message.index);
     default:
       return unreachable(message);
+  }
+}
+
+/** The content of a message, in the few words that fit beside it. */
+export function messageLabel(message: Message, words: Words): string {
+  switch (message.kind) {
+    case "RequestVote":
+      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+    case "RequestVoteReply":
+      return message.voteGranted ? words.say("vote granted") : words.say("vote refused");
+    case "PreVote":
+      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+    case "PreVoteReply":
+      return message.voteGranted ? words.say("would vote") : words.say("would not vote");
+    case "TimeoutNow":
+      return words.say("stand now");
+    case "InstallSnapshot":
+      return words.say("snapshot up to {0}", message.lastIncludedIndex);
+    case "InstallSnapshotReply":
+      return message.outcome.kind === "installed"
+        ? words.say("match {0}", message.lastIncludedIndex)
+        : words.say("from {0} on", message.outcome.offset);
+    case "AppendEntries": {
+      const { prevLogIndex, entries } = message;
+      const first = prevLogIndex + 1;
+      if (entries.length === 0) return words.say("heartbeat");
+      return entries.length === 1
+        ? words.say("entry {0}", first)
+        : words.say("entries {0} to {1}", first, prevLogIndex + entries.length);
+    }
+    case "AppendEntriesReply": {
+      const { outcome } = message;
+      return outcome.success
+        ? words.say("match {0}", outcome.matchIndex)
+        : words.say("no match at {0}", outcome.prevLogIndex);
+    }
+    case "ReadIndex":
+      return words.say("read?");
+    case "ReadIndexReply":
+      return message.index === null
+        ? words.say("no read")
+        : words.say("read at {0}", message.index);
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The fields of a message as Figure 2 names them. */
+export function messageFields(
+  message: Message,
+  words: Words,
+): readonly (readonly [string, string])[] {
+  const { term } = message;
+  switch (message.kind) {
+    case "RequestVote": {
+      const { from, lastLogIndex, lastLogTerm } = message;
+      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+    }
+    case "PreVote": {
+      const { from, lastLogIndex, lastLogTerm } = message;
+      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+    }
+    case "TimeoutNow":
+      return fields({ term, leaderId: words.nameOf(message.from) });
+    case "InstallSnapshot": {
+      const { from, lastIncludedIndex, lastIncludedTerm, offset, data, done: isLast } = message;
+      const leaderId = words.nameOf(from);
+      const more = { offset, "data[]": data.length, done: isLast };
+      return fields({ term, leaderId, lastIncludedIndex, lastIncludedTerm, ...more });
+    }
+    case "InstallSnapshotReply": {
+      const { lastIncludedIndex, outcome } = message;
+      const more = outcome.kind === "wanted" ? { offset: outcome.offset } : { installed: true };
+      return fields({ term, lastIncludedIndex, ...more });
+    }
+    case "PreVoteReply":
+    case "RequestVoteReply":
+      return fields({ term, voteGranted: message.voteGranted });
+    case "AppendEntries": {
+      const { from, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+      const leaderId = words.nameOf(from);
+      const count = entries.length;
+      return fields({
+        term,
+        leaderId,
+        prevLogIndex,
+        prevLogTerm,
+        "entries[]": count,
+        leaderCommit,
+        ...roundOf(message),
+      });
+    }
+    case "AppendEntriesReply":
+      return fields({ term, ...message.outcome, ...roundOf(message) });
+    case "ReadIndex":
+      return fields({ term });
+    case "ReadIndexReply":
+      return fields({ term, readIndex: message.index });
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The number of the round of heartbeats that confirms reads, if the message has one. */
+function roundOf({ round }: { readonly round?: number }): Readonly<Record<string, number>> {
+  return round === undefined ? {} : { round };
+}
+
+function fields(
+  values: Readonly<Record<string, string | number | boolean | null>>,
+): readonly (readonly [string, string])[] {
+  return Object.entries(values).map(([name, value]) => [name, String(value)] as const);
+}
+
+/** Why a message did not arrive. The text is the end of a sentence about the message. */
+export function dropText(reason: LossCause, words: Words): string {
+  switch (reason) {
+    case "lost":
+      return words.say("on the way");
+    case "cut":
+      return words.say("the link is cut");
+    case "down":
+      return words.say("the receiver is down");
+    case "disconnected":
+      return words.say("the connection broke");
+    case "byHand":
+      return words.say("dropped by hand");
+    default:
+      return unreachable(reason);
   }
 }

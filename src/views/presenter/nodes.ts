@@ -10,7 +10,7 @@ import {
   simpleConfiguration,
 } from "../../raft/index.ts";
 import type { NodeView } from "../../trace/index.ts";
-import { failureText } from "./texts.ts";
+import { failureText } from "./failure-text.ts";
 import type { Words } from "./words.ts";
 
 export function memberPicture({ id, name, address }: Member): MemberPicture {

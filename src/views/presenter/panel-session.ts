@@ -24,8 +24,7 @@ import {
 import { cutLinksAmong } from "../../trace/index.ts";
 import { Aids } from "./aids.ts";
 import { Bookmarks, type Bookmark } from "./bookmarks.ts";
-import { inEnglish, namesOf, type Words } from "./words.ts";
-import { inNames } from "./words.ts";
+import { inEnglish, namesOf, type Words, inNames } from "./words.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
@@ -37,7 +36,7 @@ import { Playhead } from "./playhead.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { Remembered } from "./remembered.ts";
 import { TapeFeed } from "./tape-feed.ts";
-import { commandText, entryText, outdatedText } from "./panel-texts.ts";
+import { commandText, entryText } from "./entry-text.ts";
 import { stepTexts } from "./why.ts";
 
 export interface SessionOptions {
@@ -177,7 +176,10 @@ export class PanelSession {
   /** Handles a request from the panel. Answers what the extension must still do, or a refusal. */
   request(raw: unknown): PanelUpdate | Run | ShowRun | undefined {
     const request = decodePanelRequest(raw);
-    if (request === undefined) return { kind: "refused", text: outdatedText(this.#words) };
+    if (request === undefined) {
+      const { say } = this.#words;
+      return { kind: "refused", text: say("This panel is out of date. Reopen it.") };
+    }
     switch (request.kind) {
       case "ready":
         this.reset();

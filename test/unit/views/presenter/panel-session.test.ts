@@ -19,7 +19,7 @@ import { inEnglish } from "../../../../src/views/presenter/words.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { explorationOf, grown, runOf, type Run } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
-import { entryText } from "../../../../src/views/presenter/panel-texts.ts";
+import { entryText } from "../../../../src/views/presenter/entry-text.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // Tests the session of a panel that looks at a run: the updates that it gets, and the moment that

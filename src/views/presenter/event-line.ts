@@ -1,168 +1,10 @@
-import { membersOf, shortened, valueText } from "../../cluster/index.ts";
-import { unreachable, type Entry, type Message } from "../../raft/index.ts";
-import type { EventIcon } from "../panel/index.ts";
+import { unreachable, type Message } from "../../raft/index.ts";
 import { causeOfLoss, type LossCause, type MessageOf, type TraceEvent } from "../../trace/index.ts";
+import type { EventIcon } from "../panel/index.ts";
+import { commandText, entryText } from "./entry-text.ts";
 import { eventText, isGranted } from "./event-text.ts";
+import { dropText, messageLabel } from "./message-text.ts";
 import type { Words } from "./words.ts";
-import { configurationText, dropText } from "./texts.ts";
-
-/** The content of a message, in the few words that fit beside it. */
-export function messageLabel(message: Message, words: Words): string {
-  switch (message.kind) {
-    case "RequestVote":
-      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
-    case "RequestVoteReply":
-      return message.voteGranted ? words.say("vote granted") : words.say("vote refused");
-    case "PreVote":
-      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
-    case "PreVoteReply":
-      return message.voteGranted ? words.say("would vote") : words.say("would not vote");
-    case "TimeoutNow":
-      return words.say("stand now");
-    case "InstallSnapshot":
-      return words.say("snapshot up to {0}", message.lastIncludedIndex);
-    case "InstallSnapshotReply":
-      return message.outcome.kind === "installed"
-        ? words.say("match {0}", message.lastIncludedIndex)
-        : words.say("from {0} on", message.outcome.offset);
-    case "AppendEntries": {
-      const { prevLogIndex, entries } = message;
-      const first = prevLogIndex + 1;
-      if (entries.length === 0) return words.say("heartbeat");
-      return entries.length === 1
-        ? words.say("entry {0}", first)
-        : words.say("entries {0} to {1}", first, prevLogIndex + entries.length);
-    }
-    case "AppendEntriesReply": {
-      const { outcome } = message;
-      return outcome.success
-        ? words.say("match {0}", outcome.matchIndex)
-        : words.say("no match at {0}", outcome.prevLogIndex);
-    }
-    case "ReadIndex":
-      return words.say("read?");
-    case "ReadIndexReply":
-      return message.index === null
-        ? words.say("no read")
-        : words.say("read at {0}", message.index);
-    default:
-      return unreachable(message);
-  }
-}
-
-/** The fields of a message as Figure 2 names them. */
-export function messageFields(
-  message: Message,
-  words: Words,
-): readonly (readonly [string, string])[] {
-  const { term } = message;
-  switch (message.kind) {
-    case "RequestVote": {
-      const { from, lastLogIndex, lastLogTerm } = message;
-      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
-    }
-    case "PreVote": {
-      const { from, lastLogIndex, lastLogTerm } = message;
-      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
-    }
-    case "TimeoutNow":
-      return fields({ term, leaderId: words.nameOf(message.from) });
-    case "InstallSnapshot": {
-      const { from, lastIncludedIndex, lastIncludedTerm, offset, data, done: isLast } = message;
-      const leaderId = words.nameOf(from);
-      const more = { offset, "data[]": data.length, done: isLast };
-      return fields({ term, leaderId, lastIncludedIndex, lastIncludedTerm, ...more });
-    }
-    case "InstallSnapshotReply": {
-      const { lastIncludedIndex, outcome } = message;
-      const more = outcome.kind === "wanted" ? { offset: outcome.offset } : { installed: true };
-      return fields({ term, lastIncludedIndex, ...more });
-    }
-    case "PreVoteReply":
-    case "RequestVoteReply":
-      return fields({ term, voteGranted: message.voteGranted });
-    case "AppendEntries": {
-      const { from, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-      const leaderId = words.nameOf(from);
-      const count = entries.length;
-      return fields({
-        term,
-        leaderId,
-        prevLogIndex,
-        prevLogTerm,
-        "entries[]": count,
-        leaderCommit,
-        ...roundOf(message),
-      });
-    }
-    case "AppendEntriesReply":
-      return fields({ term, ...message.outcome, ...roundOf(message) });
-    case "ReadIndex":
-      return fields({ term });
-    case "ReadIndexReply":
-      return fields({ term, readIndex: message.index });
-    default:
-      return unreachable(message);
-  }
-}
-
-/** The number of the round of heartbeats that confirms reads, if the message has one. */
-function roundOf({ round }: { readonly round?: number }): Readonly<Record<string, number>> {
-  return round === undefined ? {} : { round };
-}
-
-function fields(
-  values: Readonly<Record<string, string | number | boolean | null>>,
-): readonly (readonly [string, string])[] {
-  return Object.entries(values).map(([name, value]) => [name, String(value)] as const);
-}
-
-/**
- * The texts of the entries that were shown last. The map is weak, so it keeps no long command in memory. It is
- * replaced when it is full, because adding to a large WeakMap can block the process for 100 ms.
- */
-let shown = { texts: new WeakMap<Entry, string>(), count: 0 };
-const mostShown = 2000;
-const entryTextLength = 200;
-
-/**
- * The content of an entry, as a user types it: `x=1`. The entry with which a leader begins its term
- * is `no-op`.
- */
-export function entryText(entry: Entry, words: Words): string {
-  if (entry.kind === "noOp") return "no-op";
-  if (entry.kind === "configuration") {
-    return words.say("members {0}", configurationText(entry.configuration, words));
-  }
-  let text = shown.texts.get(entry);
-  if (text === undefined) {
-    if (shown.count === mostShown) shown = { texts: new WeakMap(), count: 0 };
-    text = commandText(entry.command);
-    shown.texts.set(entry, text);
-    shown.count++;
-  }
-  return text;
-}
-
-/** A command as a user types it. A long command is cut to `most` characters. */
-export function commandText(command: string, most = entryTextLength): string {
-  const members = membersOf(command);
-  if (members === undefined || members.size === 0) return shortened(command, most);
-  const parts: string[] = [];
-  let length = 0;
-  for (const [name, value] of members) {
-    if (length > most) break;
-    const part = `${visible(shortened(name, most))}=${valueText(value, most)}`;
-    parts.push(part);
-    length += part.length;
-  }
-  return shortened(parts.join(", "), most);
-}
-
-/** Replaces control characters, because they would turn or hide the text around them. */
-function visible(text: string): string {
-  return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, "�");
-}
 
 /**
  * An event as a line of the list of events. It is shorter than elsewhere, because the list has many
@@ -387,6 +229,23 @@ function isRoutine(message: Message): boolean {
   return message.kind === "AppendEntriesReply" && message.outcome.success;
 }
 
-export function outdatedText(words: Words): string {
-  return words.say("This panel is out of date. Reopen it.");
+/** The icon for an event that the list usually leaves out. */
+export function iconOfRoutine({ kind }: TraceEvent): EventIcon {
+  switch (kind) {
+    case "received":
+      return "receive";
+    case "sent":
+    case "duplicated":
+      return "send";
+    case "dropped":
+      return "lost";
+    case "saving":
+    case "saved":
+    case "snapshotTaken":
+      return "store";
+    case "woke":
+      return "timeout";
+    default:
+      return "note";
+  }
 }

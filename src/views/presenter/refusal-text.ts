@@ -1,0 +1,67 @@
+import { unreachable } from "../../raft/index.ts";
+import type { Refusal } from "../../trace/index.ts";
+import type { Words } from "./words.ts";
+
+/** Why an action was refused, and what the user can do about it. */
+export function refusalText(reason: Refusal, words: Words): string {
+  switch (reason.kind) {
+    case "unknownNode":
+      return words.say("The cluster has no node {0}.", reason.node);
+    case "notRunning":
+      return words.say("{0} is not running. Restart it first.", words.nameOf(reason.node));
+    case "alreadyRunning":
+      return words.say("{0} is running already.", words.nameOf(reason.node));
+    case "noLeader":
+      return words.say(
+        "No node leads, so nobody can take an entry. A leader is elected once a majority of the nodes is running.",
+      );
+    case "tooLong":
+      return words.say("The entry is too long: at most {0} characters.", reason.limit);
+    case "badCommand":
+      return words.say("The entry is not a JSON object, so no state machine can apply it.");
+    case "alreadyPaused":
+      return words.say("The cluster is paused already.");
+    case "notPaused":
+      return words.say("The cluster is not paused.");
+    case "badSpeed":
+      return words.say("The speed must be from {0} to {1}.", reason.slowest, reason.fastest);
+    case "linkIsCut": {
+      const { from, to } = reason;
+      return words.say(
+        "The link from {0} to {1} is cut already.",
+        words.nameOf(from),
+        words.nameOf(to),
+      );
+    }
+    case "linkIsWhole": {
+      const { from, to } = reason;
+      return words.say(
+        "The link from {0} to {1} is not cut.",
+        words.nameOf(from),
+        words.nameOf(to),
+      );
+    }
+    case "stopped":
+      return words.say("The cluster was stopped.");
+    case "tooMany":
+      return words.say("A cluster here has at most {0} nodes.", reason.limit);
+    case "inTwoGroups":
+      return words.say("{0} is named twice. Put it into one group.", words.nameOf(reason.node));
+    case "notInFlight":
+      return words.say("The message is no longer on its way: it has arrived or was lost.");
+    case "isLeader":
+      return words.say(
+        "{0} leads. Only the other nodes have an election timeout.",
+        words.nameOf(reason.node),
+      );
+    case "badDelay":
+      return words.say(
+        "The delay must be from 0 to {0} ms, and its lower end must not be above its upper end.",
+        reason.longest,
+      );
+    case "badLoss":
+      return words.say("The loss must be from 0 to 1.");
+    default:
+      return unreachable(reason);
+  }
+}

@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { events, words } from "../../../views/presenter/stormy-cluster.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const { writeFinding } = await import("../../../../../src/hosts/vscode/cluster/write-finding.ts");
+
+test("a finding is written with the events that prove it, one line each, and what it leads to", () => {
+  const lines: string[] = [];
+  const channel = { error: (text: string | Error) => void lines.push(String(text)) };
+  const [first, second] = events.filter(({ kind }) => kind === "roleChanged");
+  assert(first && second);
+  const text = "n1 and n2 both lead term 1.";
+  writeFinding(channel, { check: "election-safety", text, at: second, because: [first] }, words);
+  const [head, ...proof] = lines.join("\n").split("\n");
+  assert.match(proof.pop() ?? "", /leads to \(§5\.2\): Two leaders would /);
+  assert.match(head ?? "", /election-safety.*node1 and node2 both lead term 1/);
+  assert.equal(proof.length, 2);
+  assert.match(proof[0] ?? "", new RegExp(`event ${first.seq}, at [\\d.]+ s: node\\d becomes`));
+});

@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import type { Selection } from "../../../../src/views/panel/index.ts";
+import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { explorationOf, runOf } from "../../run/history/runs.ts";
+
+export const { events, simulator } = runOf(6, 100);
+export const exploration = explorationOf(events);
+
+/** What a new panel shows of this run after `seq` events. */
+export function pictureAt(seq: number, selection: Selection | null = null) {
+  const session = new PanelSession({
+    exploration,
+    members: simulator.members,
+    source: () => ({ kind: "live", paused: false }),
+  });
+  session.request({ kind: "select", selection });
+  session.seek(seq);
+  const update = session.nextUpdate();
+  assert(update?.kind === "opened");
+  return update.picture;
+}

@@ -1,6 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
 import type { HoverPart } from "../../sources/files/index.ts";
 import { sectionText, visible } from "../../sources/files/node/index.ts";
+import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 
 // Text from files may contain links, HTML or commands. Show them as plain characters: they must have no
 // effect.
@@ -21,7 +22,6 @@ export function plainTextOf(lines: readonly (readonly HoverPart[])[]): string {
 function markdownPart(part: HoverPart, uriOf: (file: string) => string): string {
   switch (part.kind) {
     case "text":
-      // In Markdown, a backslash before a punctuation mark shows the mark itself.
       return escaped(part.text);
     case "code":
       return codeSpan(visible(part.text));
@@ -39,17 +39,15 @@ function markdownPart(part: HoverPart, uriOf: (file: string) => string): string 
 }
 
 function escaped(text: string): string {
-  return visible(text).replace(/[!-/:-@[-`{-~]/g, "\\$&");
+  return escapeMarkdown(visible(text), "rendered");
 }
 
 function percentEncoded(character: string): string {
   return `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, "0")}`;
 }
 
-/** Writes inline code. Its fence has more backticks than any row of backticks in the text. */
 function codeSpan(text: string): string {
-  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
-  const fence = "`".repeat(longest + 1);
+  const fence = fenceAround(text);
   // Markdown removes one space on each side.
   return `${fence} ${text} ${fence}`;
 }

@@ -1,5 +1,6 @@
 import { visible } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
+import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 import type {
   AccountExcerpt,
   Block,
@@ -69,36 +70,21 @@ function blockText(block: Block, folder: string, labels: Labels): readonly strin
   }
 }
 
-/** Escapes a text, so that Markdown shows its characters and nothing else. */
 function inline(plain: string): string {
-  const escaped = visible(plain).replace(
-    /[\\`*[\]<>|~$&]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu,
-    "\\$&",
-  );
-  // At the start of a line, these characters would begin a heading or a list.
-  const begun = escaped.replace(/^[#+=-]|(?<=^\d{1,9})[.)](?=\s|$)/, "\\$&");
-  // Some programs that show Markdown turn plain addresses into links.
-  return begun.replace(/(?<=\b(?:https?|ftp|mailto)):|(?<=\bwww)\.|@/gi, (found) => {
-    return `&#${found.charCodeAt(0)};`;
-  });
+  return escapeMarkdown(plain, "source");
 }
 
-/** Puts a text between backticks. There must be more of them than stand together anywhere in the text. */
 function code(plain: string): string {
   const shown = visible(plain);
   if (shown.trim() === "") return "";
-  const ticks = "`".repeat(longestTicks(shown) + 1);
-  return longestTicks(shown) === 0 ? `${ticks}${shown}${ticks}` : `${ticks} ${shown} ${ticks}`;
-}
-
-function longestTicks(text: string): number {
-  return Math.max(0, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
+  const ticks = fenceAround(shown);
+  return ticks.length === 1 ? `${ticks}${shown}${ticks}` : `${ticks} ${shown} ${ticks}`;
 }
 
 /** A code block, in which Markdown changes nothing. */
 function fenced(lines: readonly string[]): string {
   const text = lines.map((line) => line.trimEnd()).join("\n");
-  const fence = "`".repeat(Math.max(3, longestTicks(text) + 1));
+  const fence = fenceAround(text, 3);
   return `${fence}text\n${text}\n${fence}`;
 }
 

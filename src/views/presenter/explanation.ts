@@ -1,7 +1,7 @@
 import { shortened, type Member } from "../../cluster/index.ts";
 import type { Chapter, Exploration, Trouble } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
-import { timeText } from "../wording/index.ts";
+import { escapeMarkdown, timeText } from "../wording/index.ts";
 import { otherwiseOf, sectionOf } from "./event-list.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { lineText, lookOf } from "./event-line.ts";
@@ -210,5 +210,5 @@ function messagesText(
 
 /** Escapes a text of the student or the tester, so that Markdown shows it as it is, in one line. */
 function inLine(text: string): string {
-  return text.replaceAll(/\s+/g, " ").replaceAll(/[`*_<>[\]\\#|]/g, "\\$&");
+  return escapeMarkdown(text.replaceAll(/\s+/g, " "), "source");
 }

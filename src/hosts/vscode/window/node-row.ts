@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { visible, type Member } from "../../../cluster/index.ts";
+import type { Member } from "../../../cluster/index.ts";
 import { lastIndex, unreachable, type Role } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import {
@@ -8,6 +8,7 @@ import {
   roleText,
   type Words,
 } from "../../../views/presenter/index.ts";
+import { escapeMarkdown } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 import type { NodeState } from "../ui/manifest.ts";
 
@@ -138,11 +139,8 @@ function tooltipOf(
   }
   line("lastApplied", node.lastApplied);
   // The text of a failure comes from a file or the system. It must not be read as Markdown.
-  if (node.life.kind === "failed") lines.push("", escaped(failureText(node.life.failure, words)));
+  if (node.life.kind === "failed") {
+    lines.push("", escapeMarkdown(failureText(node.life.failure, words), "rendered"));
+  }
   return lines.join("\n");
-}
-
-/** Escapes all punctuation, because VS Code also turns plain web addresses into links. */
-function escaped(text: string): string {
-  return visible(text).replace(/[!-/:-@[-`{-~]/g, "\\$&");
 }

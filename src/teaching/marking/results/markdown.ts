@@ -1,5 +1,5 @@
-import { visible } from "../../../cluster/index.ts";
 import { mainReason, type MarkedClass } from "../marked.ts";
+import { escapeMarkdown } from "../../../views/wording/index.ts";
 import { countsText, likenessText, namesIn, signOf } from "./summary.ts";
 
 /** The table of marks as Markdown. Texts from submissions are escaped, so that they do not become markup. */
@@ -29,5 +29,5 @@ export function markdownText(marked: MarkedClass): string {
 }
 
 function plain(text: string): string {
-  return visible(text).replace(/[\\`*_[\]<>|&~$#]/g, "\\$&");
+  return escapeMarkdown(text, "source");
 }

@@ -61,7 +61,7 @@ test("an explanation names the test, its verdict, the broken rule, and the stude
   assert.match(text, /The test TestReElection3A failed after 0\.\d s\./);
   assert(text.includes("> expected one \\*leader\\*"), text);
   assert.match(text, /votes for node 1 and for node 0 in term 1\. \(Raft paper §5\.2\)/);
-  assert.match(text, /- Raft\.RequestVote, node 1 → node 2, .*: Term 1, Candidate\\_Id 1\n/);
+  assert.match(text, /- Raft\.RequestVote, node 1 → node 2, .*: Term 1, Candidate_Id 1\n/);
   assert.match(text, /No node had been the leader until then\./);
   assert.match(text, /The last events before this moment\n\n- .*\n/);
 });

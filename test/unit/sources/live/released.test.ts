@@ -1,45 +1,31 @@
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { suite, test } from "node:test";
 import * as v from "valibot";
 import { inspectFolder } from "../../../../src/sources/live/index.ts";
 import { decodeTrace, Replay } from "../../../../src/trace/index.ts";
+import {
+  expectationIn,
+  holdsAcknowledged,
+  type Expectation,
+} from "../../../released/expectation.ts";
 import { folderOf, Lab } from "./lab.ts";
 
 // Tests that this version opens the data of every released version, and that nothing is missing.
 
-const released = join(import.meta.dirname, "../../../fixtures/released");
+const released = join(import.meta.dirname, "../../../released");
 
-const expectation = v.object({
-  size: v.number(),
-  members: v.nullable(v.array(v.object({ id: v.string(), name: v.string(), address: v.string() }))),
-  lastIndex: v.number(),
-  term: v.number(),
-  stateText: v.optional(v.string()),
-  values: v.record(v.string(), v.unknown()),
-  acknowledged: v.array(v.object({ index: v.number(), term: v.number(), command: v.string() })),
-});
-
-type Expectation = v.InferOutput<typeof expectation>;
-
-const commits = (await readdir(released)).filter((name) => /^[0-9a-f]{7}$/.test(name));
-const folders = (
-  await Promise.all(
-    commits.map(async (commit) => {
-      const names = await readdir(join(released, commit));
-      return names.filter((name) => /^\d/.test(name)).map((name) => join(commit, name));
-    }),
-  )
-).flat();
+const files = await readdir(released, { recursive: true });
+const folders = files.filter((name) => basename(name) === "expected.json").map(dirname);
+assert(folders.length > 0);
 
 // The tests run at the same time, because they mostly wait for a leader.
 suite("opened by this version", { concurrency: true }, () => {
   for (const name of folders) {
     test(`${name.replace("\\", "/")} holds all that was acknowledged`, async (context) => {
       const stored = join(released, name);
-      const text = await readFile(join(stored, "expected.json"), "utf8");
-      const expected = v.parse(expectation, JSON.parse(text));
+      const expected = await expectationIn(stored);
       const folder = join(await folderOf(context), "raft-lab");
       await cp(join(stored, "raft-lab"), folder, { recursive: true });
       // If the process was killed, its id is still in the folder. No process has an id as high as
@@ -72,12 +58,8 @@ async function assertHolds(lab: Lab, expected: Expectation): Promise<void> {
   }
 
   // Nodes that got a snapshot lack the first entries. At least one node has them all.
-  const logs = (await lab.files("log")).map((log) => log.split("\n"));
-  const lines = expected.acknowledged.map(({ index, term, command }) => {
-    return { at: index - 1, entry: { term, command: JSON.parse(command) } };
-  });
   assert(
-    logs.some((log) => lines.every(({ at, entry }) => isSame(log[at], entry))),
+    (await lab.files("log")).some((log) => holdsAcknowledged(log, expected)),
     "no log has every acknowledged entry",
   );
 
@@ -89,26 +71,15 @@ async function assertHolds(lab: Lab, expected: Expectation): Promise<void> {
   assert.deepEqual(await lab.cluster.compareFiles(), []);
 }
 
-function isSame(line: string | undefined, entry: unknown): boolean {
-  try {
-    assert.deepEqual(JSON.parse(line ?? ""), entry);
-    return true;
-  } catch {
-    return false;
+test("the traces of e9fd98e are read to the last event", async () => {
+  const folder = join(released, "e9fd98e", "traces");
+  for (const name of await readdir(folder)) {
+    const text = await readFile(join(folder, name), "utf8");
+    const { events, problems } = decodeTrace(text);
+    assert.deepEqual(problems, [], name);
+    assert.equal(events.length, text.trimEnd().split("\n").length - 1, name);
+    const replay = new Replay();
+    for (const event of events) replay.take(event);
+    assert(replay.states.size > 0, name);
   }
-}
-
-for (const commit of commits) {
-  test(`the traces of ${commit} are read to the last event`, async () => {
-    const folder = join(released, commit, "traces");
-    for (const name of await readdir(folder)) {
-      const text = await readFile(join(folder, name), "utf8");
-      const { events, problems } = decodeTrace(text);
-      assert.deepEqual(problems, [], name);
-      assert.equal(events.length, text.trimEnd().split("\n").length - 1, name);
-      const replay = new Replay();
-      for (const event of events) replay.take(event);
-      assert(replay.states.size > 0, name);
-    }
-  });
-}
+});

@@ -47,7 +47,7 @@ test("the panel names a saved run, what it is of, and what its scenario found", 
 });
 
 test("a trace of the first version has no names, and is shown all the same", async () => {
-  const file = "released/e9fd98e/traces/live.rafttrace";
+  const file = "../released/e9fd98e/traces/live.rafttrace";
   const { picture, session } = await shown(file, "live.rafttrace");
   const { source } = picture;
   assert(source.kind === "run");

@@ -10,7 +10,7 @@ import { bugs } from "../sabotage/bugs.ts";
 // The documents name files, scenarios, checks and commands. All of them must exist.
 
 const root = join(import.meta.dirname, "../..");
-const documents = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md"].concat(
+const documents = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "bench/FIGURES.md"].concat(
   readdirSync(join(root, "docs"))
     .filter((name) => name.endsWith(".md"))
     .map((name) => `docs/${name}`),

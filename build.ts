@@ -1,6 +1,6 @@
 /**
  * `node build.ts` builds the extension. With `--tests` it also builds the tests that run inside VS
- * Code. With `--command` it builds only the command `raft-lab`.
+ * Code. With `--command` it builds only the command `raft-lab`. `--library` adds `raft-lab/core`.
  *
  * Each bundle of the extension is one file in dist/. Where one bundle imports the entry of another
  * with `import()`, the other one is loaded at run time. So heavy parts cost nothing until they are
@@ -9,6 +9,7 @@
 import { chmod, cp, mkdir, readdir, rm, stat, writeFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
+import { buildLibrary } from "./tools/library.ts";
 import { noticesFor, packagesOf } from "./tools/notices.mjs";
 
 const root = import.meta.dirname;
@@ -174,6 +175,7 @@ async function buildTests(from: string, to: string): Promise<void> {
 }
 
 await (process.argv.includes("--command") ? buildCommand() : buildExtension());
+if (process.argv.includes("--library")) await buildLibrary();
 if (process.argv.includes("--tests")) {
   await buildTests("test/vscode/suite", "out/test/vscode");
   await buildTests("test/vscode/suite-vsix", "out/test/tester");

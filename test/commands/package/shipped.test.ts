@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { access, cp, mkdtemp, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import { npmCommand } from "../../../tools/npm.mjs";
 
@@ -59,29 +59,110 @@ test("the extension is packed without a flag that hides a fault once it says whe
   );
 });
 
-test("npm packs the command alone, and it works where no other package is", async () => {
-  const [npm, ...first] = npmCommand();
-  const packed = await run(npm, [...first, "pack", "--json", "--pack-destination", home], {
-    cwd: project,
-  });
-  const archive = /raft-lab-[\d.]+\.tgz/.exec(packed.stdout)?.[0] ?? "";
-  const listed = await run("tar", ["-tzf", archive], { cwd: home });
-  assert.deepEqual(listed.stdout.trim().split("\n").toSorted(), [
-    "package/LICENSE",
-    "package/README.md",
-    "package/dist/notices.txt",
-    "package/dist/raft-lab.cjs",
-    "package/package.json",
-  ]);
+suite("the package that npm packs, installed where no other package is", () => {
+  let archive: string;
+  let user: string;
+  /** Runs a module in the user's folder, and answers what it prints as JSON. */
+  const printedBy = async (module: string): Promise<unknown> => {
+    const parameters = ["--no-experimental-strip-types", "--input-type=module", "--eval", module];
+    return JSON.parse((await run(process.execPath, parameters, { cwd: user })).stdout);
+  };
 
-  const user = await mkdtemp(join(home, "user-"));
-  await writeFile(join(user, "package.json"), "{}");
-  const install = ["install", "--offline", "--no-audit", "--no-fund", join(home, archive)];
-  await run(npm, [...first, ...install], { cwd: user });
-  await writeFile(join(user, "127.0.0.1_8000.log"), '{"term": 1, "command": {"x": 1}}\n');
-  const command = join(user, "node_modules/raft-lab/dist/raft-lab.cjs");
-  const checked = await run(process.execPath, [command, "check", user]);
-  assert.match(checked.stdout, /1 file in 1 folder: 0 errors/);
+  before(async () => {
+    const [npm, ...first] = npmCommand();
+    const packed = await run(npm, [...first, "pack", "--json", "--pack-destination", home], {
+      cwd: project,
+    });
+    archive = /raft-lab-[\d.]+\.tgz/.exec(packed.stdout)?.[0] ?? "";
+    user = await mkdtemp(join(home, "user-"));
+    await writeFile(join(user, "package.json"), '{ "type": "module" }');
+    const install = ["install", "--offline", "--no-audit", "--no-fund", join(home, archive)];
+    await run(npm, [...first, ...install], { cwd: user });
+  });
+
+  test("it holds only the command and the library", async () => {
+    const listed = await run("tar", ["-tzf", archive], { cwd: home });
+    const files = listed.stdout.trim().split("\n");
+    const declaration = /^package\/dist\/core\/types\/.*\.d\.ts$/;
+    assert.deepEqual(files.filter((name) => !declaration.test(name)).toSorted(), [
+      "package/LICENSE",
+      "package/README.md",
+      "package/dist/core/index.js",
+      "package/dist/notices.txt",
+      "package/dist/raft-lab.cjs",
+      "package/package.json",
+    ]);
+  });
+
+  test("the command works", async () => {
+    await writeFile(join(user, "127.0.0.1_8000.log"), '{"term": 1, "command": {"x": 1}}\n');
+    const command = join(user, "node_modules/raft-lab/dist/raft-lab.cjs");
+    const checked = await run(process.execPath, [command, "check", user]);
+    assert.match(checked.stdout, /1 file in 1 folder: 0 errors/);
+  });
+
+  test("a program finds the command and package.json by their paths in the package", async () => {
+    const paths = ["raft-lab/package.json", "raft-lab/dist/raft-lab.cjs"];
+    const found = await printedBy(`
+      import { createRequire } from "node:module";
+      const { resolve } = createRequire(import.meta.url);
+      console.log(JSON.stringify(${JSON.stringify(paths)}.map((path) => resolve(path))));
+    `);
+    const modules = await realpath(join(user, "node_modules"));
+    assert.deepEqual(
+      found,
+      paths.map((path) => join(modules, path)),
+    );
+  });
+
+  test("the programs of docs/embedding.md compile against the library's types, and run", async () => {
+    const page = await readFile(join(root, "docs/embedding.md"), "utf8");
+    const [withNode, withDriver] = [...page.matchAll(/^```ts\n([^]*?)^```$/gm)].map(
+      ([, text]) => text,
+    );
+    assert(withNode !== undefined && withDriver !== undefined);
+    // If the declarations lost a type, it would be `any`, and every program would compile.
+    const wrong = `
+      import type { Effect, World } from "raft-lab/core";
+      // @ts-expect-error
+      export const effect: Effect = { kind: "dance" };
+      // @ts-expect-error
+      export const record = (world: World) => world.record({ kind: "danced" });
+    `;
+    const programs = { "node.ts": withNode, "driver.ts": withDriver, "wrong.ts": wrong };
+    for (const [name, text] of Object.entries(programs)) await writeFile(join(user, name), text);
+    const tsc = join(root, "node_modules/typescript/bin/tsc");
+    const options = ["--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022"];
+    await run(process.execPath, [tsc, ...options, ...Object.keys(programs)], { cwd: user });
+
+    const words = ["one", "two", "three"];
+    for (const program of ["./node.js", "./driver.js"]) {
+      const lists = await printedBy(`
+        import { run } from "${program}";
+        console.log(JSON.stringify(run(${JSON.stringify(words)})));
+      `);
+      assert.deepEqual(lists, [words, words, words], program);
+    }
+  });
+
+  test("docs/embedding.md names every value that the library exports", async () => {
+    const page = await readFile(join(root, "docs/embedding.md"), "utf8");
+    const names = await printedBy(`
+      console.log(JSON.stringify(Object.keys(await import("raft-lab/core"))));
+    `);
+    assert(Array.isArray(names) && names.includes("RaftNode"));
+    assert.deepEqual(
+      names.filter((name) => !page.includes(`\`${name}\``)),
+      [],
+    );
+  });
+
+  test("the library stays out of the extension, though it is built", async () => {
+    await access(join(project, "dist/core/index.js"));
+    const list = await run(process.execPath, [vsce, "ls", "--no-dependencies"], { cwd: project });
+    assert.match(list.stdout, /^dist\/raft-lab\.cjs$/m);
+    assert.doesNotMatch(list.stdout, /^dist\/core\//m);
+  });
 });
 
 /**

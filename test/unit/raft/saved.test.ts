@@ -15,7 +15,8 @@ test("the examples of docs/embedding.md work, and stand there as they are", () =
   assert.deepEqual(runWithDriver(words), [words, words, words]);
   const page = readFileSync(join(root, "docs/embedding.md"), "utf8");
   for (const file of ["three-nodes.ts", "list-of-words.ts"]) {
-    const example = readFileSync(join(root, "test/embedding", file), "utf8");
+    const source = readFileSync(join(root, "test/embedding", file), "utf8");
+    const example = source.replaceAll("../../src/hosts/library/index.ts", "raft-lab/core");
     assert(page.includes(example.trim()), `docs/embedding.md has not the same as ${file}`);
   }
 });

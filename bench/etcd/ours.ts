@@ -1,7 +1,7 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { connectClient, type Client } from "../../src/sources/live/index.ts";
+import { connectClient, type Client } from "../../test/support/connect-client.ts";
 import { firstCommit, value, type Contender } from "./contender.ts";
 import type { Asked, State } from "./our-process.ts";
 

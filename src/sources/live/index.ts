@@ -1,6 +1,4 @@
 export type { Difference, FileDifference } from "./compare-files.ts";
-export { ClusterClient, type ClusterClientOptions } from "./cluster-client.ts";
-export { connectClient, type Client } from "./connect-client.ts";
 export { FolderInUse, FolderLost } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
 export { isAbsence, find } from "../../platform/node/index.ts";

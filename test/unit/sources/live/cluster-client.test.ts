@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checks, Checker } from "../../../../src/rules/checks/index.ts";
-import { ClusterClient } from "../../../../src/sources/live/index.ts";
+import { ClusterClient } from "../../../support/cluster-client.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import { serve, token, until } from "./socket-cases.ts";
 import { longTest } from "../../../support/long-test.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { connectClient } from "../../../../src/sources/live/connect-client.ts";
+import { connectClient } from "../../../support/connect-client.ts";
 import type { ClientAnswer } from "../../../../src/cluster/index.ts";
 import { encodeFrame } from "../../../../src/sources/live/sockets/frames.ts";
 import { opened, serve, token, until } from "./socket-cases.ts";

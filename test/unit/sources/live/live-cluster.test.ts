@@ -3,7 +3,7 @@ import { mkdir, readdir, readlink, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { checks, Checker } from "../../../../src/rules/checks/index.ts";
-import { connectClient } from "../../../../src/sources/live/index.ts";
+import { connectClient } from "../../../support/connect-client.ts";
 import { emptyView, leaderIn, Replay, viewAfter } from "../../../../src/trace/index.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 

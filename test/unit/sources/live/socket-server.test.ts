@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import type { WebSocket } from "ws";
-import { connectClient } from "../../../../src/sources/live/connect-client.ts";
+import { connectClient } from "../../../support/connect-client.ts";
 import { encodeFrame, frameLimit } from "../../../../src/sources/live/sockets/frames.ts";
 import { dial, hostOf, protocol } from "../../../../src/sources/live/sockets/sockets.ts";
 import {

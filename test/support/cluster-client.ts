@@ -1,4 +1,4 @@
-import { afterAnswer, ClientSessions, type ClientAnswer } from "../../cluster/index.ts";
+import { afterAnswer, ClientSessions, type ClientAnswer } from "../../src/cluster/index.ts";
 import { nanoid } from "nanoid";
 import { connectClient, type Client, type Told } from "./connect-client.ts";
 

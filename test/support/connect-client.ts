@@ -1,9 +1,14 @@
 import { once } from "node:events";
 import type { RawData, WebSocket } from "ws";
-import type { ClientSession } from "../../cluster/index.ts";
-import type { ActionId } from "../../trace/index.ts";
-import { decodeFrame, encodeFrame, type AnswerFrame, type ClientFrame } from "./sockets/frames.ts";
-import { dial, send } from "./sockets/sockets.ts";
+import type { ClientSession } from "../../src/cluster/index.ts";
+import type { ActionId } from "../../src/trace/index.ts";
+import {
+  decodeFrame,
+  encodeFrame,
+  type AnswerFrame,
+  type ClientFrame,
+} from "../../src/sources/live/sockets/frames.ts";
+import { dial, send } from "../../src/sources/live/sockets/sockets.ts";
 
 export interface ClientOptions {
   readonly port: number;

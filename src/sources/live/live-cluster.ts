@@ -16,7 +16,7 @@ import { askedBy, type Asked } from "../../driver/index.ts";
 import { unreachable, type Extensions, type Millis, type NodeId } from "../../raft/index.ts";
 import { Recorder, type ActionId, type Refusal, type TraceEvent } from "../../trace/index.ts";
 import { AppendFile } from "./append-file.ts";
-import { ClientDesk } from "./client-desk.ts";
+import { ClientDesk } from "./sockets/client-desk.ts";
 import { ClusterClock } from "./cluster-clock.ts";
 import type { ClusterFile } from "./cluster-file.ts";
 import { compareFiles, type FileDifference } from "./compare-files.ts";

@@ -1,8 +1,8 @@
-import { reformat, type Action, type ClientAnswer } from "../../cluster/index.ts";
-import type { NodeId } from "../../raft/index.ts";
-import type { ActionId, TraceEvent } from "../../trace/index.ts";
-import type { Connection } from "./sockets/connection.ts";
-import type { ClientFrame } from "./sockets/frames.ts";
+import { reformat, type Action, type ClientAnswer } from "../../../cluster/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import type { ActionId, TraceEvent } from "../../../trace/index.ts";
+import type { Connection } from "./connection.ts";
+import type { ClientFrame } from "./frames.ts";
 
 interface Open {
   readonly connection: Connection;

@@ -20,7 +20,7 @@ import { paced } from "../../platform/index.ts";
 import { Peers } from "./sockets/peers.ts";
 import { listen, type NodeServer } from "./sockets/socket-server.ts";
 import type { Surroundings } from "./surroundings.ts";
-import { TornWrite } from "./wal/torn-write.ts";
+import { TornWrite } from "./wal/wal-file.ts";
 
 /**
  * `keep` leaves some entries in the log after a snapshot. So a follower that is only a little behind

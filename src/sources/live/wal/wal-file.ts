@@ -34,11 +34,9 @@ import { Looks } from "./looks.ts";
 import { paced } from "../../../platform/index.ts";
 import { readOpen } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
-import { TornWrite, tornLength } from "./torn-write.ts";
 import { joined, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
-import { walPieces } from "./wal-pieces.ts";
-import type { LogFileBeginning } from "./wal-record.ts";
 import {
+  walPieces,
   encodingChanges,
   wholeLogFile,
   type EncodedRecords,
@@ -46,6 +44,7 @@ import {
   type Recovery,
   type WalOwner,
 } from "./wal.ts";
+import type { LogFileBeginning } from "./wal-record.ts";
 
 /** The result of opening a wal. Only with `opened` can a node start. */
 export type OpenedWal =
@@ -89,6 +88,13 @@ export interface FollowedWal {
    * wait for ever.
    */
   logFileLost(): Promise<void>;
+}
+
+/** Thrown by a write that was torn because a user asked for it. */
+export class TornWrite extends Error {
+  constructor() {
+    super("the write was torn");
+  }
 }
 
 const nobody: WalFollower = {
@@ -399,4 +405,10 @@ async function writeAgain(file: FileHandle, from: number, end: number): Promise<
   const bytes = Buffer.allocUnsafe(end - from);
   await readAt(file, from, bytes);
   await writeAt(file, from, bytes);
+}
+
+/** How many characters of a torn write stay in the file: about half. The last line is never whole. */
+function tornLength(text: string): number {
+  const half = Math.floor(text.length / 2);
+  return text[half - 1] === "\n" ? half - 1 : half;
 }

@@ -7,6 +7,7 @@ import {
   lastTerm,
   logAfter,
   nothingSaved,
+  slice,
   truncateFrom,
   unreachable,
   type Change,
@@ -120,6 +121,41 @@ export function encodeBeginning(
   if (index === 0) return { text: encodeHeader(owner), nextNumber: 1 };
   const record: StartRecord = { kind: "start", n: 1, index, term, logFile };
   return { text: encodeHeader(owner, startVersion) + encodeRecord(record), nextNumber: 2 };
+}
+
+const pieceBytes = 64 * 1024;
+
+/** Makes the whole text of a wal for what a node has saved, in pieces. Each piece is quick to make. */
+export function* walPieces(
+  owner: WalOwner,
+  { currentTerm, votedFor, log }: Persistent,
+  logFile: LogFileBeginning,
+  written: Written,
+): Iterable<string> {
+  let piece = "";
+  const take = ({ text, nextNumber }: EncodedRecords): void => {
+    piece += text;
+    // The text is ASCII, so each character is one byte.
+    written.length += text.length;
+    written.nextNumber = nextNumber;
+  };
+  take(encodeBeginning(owner, log, logFile));
+  const vote = { currentTerm, votedFor };
+  take(encodeChanges([{ vote, log: null }], written.nextNumber));
+  for (let from = log.start + 1; from <= lastIndex(log); from++) {
+    const change = { vote: null, log: { from, entries: slice(log, from, from) } };
+    take(encodeChanges([change], written.nextNumber));
+    if (piece.length < pieceBytes) continue;
+    yield piece;
+    piece = "";
+  }
+  yield piece;
+}
+
+/** The length of the text so far, and the number of the next record. Both are final after the last piece. */
+export interface Written {
+  length: number;
+  nextNumber: number;
 }
 
 /** The result of reading a wal. Lines are counted from 1. */

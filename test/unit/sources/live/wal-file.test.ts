@@ -16,8 +16,7 @@ import {
 import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { logOf, nothingSaved, type Persistent } from "../../../../src/raft/index.ts";
-import { TornWrite } from "../../../../src/sources/live/wal/torn-write.ts";
-import { WalFile, type OpenedWal } from "../../../../src/sources/live/wal/wal-file.ts";
+import { TornWrite, WalFile, type OpenedWal } from "../../../../src/sources/live/wal/wal-file.ts";
 import {
   removeLeftovers,
   writeAtomically,

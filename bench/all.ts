@@ -9,7 +9,7 @@
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { figuresLine } from "../tools/hunt/figures.ts";
-import { presets } from "../src/sources/live/index.ts";
+import { presets } from "../src/cluster/index.ts";
 import { measureActivation } from "./activation.ts";
 import { measureBesideEtcd } from "./etcd/measure.ts";
 import { crashLeaders, shareOf, shareWithin, simulateElections } from "./elections.ts";

@@ -9,7 +9,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Millis, NodeId, Term } from "../src/raft/index.ts";
-import { openCluster, type Preset } from "../src/sources/live/index.ts";
+import { openCluster } from "../src/sources/live/index.ts";
+import type { Preset } from "../src/cluster/index.ts";
 import { Simulator, weatherOf } from "../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../src/trace/index.ts";
 

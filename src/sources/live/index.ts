@@ -1,7 +1,6 @@
 export type { Difference, FileDifference } from "./compare-files.ts";
 export { FolderInUse, FolderLost } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
-export { isAbsence, find } from "../../platform/node/index.ts";
 export type { LiveCluster } from "./live-cluster.ts";
 export type { NodePaths } from "./node-paths.ts";
 export {
@@ -12,7 +11,6 @@ export {
   type FolderProblem,
   type OpenOptions,
 } from "./open-cluster.ts";
-export { presets, type Preset, type PresetName } from "../../cluster/index.ts";
 export { logFileBeginsAfter, storedNodes } from "./stored-nodes.ts";
 export type { SnapshotAfter } from "./surroundings.ts";
 export { logLine, storageText } from "./raftos/raftos-format.ts";

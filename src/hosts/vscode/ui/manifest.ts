@@ -1,4 +1,4 @@
-import type { PresetName } from "../../../sources/live/index.ts";
+import type { PresetName } from "../../../cluster/index.ts";
 
 // These names also stand in package.json. A test compares the two.
 

@@ -1,6 +1,7 @@
 import { l10n, Uri, workspace, type ExtensionContext } from "vscode";
 import type { Extensions } from "../../../raft/index.ts";
-import type { PresetName, SnapshotAfter } from "../../../sources/live/index.ts";
+import type { PresetName } from "../../../cluster/index.ts";
+import type { SnapshotAfter } from "../../../sources/live/index.ts";
 import { folderWithin } from "./folder-setting.ts";
 import { isEntryCount, isTiming, settingDefaults } from "./manifest.ts";
 import { workspaceOnDisk } from "./workspace-on-disk.ts";

@@ -189,13 +189,6 @@ export interface RecoveredWal {
   readonly tornBytes: number;
 }
 
-/** Reads a whole wal. Never throws. */
-export function recoverWal(text: string, owner: WalOwner): Recovery {
-  const reader = new WalReader(owner);
-  reader.take(text);
-  return reader.end();
-}
-
 /**
  * Reads a wal piece by piece, each byte as one character.
  *

@@ -7,8 +7,8 @@ import {
   openCluster,
   type LiveCluster,
   type OpenOptions,
-  type Preset,
 } from "../../../../src/sources/live/index.ts";
+import type { Preset } from "../../../../src/cluster/index.ts";
 import { lastIndex } from "../../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 

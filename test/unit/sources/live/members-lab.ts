@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { checks, Checker } from "../../../../src/rules/checks/index.ts";
 import { newestConfiguration } from "../../../../src/raft/index.ts";
-import type { Preset } from "../../../../src/sources/live/index.ts";
+import type { Preset } from "../../../../src/cluster/index.ts";
 import { Replay, type TraceEvent } from "../../../../src/trace/index.ts";
 import type { Lab } from "./lab.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shareWithin, simulateElections } from "../../../../bench/elections.ts";
-import { presets } from "../../../../src/sources/live/index.ts";
+import { presets } from "../../../../src/cluster/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 for (const size of [3, 4, 5, 7, 9]) {

@@ -10,10 +10,10 @@ import {
   type Change,
   type Persistent,
 } from "../../../../src/raft/index.ts";
-import { encodeChanges, recoverWal } from "../../../../src/sources/live/wal/wal.ts";
+import { encodeChanges } from "../../../../src/sources/live/wal/wal.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { voted, written } from "./logs.ts";
-import { owner, recovered, stateAfter, wal } from "./wal-text.ts";
+import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
 
 // Tests a wal after a power cut and on a bad disk. Random tests print the seed of a failure; `{
 // seed, path }` as the second argument of `fc.assert` repeats it.

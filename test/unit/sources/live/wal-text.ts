@@ -3,8 +3,10 @@ import type { Change, Persistent } from "../../../../src/raft/index.ts";
 import {
   encodeChanges,
   encodeHeader,
-  recoverWal,
+  WalReader,
   type RecoveredWal,
+  type Recovery,
+  type WalOwner,
 } from "../../../../src/sources/live/wal/wal.ts";
 import { Disk } from "../../../../src/sources/simulator/disk.ts";
 
@@ -38,4 +40,11 @@ export function stateAfter(
   disk.write(changes);
   disk.crash(() => records);
   return disk.saved;
+}
+
+/** Reads a whole wal. Never throws. */
+export function recoverWal(text: string, opener: WalOwner): Recovery {
+  const reader = new WalReader(opener);
+  reader.take(text);
+  return reader.end();
 }

@@ -16,7 +16,6 @@ import {
   encodeBeginning,
   encodeChanges,
   encodeHeader,
-  recoverWal,
   WalReader,
 } from "../../../../src/sources/live/wal/wal.ts";
 import {
@@ -26,7 +25,7 @@ import {
 } from "../../../../src/sources/live/wal/wal-record.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { entries as entriesOf, log, voted, written } from "./logs.ts";
-import { owner, recovered, wal } from "./wal-text.ts";
+import { owner, recovered, recoverWal, wal } from "./wal-text.ts";
 
 /** A line with a right checksum, whatever its content is. */
 function line(value: unknown): string {

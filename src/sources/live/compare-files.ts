@@ -17,7 +17,7 @@ import { isAbsence, errorText, readRegular } from "../../platform/node/index.ts"
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { Pace } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
-import { lags } from "./raftos/raftos-files.ts";
+import { lags } from "./raftos/raftos-storage-file.ts";
 import { lastHeld } from "./raftos/raftos-state-file.ts";
 import { readSnapshot } from "./wal/snapshot-file.ts";
 import { joined } from "./wal/wal-and-snapshot.ts";

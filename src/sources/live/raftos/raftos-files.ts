@@ -1,7 +1,6 @@
 import { basename } from "node:path";
 import {
   emptyLog,
-  unreachable,
   type Change,
   type Entry,
   type Log,
@@ -12,14 +11,14 @@ import {
   type Snapshot,
 } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
-import { completed, keepAside, type OnNotice } from "../derived-file.ts";
-import { find, readRegular } from "../../../platform/node/index.ts";
+import type { OnNotice } from "../derived-file.ts";
 import type { NodePaths } from "../node-paths.ts";
-import { readStorageText, storageText, type Storage } from "./raftos-format.ts";
+import { storageText, type Storage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
 import { RaftosStateFile, type Applied } from "./raftos-state-file.ts";
+import { openStorage } from "./raftos-storage-file.ts";
 import type { FollowedWal, WalFollower } from "../wal/wal-file.ts";
-import { putText, WholeFile } from "./whole-file.ts";
+import { WholeFile } from "./whole-file.ts";
 
 export interface RaftosFilesOptions {
   readonly paths: Pick<NodePaths, "log" | "storage" | "stateMachine">;
@@ -355,42 +354,4 @@ export class RaftosFiles implements WalFollower {
     const { addressOf } = this.#options;
     return { term: currentTerm, votedFor: votedFor === null ? null : addressOf(votedFor) };
   }
-}
-
-/** In bytes. Our own `.storage` is never this long. */
-const storageLimit = 1024;
-
-async function openStorage(path: string, storage: Storage): Promise<Notice | undefined> {
-  const found = await find(readRegular(path, storageLimit));
-  const text = storageText(storage);
-  switch (found.kind) {
-    case "absent":
-      await putText(path, text);
-      return undefined;
-    case "notAFile": {
-      const notice = await keepAside(path);
-      await putText(path, text);
-      return notice;
-    }
-    case "found": {
-      const held = found.value?.toString("latin1");
-      if (held === text) return undefined;
-      const notice = lags(held, storage) ? completed(path) : await keepAside(path);
-      await putText(path, text);
-      return notice;
-    }
-    default:
-      return unreachable(found);
-  }
-}
-
-/** Whether `held` may be an older `.storage` of the same node, which only lags behind. */
-export function lags(held: string | undefined, { term, votedFor }: Storage): boolean {
-  if (held === undefined) return false;
-  // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
-  if (held === "") return true;
-  const earlier = readStorageText(held);
-  if (earlier === undefined) return false;
-  const lacksVote = earlier.votedFor === null && votedFor !== null;
-  return earlier.term < term || (earlier.term === term && lacksVote);
 }

@@ -13,10 +13,21 @@ import {
 } from "../raft/index.ts";
 import type { ActionId, Answer, ClientRead } from "../trace/index.ts";
 import type { Application } from "./application.ts";
-import type { SnapshotPolicy } from "./driver-options.ts";
 import type { Proposals } from "./proposals.ts";
 import { Reads } from "./reads.ts";
 import type { World } from "./world.ts";
+
+/**
+ * The node takes a snapshot after this many entries (§7), or earlier if their commands have this many
+ * characters together. The last `keep` entries stay in the log. Fewer stay if their commands together are
+ * longer than `characters`.
+ */
+export interface SnapshotPolicy {
+  readonly entries: number;
+  /** If missing, the length of the commands does not matter. */
+  readonly characters?: number;
+  readonly keep: number;
+}
 
 export type Apply = Extract<Effect, { kind: "apply" | "restore" }>;
 

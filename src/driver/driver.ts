@@ -7,7 +7,9 @@ import {
   savedUpTo,
   unreachable,
   type Effect,
+  type Extensions,
   type Input,
+  type Limits,
   type MembershipOutcome,
   type MembershipRequest,
   type Message,
@@ -15,7 +17,9 @@ import {
   type NodeId,
   type Persistent,
   type RaftState,
+  type RuleId,
   type SavedUpTo,
+  type Timing,
   type TransferOutcome,
 } from "../raft/index.ts";
 import {
@@ -29,12 +33,47 @@ import {
   type MessageId,
 } from "../trace/index.ts";
 import { Alarm } from "./alarm.ts";
-import { Applier } from "./applier.ts";
-import type { DriverOptions } from "./driver-options.ts";
+import { Applier, type SnapshotPolicy } from "./applier.ts";
+import type { Application } from "./application.ts";
 import { Proposals } from "./proposals.ts";
 import { apart, Repeats, type Asked } from "./repeats.ts";
 import { effectsOfTakingOver, type TakenOver } from "./taken-over.ts";
 import type { World } from "./world.ts";
+
+export interface DriverOptions {
+  readonly id: NodeId;
+  readonly members: readonly NodeId[];
+  readonly timing: Timing;
+  /** If missing, the node does only what Figure 2 says. */
+  readonly extensions?: Extensions;
+  /** If missing, `usualLimits`. */
+  readonly limits?: Limits;
+  /** When the node takes snapshots by itself. If missing, it takes none. */
+  readonly snapshots?: SnapshotPolicy;
+  /**
+   * The rules of Raft that the node ignores. Only a simulation may set this. If missing, the node follows all
+   * rules.
+   */
+  readonly ignoring?: readonly RuleId[];
+  /**
+   * The state machine to which committed commands are applied. If missing, it is one that stores values by
+   * name.
+   */
+  readonly application?: Application;
+  /**
+   * How long the cluster remembers the session of a silent client. All nodes must use the same time. If
+   * missing, it is the usual time. If `application` is given, its own sessions decide this.
+   */
+  readonly sessionMillis?: Millis;
+  readonly seed: number;
+  /** The data on the node's disk. */
+  readonly saved: Persistent;
+  /** The action that started the node; null if no action did. */
+  readonly action: ActionId | null;
+  /** A node that was running already. If missing, the node starts now. */
+  readonly takenOver?: TakenOver;
+  readonly world: World;
+}
 
 /** An effect that waits for the disk, and the clients' requests that it answers, if any. */
 interface Waiting {

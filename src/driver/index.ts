@@ -1,6 +1,6 @@
 export type { Application } from "./application.ts";
-export { Driver } from "./driver.ts";
-export type { DriverOptions, SnapshotPolicy } from "./driver-options.ts";
+export { Driver, type DriverOptions } from "./driver.ts";
+export type { SnapshotPolicy } from "./applier.ts";
 export { askedBy, type Asked } from "./repeats.ts";
 export { Schedule, type Appointment } from "./schedule.ts";
 export type { TakenOver } from "./taken-over.ts";

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { aids, changedAids } from "./decode-aids.ts";
+import { figureRules } from "../../trace/index.ts";
 import type { PanelUpdate } from "./protocol.ts";
 
 const text = v.string();
@@ -288,6 +288,23 @@ const run = v.object({
   from: orNull(v.object({ id: count, seq: count, time: number })),
   difference: orNull(v.object({ seq: count, time: number, here: text, there: text })),
 });
+
+const rule = v.picklist(figureRules);
+
+const aids = {
+  bookmarks: list(v.object({ seq: count, time: v.number(), text })),
+  rules: v.object({ followed: list(rule), counts: v.record(rule, count) }),
+  outlook: v.object({
+    about: v.picklist(["cluster", "node", "entry"]),
+    lines: list(v.object({ text, section: text, at: v.nullable(v.number()) })),
+  }),
+};
+
+const changedAids = {
+  bookmarks: v.exactOptional(aids.bookmarks),
+  rules: v.exactOptional(aids.rules),
+  outlook: v.exactOptional(aids.outlook),
+};
 
 const momentParts = {
   ...aids,

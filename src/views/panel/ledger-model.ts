@@ -7,9 +7,8 @@ import {
   type NodeId,
   type Term,
 } from "../../raft/index.ts";
-import type { LedgerPicture } from "./ledger-picture.ts";
+import type { LedgerPicture, NodePicture, Picture } from "./protocol.ts";
 import { isSavingKnown } from "./node-look.ts";
-import type { NodePicture, Picture } from "./protocol.ts";
 import { configurationOf, isMajorityKnown, leaderIn, talliesOf, votersIn } from "./voting.ts";
 
 /**

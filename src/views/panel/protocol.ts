@@ -11,16 +11,10 @@ import type {
 import type { Strings } from "../wording/index.ts";
 import type { Disturbance, FigureRule, OriginalMessage } from "../../trace/index.ts";
 import type { PanelCommand, Target } from "./commands.ts";
-import type { LedgerChange, LedgerPicture } from "./ledger-picture.ts";
-import type { ReadingAids } from "./reading-aids.ts";
 import type { Source, Why } from "./source.ts";
-import type { TapeChange, TapePicture } from "./tape-picture.ts";
 
 export { panelCommands, type PanelCommand, type Target } from "./commands.ts";
-export type { LedgerChange, LedgerPicture, OtherCommand } from "./ledger-picture.ts";
-export type * from "./reading-aids.ts";
 export * from "./source.ts";
-export type * from "./tape-picture.ts";
 export type { Strings };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
@@ -228,6 +222,108 @@ export interface FlightEnd {
   readonly how: "received" | "lost" | "cut" | "down" | "disconnected" | "byHand";
 }
 
+/** The part of the logs that the panel asked for. */
+export interface LedgerPicture {
+  /** The first index of the window. */
+  readonly first: LogIndex;
+  /** The last index of the longest log. */
+  readonly last: LogIndex;
+  /**
+   * The terms of each node's entries from `first` on, up to the end of its log or the window. Null is an
+   * entry that only snapshots have, so that its term is unknown (§7).
+   */
+  readonly rows: Readonly<Record<NodeId, readonly (Term | null)[]>>;
+  /** The command at each index from `first` on, as in the entry that counts; at most 40 characters. */
+  readonly commands: readonly string[];
+  /** The commands of nodes whose entry differs from the one that counts. */
+  readonly others: readonly OtherCommand[];
+}
+
+/** The command in one node's entry, with at most 40 characters. */
+export interface OtherCommand {
+  readonly node: NodeId;
+  readonly index: LogIndex;
+  readonly command: string;
+}
+
+/** Replaces the whole ledger. The window may have moved. */
+export type LedgerChange = LedgerPicture;
+
+/** The part of the run that is kept, from `start` to `end`. */
+export interface TapePicture {
+  readonly start: Millis;
+  /** How many earlier events were dropped. The user can no longer travel to them. */
+  readonly forgotten: number;
+  readonly end: Millis;
+  /** Oldest first; a term lasts until the next begins. */
+  readonly terms: readonly TermSpan[];
+  /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
+  readonly marks: readonly Mark[];
+  /** The stretches of each node, oldest first. Each one lasts until the next begins. */
+  readonly lanes: Readonly<Record<NodeId, readonly Stretch[]>>;
+  /** The tests of a recording, oldest first. */
+  readonly chapters?: readonly Chapter[];
+}
+
+/** What is new at the end of the tape. `start` may have moved on. */
+export interface TapeChange {
+  readonly start: Millis;
+  readonly forgotten: number;
+  readonly end: Millis;
+  readonly terms?: readonly TermSpan[];
+  readonly marks?: readonly Mark[];
+  readonly lanes?: Readonly<Record<NodeId, readonly Stretch[]>>;
+  /** All tests, not only the new ones. */
+  readonly chapters?: readonly Chapter[];
+}
+
+/** One test of a recording. Each test has its own cluster. */
+export interface Chapter {
+  readonly name: string;
+  readonly from: Millis;
+  /** The moment at which the test begins. */
+  readonly seq: number;
+  /** The tester's verdict; null while there is none. */
+  readonly end: {
+    readonly time: Millis;
+    readonly seq: number;
+    readonly outcome: "passed" | "failed";
+  } | null;
+}
+
+export interface TermSpan {
+  readonly term: Term;
+  readonly from: Millis;
+}
+
+export interface Stretch {
+  readonly from: Millis;
+  readonly what: Role["kind"] | "down";
+  readonly term: Term;
+}
+
+export interface Mark {
+  readonly kind: MarkKind;
+  readonly time: Millis;
+  /** How many events have happened at this mark. The user travels there to see it. */
+  readonly seq: number;
+  /** What happened, as a sentence. */
+  readonly text: string;
+}
+
+export type MarkKind =
+  | "election"
+  | "leader"
+  | "crash"
+  | "restart"
+  | "submit"
+  | "commit"
+  | "cut"
+  | "heal"
+  | "violation"
+  /** A branch continues from here. The page makes these marks itself, from the list of runs. */
+  | "branch";
+
 export interface EventLine {
   /** How many events have happened, this one included. */
   readonly seq: number;
@@ -337,6 +433,52 @@ export interface EntryCopy {
   readonly isSaved: boolean;
   readonly isCommitted: boolean;
   readonly isApplied: boolean;
+}
+
+/** What helps the user to understand a moment, besides the picture of the cluster. */
+export interface ReadingAids {
+  /** In the order of the run. */
+  readonly bookmarks: readonly BookmarkPicture[];
+  readonly rules: RulesPicture;
+  readonly outlook: OutlookPicture;
+}
+
+/** A moment that the user has marked. */
+export interface BookmarkPicture {
+  readonly seq: number;
+  readonly time: Millis;
+  /** What the user wrote; it may be empty. */
+  readonly text: string;
+}
+
+/** The rules of Figure 2 in this run. */
+export interface RulesPicture {
+  /**
+   * The rules that were followed at the moment shown. While time goes on, also those of the last
+   * moments.
+   */
+  readonly followed: readonly FigureRule[];
+  /**
+   * How often each rule was followed in the part of the run that is kept. Rules that were never
+   * followed are left out.
+   */
+  readonly counts: Readonly<Partial<Record<FigureRule, number>>>;
+}
+
+/** What must happen, from the moment shown on, before something changes. */
+export interface OutlookPicture {
+  readonly about: "cluster" | "node" | "entry";
+  readonly lines: readonly Outlook[];
+}
+
+/**
+ * A sentence with its section of the paper. `at` is when it happens if nothing else happens first;
+ * null if unknown.
+ */
+export interface Outlook {
+  readonly text: string;
+  readonly section: string;
+  readonly at: Millis | null;
 }
 
 /** The current stop of the guided tour. */

@@ -83,6 +83,11 @@ export function actionButtons(
   </div>`;
 }
 
+/** The action that opens a method of the student's program. */
+export function toCode(say: Say): PanelAction {
+  return { command: "goToCode", icon: "go-to-file", text: say("Go to Code"), isEnabled: true };
+}
+
 /** The name of a node, as a button that selects the node. */
 export function nodeLink(id: string, { nameOf, select }: InspectorScene): TemplateResult {
   return html`<button class="link-button" @click=${() => select({ kind: "node", node: id })}>

@@ -1,0 +1,79 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { timeText } from "../../wording/index.ts";
+import { messageFaults } from "../fault-actions.ts";
+import { flightStanding } from "../inspector-model.ts";
+import type { Detail, Why } from "../protocol.ts";
+import {
+  actionButtons,
+  factList,
+  hint,
+  nodeLink,
+  termChip,
+  toCode,
+  whyList,
+  type InspectorScene,
+} from "./inspector-parts.ts";
+
+type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
+
+/** A message with its fields as Figure 2 names them. */
+export function messagePart(detail: MessageDetail | null, scene: InspectorScene): TemplateResult {
+  const { say, time, picture } = scene;
+  if (detail === null) return hint(say("Select a message on the ring to read its fields."));
+  const { flight, fields, original, why } = detail;
+  return html`<h2>${flight.kind} ${termChip(flight.term)}</h2>
+    <p class="lead">
+      ${nodeLink(flight.from, scene)} → ${nodeLink(flight.to, scene)} ·
+      ${flightStanding(flight, time, say)}
+    </p>
+    ${actionButtons(messageFaults(flight, picture, time, say), {}, scene)}
+    ${original === undefined ? nothing : originalPart(original, flight.id, scene)}
+    <h3>${original === undefined ? say("Fields") : say("With the names of Figure 2")}</h3>
+    ${fieldList(fields)}
+    ${
+      flight.end?.how === "received" && original === undefined
+        ? receipt(flight.to, why, scene)
+        : nothing
+    }
+    <h3>${say("Way")}</h3>
+    ${factList([
+      { name: say("sent"), value: timeText(flight.sent), isCode: false },
+      {
+        name: flight.end === null ? say("arrives") : say("ended"),
+        value:
+          flight.end !== null
+            ? timeText(flight.end.time)
+            : flight.arrival === null
+              ? "–"
+              : timeText(flight.arrival),
+        isCode: false,
+      },
+    ])}`;
+}
+
+/** A message as the student's program sent it, with a button that opens its handler. */
+function originalPart(
+  { method, fields }: NonNullable<MessageDetail["original"]>,
+  message: number,
+  scene: InspectorScene,
+): TemplateResult {
+  return html`${actionButtons([toCode(scene.say)], { message }, scene)}
+    <h3 class="mono">${method}</h3>
+    ${fields.length === 0 ? hint(scene.say("It has no fields.")) : fieldList(fields)}`;
+}
+
+function fieldList(fields: MessageDetail["fields"]): TemplateResult {
+  return factList(
+    fields.map(([name, value]) => ({ name, value: html`<span class="mono">${value}</span>` })),
+  );
+}
+
+/** What the receiver did with a message. */
+function receipt(
+  receiver: string,
+  why: readonly Why[],
+  { say, nameOf }: InspectorScene,
+): TemplateResult {
+  return html`<h3>${say("What {0} did then", nameOf(receiver))}</h3>
+    ${why.length > 0 ? whyList(why) : hint(say("Nothing new: it is routine."))}`;
+}

@@ -2,7 +2,6 @@ import {
   paperOnly,
   paperTiming,
   rules,
-  usualLimits,
   type Extensions,
   type NodeId,
   type RuleId,
@@ -10,12 +9,18 @@ import {
 } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
 import { resultOf } from "../../cluster/index.ts";
-import { handReaders } from "./hand-steps.ts";
+import { handReaders } from "./read-hand-step.ts";
 import { Line } from "./line.ts";
 import { mostNodes } from "./read-nodes.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import { readStep } from "./read-step.ts";
-import { readDuration, readDurations, readTerms } from "./read-values.ts";
+import {
+  readExtensions,
+  readMessages,
+  readNodeStart,
+  readSnapshots,
+  readTiming,
+} from "./read-heading.ts";
 import {
   weatherNames,
   type NodeStart,
@@ -30,9 +35,6 @@ import {
 export type Parsed =
   | { readonly kind: "scenario"; readonly scenario: Scenario }
   | { readonly kind: "problems"; readonly problems: readonly Problem[] };
-
-/** The shortest election timeout, in milliseconds. With almost 0, nodes would do nothing but elect. */
-const shortestTimeout = 20;
 
 /** The greatest number of blocks inside each other. */
 const deepest = 8;
@@ -316,78 +318,4 @@ function withSteps(body: StepBody, line: number, steps: readonly Step[]): Step {
   return body.kind === "repeat" || body.kind === "when"
     ? { ...body, steps, line }
     : { ...body, line };
-}
-
-/** The clock drift that nodes with leases must allow for. The clocks in a scenario do not drift. */
-const clockDrift = 0.1;
-
-/** `snapshots every 10 entries`, `snapshots every 10 entries keep 5 chunks of 100 characters` */
-function readSnapshots(line: Line, limits = usualLimits): DriverSettings | undefined {
-  const most = { min: 1, max: 999_999 };
-  const entries = line.oneOf(["every"]) && line.whole("a number of entries", most);
-  if (entries === undefined || line.oneOf(["entries"]) === undefined) return undefined;
-  const keep = line.has("keep") ? line.whole("how many stay", { min: 0, max: 999_999 }) : 0;
-  if (keep === undefined) return undefined;
-  const snapshots = { entries, keep };
-  if (!line.has("chunks")) return { snapshots };
-  const chunkCharacters = line.oneOf(["of"]) && line.whole("a number of characters", most);
-  if (chunkCharacters === undefined || line.oneOf(["characters"]) === undefined) return undefined;
-  return { snapshots, limits: { ...limits, chunkCharacters } };
-}
-
-/** `messages of 1 entry`, `messages of 5 entries` */
-function readMessages(line: Line, limits = usualLimits): DriverSettings | undefined {
-  const entries = line.oneOf(["of"]) && line.whole("how many entries", { min: 1, max: 1000 });
-  const noun = entries && line.oneOf([entries === 1 ? "entry" : "entries"]);
-  if (entries === undefined || noun === undefined) return undefined;
-  return { limits: { ...limits, message: { ...limits.message, entries } } };
-}
-
-/** `extensions preVote checkQuorum lease`, or some of them */
-function readExtensions(line: Line): Extensions | undefined {
-  const { column } = line;
-  const chosen = new Set<keyof Extensions>();
-  while (chosen.size === 0 || !line.isAtEnd) {
-    const extension = line.oneOf(["preVote", "checkQuorum", "lease"]);
-    if (extension === undefined) return undefined;
-    chosen.add(extension);
-  }
-  const both = { preVote: chosen.has("preVote"), checkQuorum: chosen.has("checkQuorum") };
-  if (!chosen.has("lease")) return both;
-  if (!both.checkQuorum) return line.wrong("leases rest on checkQuorum", column);
-  return { ...both, lease: { clockDrift } };
-}
-
-/** `timing election 150..300 ms heartbeat 50 ms` */
-function readTiming(line: Line): Timing | undefined {
-  const electionTimeoutMillis = line.oneOf(["election"]) && readDurations(line);
-  const { column } = line;
-  const heartbeatMillis = electionTimeoutMillis && line.oneOf(["heartbeat"]) && readDuration(line);
-  if (electionTimeoutMillis === undefined || heartbeatMillis === undefined) return undefined;
-  if (heartbeatMillis < 10 || heartbeatMillis >= electionTimeoutMillis.min) {
-    return line.wrong("a heartbeat takes 10 ms or more, and less than an election timeout", column);
-  }
-  return { electionTimeoutMillis, heartbeatMillis };
-}
-
-function readNodeStart(line: Line): NodeStart | undefined {
-  const { column } = line;
-  const log = line.has("log") ? readTerms(line) : [];
-  if (log === undefined) return undefined;
-  const lastTerm: number = log.at(-1) ?? 0;
-  const currentTerm = line.has("term")
-    ? line.whole("the current term", { min: lastTerm, max: 999_999 })
-    : lastTerm;
-  if (currentTerm === undefined) return undefined;
-  if (!line.has("timeout")) {
-    if (line.column === column) return line.expected("log, term or timeout");
-    return { log, currentTerm, electionTimeoutMillis: null };
-  }
-  const { column: at } = line;
-  const electionTimeoutMillis = readDurations(line);
-  if (electionTimeoutMillis === undefined) return undefined;
-  if (electionTimeoutMillis.min < shortestTimeout) {
-    return line.wrong(`an election timeout takes ${shortestTimeout} ms or more`, at);
-  }
-  return { log, currentTerm, electionTimeoutMillis };
 }

@@ -1,7 +1,7 @@
 import type { Message } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
 import { readExpectation } from "./read-expectation.ts";
-import { handReaders } from "./hand-steps.ts";
+import { handReaders } from "./read-hand-step.ts";
 import { readNodes, type Names } from "./read-nodes.ts";
 import { readCommands, readCount, readDuration, readDurations, readTime } from "./read-values.ts";
 import { nodeSets, weatherNames, type Condition, type StepBody } from "./scenario.ts";

@@ -2,7 +2,7 @@ import { ClientSessions, type ClientSession } from "../../cluster/index.ts";
 import type { Finding } from "../../rules/checks/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { playByHand } from "./hand-steps.ts";
+import { playByHand } from "./play-by-hand.ts";
 import { claimOf } from "./judge.ts";
 import { shownLog } from "./shown.ts";
 import type { Commands, Condition, Nodes, Scenario, Step } from "./scenario.ts";

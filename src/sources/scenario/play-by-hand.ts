@@ -1,51 +1,6 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import type { Line } from "./line.ts";
-import { readNodes, type Names } from "./read-nodes.ts";
-import type { HandStep, Nodes } from "./scenario.ts";
+import type { HandStep } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
-
-type Read = (line: Line, names: Names) => HandStep | undefined;
-
-/** Read the steps that exist only in scenarios played by hand. Each key is the first word of the line. */
-export const handReaders = {
-  wake(line, names) {
-    const nodes = readNodes(line, names);
-    return nodes && { kind: "wake", nodes };
-  },
-  sync(line, names) {
-    const nodes = readNodes(line, names);
-    return nodes && { kind: "sync", nodes, isOnce: line.has("once") };
-  },
-  deliver(line, names) {
-    const link = readLink(line, names);
-    if (link === undefined) return undefined;
-    if (!line.has("number")) return { kind: "deliver", ...link, number: null };
-    const number = line.whole("which of the messages it is", { min: 1, max: 99_999 });
-    return number === undefined ? undefined : { kind: "deliver", ...link, number };
-  },
-  lose(line, names) {
-    const link = readLink(line, names);
-    return link && { kind: "lose", ...link };
-  },
-  talk(line, names) {
-    const nodes = readNodes(line, names);
-    return nodes && { kind: "talk", nodes };
-  },
-  elect(line, names) {
-    const node = readNodes(line, names);
-    const by = node && line.oneOf(["by"]) && readNodes(line, names);
-    return node && by && { kind: "elect", node, by };
-  },
-} as const satisfies Record<string, Read>;
-
-function readLink(
-  line: Line,
-  names: Names,
-): { readonly from: Nodes; readonly to: Nodes } | undefined {
-  const from = readNodes(line, names);
-  const to = from && line.oneOf(["to"]) && readNodes(line, names);
-  return from && to && { from, to };
-}
 
 /** Carries out the step. If that is impossible, it answers why. */
 export function playByHand(step: HandStep, stage: Stage): string | undefined {

@@ -1,5 +1,6 @@
-import { Checker, checks, type Finding } from "../rules/checks/index.ts";
+import { Checker, checks } from "../rules/checks/index.ts";
 import type { LogIndex, NodeId } from "../raft/index.ts";
+import type { Finding } from "../rules/index.ts";
 import {
   beginning,
   leaderIn,

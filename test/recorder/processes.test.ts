@@ -81,6 +81,6 @@ for (const [rule, run] of Object.entries({
 })) {
   test(`the recorder notices a Raft that breaks ${rule}`, async () => {
     const { findings } = await record(run, rule);
-    assert(findings.some(({ check }) => check === rule));
+    assert(findings.some(({ code }) => code === rule));
   });
 }

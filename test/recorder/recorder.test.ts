@@ -107,7 +107,7 @@ for (const [rule, run] of Object.entries(broken)) {
   test(`the recorder notices a Raft that breaks ${rule}`, async () => {
     for (let tries = 1; ; tries++) {
       const { findings } = await record(`^${run}$`, rule);
-      const found = findings.find(({ check }) => check === rule);
+      const found = findings.find(({ code }) => code === rule);
       if (found !== undefined) {
         assert.match(found.text, /node/);
         assert.equal(typeof found.method, "string");

@@ -24,9 +24,9 @@ async function work(path: string): Promise<void> {
     done++;
     messages += recorded.messages;
     if (recorded.exitCode !== 0) failed++;
-    for (const { check, text, isHint } of recorded.findings) {
+    for (const { code, text, certainty } of recorded.findings) {
       alarms++;
-      console.log(`run ${done}: ${isHint ? "hint" : "error"} ${check}: ${text}`);
+      console.log(`run ${done}: ${certainty} ${code}: ${text}`);
     }
   }
 }

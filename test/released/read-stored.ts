@@ -89,7 +89,7 @@ async function readRun(file: string): Promise<object> {
     count,
     kinds,
     bookmarks,
-    findings: findings.map((finding) => `${finding.check} at ${finding.at.seq}`),
+    findings: findings.map((finding) => `${finding.code} at ${finding.at.seq}`),
     leaders: events.flatMap((event) =>
       event.kind === "roleChanged" && event.role === "leader"
         ? [`${event.node} at ${event.seq}`]

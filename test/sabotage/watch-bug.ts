@@ -47,7 +47,7 @@ function runToItsEnd(seed: number): SeedReport | null {
  */
 function namesOf({ findings, failures }: SeedReport): readonly string[] {
   return [
-    ...findings.map(({ check }) => check),
+    ...findings.map(({ code }) => code),
     ...failures.map((text) => {
       if (text.startsWith("invariant")) return "invariant";
       if (text.startsWith("read")) return "reads";

@@ -157,6 +157,6 @@ class Branch {
     const { length } = this.#checker.findings;
     this.#checker.take(event);
     const found = this.#checker.findings[length];
-    if (found !== undefined) this.#failure ??= `${found.check}, event ${event.seq}: ${found.text}`;
+    if (found !== undefined) this.#failure ??= `${found.code}, event ${event.seq}: ${found.text}`;
   }
 }

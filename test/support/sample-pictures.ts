@@ -11,6 +11,7 @@ import type { NodeId } from "../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { OpenRun } from "../../src/views/presenter/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
+import { findingOf } from "./findings.ts";
 import { observedRun } from "./observed-run.ts";
 import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
 
@@ -218,12 +219,14 @@ function violation(): SampleCluster {
   const at = events.at(-40);
   if (first === undefined || second === undefined || at === undefined)
     throw new Error("too few events");
-  cluster.exploration.note({
-    check: "leader-completeness",
-    text: "n4 leads term 2 without entry 3 of term 1, which n2 had committed.",
-    at,
-    because: [first, second],
-  });
+  cluster.exploration.note(
+    findingOf(
+      "leader-completeness",
+      "n4 leads term 2 without entry 3 of term 1, which n2 had committed.",
+      at,
+      [first, second],
+    ),
+  );
   return cluster;
 }
 
@@ -331,11 +334,7 @@ function recorded(outcome: "failed" | null): SampleRun {
   const [first, last] = [grants.at(-3), grants.at(-1)];
   if (first === undefined || last === undefined) throw new Error("nobody has voted");
   const finding = {
-    check: "one-vote-per-term",
-    text: "n4 votes for n0 and for n2 in term 2.",
-    section: "§5.2",
-    at: last,
-    because: [first],
+    ...findingOf("one-vote-per-term", "n4 votes for n0 and for n2 in term 2.", last, [first]),
     method: "RequestVote",
   };
   if (outcome !== null) run.exploration.note(finding);

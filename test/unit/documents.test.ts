@@ -6,6 +6,7 @@ import * as v from "valibot";
 import { checks, logKinds, type EventKind } from "../../src/rules/checks/index.ts";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
+import { book } from "../../src/rules/index.ts";
 
 // The documents name files, scenarios, checks and commands. All of them must exist.
 
@@ -64,7 +65,8 @@ test("the table of docs/checks.md says of each check what the check says of itse
   const told = rows.map(([, row = ""]) => row.split("|").map((cell) => cell.trim()));
   assert.deepEqual(
     told,
-    checks.map(({ id, claim, section, otherwise, needs }) => {
+    checks.map(({ id, needs }) => {
+      const { claim, section, otherwise } = book[id];
       return [`\`${id}\``, claim, section, otherwise, needsText(needs)];
     }),
   );

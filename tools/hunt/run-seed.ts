@@ -1,10 +1,5 @@
 import type { Action } from "../../src/cluster/index.ts";
-import {
-  Checker,
-  checks as allChecks,
-  type Check,
-  type Finding,
-} from "../../src/rules/checks/index.ts";
+import { Checker, checks as allChecks, type Check } from "../../src/rules/checks/index.ts";
 import {
   entryAt,
   lastIndex,
@@ -13,6 +8,7 @@ import {
   type NodeId,
   type RuleId,
 } from "../../src/raft/index.ts";
+import type { Finding } from "../../src/rules/index.ts";
 import { Chance, fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../src/trace/index.ts";
 import { Clients } from "./clients.ts";

@@ -67,9 +67,9 @@ function problemsOf(path: string, lines: readonly string[], outcome: Outcome): r
     ...outcome.failures.map(({ line, text }) => {
       return `${path}:${line}: ${lines[line - 1]?.trim() ?? ""}\n    ${text}`;
     }),
-    ...outcome.findings.map(({ check, text, at, because }) => {
+    ...outcome.findings.map(({ code, text, at, because }) => {
       const proof = [...because, at].map(({ seq }) => `#${seq}`).join(", ");
-      return `${check}: ${text} (events ${proof})`;
+      return `${code}: ${text} (events ${proof})`;
     }),
   ];
 }

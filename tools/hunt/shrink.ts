@@ -34,7 +34,7 @@ const seconds = ((performance.now() - started) / 1000).toFixed(1);
 let figures: Figures = { seed, result: shrunk.kind, seconds };
 if (shrunk.kind === "scenario") {
   const { text, finding, nodes, steps, events, runs } = shrunk;
-  figures = { ...figures, check: finding.check, nodes, steps, events, runs };
+  figures = { ...figures, check: finding.code, nodes, steps, events, runs };
   if (out === undefined) console.log(`\n${text}`);
   else await writeFile(out, text);
 }
@@ -46,7 +46,7 @@ function resultOf(result: Shrunk): string {
   switch (result.kind) {
     case "scenario": {
       const { finding, events, steps } = result;
-      return `${finding.check} broke after ${events} events, and does after ${steps} steps`;
+      return `${finding.code} broke after ${events} events, and does after ${steps} steps`;
     }
     case "unbroken":
       return ["no check finds anything that could be cut down", ...result.failures].join("\n  ");

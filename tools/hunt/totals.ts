@@ -69,9 +69,9 @@ function sums<Name extends string>(
 function troubleText({ seed, size, findings, failures }: SeedReport, repeat: string): string {
   return [
     `seed ${seed} (${size} nodes): repeat with  ${repeat}`,
-    ...findings.map(({ check, text, at, because }) => {
+    ...findings.map(({ code, text, at, because }) => {
       const proof = [...because, at].map(({ seq }) => `#${seq}`).join(", ");
-      return `  ${check}: ${text} (events ${proof})`;
+      return `  ${code}: ${text} (events ${proof})`;
     }),
     ...failures.map((failure) => `  ${failure}`),
   ].join("\n");

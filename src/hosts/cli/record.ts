@@ -1,6 +1,7 @@
 import { access } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
+import type { Finding } from "../../rules/index.ts";
 import { Exploration } from "../../run/history/index.ts";
 import { errorName } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
@@ -11,7 +12,6 @@ import {
   goFor,
   isWrong,
   recordTests,
-  type RecordedFinding,
   type RecordedTests,
 } from "../../sources/go-tests/index.ts";
 import { saveRun } from "../../sources/saved/index.ts";
@@ -184,7 +184,7 @@ async function recordRuns(
         chapters.push({ name: event.name, from: event.time });
       }
     };
-    const onFinding = (finding: RecordedFinding) => exploration?.note(finding);
+    const onFinding = (finding: Finding) => exploration?.note(finding);
     const options = { folder: resolve(folder), run, isRace, go, signal, onOutput, onEvent };
     const result = await recordTests({ ...options, onFinding }, builds);
     last = { result, chapters, exploration };

@@ -1,6 +1,7 @@
+import { exportedFinding, type Finding } from "../../rules/index.ts";
 import { counted } from "./report.ts";
 import { visible } from "../../sources/files/node/index.ts";
-import type { RecordedFinding, RecordedTests } from "../../sources/go-tests/index.ts";
+import type { RecordedTests } from "../../sources/go-tests/index.ts";
 
 /** A test in a recording, and when it began. */
 export interface Chapter {
@@ -14,13 +15,13 @@ export function recordingText(
   chapters: readonly Chapter[],
 ): string {
   const lines = findings.map((finding) => {
-    const { section, method, isHint } = finding;
+    const { section, method, isHint } = exportedFinding(finding);
     const { test, seconds } = placeOf(finding, chapters);
     const about = [`Raft ${section}`, ...(method === null ? [] : [method])].join(", ");
     const place = `${test} at ${seconds.toFixed(2)} s`;
     return `${isHint ? "hint " : "error"}  ${visible(finding.text)} (${visible(about)}; ${place})`;
   });
-  const errors = findings.filter(({ isHint }) => !isHint).length;
+  const errors = findings.filter(({ certainty }) => certainty === "proved").length;
   const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
   const summary =
     tests.length === 0
@@ -32,13 +33,12 @@ export function recordingText(
 /** The result as JSON, for other programs. It leaves out the trace. */
 export function recordingJson(recorded: RecordedTests, chapters: readonly Chapter[]): string {
   const findings = recorded.findings.map((finding) => {
-    const { check, text, isHint, section, method } = finding;
-    return { check, text, isHint, section, method, ...placeOf(finding, chapters) };
+    return { ...exportedFinding(finding), ...placeOf(finding, chapters) };
   });
   return `${JSON.stringify({ ...recorded, findings }, undefined, 2)}\n`;
 }
 
-function placeOf({ at }: RecordedFinding, chapters: readonly Chapter[]) {
+function placeOf({ at }: Finding, chapters: readonly Chapter[]) {
   const chapter = chapters.findLast(({ from }) => from <= at.time);
   return { test: chapter?.name ?? "", seconds: (at.time - (chapter?.from ?? 0)) / 1000 };
 }

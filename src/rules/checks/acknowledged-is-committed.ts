@@ -11,10 +11,6 @@ interface Request {
 /** §8: an answer to a client must be true for the whole cluster, not only for the node that gives it. */
 export const acknowledgedIsCommitted: Check = {
   id: "acknowledged-is-committed",
-  claim: "A client is told that its command is committed only when it is, where it is said to be.",
-  section: "§8",
-  otherwise:
-    "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
   needs: [...logKinds, "committed", "requested", "answered"],
   watch(seen) {
     /** For each node, the requests that it has not answered yet. */

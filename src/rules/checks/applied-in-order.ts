@@ -6,10 +6,6 @@ import type { Check } from "./check.ts";
  */
 export const appliedInOrder: Check = {
   id: "applied-in-order",
-  claim: "Between two starts, a node applies each entry once and in order, without a gap.",
-  section: "§5.3",
-  otherwise:
-    "To add 10 and then double is not the same as to double and then add 10. A node that skips, repeats or swaps an entry keeps a different result from then on.",
   needs: ["started", "applied", "restored"],
   watch(seen) {
     return {

@@ -1,5 +1,7 @@
 import { invariant } from "../../raft/index.ts";
 import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
+import type { RuleFoundIn } from "../book.ts";
+import { cite, type Finding } from "../finding.ts";
 import { Seen } from "./seen.ts";
 
 /**
@@ -7,13 +9,8 @@ import { Seen } from "./seen.ts";
  * runs.
  */
 export interface Check {
-  readonly id: string;
-  /** A sentence that is true of every trace of a correct cluster. */
-  readonly claim: string;
-  /** The section of the paper that says so, such as `§5.2`. */
-  readonly section: string;
-  /** Says what goes wrong without this property, for readers who meet it for the first time. */
-  readonly otherwise: string;
+  /** The rule of the book that it checks. */
+  readonly id: RuleFoundIn<"trace">;
   /** Without these events the check would miss violations or report false ones. */
   readonly needs: readonly EventKind[];
   /**
@@ -44,17 +41,6 @@ export interface Violation {
   readonly about: string | number;
   readonly text: string;
   /** Earlier events that prove it. */
-  readonly because: readonly TraceEvent[];
-}
-
-/** A violation in the form in which users see it. */
-export interface Finding {
-  /** The id of the check. */
-  readonly check: string;
-  readonly text: string;
-  /** The event at which the check noticed the violation. */
-  readonly at: TraceEvent;
-  /** The earlier events that prove it, oldest first. */
   readonly because: readonly TraceEvent[];
 }
 
@@ -168,7 +154,7 @@ export class Checker {
 
   #verdict(id: string, missing: readonly EventKind[]): Verdict {
     if (missing.length > 0) return { kind: "notJudged", missing };
-    const finding = this.#findings.find(({ check }) => check === id);
+    const finding = this.#findings.find(({ rule }) => rule === id);
     return finding === undefined ? { kind: "holds" } : { kind: "broken", finding };
   }
 
@@ -191,7 +177,8 @@ export class Checker {
     // proof.
     const told = because.filter(({ seq }) => seq >= this.#first);
     const proof = [...new Set(told)].toSorted((one, other) => one.seq - other.seq);
-    const finding = { check: check.id, text, at, because: proof };
+    const cited = cite("trace", check.id);
+    const finding: Finding = { ...cited, certainty: "proved", text, at, because: proof };
     this.#findings.push(finding);
     this.#onFinding(finding);
   }

@@ -3,10 +3,6 @@ import type { Check } from "./check.ts";
 /** Figure 2: commitIndex "increases monotonically". After a restart it begins at 0 again. */
 export const commitNeverGoesBack: Check = {
   id: "commit-never-goes-back",
-  claim: "Between two starts, a node's commitIndex only grows.",
-  section: "§5.3",
-  otherwise:
-    "A committed entry is final. A node that takes a commit back would tell a client less than it told the client before.",
   needs: ["started", "committed"],
   watch(seen) {
     return {

@@ -9,10 +9,6 @@ import { lastAgreement } from "./agreement.ts";
  */
 export const commitsAgree: Check = {
   id: "commits-agree",
-  claim: "No two nodes commit different entries at the same index.",
-  section: "§5.4.3",
-  otherwise:
-    "A committed entry is final. With two final entries in one place, the same seat could be sold to two people.",
   needs: [...logKinds, "committed"],
   watch(seen) {
     return {

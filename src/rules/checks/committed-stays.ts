@@ -8,10 +8,6 @@ import { hasLost, lastAgreement } from "./agreement.ts";
  */
 export const committedStays: Check = {
   id: "committed-stays",
-  claim: "A committed entry never leaves a log that holds it.",
-  section: "§5.4",
-  otherwise:
-    "The client was told that the command is done. If the entry leaves one log after another, in the end no node remembers the command.",
   needs: [...logKinds, "committed", "saving", "saved"],
   needsBeginning: true,
   watch(seen) {

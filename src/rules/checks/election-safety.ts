@@ -9,10 +9,6 @@ import { Recent, termLimit } from "./recent.ts";
  */
 export const electionSafety: Check = {
   id: "election-safety",
-  claim: "At most one node leads a term.",
-  section: "§5.2",
-  otherwise:
-    "Two leaders would tell clients different things, and the commands that one of them confirmed would be lost.",
   needs: ["roleChanged"],
   watch() {
     const leaders = new Recent<Term, { readonly node: NodeId; readonly event: TraceEvent }>(

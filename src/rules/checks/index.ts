@@ -33,7 +33,6 @@ export {
   observedKinds,
   type Check,
   type EventKind,
-  type Finding,
   type Recorded,
   type Verdict,
 } from "./check.ts";

@@ -10,10 +10,6 @@ import { logKinds, type Check, type Found } from "./check.ts";
  */
 export const indicesInOrder: Check = {
   id: "indices-in-order",
-  claim: "A node applies only what it has committed, and commits only what is in its log.",
-  section: "§5.3",
-  otherwise:
-    "An entry that is not committed can still be replaced by another one. A node that had applied it already could not take back its effect.",
   needs: [...logKinds, "committed", "applied", "restored"],
   watch(seen) {
     function look(event: TraceEvent, found: Found): void {

@@ -6,10 +6,6 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const leaderAppendOnly: Check = {
   id: "leader-append-only",
-  claim: "A leader never removes or replaces entries of its log; it only appends.",
-  section: "§5.3",
-  otherwise:
-    "Followers copy the log of their leader. If the leader changed an old entry, some nodes would keep the old one and some the new one.",
   needs: [...logKinds, "termChanged", "roleChanged"],
   watch(seen) {
     return {

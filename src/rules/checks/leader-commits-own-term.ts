@@ -9,10 +9,6 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const leaderCommitsOwnTerm: Check = {
   id: "leader-commits-own-term",
-  claim: "A leader commits only up to an entry of its own term.",
-  section: "§5.4.2",
-  otherwise:
-    "A later leader can still replace an old entry, even if a majority of the nodes holds it (Figure 8). A leader that commits it too early confirms a command that can be lost.",
   needs: [...logKinds, "termChanged", "roleChanged", "committed"],
   watch(seen) {
     return {

@@ -32,10 +32,6 @@ const electionLimit = 16;
  */
 export const leaderCompleteness: Check = {
   id: "leader-completeness",
-  claim: "An entry committed in a term is in the log of the leader of every later term.",
-  section: "§5.4",
-  otherwise:
-    "A new leader makes all other logs like its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
   needs: [...logKinds, "termChanged", "roleChanged", "committed"],
   watch(seen) {
     const elections: Election[] = [];

@@ -13,10 +13,6 @@ import { Recent, termLimit } from "./recent.ts";
  */
 export const leaderElectedByQuorum: Check = {
   id: "leader-elected-by-quorum",
-  claim: "A leader has the votes of a majority of the members in its term.",
-  section: "§5.2",
-  otherwise:
-    "The other nodes could elect a second leader in the same term, because a majority of them is still free to vote.",
   needs: [
     "started",
     "termChanged",

@@ -34,10 +34,6 @@ interface Place {
  */
 export const logMatching: Check = {
   id: "log-matching",
-  claim: "If two logs hold an entry of the same index and term, they are the same up to there.",
-  section: "§5.3",
-  otherwise:
-    "A follower compares one entry and trusts that all earlier entries are the same. If they were not, the logs would differ and no node would notice.",
   needs: logKinds,
   watch(seen) {
     const places = new ByIndex<Place>(seen);

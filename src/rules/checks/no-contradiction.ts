@@ -6,10 +6,6 @@ import type { Check } from "./check.ts";
  */
 export const noContradiction: Check = {
   id: "no-contradiction",
-  claim: "No node reaches an impossible state.",
-  section: "Figure 2",
-  otherwise:
-    "A node whose state makes no sense stops, before it can mislead others. The cause is a mistake in its program, so other nodes may stop for the same reason, until too few are left.",
   needs: ["failed"],
   watch() {
     return {

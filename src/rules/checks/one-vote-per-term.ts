@@ -17,10 +17,6 @@ interface Vote {
  */
 export const oneVotePerTerm: Check = {
   id: "one-vote-per-term",
-  claim: "A node votes for at most one candidate in a term.",
-  section: "§5.2",
-  otherwise:
-    "A second vote could give two candidates a majority in the same term, and both would lead.",
   needs: ["sent"],
   watch(seen) {
     const votes = new Map<NodeId, Recent<Term, Vote>>();

@@ -5,10 +5,6 @@ import type { Check } from "./check.ts";
  */
 export const onlyCommittedIsTold: Check = {
   id: "only-committed-is-told",
-  claim: "A leader tells others to commit only what it has committed itself.",
-  section: "§5.3",
-  otherwise:
-    "Followers apply every entry that their leader calls committed. If the leader says so too early, they apply an entry that may never be committed.",
   needs: ["started", "committed", "sent"],
   watch(seen) {
     return {

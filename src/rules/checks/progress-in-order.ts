@@ -30,10 +30,6 @@ const flightLimit = 1024;
  */
 export const progressInOrder: Check = {
   id: "progress-in-order",
-  claim: "What a follower acknowledges is in its leader's log, and the leader goes on behind it.",
-  section: "§5.3",
-  otherwise:
-    "A leader counts the copies of an entry by the replies of its followers. If it counts wrongly, it sends the same entries for ever, or commits an entry that too few nodes hold.",
   needs: [...logKinds, "termChanged", "roleChanged", "configurationChanged", "sent", "received"],
   watch(seen) {
     /**

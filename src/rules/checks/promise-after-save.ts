@@ -20,10 +20,6 @@ import type { Seen } from "./seen.ts";
  */
 export const promiseAfterSave: Check = {
   id: "promise-after-save",
-  claim: "A node promises nothing that a crash could take back.",
-  section: "Figure 2",
-  otherwise:
-    "A promise that is only in memory is lost in a crash. After the restart, the node could promise the opposite, for example vote for a second candidate.",
   needs: [...logKinds, "termChanged", "roleChanged", "applied", "sent", "saving", "saved"],
   needsBeginning: true,
   watch(seen) {

@@ -9,10 +9,6 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const quorumHoldsCommitted: Check = {
   id: "quorum-holds-committed",
-  claim: "What is committed is saved on a majority of the members.",
-  section: "§5.3",
-  otherwise:
-    "If only one disk holds a committed entry and that disk fails, the entry is lost although clients were told that it is safe.",
   needs: [...logKinds, "configurationChanged", "committed", "saving", "saved"],
   needsBeginning: true,
   watch(seen) {

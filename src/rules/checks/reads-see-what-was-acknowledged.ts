@@ -23,10 +23,6 @@ interface Read {
  */
 export const readsSeeWhatWasAcknowledged: Check = {
   id: "reads-see-what-was-acknowledged",
-  claim: "A read sees every command that was acknowledged before the read was asked for.",
-  section: "§8",
-  otherwise:
-    "You change your password, and are told that it is done. The next node that you ask still wants the old one.",
   needs: ["started", "readRequested", "answered"],
   watch() {
     let known: Known = { index: 0, event: undefined };

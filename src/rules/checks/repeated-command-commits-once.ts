@@ -21,11 +21,6 @@ const clientLimit = 4096;
  */
 export const repeatedCommandCommitsOnce: Check = {
   id: "repeated-command-commits-once",
-  claim: "A command that its client repeats is committed once.",
-  section: "§8",
-  otherwise:
-    "The answer to a payment gets lost, so the client sends it again, and the money leaves the account twice.",
-  // Entries name the client of their command only in traces that also record requests.
   needs: [...logKinds, "requested", "committed"],
   watch(seen) {
     /** For each client, its newest command that is committed. */

@@ -25,10 +25,6 @@ interface State {
  */
 export const sameState: Check = {
   id: "same-state",
-  claim: "Nodes that have applied the same entries have the same state.",
-  section: "§5.4.3",
-  otherwise:
-    "Two nodes would give different answers to the same question. After the next crash, only the wrong answer may be left.",
   needs: ["started", "snapshotTaken", "saving"],
   watch() {
     /** For each index, the first snapshot that was seen. */

@@ -17,10 +17,6 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const snapshotHoldsMembers: Check = {
   id: "snapshot-holds-members",
-  claim: "A snapshot says who was a member as of its last entry.",
-  section: "§7",
-  otherwise:
-    "A node that starts from the snapshot would count votes of the wrong members, and could take too few votes for a majority.",
   needs: [...logKinds, "committed", "saving"],
   needsBeginning: true,
   watch(seen) {

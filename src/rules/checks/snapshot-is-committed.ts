@@ -7,10 +7,6 @@ import { logKinds, type Check } from "./check.ts";
  */
 export const snapshotIsCommitted: Check = {
   id: "snapshot-is-committed",
-  claim: "A snapshot stands for what is committed, and takes no node back.",
-  section: "§7",
-  otherwise:
-    "A snapshot replaces entries, which are then deleted. If the snapshot is wrong, nothing is left to correct it.",
   needs: [...logKinds, "committed", "applied", "restored"],
   watch(seen) {
     return {

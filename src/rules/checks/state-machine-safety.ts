@@ -13,10 +13,6 @@ interface Applied {
 /** Figure 3, State Machine Safety. */
 export const stateMachineSafety: Check = {
   id: "state-machine-safety",
-  claim: "No two nodes apply different entries at the same index.",
-  section: "§5.4.3",
-  otherwise:
-    "Two nodes would hold different values under the same name, so your balance would depend on the node that you ask.",
   needs: ["applied"],
   watch(seen) {
     /** For each index, the entry that was applied there first. */

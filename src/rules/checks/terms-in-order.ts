@@ -8,10 +8,6 @@ import { firstNew } from "./seen-node.ts";
  */
 export const termsInOrder: Check = {
   id: "terms-in-order",
-  claim: "Along a log terms never fall, and no entry is of a later term than its node is in.",
-  section: "§5.3",
-  otherwise:
-    "Nodes compare only the last entries to find out which of two logs is newer. If terms could fall, the wrong log could win, and newer entries would be overwritten.",
   needs: [...logKinds, "termChanged"],
   watch(seen) {
     function look(first: LogIndex, entries: readonly Entry[], found: Found): void {

@@ -14,10 +14,6 @@ interface Shown {
  */
 export const termsNeverGoBack: Check = {
   id: "terms-never-go-back",
-  claim: "A node's term never falls, not even in a restart.",
-  section: "§5.1",
-  otherwise:
-    "Terms tell old messages from new ones. A node whose term falls would accept old messages again, and could vote a second time in an old election.",
   needs: ["started", "termChanged", "saved"],
   watch(seen) {
     /** For each node, the newest term that it has saved or sent in a message. */

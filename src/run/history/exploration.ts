@@ -1,4 +1,5 @@
 import { invariant, type Message, type Millis, type NodeId } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import {
   beginning,
   type ClusterView,
@@ -28,7 +29,6 @@ import { Scene } from "./scene.ts";
 import { clusterCommit, standingOf, type Standing } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Tape, type Cut } from "./tape.ts";
-import type { Trouble } from "./trouble.ts";
 
 export interface ExplorationOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */
@@ -69,7 +69,7 @@ export class Exploration {
   #commits: Commits;
   #members: Members;
   #rules = new FiredRules();
-  #findings: Trouble[] = [];
+  #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
   readonly #explained = new Map<number, readonly Explanation[]>();
   readonly #newest: Scene;
@@ -161,7 +161,7 @@ export class Exploration {
     return this.#newest.isObserved || this.#tape.chapters.length > 0;
   }
 
-  get findings(): readonly Trouble[] {
+  get findings(): readonly Finding[] {
     return this.#findings;
   }
 
@@ -184,7 +184,7 @@ export class Exploration {
   }
 
   /** Adds a finding about an event that was taken before. */
-  note(finding: Trouble): void {
+  note(finding: Finding): void {
     this.#findings.push(finding);
     this.#tape.note(finding);
   }

@@ -22,4 +22,3 @@ export {
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";
 export type { Chapter, Mark, MarkKind, Stretch, Tape, TermSpan } from "./tape.ts";
-export type { Trouble } from "./trouble.ts";

@@ -1,5 +1,5 @@
-import type { Finding } from "../../rules/checks/index.ts";
 import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import { beginning, type ClusterView, type Moment, type TraceEvent } from "../../trace/index.ts";
 import { Growing } from "./growing.ts";
 

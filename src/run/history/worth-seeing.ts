@@ -18,7 +18,7 @@ const mostCleared = 1000;
  */
 export function momentWorthSeeing(exploration: Exploration): number {
   const { count, findings, start } = exploration;
-  const wrong = findings.find(({ at, isHint }) => isHint !== true && at.seq >= start.seq);
+  const wrong = findings.find(({ at, certainty }) => certainty === "proved" && at.seq >= start.seq);
   if (wrong !== undefined) return wrong.at.seq + 1;
   const last = exploration
     .events(count - mostCleared, count)

@@ -18,6 +18,7 @@ import {
   type Snapshot,
   type Term,
 } from "../../raft/index.ts";
+import { book, type BookRule, type BookRuleId } from "../../rules/index.ts";
 import type { NodeHappening, TraceEvent } from "../../trace/index.ts";
 import { committedOnDisk } from "./account-facts.ts";
 import type { Witness } from "./commitment.ts";
@@ -38,7 +39,7 @@ interface ToldEvents {
 }
 
 /** These checks compare only how the nodes stand at the end. How a node got there makes no difference. */
-const aboutTheEnd: ReadonlySet<string> = new Set([
+const aboutTheEnd: ReadonlySet<BookRuleId> = new Set<BookRuleId>([
   "state-machine-safety",
   "commits-agree",
   "terms-in-order",
@@ -101,7 +102,8 @@ function appliedIn(log: LogDocument, witnesses: readonly Witness[]): LogIndex {
 }
 
 /** A check of a trace, and what it says about the files. */
-export interface JudgedCheck extends Pick<Check, "id" | "claim" | "section"> {
+export interface JudgedCheck extends Pick<BookRule, "claim" | "section"> {
+  readonly id: Check["id"];
   readonly verdict: Verdict;
 }
 
@@ -126,7 +128,8 @@ export function checksOn(lab: LabFolder): readonly JudgedCheck[] {
       recorded,
     ),
   ];
-  return checks.flatMap(({ id, claim, section }) => {
+  return checks.flatMap(({ id }) => {
+    const { claim, section } = book[id];
     const verdict = atTheEnd.get(id) ?? onTheWay.get(id);
     return verdict === undefined ? [] : [{ id, claim, section, verdict }];
   });

@@ -5,4 +5,4 @@ export { findLab, type Lab } from "./lab.ts";
 export { recordTests } from "./record-tests.ts";
 export { isWrong } from "./recording.ts";
 export { failureIn } from "./tester-output.ts";
-export type { RecordedFinding, RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
+export type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";

@@ -1,11 +1,12 @@
 import { mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./builds.ts";
 import { followFile } from "./follow-file.ts";
 import { findLab } from "./lab.ts";
-import type { RecordedFinding, RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
+import type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
 import { RecordingReader } from "./recording-reader.ts";
 import { recordingName, runTests } from "./run-tests.ts";
 import { runProgram } from "./test-program.ts";
@@ -30,7 +31,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     await writeFile(recording, "");
     const output = new TesterOutput();
     const tests = new TestList();
-    const findings: RecordedFinding[] = [];
+    const findings: Finding[] = [];
     const reader = new RecordingReader({
       onEvent: (event) => {
         tests.take(event);

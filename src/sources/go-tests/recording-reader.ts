@@ -1,15 +1,15 @@
 import type { Millis } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Fact } from "./facts.ts";
 import { Interpreter } from "./interpreter.ts";
-import type { RecordedFinding } from "./recording.ts";
 import { RecordDecoder, type RawRecord } from "./records.ts";
 import { Rulebook } from "./rules/rulebook.ts";
 import { TraceWriter } from "./trace-writer.ts";
 
 export interface ReaderOptions {
   readonly onEvent: (event: TraceEvent) => void;
-  readonly onFinding: (finding: RecordedFinding) => void;
+  readonly onFinding: (finding: Finding) => void;
   /** What the tester printed about a failed test; undefined if it has not printed it yet. */
   readonly verdictOf: (test: string) => string | undefined;
 }

@@ -1,4 +1,4 @@
-import type { Finding } from "../../rules/checks/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 
 export interface RecordOptions {
@@ -21,20 +21,7 @@ export interface RecordOptions {
   readonly onOutput?: (text: string) => void;
   /** Gets each event of the trace while the tests run. */
   readonly onEvent?: (event: TraceEvent) => void;
-  readonly onFinding?: (finding: RecordedFinding) => void;
-}
-
-/** A rule of Raft that the nodes break in a recording, or the explanation of a failed test. */
-export interface RecordedFinding extends Finding {
-  /** True if the finding is likely, but not certain. */
-  readonly isHint: boolean;
-  /** The section of the paper, such as §5.2. */
-  readonly section: string;
-  /**
-   * The student's name for the call that the finding is about, such as `RequestVote`; null if the finding
-   * is not about a call.
-   */
-  readonly method: string | null;
+  readonly onFinding?: (finding: Finding) => void;
 }
 
 export interface RecordedTest {
@@ -45,7 +32,7 @@ export interface RecordedTest {
 
 /** Whether a test failed or a rule was broken. If a rule is broken, a test passes only by luck. */
 export function isWrong({ exitCode, findings }: RecordedTests): boolean {
-  return exitCode !== 0 || findings.some(({ isHint }) => !isHint);
+  return exitCode !== 0 || findings.some(({ certainty }) => certainty === "proved");
 }
 
 export interface RecordedTests {
@@ -55,5 +42,5 @@ export interface RecordedTests {
   readonly messages: number;
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];
-  readonly findings: readonly RecordedFinding[];
+  readonly findings: readonly Finding[];
 }

@@ -1,4 +1,5 @@
-import { excerptOf, type Exploration, type Trouble } from "../../run/history/index.ts";
+import { exportedFinding, type Finding } from "../../rules/index.ts";
+import { excerptOf, type Exploration } from "../../run/history/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import { writeAtomically } from "../../platform/node/index.ts";
 import {
@@ -130,12 +131,12 @@ function notesOf({ findings, isObserved }: Exploration): readonly Note[] {
 }
 
 /** A finding is not written if the checks find it again when the file is opened. */
-function noteOf(finding: Trouble, isObserved: boolean): readonly Note[] {
-  const { check, text, details = "", at, because, section = "" } = finding;
+function noteOf(finding: Finding, isObserved: boolean): readonly Note[] {
+  const { rule, text, details = "", at, because } = finding;
   const seq = at.seq + 1;
-  if (check === scenario) return [remarked(seq, { by: check, text, details })];
+  if (rule === "scenario") return [remarked(seq, { by: scenario, text, details })];
   if (!isObserved) return [];
-  const { isHint = false, method = null } = finding;
+  const { check, section, isHint, method } = exportedFinding(finding);
   const proof = because.map((event) => event.seq);
   const told = { check, text, section, isHint, method, because: proof };
   return [{ seq, lines: (encoder) => encoder.finding(told) }];

@@ -1,6 +1,6 @@
 import { ClientSessions, type ClientSession } from "../../cluster/index.ts";
-import type { Finding } from "../../rules/checks/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { playByHand } from "./play-by-hand.ts";
 import { claimOf } from "./judge.ts";
@@ -90,7 +90,7 @@ class Run {
     const { breaks, breaksLine } = this.#scenario;
     const { findings } = this.#stage;
     for (const check of breaks) {
-      if (findings.some((finding) => finding.check === check)) continue;
+      if (findings.some((finding) => finding.rule === check)) continue;
       this.#fail(breaksLine, `${check} did not break`);
     }
     return {

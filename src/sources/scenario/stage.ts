@@ -1,4 +1,4 @@
-import { Checker, checks, type Finding } from "../../rules/checks/index.ts";
+import { Checker, checks } from "../../rules/checks/index.ts";
 import type { Action, ClientSession } from "../../cluster/index.ts";
 import {
   logOf,
@@ -10,6 +10,7 @@ import {
   type RaftState,
   type Term,
 } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
 import { Chance, Simulator, type Hand, type Slowness } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { Links } from "./links.ts";

@@ -73,7 +73,7 @@ export function storyOf(exploration: Exploration): Story {
 function testToTell({ tape, findings, start }: Exploration): Chapter | undefined {
   const kept = tape.chapters.filter(({ end }) => end === null || end.seq > start.seq);
   const known = findings.filter(({ at }) => at.seq >= start.seq);
-  const finding = known.find(({ isHint }) => isHint !== true) ?? known.at(-1);
+  const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
   if (finding !== undefined) return kept.findLast(({ seq }) => seq <= finding.at.seq + 1);
   return kept.find(({ end }) => end?.outcome === "failed") ?? kept.at(-1);
 }

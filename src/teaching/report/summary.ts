@@ -45,7 +45,7 @@ function entryTexts({ exploration, to }: Story, { say }: Words): readonly string
 
 function ruleTexts({ exploration, from, to }: Story, { say }: Words): readonly string[] {
   const found = exploration.findings.filter(({ at }) => at.seq >= from && at.seq < to);
-  const count = new Set(found.map(({ check }) => check)).size;
+  const count = new Set(found.map(({ code }) => code)).size;
   if (count === 0) return [say("No broken rule of Raft was found.")];
   return [
     count === 1 ? say("One rule of Raft is broken.") : say("{0} rules of Raft are broken.", count),

@@ -1,5 +1,5 @@
-import { checks } from "../../rules/checks/index.ts";
-import type { Exploration, Trouble } from "../../run/history/index.ts";
+import type { Finding } from "../../rules/index.ts";
+import type { Exploration } from "../../run/history/index.ts";
 import type { EventLine } from "../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { type Words, inNames } from "./words.ts";
@@ -19,7 +19,7 @@ export class EventList {
   readonly #words: Words;
   readonly #messageOf = (id: MessageId) => this.#exploration.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
-  readonly #found = new Map<number, Trouble>();
+  readonly #found = new Map<number, Finding>();
   #findingCount = 0;
   /** The panel has been told the lines up to this moment. */
   #toldTo = 0;
@@ -142,7 +142,7 @@ export class EventList {
     const finding = this.#found.get(event.seq);
     if (finding !== undefined) {
       const text = inNames(finding.text, this.#words);
-      return [{ ...at, icon: "violation", text, section: sectionOf(finding) }];
+      return [{ ...at, icon: "violation", text, section: finding.section }];
     }
     const look = lookOf(event, this.#messageOf);
     if (look === null || this.#goesOn(event)) return [];
@@ -156,14 +156,4 @@ export class EventList {
     }
     this.#findingCount = findings.length;
   }
-}
-
-/** The section of the paper that a check is about. */
-export function sectionOf({ check, section }: Pick<Trouble, "check" | "section">): string {
-  return section ?? checks.find(({ id }) => id === check)?.section ?? "";
-}
-
-/** What goes wrong if the rule of a check is broken, for users who do not know the rule yet. */
-export function otherwiseOf(check: string): string {
-  return checks.find(({ id }) => id === check)?.otherwise ?? "";
 }

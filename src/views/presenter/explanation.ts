@@ -1,8 +1,8 @@
 import { shortened, type Member } from "../../cluster/index.ts";
-import type { Chapter, Exploration, Trouble } from "../../run/history/index.ts";
+import { detailsOf, type Finding } from "../../rules/index.ts";
+import type { Chapter, Exploration } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { escapeMarkdown, timeText } from "../wording/index.ts";
-import { otherwiseOf, sectionOf } from "./event-list.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { lineText, lookOf } from "./event-line.ts";
 import { messageFields } from "./message-text.ts";
@@ -48,7 +48,7 @@ export function explanationOf(explained: Explained, say: Words["say"]): string {
 
 /** What an explanation is about. */
 interface Matter {
-  readonly finding: Trouble | undefined;
+  readonly finding: Finding | undefined;
   /** The test in which it happened; undefined if the run was no test, or if its start was not kept. */
   readonly test: Chapter | undefined;
   readonly verdict: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
@@ -64,7 +64,7 @@ function matterOf(exploration: Exploration): Matter {
   const { start, count, findings } = exploration;
   const { chapters } = exploration.tape;
   const known = findings.filter(({ at }) => at.seq >= start.seq);
-  const finding = known.find(({ isHint }) => isHint !== true) ?? known.at(-1);
+  const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
   const test =
     finding === undefined
       ? (chapters.find(({ end }) => end?.outcome === "failed") ?? chapters.at(-1))
@@ -100,11 +100,12 @@ function verdictText(
     paragraphs.push(said === "" ? how : `${how}\n\n> ${said}`);
   }
   if (finding !== undefined) {
-    const section = sectionOf(finding);
+    const { section } = finding;
     const text = inNames(finding.text, words);
     const paper = section === "" ? "" : ` (${say("Raft paper {0}", section)})`;
-    const details = inNames(finding.details ?? otherwiseOf(finding.check), words);
-    const label = finding.isHint === true ? say("What is likely wrong:") : say("What is wrong:");
+    const details = inNames(detailsOf(finding), words);
+    const label =
+      finding.certainty === "likely" ? say("What is likely wrong:") : say("What is wrong:");
     paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
     if (details !== "") paragraphs.push(inLine(details));
   }

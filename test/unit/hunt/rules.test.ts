@@ -48,7 +48,7 @@ function seedsWithout({ id, keeps }: Pick<Rule, "id" | "keeps">): number | null 
       );
       const isStuck =
         keeps === "progress" && failures.some((text) => /^no (?:agreement|leader)/.test(text));
-      if (isStuck || findings.some(({ check }) => check === keeps)) return seed;
+      if (isStuck || findings.some(({ code }) => code === keeps)) return seed;
     } catch (error) {
       if (!isEndless) throw error;
     }

@@ -18,7 +18,7 @@ test(`seeds ${first} to ${first + count - 1} have no finding, and see every faul
     const repeat = `repeat with: npm run seeds -- 1 --seed ${seed}`;
     assert.deepEqual(forgetful.findings, [], `with few entries kept, seed ${seed}`);
     assert.deepEqual(
-      findings.map(({ check, text }) => `${check}: ${text}`),
+      findings.map(({ code, text }) => `${code}: ${text}`),
       [],
       repeat,
     );

@@ -21,7 +21,7 @@ for (const [rule, check, lines] of lessons) {
   test(`a seed without ${rule} is cut down to a lesson of ${lines} lines at most`, () => {
     const shrunk = shrinkSeed({ ...failing, ignoring: [rule], check });
     assert(shrunk.kind === "scenario", shrunk.kind);
-    assert.equal(shrunk.finding.check, check);
+    assert.equal(shrunk.finding.code, check);
     assert(shrunk.steps <= lines, shrunk.text);
     const parsed = parseScenario(shrunk.text);
     assert(parsed.kind === "scenario");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Finding } from "../../../src/rules/index.ts";
 import { Watch } from "../../../src/run/watch.ts";
-import type { Finding } from "../../../src/rules/checks/index.ts";
 import { emptyLog, paperTiming } from "../../../src/raft/index.ts";
 import { leaderIn, type NodeHappening } from "../../../src/trace/index.ts";
 
@@ -53,7 +53,7 @@ test("two leaders of a term are told as a finding, with the event that proves it
     happen(node, { kind: "termChanged", term: 1 });
     happen(node, { kind: "roleChanged", role: "leader", term: 1 });
   }
-  const finding = findings.find(({ check }) => check === "election-safety");
+  const finding = findings.find(({ code }) => code === "election-safety");
   assert.deepEqual(
     finding?.because.map(({ node, kind }) => [node, kind]),
     [["n1", "roleChanged"]],

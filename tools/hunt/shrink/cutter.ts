@@ -1,4 +1,4 @@
-import type { Finding } from "../../../src/rules/checks/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { schedulesOfFewer } from "./fewer-nodes.ts";
 import { plainerWorlds } from "./plainer-worlds.ts";

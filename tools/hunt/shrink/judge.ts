@@ -1,4 +1,4 @@
-import type { Finding } from "../../../src/rules/checks/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 import { Lookout } from "./lookout.ts";
 
@@ -9,10 +9,10 @@ import { Lookout } from "./lookout.ts";
 export function shownBy(text: string, wanted: Finding): Finding | null {
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") return null;
-  const lookout = new Lookout(wanted.check, wanted);
+  const lookout = new Lookout(wanted.code, wanted);
   // The scenario now expects the finding, so the finding is no failure. Any failure comes from a
   // line.
-  const scenario = { ...parsed.scenario, breaks: [wanted.check] };
+  const scenario = { ...parsed.scenario, breaks: [wanted.code] };
   const { failures } = runScenario(scenario, (event) => lookout.take(event));
   return failures.length === 0 ? lookout.found : null;
 }
@@ -30,6 +30,6 @@ export function isAsTold(text: string, check: string): boolean {
   const { scenario } = parsed;
   const { failures, findings } = runScenario(scenario);
   if (failures.length > 0) return false;
-  if (scenario.ignoring.length === 0) return findings.some((finding) => finding.check === check);
+  if (scenario.ignoring.length === 0) return findings.some((finding) => finding.code === check);
   return runScenario({ ...scenario, ignoring: [], breaks: [] }).findings.length === 0;
 }

@@ -1,4 +1,5 @@
-import { Checker, checks, type Check, type Finding } from "../../../src/rules/checks/index.ts";
+import { Checker, checks, type Check } from "../../../src/rules/checks/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 
 /**

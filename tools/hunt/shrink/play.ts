@@ -1,6 +1,6 @@
-import type { Finding } from "../../../src/rules/checks/index.ts";
 import type { Action } from "../../../src/cluster/index.ts";
 import { invariant, unreachable, type NodeId } from "../../../src/raft/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import { fairWeather, Simulator, type Hand } from "../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { Post } from "./post.ts";
@@ -42,7 +42,7 @@ class Play {
     const { hand } = this.#simulator;
     invariant(hand !== null, "who plays by hand has one");
     this.#hand = hand;
-    this.#lookout = new Lookout(wanted.check, wanted);
+    this.#lookout = new Lookout(wanted.code, wanted);
     this.#simulator.subscribe((event) => {
       this.#lookout.take(event);
       if (event.kind === "sent") this.#post.send(event.message, this.#cause);

@@ -1,5 +1,5 @@
-import { checks, type Check, type Finding } from "../../../src/rules/checks/index.ts";
 import { paperTiming, rules, usualLimits, type RuleId } from "../../../src/raft/index.ts";
+import { book, type Finding } from "../../../src/rules/index.ts";
 import { textOf, type Line } from "./line.ts";
 import type { World } from "./schedule.ts";
 
@@ -19,7 +19,7 @@ export function scenarioText({ world, lines, finding, origin }: Draft): string {
   const { ignoring = [] } = world;
   // A lesson, whose nodes ignore a rule, expects the finding. A scenario that shows a bug must not
   // expect it.
-  const breaks = ignoring.length === 0 ? [] : [`breaks  ${finding.check}`];
+  const breaks = ignoring.length === 0 ? [] : [`breaks  ${finding.code}`];
   const head = [
     `title  ${titleOf(finding, ignoring)}`,
     `shows  ${shown(finding, ignoring)}`,
@@ -34,21 +34,21 @@ export function scenarioText({ world, lines, finding, origin }: Draft): string {
  * A lesson has the finding as its title. A scenario that shows a bug has the check's claim, which
  * is true once the bug is mended.
  */
-function titleOf({ check, text }: Finding, ignoring: readonly RuleId[]): string {
-  const said = ignoring.length === 0 ? claimOf(check).claim : text;
+function titleOf(finding: Finding, ignoring: readonly RuleId[]): string {
+  const said = ignoring.length === 0 ? claimOf(finding) : finding.text;
   return said.replace(/\.$/, "");
 }
 
-function claimOf(check: string): Pick<Check, "claim" | "section"> {
-  return checks.find(({ id }) => id === check) ?? { claim: check, section: "" };
+function claimOf({ rule, code }: Finding): string {
+  return rule === null ? code : book[rule].claim;
 }
 
-function shown({ check, text }: Finding, ignoring: readonly RuleId[]): string {
-  const { claim, section } = claimOf(check);
+function shown(finding: Finding, ignoring: readonly RuleId[]): string {
+  const { section, text } = finding;
   const ignored = rules.filter(({ id }) => ignoring.includes(id));
   if (ignored.length === 0) return `It was not so (${section}): ${text}`;
   const lost = ignored.map(({ says, section: where }) => `${says.replace(/\.$/, "")} (${where}).`);
-  return `${claim} That is lost without this rule: ${lost.join(" ")}`;
+  return `${claimOf(finding)} That is lost without this rule: ${lost.join(" ")}`;
 }
 
 function headingsOf({

@@ -1,5 +1,5 @@
-import type { Finding } from "../../../src/rules/checks/index.ts";
 import { paperOnly, type RuleId } from "../../../src/raft/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { drawClimate, type Profile } from "../climate.ts";
 import { runSeed } from "../run-seed.ts";

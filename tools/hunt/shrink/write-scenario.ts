@@ -1,4 +1,4 @@
-import type { Finding } from "../../../src/rules/checks/index.ts";
+import type { Finding } from "../../../src/rules/index.ts";
 import { isAsTold, shownBy } from "./judge.ts";
 import type { Line } from "./line.ts";
 import { linesOf } from "./lines-of.ts";
@@ -40,7 +40,7 @@ export function writeScenario(
   const finding = shownBy(textOf(lines), wanted);
   if (finding === null) return null;
   const text = textOf(lines, finding);
-  return isAsTold(text, finding.check) && isFit(text)
+  return isAsTold(text, finding.code) && isFit(text)
     ? { text, finding, steps: lines.length, runs }
     : null;
 }

@@ -38,7 +38,7 @@ export async function checkCluster(
   });
   for (const each of told) channel.warn(fileText(each, words));
   if (told.length > 0) channel.info(whatFollows());
-  const found = findings.map(({ check, text }) => ({ check, text: inNames(text, words) }));
+  const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, words) }));
   const { severity, text, offers } = checkSummary(
     {
       findings: found.map((finding) => finding.text),

@@ -1,5 +1,5 @@
 import { l10n, type LogOutputChannel } from "vscode";
-import { checks, type Finding } from "../../../rules/checks/index.ts";
+import { detailsOf, type Finding } from "../../../rules/index.ts";
 import { eventText, inNames, type Words } from "../../../views/presenter/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
@@ -9,17 +9,13 @@ import { timeText } from "../../../views/wording/index.ts";
  * leads to.
  */
 export function writeFinding(channel: ErrorOutput, finding: Finding, words: Words): void {
-  const { check, text, because, at } = finding;
+  const { code, section, text, because, at } = finding;
   const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
   const told = inNames(text, words);
-  const head = l10n.t("Finding ({0}): {1} The events that prove it:", check, told);
-  channel.error(`${head}${proof}${consequenceOf(check)}`);
-}
-
-function consequenceOf(check: string): string {
-  const broken = checks.find(({ id }) => id === check);
-  if (broken === undefined) return "";
-  return `\n    ${l10n.t("What it leads to ({0}): {1}", broken.section, broken.otherwise)}`;
+  const head = l10n.t("Finding ({0}): {1} The events that prove it:", code, told);
+  const consequence = l10n.t("What it leads to ({0}): {1}", section, detailsOf(finding));
+  channel.error(`${head}${proof}
+    ${consequence}`);
 }
 
 /** The part of the output that takes errors. */

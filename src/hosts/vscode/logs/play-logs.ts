@@ -90,7 +90,7 @@ export async function playLogs(
   return {
     files: logs.map((log) => log.uri.fsPath),
     events: run.events.length,
-    findings: run.findings.map(({ code, message }) => ({ check: code, text: message })),
+    findings: run.findings.map(({ code, text }) => ({ check: code, text })),
   };
 }
 
@@ -113,18 +113,7 @@ async function read(
     if (pace.isOver) await pace.rest();
     signal.throwIfAborted();
   }
-  for (const { code, message, section, at, because } of run.findings) {
-    const event = run.events[at];
-    if (event === undefined) continue;
-    const proof = because.flatMap((seq) => run.events[seq] ?? []);
-    exploration.note({
-      check: code,
-      text: message,
-      section: section && `§${section}`,
-      at: event,
-      because: proof,
-    });
-  }
+  for (const finding of run.findings) exploration.note(finding);
   return { run, exploration };
 }
 

@@ -58,9 +58,9 @@ function methodOfFinding({
   const selection = session?.selection;
   if (selection?.kind !== "finding") return undefined;
   const finding = explored?.exploration.findings.find(
-    ({ at, check }) => at.seq + 1 === selection.seq && check === selection.check,
+    ({ at, code }) => at.seq + 1 === selection.seq && code === selection.check,
   );
-  return finding?.method ?? undefined;
+  return finding?.method;
 }
 
 /** If the user works on the panel, the file opens beside it, so that both can be seen. */

@@ -12,7 +12,7 @@ import {
   type TextDocument,
   type Uri,
 } from "vscode";
-import type { RecordedFinding } from "../../../sources/go-tests/index.ts";
+import type { Finding } from "../../../rules/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import type { Explored } from "../window/panel.ts";
 import { handlerIn } from "./handlers.ts";
@@ -24,7 +24,7 @@ const showFinding: CommandId = "raftLab.showFinding";
 export interface Problem {
   readonly id: number;
   readonly test: LabTest;
-  readonly finding: RecordedFinding;
+  readonly finding: Finding;
   /** The reference is weak, because recordings are large: only the newest ones are kept. */
   readonly explored: WeakRef<Explored>;
   readonly uri: Uri;
@@ -47,14 +47,14 @@ export class Problems {
     this.#show();
   }
 
-  async add(finding: RecordedFinding, test: LabTest, explored: Explored): Promise<void> {
-    const key = [test.item.id, finding.check, finding.method].join("\n");
+  async add(finding: Finding, test: LabTest, explored: Explored): Promise<void> {
+    const key = [test.item.id, finding.code, finding.method].join("\n");
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
     const { item, lab } = test;
     if (item.uri === undefined || item.range === undefined) return;
     const ofTest = new Location(item.uri, item.range);
-    const handler = finding.method === null ? undefined : await handlerIn(lab, finding.method);
+    const handler = finding.method === undefined ? undefined : await handlerIn(lab, finding.method);
     const { uri, range } = handler ?? ofTest;
     const diagnostic = new Diagnostic(range, textOf(finding), severityOf(finding));
     diagnostic.source = l10n.t("Raft Lab: {0}", test.name);
@@ -114,13 +114,13 @@ export class Problems {
   }
 }
 
-function textOf({ text, isHint }: RecordedFinding): string {
-  return isHint ? l10n.t("Likely, not certain: {0}", text) : text;
+function textOf({ text, certainty }: Finding): string {
+  return certainty === "likely" ? l10n.t("Likely, not certain: {0}", text) : text;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */
-function severityOf({ isHint }: RecordedFinding): DiagnosticSeverity {
-  return isHint ? DiagnosticSeverity.Information : DiagnosticSeverity.Error;
+function severityOf({ certainty }: Finding): DiagnosticSeverity {
+  return certainty === "likely" ? DiagnosticSeverity.Information : DiagnosticSeverity.Error;
 }
 
 /** VS Code passes copies of our diagnostics, so they are compared by their texts. */

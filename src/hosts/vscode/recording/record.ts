@@ -1,7 +1,7 @@
 import { l10n, type TestRun } from "vscode";
+import type { Finding } from "../../../rules/index.ts";
 import { Exploration, momentWorthSeeing } from "../../../run/history/index.ts";
 import type { RecordingPicture } from "../../../views/panel/index.ts";
-import type { RecordedFinding } from "../../../sources/go-tests/index.ts";
 import { PanelSession } from "../../../views/presenter/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
@@ -121,7 +121,7 @@ class Show {
     else this.#refreshing.ask();
   }
 
-  find(finding: RecordedFinding): void {
+  find(finding: Finding): void {
     this.#exploration.note(finding);
     const explored = this.#explored ?? this.#open();
     void this.#recorder.problems.add(finding, this.#test, explored);

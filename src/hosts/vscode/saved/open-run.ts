@@ -92,7 +92,7 @@ async function show(
   return {
     file: uri.fsPath,
     events: exploration.count - exploration.start.seq,
-    findings: exploration.findings.map(({ check, text }) => ({ check, text })),
+    findings: exploration.findings.map(({ code, text }) => ({ check: code, text })),
     problem: source.kind === "run" ? source.problem : null,
   };
 }

@@ -42,8 +42,8 @@ export async function playScenario(
     title: scenario.title,
     events: outcome.events,
     failures: outcome.failures.map(({ line, text: what }) => ({ line, text: what })),
-    findings: [...outcome.findings, ...outcome.expected].map(({ check, text: what }) => {
-      return { check, text: what };
+    findings: [...outcome.findings, ...outcome.expected].map(({ code, text: what }) => {
+      return { check: code, text: what };
     }),
   };
 }

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import type { Trouble } from "../../../run/history/index.ts";
+import { cite, type Finding } from "../../../rules/index.ts";
 import type { Source } from "../../../views/panel/index.ts";
 import { rules } from "../../../raft/index.ts";
 import { PanelSession } from "../../../views/presenter/index.ts";
@@ -53,13 +53,14 @@ function sourceOf({ scenario, outcome, exploration }: ScenarioRun): Source {
 function troublesOf(
   { outcome, exploration }: ScenarioRun,
   lines: readonly string[],
-): readonly Trouble[] {
-  const failures = outcome.failures.flatMap(({ line, text, events }): readonly Trouble[] => {
+): readonly Finding[] {
+  const failures = outcome.failures.flatMap(({ line, text, events }): readonly Finding[] => {
     const at = exploration.eventBefore(events);
     const source = lines[line - 1]?.trim() ?? "";
     const told = l10n.t("Line {0}: “{1}”.", line, source);
-    const trouble = { check: "scenario", text: told, details: text, because: [] };
-    return at === undefined ? [] : [{ ...trouble, at }];
+    const cited = cite("scenario", "scenario");
+    if (at === undefined) return [];
+    return [{ ...cited, certainty: "proved", text: told, details: text, at, because: [] }];
   });
   const findings = [...outcome.findings, ...outcome.expected];
   return [...failures, ...findings.filter(({ at }) => at.seq < exploration.count)].toSorted(

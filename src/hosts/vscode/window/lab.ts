@@ -1,6 +1,6 @@
 import { EventEmitter, l10n, type Disposable } from "vscode";
-import type { Finding } from "../../../rules/checks/index.ts";
 import type { Listener } from "../../../cluster/index.ts";
+import type { Finding } from "../../../rules/index.ts";
 import type { Source } from "../../../views/panel/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { ClusterView, TraceEvent } from "../../../trace/index.ts";

@@ -1,5 +1,5 @@
-import type { Finding } from "../../../rules/checks/index.ts";
 import type { Action, ClientSessions, Cluster, Member } from "../../../cluster/index.ts";
+import type { Finding } from "../../../rules/index.ts";
 import type { Exploration } from "../../../run/history/index.ts";
 import type { Source } from "../../../views/panel/index.ts";
 import type { Millis } from "../../../raft/index.ts";

@@ -1,32 +1,28 @@
 import type { LabFolder } from "../lab-folder.ts";
-import type { Problem } from "../problem.ts";
+import { importedFinding, type Finding } from "../../../rules/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
 import { clustersInSteps } from "./clusters.ts";
 import { traceOf, type LoggedTrace } from "./trace.ts";
 
 /** The run that the logs of a folder describe, with the errors that were found in it. */
 export interface LoggedRun extends LoggedTrace {
-  readonly findings: readonly LoggedFinding[];
-}
-
-export interface LoggedFinding extends Pick<Problem, "code" | "message" | "section"> {
-  /** The `seq` of the event that shows the error. */
-  readonly at: number;
-  readonly because: readonly number[];
+  readonly findings: readonly Finding[];
 }
 
 /** Makes a run from the logs of a folder. Each step takes a few milliseconds. */
 export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   yield* folder.judgeInSteps();
   const trace = yield* traceOf(yield* clustersInSteps(folder.view().labLogs));
-  const events = new Map<string, number>();
+  const events = new Map<string, TraceEvent>();
   for (const [seq, statement] of trace.lines.entries()) {
     const key = statement && keyOf(statement.log.file, statement.line);
     // A line can have several events: a node enters a new term and then votes. The last event is the one that
     // the line is about.
-    if (key !== undefined) events.set(key, seq);
+    const event = trace.events[seq];
+    if (key !== undefined && event !== undefined) events.set(key, event);
   }
   yield;
-  const findings: LoggedFinding[] = [];
+  const findings: Finding[] = [];
   for (const [file, problems] of folder.allProblems()) {
     for (const { range, code, message, section, severity, related } of problems) {
       const at = events.get(keyOf(file, range.start.line));
@@ -34,13 +30,16 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
       const because = related.flatMap(
         (each) => events.get(keyOf(each.file, each.range.start.line)) ?? [],
       );
-      findings.push({ code, message, section, at, because });
+      const cited = { check: code, section: section.replace(/^(?=\d)/, "§") };
+      findings.push(
+        importedFinding({ ...cited, text: message, isHint: false, method: null }, at, because),
+      );
     }
   }
   return {
     events: trace.events,
     lines: trace.lines,
-    findings: findings.toSorted((one, other) => one.at - other.at),
+    findings: findings.toSorted((one, other) => one.at.seq - other.at.seq),
   };
 }
 

@@ -3,8 +3,7 @@ import type { NodeNumber } from "../calls.ts";
 import { callIn, counted, lastIndexOf, termIn, type RecordedRule } from "./rule.ts";
 
 export const majorityHoldsCommitted: RecordedRule = {
-  id: "majority-holds-committed",
-  section: "§5.3",
+  id: "quorum-holds-committed",
   watch(cluster) {
     /**
      * For each node: the last index up to which it holds the leader's log, as its replies and
@@ -47,7 +46,6 @@ export const majorityHoldsCommitted: RecordedRule = {
  */
 export const leaderCommitsOwnTerm: RecordedRule = {
   id: "leader-commits-own-term",
-  section: "§5.4.2",
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by leader, the leader's term, and index. */
     const terms = new Map<string, Term>();
@@ -78,7 +76,7 @@ export const leaderCommitsOwnTerm: RecordedRule = {
       const term = saved ?? terms.get(`${from} ${request.term} ${index}`);
       if (term === undefined || term >= request.term) return;
       const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}: it must first commit an entry of its own term`;
-      found({ about: `${from} ${request.term}`, text, call, isHint: true });
+      found({ about: `${from} ${request.term}`, text, call, certainty: "likely" });
     };
   },
 };

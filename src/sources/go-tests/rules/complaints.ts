@@ -15,7 +15,6 @@ import {
 /** If the tester complains that the nodes did not agree on a command, says how far the command got. */
 export const commandIsAgreedOn: RecordedRule = {
   id: "command-is-agreed-on",
-  section: "§5.3",
   watch(cluster) {
     const applied = new Map<string, Set<NodeNumber>>();
     let last: Call | undefined;
@@ -29,7 +28,7 @@ export const commandIsAgreedOn: RecordedRule = {
       const command = commandIn(fact.text);
       if (command === undefined) return;
       const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
-      found({ about: command, text, call: last ?? null, isHint: true });
+      found({ about: command, text, call: last ?? null, certainty: "likely" });
     };
   },
 };
@@ -82,7 +81,6 @@ const leastSplit = 4;
  */
 export const electionsAreApart: RecordedRule = {
   id: "elections-are-apart",
-  section: "§5.2",
   watch() {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
     const candidates = new Map<Term, Set<NodeNumber>>();
@@ -104,7 +102,7 @@ export const electionsAreApart: RecordedRule = {
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       if (split < leastSplit || split <= candidates.size / 2) return;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
-      found({ about: "", text, call: last, at: last.requestEvent, isHint: true });
+      found({ about: "", text, call: last, at: last.requestEvent, certainty: "likely" });
     };
   },
 };
@@ -115,7 +113,6 @@ export const electionsAreApart: RecordedRule = {
  */
 export const refusalHasReason: RecordedRule = {
   id: "refusal-has-reason",
-  section: "§5.2",
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
     const used = new Set<string>();
@@ -146,7 +143,14 @@ export const refusalHasReason: RecordedRule = {
       const { from, to, request } = call;
       const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer`;
       const { requestEvent, replyEvent } = call;
-      found({ about: "", text, call, at: replyEvent, because: [requestEvent], isHint: true });
+      found({
+        about: "",
+        text,
+        call,
+        at: replyEvent,
+        because: [requestEvent],
+        certainty: "likely",
+      });
     };
   },
 };
@@ -180,7 +184,6 @@ function isFreeToVote(call: CallOf<"RequestVote">, cluster: Watched): boolean {
 /** If the tester complains about too many RPCs, says which node sent the most, and which calls. */
 export const messagesAreFew: RecordedRule = {
   id: "messages-are-few",
-  section: "§5.2",
   watch() {
     const sent = new Map<string, { readonly call: Call; count: number; empty: number }>();
     return (fact, found) => {
@@ -199,7 +202,7 @@ export const messagesAreFew: RecordedRule = {
       const { call, count, empty } = most;
       const heartbeats = empty === 0 ? "" : `, ${empty} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${heartbeats}`;
-      found({ about: "", text, call, isHint: true });
+      found({ about: "", text, call, certainty: "likely" });
     };
   },
 };

@@ -11,8 +11,7 @@ import {
 } from "./rule.ts";
 
 export const logsMatch: RecordedRule = {
-  id: "logs-match",
-  section: "§5.3",
+  id: "log-matching",
   watch() {
     const known = new Map<string, { readonly entry: Entry; readonly call: Call }>();
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
@@ -54,7 +53,6 @@ function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
 
 export const conflictIsRemoved: RecordedRule = {
   id: "conflict-is-removed",
-  section: "§5.3",
   watch(cluster) {
     return (fact, found) => {
       const taken = takenIn(fact, cluster);
@@ -82,7 +80,6 @@ export const conflictIsRemoved: RecordedRule = {
 
 export const entriesAreSaved: RecordedRule = {
   id: "entries-are-saved",
-  section: "§5.3",
   watch(cluster) {
     return (fact, found) => {
       const taken = takenIn(fact, cluster);
@@ -105,7 +102,6 @@ export const entriesAreSaved: RecordedRule = {
  */
 export const lateRequestKeepsLog: RecordedRule = {
   id: "late-request-keeps-log",
-  section: "§5.3",
   watch(cluster) {
     return (fact, found) => {
       const taken = takenIn(fact, cluster);
@@ -129,8 +125,7 @@ export const lateRequestKeepsLog: RecordedRule = {
 };
 
 export const appliedIsTheSame: RecordedRule = {
-  id: "applied-is-the-same",
-  section: "§5.4.3",
+  id: "state-machine-safety",
   watch() {
     const applied = new Map<number, { readonly command: string; readonly node: NodeNumber }>();
     return (fact, found) => {

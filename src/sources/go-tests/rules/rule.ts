@@ -1,4 +1,5 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { Certainty, RuleFoundIn } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Call, NodeNumber, Request } from "../calls.ts";
 import type { StudentLog } from "../student-log.ts";
@@ -6,9 +7,8 @@ import type { Fact, PlacedLog, SavedState } from "../facts.ts";
 
 /** A rule of Raft that we check in a student's cluster. */
 export interface RecordedRule {
-  readonly id: string;
-  /** The section of the paper, such as §5.2. */
-  readonly section: string;
+  /** The rule of the book that it detects. */
+  readonly id: RuleFoundIn<"observed">;
   /** Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. */
   watch(cluster: Watched): (fact: Fact, found: Found) => void;
 }
@@ -24,8 +24,8 @@ export interface RecordedViolation {
   /** The event that shows the violation, if it came before the fact that revealed it. */
   readonly at?: TraceEvent | undefined;
   readonly because?: readonly (TraceEvent | undefined)[];
-  /** True if the violation is likely, but not certain. */
-  readonly isHint?: boolean;
+  /** `proved` by default. */
+  readonly certainty?: Certainty;
 }
 
 /** A call with a request of this kind. */

@@ -1,6 +1,6 @@
+import { cite, type Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Fact } from "../facts.ts";
-import type { RecordedFinding } from "../recording.ts";
 import { leaderCommitsOwnTerm, majorityHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,
@@ -59,12 +59,12 @@ const mostFindings = 5;
 
 /** Checks the facts of each test against all rules. */
 export class Rulebook {
-  readonly #onFinding: (finding: RecordedFinding) => void;
+  readonly #onFinding: (finding: Finding) => void;
   readonly #logOf: LogOf;
   #cluster: Watched;
   #watchers;
 
-  constructor(onFinding: (finding: RecordedFinding) => void, logOf: LogOf) {
+  constructor(onFinding: (finding: Finding) => void, logOf: LogOf) {
     this.#onFinding = onFinding;
     this.#logOf = logOf;
     this.#cluster = new Watched(logOf);
@@ -96,11 +96,11 @@ export class Rulebook {
 }
 
 function findingOf(
-  { id, section }: RecordedRule,
-  { text, call, because = [], isHint = false }: RecordedViolation,
+  { id }: RecordedRule,
+  { text, call, because = [], certainty = "proved" }: RecordedViolation,
   at: TraceEvent,
-): RecordedFinding {
+): Finding {
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
-  const method = call?.method ?? null;
-  return { check: id, text, at, because: proof, isHint, section, method };
+  const method = call === null ? {} : { method: call.method };
+  return { ...cite("observed", id), certainty, text, at, because: proof, ...method };
 }

@@ -3,8 +3,7 @@ import type { Call, NodeNumber } from "../calls.ts";
 import { callIn, counted, type RecordedRule } from "./rule.ts";
 
 export const oneLeaderPerTerm: RecordedRule = {
-  id: "one-leader-per-term",
-  section: "§5.2",
+  id: "election-safety",
   watch() {
     const leaders = new Map<Term, Call>();
     return (fact, found) => {
@@ -26,8 +25,7 @@ export const oneLeaderPerTerm: RecordedRule = {
  * first AppendEntries.
  */
 export const leaderHasMajority: RecordedRule = {
-  id: "leader-has-majority",
-  section: "§5.2",
+  id: "leader-elected-by-quorum",
   watch(cluster) {
     const votes = new Map<string, Map<NodeNumber, Call>>();
     const leaders = new Set<string>();
@@ -57,7 +55,6 @@ export const leaderHasMajority: RecordedRule = {
 
 export const oldTermsAreRefused: RecordedRule = {
   id: "old-terms-are-refused",
-  section: "§5.1",
   watch(cluster) {
     return (fact, found) => {
       if (fact.kind !== "answered" || fact.call.reply?.isGranted !== true) return;
@@ -72,8 +69,7 @@ export const oldTermsAreRefused: RecordedRule = {
 };
 
 export const termSurvivesCrash: RecordedRule = {
-  id: "term-survives-crash",
-  section: "§5.2",
+  id: "terms-never-go-back",
   watch(cluster) {
     /** The last term of each crashed node, until the node asks for votes again. */
     const before = new Map<NodeNumber, Term>();

@@ -5,7 +5,6 @@ import { callIn, lastIndexOf, lastTermOf, type RecordedRule } from "./rule.ts";
 
 export const oneVotePerTerm: RecordedRule = {
   id: "one-vote-per-term",
-  section: "§5.2",
   watch() {
     const votes = new Map<string, Call>();
     return (fact, found) => {
@@ -30,7 +29,6 @@ export const oneVotePerTerm: RecordedRule = {
  */
 export const candidateVotesForItself: RecordedRule = {
   id: "candidate-votes-for-itself",
-  section: "§5.2",
   watch() {
     const votes = new Map<string, Call>();
     const candidacies = new Map<string, Call>();
@@ -48,7 +46,7 @@ export const candidateVotesForItself: RecordedRule = {
       if (vote === undefined || candidacy === undefined) return;
       const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
-      found({ about, text, call, because: [other], isHint: true });
+      found({ about, text, call, because: [other], certainty: "likely" });
     };
   },
 };
@@ -60,7 +58,6 @@ export const candidateVotesForItself: RecordedRule = {
  */
 export const voteIsSaved: RecordedRule = {
   id: "vote-is-saved",
-  section: "§5.2",
   watch(cluster) {
     let places: readonly string[] | undefined;
     const explained = new Set<NodeNumber>();
@@ -84,9 +81,9 @@ export const voteIsSaved: RecordedRule = {
       // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
       // hold the vote in another form, so the finding is then only a hint.
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
-      const isCertain = explained.size > 1 || isClear;
+      const certainty = explained.size > 1 || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
-      found({ about: `${to} ${request.term}`, text, call, because, isHint: !isCertain });
+      found({ about: `${to} ${request.term}`, text, call, because, certainty });
     };
   },
 };
@@ -107,7 +104,6 @@ function placesOfVote(
 
 export const voteForUpToDateLog: RecordedRule = {
   id: "vote-for-up-to-date-log",
-  section: "§5.4.1",
   watch(cluster) {
     return (fact, found) => {
       const call = callIn(fact, "answered", "RequestVote");

@@ -2,6 +2,7 @@ import { realpath } from "node:fs/promises";
 import { StringDecoder } from "node:string_decoder";
 import { Checker, checks, observedKinds, type Verdict } from "../../../rules/checks/index.ts";
 import type { Member } from "../../../cluster/index.ts";
+import { cite, importedFinding } from "../../../rules/index.ts";
 import { Exploration } from "../../../run/history/index.ts";
 import { InvariantViolation, type NodeId } from "../../../raft/index.ts";
 import { openRegular } from "../../../platform/node/index.ts";
@@ -180,7 +181,7 @@ class Reading {
     const at = exploration?.eventBefore(exploration.count);
     if (finding === undefined || exploration === undefined || at === undefined) return;
     const because = finding.because.flatMap((seq) => exploration.eventBefore(seq + 1) ?? []);
-    exploration.note({ ...finding, at, because });
+    exploration.note(importedFinding(finding, at, because));
   }
 
   /**
@@ -195,7 +196,8 @@ class Reading {
     const at = exploration?.eventBefore(seq);
     if (by === user) this.#bookmarks.push({ seq, text });
     else if (by === scenario && at !== undefined) {
-      exploration?.note({ check: by, text, details, at, because: [] });
+      const cited = cite("scenario", "scenario");
+      exploration?.note({ ...cited, certainty: "proved", text, details, at, because: [] });
     }
   }
 

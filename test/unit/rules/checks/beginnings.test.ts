@@ -57,7 +57,7 @@ test("the others know the cluster as the moment tells it, and name no event of b
   const back: TraceEvent = { seq, time, node, kind: "committed", index: committed.index - 1 };
   const { findings } = checkedFrom([...events.slice(0, seq), back], seq);
   assert.deepEqual(
-    findings.map(({ check, because }) => [check, because]),
+    findings.map(({ code, because }) => [code, because]),
     [["commit-never-goes-back", []]],
   );
 });

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { Checker, checks, findingLimit, type Finding } from "../../../../src/rules/checks/index.ts";
+import { Checker, checks, findingLimit } from "../../../../src/rules/checks/index.ts";
+import { book, type Finding } from "../../../../src/rules/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { runSmallWorld } from "./small-world.ts";
 import { n1, n2, n3, trace, type Line } from "./traces.ts";
@@ -42,7 +43,7 @@ test("of each check only the first findings are kept", () => {
   const terms = Array.from({ length: findingLimit + 20 }, (_, i) => i + 1);
   const lines = terms.flatMap((term) => [n1.grants("n2", term), n1.grants("n3", term)]);
   const checker = checked(n1.starts(), ...lines, n2.replicates("n3", 4), n3.replicates("n2", 4));
-  const of = (id: string) => checker.findings.filter(({ check }) => check === id);
+  const of = (id: string) => checker.findings.filter(({ code }) => code === id);
   assert.equal(of("one-vote-per-term").length, findingLimit);
   assert.equal(checker.counts.get("one-vote-per-term"), findingLimit + 20);
   assert.equal(of("election-safety").length, 1);
@@ -58,7 +59,10 @@ test("findings are handed over as they are made", () => {
   checker.take(second);
   assert.deepEqual(heard, [
     {
-      check: "election-safety",
+      rule: "election-safety",
+      code: "election-safety",
+      section: "§5.2",
+      certainty: "proved",
       text: "n1 and n2 both lead term 4.",
       at: second,
       because: [first],
@@ -74,10 +78,7 @@ test("the events that prove a finding are told once each, oldest first", () => {
   const because = [middle, oldest, middle];
   const checker = new Checker([
     {
-      id: "always",
-      claim: "Nothing starts.",
-      section: "§1",
-      otherwise: "Something does.",
+      id: "no-contradiction",
       needs: ["started"],
       watch: () => ({ started: (_event, found) => found({ about: "all", text: "no", because }) }),
     },
@@ -126,9 +127,10 @@ test("a cluster that was compacted before the trace begins gives no findings (§
 
 test("every check has an id and a claim of its own, and says what goes wrong otherwise", () => {
   assert.equal(new Set(checks.map(({ id }) => id)).size, checks.length);
-  assert.equal(new Set(checks.map(({ claim }) => claim)).size, checks.length);
-  assert.equal(new Set(checks.map(({ otherwise }) => otherwise)).size, checks.length);
-  for (const { id, claim, otherwise, section } of checks) {
+  assert.equal(new Set(checks.map(({ id }) => book[id].claim)).size, checks.length);
+  assert.equal(new Set(checks.map(({ id }) => book[id].otherwise)).size, checks.length);
+  for (const { id } of checks) {
+    const { claim, otherwise, section } = book[id];
     assert.match(claim, /^[A-Z].*\.$/, id);
     assert.match(otherwise, /^[A-Z].{40,}\.$/, id);
     assert.match(section, /^(?:§\d(?:\.\d)*|Figure \d)$/, id);
@@ -166,7 +168,7 @@ test("a check holds until it finds something, and is then broken by the first th
   assert.equal(checker.verdicts.get("election-safety")?.kind, "holds");
   assert(!kinds().has("notJudged"), "a source that tells everything can be judged by all");
   for (const event of events.slice(2)) checker.take(event);
-  const [finding] = checker.findings.filter(({ check }) => check === "election-safety");
+  const [finding] = checker.findings.filter(({ code }) => code === "election-safety");
   assert.deepEqual(checker.verdicts.get("election-safety"), { kind: "broken", finding });
   assert.equal(finding?.at, events[2]);
 });
@@ -178,8 +180,8 @@ test("in a long run a fault is found in new entries, and in those that are forgo
   const commits = [1, 2, 3, 4, 5, 6].map((index) => n1.commits(index));
   const faults = [n2.truncates(6), n2.truncates(2)];
   for (const event of trace(...starts, ...commits, ...faults)) checker.take(event);
-  const texts = checker.findings.flatMap(({ check, text }) =>
-    check === "committed-stays" ? [text] : [],
+  const texts = checker.findings.flatMap(({ rule, text }) =>
+    rule === "committed-stays" ? [text] : [],
   );
   assert.deepEqual(texts, [
     "n2 removed entry 6, which n1 had committed.",

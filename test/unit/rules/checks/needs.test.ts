@@ -43,7 +43,7 @@ for (const profile of profiles) {
       runSeed(seed, (event) => all.forEach(({ take }) => take(event)), { profile, checks: [] });
       const found = all.flatMap(({ checker }) => checker.findings);
       assert.deepEqual(
-        found.map(({ check, text }) => `${check}: ${text}`),
+        found.map(({ code, text }) => `${code}: ${text}`),
         [],
         `repeat with: npm run seeds -- 1 --seed ${seed} --profile ${profile}`,
       );

@@ -5,6 +5,7 @@ import type { Message } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { findingOf } from "../../../support/findings.ts";
 import { explorationOf, runOf } from "./runs.ts";
 
 // A run can be explored from any of its moments on, and can go on from there in more than one way.
@@ -77,13 +78,13 @@ test("a fork that is told the same events shows the same run", () => {
     const whole = new Exploration();
     for (const at of events) {
       whole.take(at);
-      if (at.seq % 300 === 7) whole.note({ check: "x", text: "y", at, because: [] });
+      if (at.seq % 300 === 7) whole.note(findingOf("election-safety", "y", at));
     }
     const fork = whole.fork(cut);
     assert.equal(fork.count, cut);
     for (const at of events.slice(cut)) {
       fork.take(at);
-      if (at.seq % 300 === 7) fork.note({ check: "x", text: "y", at, because: [] });
+      if (at.seq % 300 === 7) fork.note(findingOf("election-safety", "y", at));
     }
     assert.deepEqual(told(fork, 0), told(whole, 0), `seed ${seed}, fork at ${cut}`);
     assert.deepEqual(fork.tape.terms.items, whole.tape.terms.items);

@@ -4,6 +4,7 @@ import { Exploration, type Mark } from "../../../../src/run/history/index.ts";
 import { emptyLog, paperTiming, type Millis, type NodeId } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
+import { findingOf } from "../../../support/findings.ts";
 import { explorationOf, runOf } from "./runs.ts";
 
 // The tape, which shows a run at a glance, says the same as the moments to which it leads.
@@ -105,7 +106,7 @@ test("a violation is marked where it was shown, and found from both sides", () =
   );
   const at = exploration.eventBefore(1);
   assert(at);
-  exploration.note({ check: "election-safety", text: "two leaders", at, because: [] });
+  exploration.note(findingOf("election-safety", "two leaders", at));
   assert.deepEqual(kindsOf(exploration.tape.marks.items), ["crash", "restart", "violation"]);
   assert.equal(exploration.nextInteresting(0, 1), 1);
   assert.equal(exploration.nextInteresting(1, 1), 2);

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import type { Finding } from "../../../../src/rules/index.ts";
 import { RecordingReader } from "../../../../src/sources/go-tests/recording-reader.ts";
-import type { RecordedFinding } from "../../../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 
 /**
@@ -16,7 +16,7 @@ const recording = await readFile(
 
 function read(bytes: Buffer, pieceLength: number) {
   const events: TraceEvent[] = [];
-  const findings: RecordedFinding[] = [];
+  const findings: Finding[] = [];
   const reader = new RecordingReader({
     onEvent: (event) => events.push(event),
     onFinding: (finding) => findings.push(finding),
@@ -64,9 +64,9 @@ test("a message has the student's names beside the paper's, and arrives after it
 
 test("a finding reports entries that were not saved, and names the handler", () => {
   const [first] = whole.findings;
-  assert.equal(first?.check, "entries-are-saved");
+  assert.equal(first?.code, "entries-are-saved");
   assert.equal(first.method, "AppendEntries");
-  assert.equal(first.isHint, false);
+  assert.equal(first.certainty, "proved");
   assert.match(
     first.text,
     /^node \d says that it holds entry 1 from node \d, but it has saved only/,

@@ -13,7 +13,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { Listener } from "../../../../src/cluster/index.ts";
+import { cite } from "../../../../src/rules/index.ts";
 import { Exploration } from "../../../../src/run/history/index.ts";
+import { findingOf } from "../../../support/findings.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { openRun, RunKeeper, saveRun, type RunAbout } from "../../../../src/sources/saved/index.ts";
 import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../src/trace/index.ts";
@@ -103,7 +105,7 @@ test("what a check finds in a run it finds again when the run is opened", async 
   const run = explorationOf([...events, { ...leader, seq, time: last.time, node }]);
   await saveRun(run, path, about);
   const { findings } = (await opened(path)).exploration;
-  assert(findings.some(({ check, at }) => check === "election-safety" && at.seq === seq));
+  assert(findings.some(({ code, at }) => code === "election-safety" && at.seq === seq));
 });
 
 test("whoever stops saving or opening a run leaves no trace of it", async (context) => {
@@ -145,9 +147,16 @@ test("what a scenario found fault with is saved, as bookmarks are, and what a ch
   const path = join(await folderOf(context), "run.rafttrace");
   const run = explorationOf(runOf(3, 60).events);
   const at = run.eventBefore(400) ?? assert.fail();
-  const failure = { check: "scenario", text: "Line 6.", details: "n2 leads", at, because: [] };
+  const failure = {
+    ...cite("scenario", "scenario"),
+    certainty: "proved",
+    text: "Line 6.",
+    details: "n2 leads",
+    at,
+    because: [],
+  } as const;
   run.note(failure);
-  run.note({ check: "log-matching", text: "This is no longer so.", at, because: [] });
+  run.note(findingOf("log-matching", "This is no longer so.", at));
   const bookmarks = [0, 7, run.count].map((seq) => ({ seq, text: `event ${seq}` }));
   await saveRun(run, path, about, { bookmarks });
   const found = await opened(path);
@@ -218,7 +227,7 @@ test("a run that was saved as version 2 is opened for ever", async () => {
   const state = exploration.moment(3081).states.get("n1");
   assert.deepEqual([state?.commitIndex, state?.currentTerm], [80, 8]);
   assert.deepEqual(
-    exploration.findings.map(({ check, details, at }) => [check, details, at.seq]),
+    exploration.findings.map(({ code, details, at }) => [code, details, at.seq]),
     [["scenario", "n2 leads", 3075]],
   );
   assert([...verdicts.values()].every(({ kind }) => kind !== "broken"));
@@ -440,7 +449,11 @@ test("an opened recording has the same events, findings and field names as the s
   const run = explorationOf(events);
   const [at, earlier] = [events[40], events[12]];
   assert(at !== undefined && earlier !== undefined);
-  const found = { check: "logs-match", text: "n1 says so.", section: "§5.3", isHint: true };
+  const found = {
+    ...cite("observed", "log-matching"),
+    certainty: "likely",
+    text: "n1 says so.",
+  } as const;
   run.note({ ...found, method: "AppendEntries", at, because: [earlier] });
   const recording = { kind: "recording", test: "TestBackup3B" } as const;
   await saveRun(run, path, { members: [], date: null, run: recording });

@@ -255,7 +255,7 @@ test("what the checks find is in the outcome, though no line expects anything ab
   const { failures, findings } = runScenario(parsed.scenario);
   assert.deepEqual(failures, []);
   assert.deepEqual(
-    findings.map(({ check }) => check),
+    findings.map(({ code }) => code),
     ["log-matching"],
   );
 });

@@ -32,7 +32,7 @@ for (const { name, text } of files) {
     const parsed = parseScenario(text);
     assert(parsed.kind === "scenario", problemsIn(text).join("\n"));
     const { failures, findings } = runScenario(parsed.scenario);
-    const found = findings.map(({ check, text: what }) => `${check}: ${what}`);
+    const found = findings.map(({ code, text: what }) => `${code}: ${what}`);
     assert.deepEqual([failures, found], [[], []]);
   });
 }

@@ -33,6 +33,6 @@ export function failuresOf(steps: string): readonly string[] {
   const { failures, findings } = outcomeOf(steps);
   return [
     ...failures.map(({ line, text: what }) => `${line} ${what}`),
-    ...findings.map(({ check, text: what }) => `${check}: ${what}`),
+    ...findings.map(({ code, text: what }) => `${code}: ${what}`),
   ];
 }

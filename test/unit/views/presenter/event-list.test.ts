@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checks } from "../../../../src/rules/checks/index.ts";
+import { book } from "../../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import type { EventLine } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { explorationOf } from "../../run/history/runs.ts";
+import { findingOf } from "../../../support/findings.ts";
 import { events, exploration, pictureAt, simulator } from "./picture-at.ts";
 
 test("the list of events has about 60 lines before a moment, and 40 after one of the past", () => {
@@ -31,7 +32,7 @@ test("what a check found stands in the list where it was shown", () => {
   const own = explorationOf(events.slice(0, 100));
   const at = events[80];
   assert(at);
-  own.note({ check: "election-safety", text: "Two leaders.", at, because: [] });
+  own.note(findingOf("election-safety", "Two leaders.", at));
   const { members } = simulator;
   const source = () => ({ kind: "stopped" }) as const;
   const session = new PanelSession({ exploration: own, members, source });
@@ -47,7 +48,7 @@ test("what a check found stands in the list where it was shown", () => {
     {
       check: "election-safety",
       text: "Two leaders.",
-      details: checks.find(({ id }) => id === "election-safety")?.otherwise,
+      details: book["election-safety"].otherwise,
       section: "§5.2",
       seq: 81,
       because: [],

@@ -4,6 +4,7 @@ import { Exploration } from "../../../../src/run/history/index.ts";
 import { explanationLimit, explanationOf } from "../../../../src/views/presenter/explanation.ts";
 import { inEnglish } from "../../../../src/views/presenter/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
+import { findingOf } from "../../../support/findings.ts";
 
 type Line = NodeHappening & { readonly node: string };
 
@@ -47,7 +48,7 @@ function recorded(elections = 0): Exploration {
   const second = ask(2, "n0");
   const at = take({ node: "n2", kind: "voted", candidate: "n0", term });
   const text = `n2 votes for n1 and for n0 in term ${term}.`;
-  exploration.note({ check: "one-vote-per-term", text, at, because: [first, second] });
+  exploration.note(findingOf("one-vote-per-term", text, at, [first, second]));
   take({ node: null, kind: "testEnded", outcome: "failed", text: "expected one *leader*" });
   return exploration;
 }

@@ -41,7 +41,7 @@ function watched(snapshotEntries: number, exploration = Exploration.ofRunning())
     simulator.runUntil(simulator.now + 500);
     act({ kind: "restart", node }, 0);
     act({ kind: "timeOut", node }, 1000);
-    return watch.findings.map(({ check }) => check);
+    return watch.findings.map(({ code }) => code);
   };
   return { exploration, watch, act, submit, provoke };
 }

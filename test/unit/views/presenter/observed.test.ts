@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { cite } from "../../../../src/rules/index.ts";
 import { momentWorthSeeing } from "../../../../src/run/history/index.ts";
 import type { Picture, RecordingPicture } from "../../../../src/views/panel/index.ts";
 import { FollowSession } from "../../../../src/views/presenter/follow-session.ts";
@@ -119,10 +120,10 @@ test("a recording opens at its first certain finding, else before the tester shu
   assert.equal(momentWorthSeeing(exploration), rest);
   const [at, later] = [exploration.eventBefore(70), exploration.eventBefore(90)];
   assert(at !== undefined && later !== undefined);
-  const finding = { check: "logs-match", text: "n1 differs", because: [] };
-  exploration.note({ ...finding, at, isHint: true });
+  const finding = { ...cite("observed", "log-matching"), text: "n1 differs", because: [] };
+  exploration.note({ ...finding, at, certainty: "likely" });
   assert.equal(momentWorthSeeing(exploration), rest, "a hint may be wrong");
-  exploration.note({ ...finding, at: later });
+  exploration.note({ ...finding, at: later, certainty: "proved" });
   assert.equal(momentWorthSeeing(exploration), 90);
 });
 

@@ -20,6 +20,7 @@ import { drawn } from "../../../support/drawn.ts";
 import { explorationOf, grown, runOf, type Run } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { entryText } from "../../../../src/views/presenter/entry-text.ts";
+import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // Tests the session of a panel that looks at a run: the updates that it gets, and the moment that
@@ -462,7 +463,7 @@ test("what a check finds is told when it is found", () => {
   const at = exploration.eventBefore(30);
   const proof = exploration.eventBefore(20);
   assert(at && proof);
-  exploration.note({ check: "election-safety", text: "Two leaders.", at, because: [proof] });
+  exploration.note(findingOf("election-safety", "Two leaders.", at, [proof]));
   const { findings, tape } = changeOf(session);
   assert.deepEqual(
     findings?.map(({ text, seq, because }) => [text, seq, because[0]?.seq]),

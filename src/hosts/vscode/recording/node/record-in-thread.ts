@@ -1,9 +1,9 @@
 import { on } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
+import type { Finding } from "../../../../rules/index.ts";
 import type { Excerpt } from "../../../../run/history/index.ts";
 import { unreachable } from "../../../../raft/index.ts";
-import type { RecordedFinding } from "../../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../../trace/index.ts";
 import { Unpacker } from "../packed-events.ts";
 import type { RecorderTask, RecorderWord, ToldTests } from "./recorder-worker.ts";
@@ -15,7 +15,7 @@ export interface RecordingOptions {
   readonly signal: AbortSignal;
   readonly onOutput: (text: string) => void;
   readonly onEvent: (event: TraceEvent) => void;
-  readonly onFinding: (finding: RecordedFinding) => void;
+  readonly onFinding: (finding: Finding) => void;
   /** The first events of the run were not kept. The events that follow begin at this moment. */
   readonly onLater: (beginning: Omit<Excerpt, "events">) => void;
   /** Gets the number of runs that have passed so far. */

@@ -3,12 +3,12 @@
  * messages: in the extension host, they would block the editor.
  */
 import { parentPort, workerData } from "node:worker_threads";
+import { exportedFinding, type ExportedFinding, type Finding } from "../../../../rules/index.ts";
 import { Exploration, excerptOf, type Excerpt } from "../../../../run/history/index.ts";
 import {
   Builds,
   isWrong,
   recordTests,
-  type RecordedFinding,
   type RecordedTests,
   type RecordOptions,
 } from "../../../../sources/go-tests/index.ts";
@@ -44,7 +44,7 @@ export type RecorderWord =
   | ({ readonly kind: "events" } & Pack)
   /** The run was too long to keep all its events. The events that follow begin at this moment. */
   | ({ readonly kind: "later" } & Omit<Excerpt, "events">)
-  | { readonly kind: "finding"; readonly finding: RecordedFinding }
+  | { readonly kind: "finding"; readonly finding: Finding }
   /** The number of runs that have passed. Their events are not kept. */
   | { readonly kind: "passed"; readonly runs: number }
   /** `run` is the number of the failed run, counted from 1; if no run failed, the number of runs. */
@@ -52,7 +52,7 @@ export type RecorderWord =
 
 /** The result, without the events that prove its findings: they may be long, and were sent before. */
 export interface ToldTests extends Omit<RecordedTests, "findings"> {
-  readonly findings: readonly Omit<RecordedFinding, "at" | "because">[];
+  readonly findings: readonly ExportedFinding[];
 }
 
 /**
@@ -94,7 +94,7 @@ async function recorded(
 }
 
 function told({ findings, ...result }: RecordedTests): ToldTests {
-  return { ...result, findings: findings.map(({ at: _at, because: _because, ...rest }) => rest) };
+  return { ...result, findings: findings.map(exportedFinding) };
 }
 
 /** Repeats the tests. Only a failed run is sent, so the events of each run are kept until it ends. */
@@ -148,7 +148,7 @@ interface EndedRound {
 /** The output, events and findings of one run while the tests are repeated. */
 class Round {
   output = "";
-  readonly findings: RecordedFinding[] = [];
+  readonly findings: Finding[] = [];
   readonly #keep: number;
   #events: TraceEvent[] = [];
   /** Keeps the newest events of a run that is too long to keep whole. */
@@ -204,7 +204,7 @@ class Hands {
   }
 
   /** Sends a finding. The events that it is about are sent first. */
-  tell(finding: RecordedFinding): void {
+  tell(finding: Finding): void {
     this.empty();
     say({ kind: "finding", finding });
   }

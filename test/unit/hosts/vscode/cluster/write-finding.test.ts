@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { findingOf } from "../../../../support/findings.ts";
 import { events, words } from "../../../views/presenter/stormy-cluster.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -12,7 +13,7 @@ test("a finding is written with the events that prove it, one line each, and wha
   const [first, second] = events.filter(({ kind }) => kind === "roleChanged");
   assert(first && second);
   const text = "n1 and n2 both lead term 1.";
-  writeFinding(channel, { check: "election-safety", text, at: second, because: [first] }, words);
+  writeFinding(channel, findingOf("election-safety", text, second, [first]), words);
   const [head, ...proof] = lines.join("\n").split("\n");
   assert.match(proof.pop() ?? "", /leads to \(§5\.2\): Two leaders would /);
   assert.match(head ?? "", /election-safety.*node1 and node2 both lead term 1/);

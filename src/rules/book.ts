@@ -1,0 +1,508 @@
+/**
+ * A rule says what must hold, however it is detected. The sentence about one violation, with its nodes and
+ * terms, is written by the detector that found it.
+ */
+export interface BookRule {
+  /** A sentence that is true of every correct cluster. */
+  readonly claim: string;
+  /** The part of the paper that says so, such as `§5.2` or `Figure 2`; empty if the paper does not. */
+  readonly section: string;
+  /** Says what goes wrong without the rule, for readers who meet it for the first time. */
+  readonly otherwise: string;
+  /** The kinds of evidence that have a detector for the rule. */
+  readonly foundIn: readonly EvidenceKind[];
+  /**
+   * Findings are printed with the rule's id and section, unless a released version printed others for this
+   * kind of evidence. Users filter by the codes and scripts count them, so they must not change. A new rule
+   * needs none of this.
+   */
+  readonly printedAs?: {
+    readonly [Kind in EvidenceKind]?: { readonly code: string; readonly section?: string };
+  };
+}
+
+export type EvidenceKind =
+  /** All events of our own nodes. The detectors are in src/rules/checks. */
+  | "trace"
+  /** The calls and saved states of somebody else's nodes. The detectors are in src/rules/observed. */
+  | "observed"
+  /** Node files, node output and the logs of other programs. The detectors are in src/sources/files. */
+  | "files"
+  /** The expectations of a scenario. The detector is in src/sources/scenario. */
+  | "scenario";
+
+const safety = {
+  "election-safety": {
+    claim: "At most one node leads a term.",
+    section: "§5.2",
+    otherwise:
+      "Two leaders would tell clients different things, and the commands that one of them confirmed would be lost.",
+    foundIn: ["trace", "observed", "files"],
+    printedAs: { observed: { code: "one-leader-per-term" } },
+  },
+  "leader-append-only": {
+    claim: "A leader never removes or replaces entries of its log; it only appends.",
+    section: "§5.3",
+    otherwise:
+      "Followers copy the log of their leader. If the leader changed an old entry, some nodes would keep the old one and some the new one.",
+    foundIn: ["trace"],
+  },
+  "log-matching": {
+    claim: "If two logs hold an entry of the same index and term, they are the same up to there.",
+    section: "§5.3",
+    otherwise:
+      "A follower compares one entry and trusts that all earlier entries are the same. If they were not, the logs would differ and no node would notice.",
+    foundIn: ["trace", "observed", "files"],
+    printedAs: { observed: { code: "logs-match" } },
+  },
+  "leader-completeness": {
+    claim: "An entry committed in a term is in the log of the leader of every later term.",
+    section: "§5.4",
+    otherwise:
+      "A new leader makes all other logs like its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
+    foundIn: ["trace"],
+  },
+  "state-machine-safety": {
+    claim: "No two nodes apply different entries at the same index.",
+    section: "§5.4.3",
+    otherwise:
+      "Two nodes would hold different values under the same name, so your balance would depend on the node that you ask.",
+    foundIn: ["trace", "observed", "files"],
+    printedAs: { observed: { code: "applied-is-the-same" } },
+  },
+  "commits-agree": {
+    claim: "No two nodes commit different entries at the same index.",
+    section: "§5.4.3",
+    otherwise:
+      "A committed entry is final. With two final entries in one place, the same seat could be sold to two people.",
+    foundIn: ["trace"],
+  },
+  "one-vote-per-term": {
+    claim: "A node votes for at most one candidate in a term.",
+    section: "§5.2",
+    otherwise:
+      "A second vote could give two candidates a majority in the same term, and both would lead.",
+    foundIn: ["trace", "observed", "files"],
+  },
+  "leader-elected-by-quorum": {
+    claim: "A leader has the votes of a majority of the members in its term.",
+    section: "§5.2",
+    otherwise:
+      "The other nodes could elect a second leader in the same term, because a majority of them is still free to vote.",
+    foundIn: ["trace", "observed"],
+    printedAs: { observed: { code: "leader-has-majority" } },
+  },
+  "terms-never-go-back": {
+    claim: "A node's term never falls, not even in a restart.",
+    section: "§5.1",
+    otherwise:
+      "Terms tell old messages from new ones. A node whose term falls would accept old messages again, and could vote a second time in an old election.",
+    foundIn: ["trace", "observed", "files"],
+    printedAs: {
+      observed: { code: "term-survives-crash", section: "§5.2" },
+      files: { code: "term-decreases" },
+    },
+  },
+  "terms-in-order": {
+    claim: "Along a log terms never fall, and no entry is of a later term than its node is in.",
+    section: "§5.3",
+    otherwise:
+      "Nodes compare only the last entries to find out which of two logs is newer. If terms could fall, the wrong log could win, and newer entries would be overwritten.",
+    foundIn: ["trace", "files"],
+    printedAs: { files: { code: "term-decreases" } },
+  },
+  "commit-never-goes-back": {
+    claim: "Between two starts, a node's commitIndex only grows.",
+    section: "§5.3",
+    otherwise:
+      "A committed entry is final. A node that takes a commit back would tell a client less than it told the client before.",
+    foundIn: ["trace", "files"],
+    printedAs: { files: { code: "committed-overwritten", section: "Figure 2" } },
+  },
+  "applied-in-order": {
+    claim: "Between two starts, a node applies each entry once and in order, without a gap.",
+    section: "§5.3",
+    otherwise:
+      "To add 10 and then double is not the same as to double and then add 10. A node that skips, repeats or swaps an entry keeps a different result from then on.",
+    foundIn: ["trace", "files"],
+    printedAs: { files: { code: "applied-out-of-order" } },
+  },
+  "indices-in-order": {
+    claim: "A node applies only what it has committed, and commits only what is in its log.",
+    section: "§5.3",
+    otherwise:
+      "An entry that is not committed can still be replaced by another one. A node that had applied it already could not take back its effect.",
+    foundIn: ["trace"],
+  },
+  "committed-stays": {
+    claim: "A committed entry never leaves a log that holds it.",
+    section: "§5.4",
+    otherwise:
+      "The client was told that the command is done. If the entry leaves one log after another, in the end no node remembers the command.",
+    foundIn: ["trace", "files"],
+    printedAs: { files: { code: "committed-overwritten" } },
+  },
+  "leader-commits-own-term": {
+    claim: "A leader commits only up to an entry of its own term.",
+    section: "§5.4.2",
+    otherwise:
+      "A later leader can still replace an old entry, even if a majority of the nodes holds it (Figure 8). A leader that commits it too early confirms a command that can be lost.",
+    foundIn: ["trace", "observed"],
+  },
+  "quorum-holds-committed": {
+    claim: "What is committed is saved on a majority of the members.",
+    section: "§5.3",
+    otherwise:
+      "If only one disk holds a committed entry and that disk fails, the entry is lost although clients were told that it is safe.",
+    foundIn: ["trace", "observed"],
+    printedAs: { observed: { code: "majority-holds-committed" } },
+  },
+  "progress-in-order": {
+    claim: "What a follower acknowledges is in its leader's log, and the leader goes on behind it.",
+    section: "§5.3",
+    otherwise:
+      "A leader counts the copies of an entry by the replies of its followers. If it counts wrongly, it sends the same entries for ever, or commits an entry that too few nodes hold.",
+    foundIn: ["trace"],
+  },
+  "only-committed-is-told": {
+    claim: "A leader tells others to commit only what it has committed itself.",
+    section: "§5.3",
+    otherwise:
+      "Followers apply every entry that their leader calls committed. If the leader says so too early, they apply an entry that may never be committed.",
+    foundIn: ["trace"],
+  },
+  "acknowledged-is-committed": {
+    claim:
+      "A client is told that its command is committed only when it is, where it is said to be.",
+    section: "§8",
+    otherwise:
+      "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
+    foundIn: ["trace"],
+  },
+  "promise-after-save": {
+    claim: "A node promises nothing that a crash could take back.",
+    section: "Figure 2",
+    otherwise:
+      "A promise that is only in memory is lost in a crash. After the restart, the node could promise the opposite, for example vote for a second candidate.",
+    foundIn: ["trace"],
+  },
+  "reads-see-what-was-acknowledged": {
+    claim: "A read sees every command that was acknowledged before the read was asked for.",
+    section: "§8",
+    otherwise:
+      "You change your password, and are told that it is done. The next node that you ask still wants the old one.",
+    foundIn: ["trace"],
+  },
+  "same-state": {
+    claim: "Nodes that have applied the same entries have the same state.",
+    section: "§5.4.3",
+    otherwise:
+      "Two nodes would give different answers to the same question. After the next crash, only the wrong answer may be left.",
+    foundIn: ["trace"],
+  },
+  "snapshot-is-committed": {
+    claim: "A snapshot stands for what is committed, and takes no node back.",
+    section: "§7",
+    otherwise:
+      "A snapshot replaces entries, which are then deleted. If the snapshot is wrong, nothing is left to correct it.",
+    foundIn: ["trace"],
+  },
+  "snapshot-holds-members": {
+    claim: "A snapshot says who was a member as of its last entry.",
+    section: "§7",
+    otherwise:
+      "A node that starts from the snapshot would count votes of the wrong members, and could take too few votes for a majority.",
+    foundIn: ["trace"],
+  },
+  "repeated-command-commits-once": {
+    claim: "A command that its client repeats is committed once.",
+    section: "§8",
+    otherwise:
+      "The answer to a payment gets lost, so the client sends it again, and the money leaves the account twice.",
+    foundIn: ["trace"],
+  },
+  "no-contradiction": {
+    claim: "No node reaches an impossible state.",
+    section: "Figure 2",
+    otherwise:
+      "A node whose state makes no sense stops, before it can mislead others. The cause is a mistake in its program, so other nodes may stop for the same reason, until too few are left.",
+    foundIn: ["trace"],
+  },
+} as const satisfies Record<string, BookRule>;
+
+const conduct = {
+  "vote-is-saved": {
+    claim: "A node saves its vote before it sends the vote.",
+    section: "§5.2",
+    otherwise:
+      "After a crash the node has forgotten its vote, and may vote for a second candidate in the same term.",
+    foundIn: ["observed"],
+  },
+  "vote-for-up-to-date-log": {
+    claim: "A node votes only for a candidate whose log is at least as up-to-date as its own.",
+    section: "§5.4.1",
+    otherwise:
+      "A candidate that lacks a committed entry could win, and would remove the entry from all other logs.",
+    foundIn: ["observed"],
+  },
+  "candidate-votes-for-itself": {
+    claim: "A candidate votes for no other node in its term.",
+    section: "§5.2",
+    otherwise:
+      "A candidate counts its own vote. If it also votes for a rival, both could reach a majority.",
+    foundIn: ["observed"],
+  },
+  "votes-of-old-term": {
+    claim: "A candidate counts a vote only in the term for which it asked.",
+    section: "§5.2",
+    otherwise:
+      "The voters are still free in the newer term, so they could elect a second leader there.",
+    foundIn: ["files"],
+  },
+  "old-terms-are-refused": {
+    claim: "A node refuses a request of an older term.",
+    section: "§5.1",
+    otherwise:
+      "A leader that was replaced long ago could still overwrite entries of the new leader.",
+    foundIn: ["observed"],
+  },
+  "storage-behind-log": {
+    claim: "A node saves a term before it stores entries of that term.",
+    section: "§5.1",
+    otherwise:
+      "The node would restart in an older term, and could vote again in a term in which it has voted.",
+    foundIn: ["files"],
+  },
+  "conflict-is-removed": {
+    claim: "A follower that accepts entries removes its own entries that conflict with them.",
+    section: "§5.3",
+    otherwise:
+      "The leader counts the follower as a holder of its entry, but the follower holds and applies another one.",
+    foundIn: ["observed"],
+  },
+  "late-request-keeps-log": {
+    claim: "A follower removes entries only if they conflict with the request.",
+    section: "§5.3",
+    otherwise:
+      "A delayed request would remove entries that the follower has acknowledged, and that may be committed.",
+    foundIn: ["observed"],
+  },
+  "entries-are-saved": {
+    claim: "A follower saves entries before it acknowledges them.",
+    section: "§5.3",
+    otherwise: "The leader commits an entry that a crash can still remove from a majority.",
+    foundIn: ["observed"],
+  },
+  "index-gap": {
+    claim: "The indexes of a log have no gap.",
+    section: "§5.3",
+    otherwise:
+      "The node would apply later commands without the missing ones, and reach another state than the other nodes.",
+    foundIn: ["files"],
+  },
+  "state-not-from-log": {
+    claim: "A node's state is the result of applying its log from the first entry on.",
+    section: "§5.3",
+    otherwise: "The node gives answers that no sequence of committed commands explains.",
+    foundIn: ["files"],
+  },
+  "entries-lost": {
+    claim: "A node keeps the entries that it has acknowledged.",
+    section: "Figure 2",
+    otherwise:
+      "The leader still counts the lost copies, so a committed entry may be on fewer nodes than a majority.",
+    foundIn: ["files"],
+  },
+  "began-empty": {
+    claim: "A node restarts with the term, the vote and the log that it had.",
+    section: "Figure 2",
+    otherwise: "A node that starts without its data may vote a second time in an old term.",
+    foundIn: ["files"],
+  },
+} as const satisfies Record<string, BookRule>;
+
+const progress = {
+  "command-is-agreed-on": {
+    claim: "A command reaches a majority of the nodes, and they apply it.",
+    section: "§5.3",
+    otherwise:
+      "The client never gets an answer, and the tester reports that the nodes failed to reach agreement.",
+    foundIn: ["observed"],
+  },
+  "elections-are-apart": {
+    claim: "Nodes seldom become candidates at the same time.",
+    section: "§5.2",
+    otherwise: "The votes are split again and again, so no candidate gets a majority.",
+    foundIn: ["observed"],
+  },
+  "refusal-has-reason": {
+    claim: "A node grants its vote unless its term, its earlier vote or its log forbids that.",
+    section: "§5.2",
+    otherwise: "No candidate gets a majority, although enough nodes are running.",
+    foundIn: ["observed"],
+  },
+  "messages-are-few": {
+    claim: "Nodes send no more messages than heartbeats, elections and new entries need.",
+    section: "§5.2",
+    otherwise: "The messages load the network and the nodes, and the tester reports too many RPCs.",
+    foundIn: ["observed"],
+  },
+  "logs-diverge": {
+    claim: "In the end, all logs hold the same entry at an index.",
+    section: "§5.3",
+    otherwise:
+      "Uncommitted entries may differ for a while. If they still differ under a new leader, it does not repair the logs of its followers.",
+    foundIn: ["files"],
+  },
+  "election-storm": {
+    claim: "A leader stays in office much longer than an election takes.",
+    section: "§5.6",
+    otherwise: "The cluster commits nothing during an election, so clients wait most of the time.",
+    foundIn: ["files"],
+  },
+  "elections-without-leader": {
+    claim: "After a few elections, a candidate wins.",
+    section: "§5.2",
+    otherwise: "Without a leader the cluster accepts no command.",
+    foundIn: ["files"],
+  },
+  "lost-majority": {
+    claim: "A leader hears from a majority of the nodes.",
+    section: "§5.2",
+    otherwise: "The leader can commit nothing, and steps down.",
+    foundIn: ["files"],
+  },
+  "slow-node": {
+    claim: "A node saves and sends in much less time than an election timeout.",
+    section: "§5.6",
+    otherwise: "Heartbeats come late, so followers start elections although the leader is running.",
+    foundIn: ["files"],
+  },
+  "tester-complaint": {
+    claim: "The tester of the lab finds nothing to complain about.",
+    section: "",
+    otherwise: "The test fails. The finding names the lines that belong to the complaint.",
+    foundIn: ["files"],
+  },
+  scenario: {
+    claim: "Every line of a scenario can be played, and every expectation in it is met.",
+    section: "",
+    otherwise: "The run does not show what the scenario was written to show.",
+    foundIn: ["scenario"],
+  },
+} as const satisfies Record<string, BookRule>;
+
+const form = {
+  "malformed-line": {
+    claim: "Every line of a log file is one entry in JSON.",
+    section: "",
+    otherwise:
+      "Raftos does not start from the file, and the entries after the line cannot be compared with other nodes.",
+    foundIn: ["files"],
+  },
+  "torn-line": {
+    claim: "The last line of a log file is complete.",
+    section: "",
+    otherwise: "Raftos does not start from the file.",
+    foundIn: ["files"],
+  },
+  "missing-final-newline": {
+    claim: "A log file ends with a newline.",
+    section: "",
+    otherwise:
+      "The next entry would be written onto the last line, and neither entry could be read.",
+    foundIn: ["files"],
+  },
+  "long-line": {
+    claim: "A line is short enough for Raft Lab to read it.",
+    section: "",
+    otherwise: "The line is not judged, and raftos could not send such an entry.",
+    foundIn: ["files"],
+  },
+  "odd-number": {
+    claim: "A file holds only numbers that JSON has.",
+    section: "",
+    otherwise: "Python writes NaN and Infinity, but other programs cannot read them.",
+    foundIn: ["files"],
+  },
+  messagepack: {
+    claim: "The files of a node are written as JSON.",
+    section: "",
+    otherwise:
+      "Raftos writes MessagePack by default, which cannot be read as text and is not judged.",
+    foundIn: ["files"],
+  },
+  "malformed-file": {
+    claim:
+      "A storage, a state machine and cluster.json each hold one JSON object of the expected form.",
+    section: "",
+    otherwise: "The file cannot be compared with the other files.",
+    foundIn: ["files"],
+  },
+  "empty-file": {
+    claim: "The state machine file of a node that has applied entries is not empty.",
+    section: "",
+    otherwise: "The state is missing until the node starts and applies its log again.",
+    foundIn: ["files"],
+  },
+  "empty-storage": {
+    claim: "A node's storage file is never empty.",
+    section: "§5.1",
+    otherwise:
+      "Term and vote are lost: the node starts in term 0 again, and may vote twice in a term.",
+    foundIn: ["files"],
+    printedAs: { files: { code: "empty-file" } },
+  },
+  "unknown-lines": {
+    claim: "Node output is in a form that Raft Lab knows.",
+    section: "",
+    otherwise: "The file is not judged, so a broken rule would not be reported.",
+    foundIn: ["files"],
+  },
+  "clocks-differ": {
+    claim: "The hosts of a cluster have about the same time.",
+    section: "",
+    otherwise:
+      "Raft needs no equal clocks, but the times in the logs would put events in the wrong order.",
+    foundIn: ["files"],
+  },
+  "several-clusters": {
+    claim: "The logs in one folder belong to one cluster.",
+    section: "",
+    otherwise:
+      "The clusters are judged apart. If they should be one, each has its own leader and its own data.",
+    foundIn: ["files"],
+  },
+  "too-many-problems": {
+    claim: "A file has no more problems than an editor can show.",
+    section: "",
+    otherwise: "Only the most severe problems are shown, and the others are counted.",
+    foundIn: ["files"],
+  },
+} as const satisfies Record<string, BookRule>;
+
+/** The rules by subject, as docs/checks.md lists them. */
+export const chapters = {
+  "What every cluster must keep": safety,
+  "What a single node must do": conduct,
+  "Why a cluster or a test does not get on": progress,
+  "The form of files": form,
+};
+
+/** Every rule that Raft Lab reports, by its id. */
+export const book = { ...safety, ...conduct, ...progress, ...form };
+
+export type BookRuleId = keyof typeof book;
+
+/** The rules that have a detector for this kind of evidence. */
+export type RuleFoundIn<Kind extends EvidenceKind> = {
+  [Id in BookRuleId]: Kind extends (typeof book)[Id]["foundIn"][number] ? Id : never;
+}[BookRuleId];
+
+/** The ids of the rules that have a detector for this kind of evidence, in the order of the book. */
+export function rulesFoundIn<Kind extends EvidenceKind>(kind: Kind): readonly RuleFoundIn<Kind>[] {
+  const rules: Readonly<Record<string, BookRule>> = book;
+  const isFound = (id: string): id is RuleFoundIn<Kind> =>
+    rules[id]?.foundIn.includes(kind) === true;
+  return Object.keys(book).filter(isFound);
+}

@@ -1,0 +1,93 @@
+import type { TraceEvent } from "../trace/index.ts";
+import {
+  book,
+  rulesFoundIn,
+  type BookRule,
+  type BookRuleId,
+  type EvidenceKind,
+  type RuleFoundIn,
+} from "./book.ts";
+
+/** A broken rule, whatever evidence shows it. A place is an event of a trace, or a range in a file. */
+export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<BookRuleId | null> {
+  readonly certainty: Certainty;
+  /** Says what happened, with the nodes, terms and entries of this case. */
+  readonly text: string;
+  /** The place at which the detector noticed the violation. */
+  readonly at: Place;
+  /** The other places that prove it. */
+  readonly because: readonly Proof[];
+  /** A longer text about the same case. */
+  readonly details?: string;
+  /** The name that the observed program gives to the call that broke the rule, such as `RequestVote`. */
+  readonly method?: string;
+}
+
+/** `likely`: a correct program may leave the same evidence. */
+export type Certainty = "proved" | "likely";
+
+/** How a finding names its rule. Programs decide by `rule`; users see `code` and `section`. */
+export interface Citation<Id> {
+  /** Null only in a saved run of a later version, whose rule this book does not have. */
+  readonly rule: Id;
+  readonly code: string;
+  readonly section: string;
+}
+
+/** Names a rule for a finding in this kind of evidence. */
+export function cite<Kind extends EvidenceKind, Id extends RuleFoundIn<Kind>>(
+  kind: Kind,
+  rule: Id,
+): Citation<Id> {
+  const { section, printedAs }: BookRule = book[rule];
+  return { rule, code: rule, section, ...printedAs?.[kind] };
+}
+
+/**
+ * The text that views show below a finding: its details, or what goes wrong without its rule. Only findings
+ * that are printed under the id of a check have the latter.
+ */
+export function detailsOf({ rule, code, details }: Finding): string {
+  if (details !== undefined) return details;
+  if (rule === null || code !== rule) return "";
+  const { foundIn, otherwise }: BookRule = book[rule];
+  return foundIn.includes("trace") ? otherwise : "";
+}
+
+/**
+ * A finding without its places, as released formats have it: saved runs, the JSON of `raft-lab record`, and
+ * the results of commands.
+ */
+export interface ExportedFinding {
+  /** The code. */
+  readonly check: string;
+  readonly text: string;
+  readonly isHint: boolean;
+  readonly section: string;
+  readonly method: string | null;
+}
+
+export function exportedFinding(finding: Finding): ExportedFinding {
+  const { code, text, certainty, section, method = null } = finding;
+  return { check: code, text, isHint: certainty === "likely", section, method };
+}
+
+/** Reads a finding of a saved run. It keeps the code and the section with which it was saved. */
+export function importedFinding(
+  { check: code, text, isHint, section, method }: ExportedFinding,
+  at: TraceEvent,
+  because: readonly TraceEvent[],
+): Finding {
+  const rule = ruleOf(code, section);
+  const certainty = isHint ? "likely" : "proved";
+  return { rule, code, section, certainty, text, at, because, ...(method !== null && { method }) };
+}
+
+/** Some codes are printed for two rules. Their sections tell the two apart. */
+function ruleOf(code: string, section: string): BookRuleId | null {
+  const printed = (["observed", "files", "trace"] as const)
+    .flatMap((kind) => rulesFoundIn(kind).map((rule) => cite(kind, rule)))
+    .filter((each) => each.code === code);
+  // Earlier versions saved the findings of played logs with sections such as "§Figure 2".
+  return (printed.find((each) => section.endsWith(each.section)) ?? printed[0])?.rule ?? null;
+}

@@ -1,0 +1,19 @@
+export {
+  book,
+  chapters,
+  rulesFoundIn,
+  type BookRule,
+  type BookRuleId,
+  type EvidenceKind,
+  type RuleFoundIn,
+} from "./book.ts";
+export {
+  cite,
+  detailsOf,
+  exportedFinding,
+  importedFinding,
+  type Certainty,
+  type Citation,
+  type ExportedFinding,
+  type Finding,
+} from "./finding.ts";

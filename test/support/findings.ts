@@ -1,0 +1,12 @@
+import { cite, type Finding, type RuleFoundIn } from "../../src/rules/index.ts";
+import type { TraceEvent } from "../../src/trace/index.ts";
+
+/** A finding as the check of this rule would make it. */
+export function findingOf(
+  rule: RuleFoundIn<"trace">,
+  text: string,
+  at: TraceEvent,
+  because: readonly TraceEvent[] = [],
+): Finding {
+  return { ...cite("trace", rule), certainty: "proved", text, at, because };
+}

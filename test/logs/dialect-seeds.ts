@@ -15,9 +15,9 @@ const seeds = Number(process.argv[2] ?? 100);
 let wrong = 0;
 for (let seed = 1; seed <= seeds; seed++) {
   for (const [name, problems] of findingsIn(seed, [])) {
-    for (const { code, message } of problems) {
+    for (const { code, text } of problems) {
       wrong++;
-      if (wrong <= 20) console.log(`seed ${seed}, ${name}: ${code} ${message}`);
+      if (wrong <= 20) console.log(`seed ${seed}, ${name}: ${code} ${text}`);
     }
   }
 }

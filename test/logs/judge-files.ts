@@ -63,6 +63,6 @@ export function codeOf({ problem: { code, severity } }: Told): string {
 
 /** The problem as a line for the terminal. */
 export function toldText({ file, problem }: Told): string {
-  const line = problem.range.start.line + 1;
-  return `${file}:${line}: ${problem.severity} ${problem.code}: ${problem.message}`;
+  const line = problem.at.range.start.line + 1;
+  return `${file}:${line}: ${problem.severity} ${problem.code}: ${problem.text}`;
 }

@@ -49,7 +49,7 @@ function take(files: Files, at: number, isEnd: boolean): void {
   }
 }
 
-function note({ file, problem: { code, message } }: Told, at: number): number {
-  examples[code] ??= `${file}: ${message}`;
+function note({ file, problem: { code, text } }: Told, at: number): number {
+  examples[code] ??= `${file}: ${text}`;
   return at;
 }

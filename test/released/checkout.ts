@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Checks from "../../src/rules/checks/index.ts";
+import type * as Rules from "../../src/rules/index.ts";
 import type * as ClusterFile from "../../src/sources/live/cluster-file.ts";
 import type * as Live from "../../src/sources/live/index.ts";
 import type * as NodePaths from "../../src/sources/live/node-paths.ts";
@@ -14,6 +15,7 @@ import { builtCommand } from "./built-command.mjs";
 
 /** The types of the internals that the scripts call. If one changes, the type check says so at once. */
 type Internals = typeof Checks &
+  typeof Rules &
   typeof ClusterFile &
   typeof Live &
   typeof NodePaths &

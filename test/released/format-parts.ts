@@ -1,4 +1,4 @@
-import { isObject, stringsIn, type Part } from "./part.ts";
+import { isObject, type Part } from "./part.ts";
 
 const member = { id: "n1", name: "node1", address: "127.0.0.1:8000" };
 
@@ -31,12 +31,12 @@ const walLines = [
 /** The names and formats of the files that users keep, and the codes of the findings about them. */
 export const formatParts: Readonly<Record<string, Part>> = {
   async codes(checkout) {
-    const [, union = ""] =
-      /type ProblemCode =([^;]*);/.exec(checkout.sourceOf("ProblemCode")) ?? [];
+    const cite = await checkout.load("cite");
+    const rulesFoundIn = await checkout.load("rulesFoundIn");
     const notices = await checkout.load("noticeCodes");
     if (!isObject(notices)) throw new Error("noticeCodes is no object");
     return {
-      problems: stringsIn(union, /"([^"]+)"/g),
+      problems: [...new Set(rulesFoundIn("files").map((rule) => cite("files", rule).code))],
       notices: Object.values(notices),
       checks: (await checkout.load("checks")).map(({ id }) => id),
     };

@@ -26,8 +26,8 @@ import {
 } from "../../sources/files/node/index.ts";
 import { readGivenLog, standardInput } from "./given-logs.ts";
 
-/** One finding, in the words that the terminal prints. */
-export interface Finding {
+/** A finding, or a notice about reading a file, as the terminal prints it. */
+export interface PrintedFinding {
   readonly file: string;
   /** Counted from 1. Null if the finding is about the whole file. */
   readonly line: number | null;
@@ -48,7 +48,7 @@ export interface CheckedFolder {
   /** The number of judged files. A file counts only if Raft Lab can read at least one of its lines. */
   readonly files: number;
   /** Sorted by file, line and character. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly PrintedFinding[];
 }
 
 /**
@@ -95,7 +95,7 @@ export async function checkFiles(paths: readonly string[]): Promise<CheckedFolde
 
 function judged({ lab, findings }: Reading): CheckedFolder {
   for (const file of lab.files) {
-    findings.push(...lab.problems(file).map((problem) => fromProblem(file, problem)));
+    findings.push(...lab.problems(file).map(fromProblem));
   }
   return {
     files: lab.judged.length,
@@ -119,7 +119,7 @@ export async function checksOnFolder(folder: string): Promise<readonly JudgedChe
  */
 interface Reading {
   readonly lab: LabFolder;
-  readonly findings: Finding[];
+  readonly findings: PrintedFinding[];
 }
 
 async function readFolder(folder: string): Promise<Reading> {
@@ -139,7 +139,7 @@ async function readingIn(folder: string): Promise<Reading> {
   const lab = new LabFolder();
   const lines = await taughtLines(folder);
   lab.forms = lines?.forms ?? [];
-  const findings = (lines?.problems ?? []).map(({ range, message }): Finding => {
+  const findings = (lines?.problems ?? []).map(({ range, message }): PrintedFinding => {
     return {
       file: "../".repeat(lines?.up ?? 0) + linesFileName,
       line: range.start.line + 1,
@@ -168,8 +168,9 @@ function takeLog({ lab, findings }: Reading, { document, notice }: ReadLog): voi
   if (notice !== null) findings.push(fromNotice(document.file, notice));
 }
 
-function fromProblem(file: string, problem: Problem): Finding {
-  const { range, code, severity, related } = problem;
+function fromProblem(problem: Problem): PrintedFinding {
+  const { at, code, severity, because } = problem;
+  const { file, range } = at;
   const isAboutAll = code === "empty-file";
   return {
     file,
@@ -178,7 +179,7 @@ function fromProblem(file: string, problem: Problem): Finding {
     code,
     severity,
     message: messageOf(problem),
-    related: related.map((each) => ({
+    related: because.map((each) => ({
       file: each.file,
       line: each.range.start.line + 1,
       message: visible(each.message),
@@ -186,7 +187,7 @@ function fromProblem(file: string, problem: Problem): Finding {
   };
 }
 
-function fromNotice(file: string, notice: Notice): Finding {
+function fromNotice(file: string, notice: Notice): PrintedFinding {
   return {
     file,
     line: null,
@@ -198,7 +199,7 @@ function fromNotice(file: string, notice: Notice): Finding {
   };
 }
 
-function inOrder(one: Finding, other: Finding): number {
+function inOrder(one: PrintedFinding, other: PrintedFinding): number {
   return (
     compare(one.file, other.file) ||
     compare(one.line ?? 0, other.line ?? 0) ||

@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import type { Severity } from "../../sources/files/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
-import type { Finding } from "./check-folder.ts";
+import type { PrintedFinding } from "./check-folder.ts";
 
 export interface Report {
   /** The names of their files are paths from the folder that the user named. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly PrintedFinding[];
   readonly files: number;
   /** Undefined if the user named files. */
   readonly folders?: number;
@@ -48,7 +48,7 @@ function jsonEscapes(character: string): string {
   }).join("");
 }
 
-export function countOf(findings: readonly Finding[], severity: Severity): number {
+export function countOf(findings: readonly PrintedFinding[], severity: Severity): number {
   return findings.filter((finding) => finding.severity === severity).length;
 }
 

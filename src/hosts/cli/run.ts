@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { exampleNames } from "../../sources/files/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
-import { checkFiles, checkFolder, checksOnFolder, type Finding } from "./check-folder.ts";
+import { checkFiles, checkFolder, checksOnFolder, type PrintedFinding } from "./check-folder.ts";
 import { checksReport } from "./checks-report.ts";
 import { errorName } from "../../cluster/index.ts";
 import { foldersFrom, labFoldersBelow } from "./folders.ts";
@@ -168,7 +168,7 @@ async function check(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const failures: string[] = [];
-  const findings: Finding[] = [];
+  const findings: PrintedFinding[] = [];
   let files = 0;
   if (!(await isFolder(folder, failures))) return tell(failures, terminal);
   const { folders, unreadable } = recursive
@@ -199,7 +199,7 @@ async function check(
 }
 
 /** Why nothing was judged, and what to do about it. */
-function nothingJudged(findings: readonly Finding[], below: readonly string[]): string {
+function nothingJudged(findings: readonly PrintedFinding[], below: readonly string[]): string {
   const why =
     findings.length > 0
       ? "nothing was judged, for the reasons above."
@@ -238,7 +238,7 @@ function tell(failures: readonly string[], { err }: Terminal): 2 {
 }
 
 /** The same finding, but its files are named by their paths from the folder that the user named. */
-function moved(finding: Finding, below: string): Finding {
+function moved(finding: PrintedFinding, below: string): PrintedFinding {
   const path = (file: string): string => (below === "" ? file : `${below}/${file}`);
   const related = finding.related.map((each) => ({ ...each, file: path(each.file) }));
   return { ...finding, file: path(finding.file), related };

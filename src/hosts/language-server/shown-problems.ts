@@ -29,10 +29,10 @@ export function shownProblems(
   for (const [file, problems] of all) {
     if (!isClosedLog(file)) continue;
     for (const problem of problems) {
-      const { related, severity } = problem;
-      const place = related.find((each) => isOpen(each.file));
-      if (place !== undefined) add(place.file, shownAt(place, file, problem));
-      else if (severity === "error" && related.some((each) => each.file !== file)) {
+      const { because, severity } = problem;
+      const place = because.find((each) => isOpen(each.file));
+      if (place !== undefined) add(place.file, shownAt(place, problem));
+      else if (severity === "error" && because.some((each) => each.file !== file)) {
         add(file, problem);
       }
     }
@@ -41,16 +41,16 @@ export function shownProblems(
 }
 
 /** The same problem, at one of its related lines. */
-function shownAt({ file, range }: RelatedPlace, from: string, problem: Problem): Problem {
-  const line = problem.range.start.line + 1;
+function shownAt({ file, range }: RelatedPlace, problem: Problem): Problem {
+  const { at, text, because } = problem;
   return {
     ...problem,
-    range,
-    // The message may name other lines of its own file by their numbers alone.
-    message: `Line ${line} of ${from}: ${problem.message}`,
-    related: [
-      { file: from, range: problem.range, message: "The problem was found in this line." },
-      ...problem.related.filter((each) => each.file !== file || each.range !== range),
+    at: { file, range },
+    // The text may name other lines of its own file by their numbers alone.
+    text: `Line ${at.range.start.line + 1} of ${at.file}: ${text}`,
+    because: [
+      { ...at, message: "The problem was found in this line." },
+      ...because.filter((each) => each.file !== file || each.range !== range),
     ],
   };
 }

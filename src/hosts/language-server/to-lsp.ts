@@ -37,17 +37,17 @@ const source = "Raft Lab";
 export type UriOf = (file: string) => string;
 
 export function toDiagnostic(problem: Problem, uriOf: UriOf): Diagnostic {
-  const { range, code, severity, related } = problem;
+  const { at, code, severity, because } = problem;
   return {
-    range,
+    range: at.range,
     code,
     source,
     severity: severities[severity],
     message: messageOf(problem),
-    ...(related.length === 0
+    ...(because.length === 0
       ? {}
       : {
-          relatedInformation: related.map((each) => ({
+          relatedInformation: because.map((each) => ({
             location: { uri: uriOf(each.file), range: each.range },
             message: visible(each.message),
           })),

@@ -1,17 +1,17 @@
 import type { Vote } from "./account-facts.ts";
 import type { AccountDocument, StorageDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import { addressOfFile, type FolderView } from "./folder-view.ts";
 import { rangeInLine, type Range } from "./place.ts";
 import { shownText } from "./shown-text.ts";
 
-const rules = {
-  twoLeaders: { code: "election-safety", severity: "error", section: "5.2" },
-  twoVotes: { code: "one-vote-per-term", severity: "error", section: "5.2" },
-  perhapsTwoVotes: { code: "one-vote-per-term", severity: "information", section: "5.2" },
-  unknown: { code: "unknown-lines", severity: "information", section: "" },
-  falling: { code: "term-decreases", severity: "error", section: "5.1" },
-} as const satisfies Record<string, Rule>;
+const kinds = {
+  twoLeaders: { rule: "election-safety", severity: "error" },
+  twoVotes: { rule: "one-vote-per-term", severity: "error" },
+  perhapsTwoVotes: { rule: "one-vote-per-term", severity: "information", certainty: "likely" },
+  unknown: { rule: "unknown-lines", severity: "information" },
+  falling: { rule: "terms-never-go-back", severity: "error" },
+} as const satisfies Record<string, ProblemKind>;
 
 /**
  * Reports what the accounts prove, each by itself and all together. Lines without a term prove nothing: the
@@ -37,9 +37,9 @@ export function isUnknown({ text, lines }: AccountDocument): boolean {
 function tellUnknown(account: AccountDocument, found: Findings): void {
   const count = account.lines.lines.length;
   const lines = count === 1 ? "The line of this file is" : `The ${count} lines of this file are`;
-  found.add(account.file, rules.unknown, () => ({
+  found.add(account.file, kinds.unknown, () => ({
     range: lineRange(account, 0),
-    message: `${lines} in a form that Raft Lab does not know, so this file was not judged. Raft Lab knows what the nodes of Raft Lab write, and what the scripts of the raftos lab print.`,
+    text: `${lines} in a form that Raft Lab does not know, so this file was not judged. Raft Lab knows what the nodes of Raft Lab write, and what the scripts of the raftos lab print.`,
   }));
 }
 
@@ -66,10 +66,10 @@ function tellLeaders(
   found: Findings,
 ): void {
   const term = account.lines.lines[line]?.term ?? 0;
-  found.add(account.file, rules.twoLeaders, () => ({
+  found.add(account.file, kinds.twoLeaders, () => ({
     range: lineRange(account, line),
-    message: `${account.node} and ${other.node} were both leader in term ${term}. Two majorities share a node, and a node votes once in a term, so this cannot be: was a vote counted twice, given twice, or not saved? Or are these the accounts of two runs?`,
-    related: [
+    text: `${account.node} and ${other.node} were both leader in term ${term}. Two majorities share a node, and a node votes once in a term, so this cannot be: was a vote counted twice, given twice, or not saved? Or are these the accounts of two runs?`,
+    because: [
       {
         file: other.file,
         range: lineRange(other, otherLine),
@@ -95,10 +95,10 @@ function judgeBeliefs({ accounts }: FolderView, found: Findings): void {
       const first = believed.get(term);
       believed.set(term, first ?? { account, address, line });
       if (first === undefined || first.address === address) continue;
-      found.add(account.file, rules.twoLeaders, () => ({
+      found.add(account.file, kinds.twoLeaders, () => ({
         range: lineRange(account, line),
-        message: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes once in a term.`,
-        related: [
+        text: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes once in a term.`,
+        because: [
           {
             file: first.account.file,
             range: lineRange(first.account, first.line),
@@ -113,9 +113,9 @@ function judgeBeliefs({ accounts }: FolderView, found: Findings): void {
 function judgeTerms(account: AccountDocument, found: Findings): void {
   for (const { line, from } of account.facts.termFalls) {
     const told = account.lines.lines[line];
-    found.add(account.file, rules.falling, () => ({
+    found.add(account.file, kinds.falling, () => ({
       range: told === undefined ? lineRange(account, line) : spanRange(line, told.termAt),
-      message: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never goes back. A node takes over a term only if it is newer than its own, and refuses messages of older ones.`,
+      text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never goes back. A node takes over a term only if it is newer than its own, and refuses messages of older ones.`,
     }));
   }
 }
@@ -150,10 +150,10 @@ function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: F
   const meaning = isSure
     ? "A node votes once in a term, or two candidates could both get a majority: votedFor is forgotten only when the term grows."
     : "It started anew in between: either the first vote was never sent, or votedFor was not saved before it was.";
-  found.add(file, isSure ? rules.twoVotes : rules.perhapsTwoVotes, () => ({
+  found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
     range: lineRange(account, second.line),
-    message: `${both} ${meaning}`,
-    related: [{ file, range: lineRange(account, first.line), message: "Its first vote." }],
+    text: `${both} ${meaning}`,
+    because: [{ file, range: lineRange(account, first.line), message: "Its first vote." }],
   }));
 }
 
@@ -164,10 +164,10 @@ function tellSaved(
   found: Findings,
 ): void {
   if (storage === undefined) return;
-  found.add(file, rules.twoVotes, () => ({
+  found.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    message: `The saved vote is for ${shownText(storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes once in a term, or two candidates could both get a majority.`,
-    related: [
+    text: `The saved vote is for ${shownText(storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes once in a term, or two candidates could both get a majority.`,
+    because: [
       {
         file: account.file,
         range: lineRange(account, vote.line),

@@ -1,20 +1,15 @@
 import type { Commitment, Witness } from "./commitment.ts";
 import { commonEnd } from "./comparison.ts";
 import type { AccountDocument, LogDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import type { FolderView } from "./folder-view.ts";
 import { entryOf } from "./log-shape.ts";
 import { wholeLine } from "./log-lines-rule.ts";
 import { rangeAt } from "./logs-rule.ts";
 import { rangeInLine } from "./place.ts";
 
-const rule = {
-  code: "committed-overwritten",
-  severity: "error",
-  section: "5.4",
-} as const satisfies Rule;
-
-const falling = { ...rule, section: "Figure 2" } as const satisfies Rule;
+const lost: ProblemKind = { rule: "committed-stays", severity: "error" };
+const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error" };
 
 /**
  * §5.4: a committed entry stays. Another node may hold another entry at that index, because it lags behind.
@@ -34,11 +29,10 @@ export function judgeCommitted(view: FolderView, commitment: Commitment, found: 
 function judgeDrops({ file, lines, facts }: AccountDocument, found: Findings): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
-    found.add(file, rule, () => ({
+    found.add(file, lost, () => ({
       range: rangeOf(line),
-      message:
-        "The node drops entries that it knew to be committed, but what is committed stays for ever: it may have been acknowledged and applied. Drop entries only from the first on that conflicts with the leader's.",
-      related: [
+      text: "The node drops entries that it knew to be committed, but what is committed stays for ever: it may have been acknowledged and applied. Drop entries only from the first on that conflicts with the leader's.",
+      because: [
         { file, range: rangeOf(committedLine), message: "Here it knew them to be committed." },
       ],
     }));
@@ -51,8 +45,8 @@ function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): v
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, falling, () => ({
       range: rangeOf(line),
-      message: `The node knew all up to entry ${before.index} to be committed, and now knows less. A node that runs never takes its commit index back: it follows leaderCommit only if that is larger.`,
-      related: [
+      text: `The node knew all up to entry ${before.index} to be committed, and now knows less. A node that runs never takes its commit index back: it follows leaderCommit only if that is larger.`,
+      because: [
         { file, range: rangeOf(before.line), message: `Here it knew all up to ${before.index}.` },
       ],
     }));
@@ -77,10 +71,10 @@ function judgeLog(
     rival === undefined
       ? `The leader of term ${ours.term} was elected later, so it should have had that entry: is a vote refused to a candidate whose log is less up to date?`
       : `${log.node} took its own for committed, too, and at most one of two entries at an index can be: check when a leader counts an entry as committed.`;
-  found.add(log.file, rule, () => ({
+  found.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    message: `${witness.log.node} knew its entry ${index} of term ${theirs.term} to be committed (${howText(witness)}), but here stands one of term ${ours.term}. ${reason}`,
-    related: [
+    text: `${witness.log.node} knew its entry ${index} of term ${theirs.term} to be committed (${howText(witness)}), but here stands one of term ${ours.term}. ${reason}`,
+    because: [
       {
         file: witness.log.file,
         range: rangeAt(witness.log, index, wholeLine),

@@ -1,15 +1,16 @@
+import { cite, type Certainty } from "../../rules/index.ts";
 import type { Range } from "./place.ts";
-import { problemLimit, type Problem, type ProblemCode, type Severity } from "./problem.ts";
+import { problemLimit, type Problem, type Severity } from "./problem.ts";
 
-/** The parts in which the problems of one rule differ. Their code, severity and section are the same. */
-export type Details = Pick<Problem, "range" | "message"> & Partial<Pick<Problem, "related">>;
+/** What the problems that a detector finds in the same way have in common. */
+export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
+  /** `proved` by default. */
+  readonly certainty?: Certainty;
+}
 
-/** What all problems that a rule finds have in common. */
-export interface Rule {
-  readonly code: ProblemCode;
-  readonly severity: Severity;
-  /** The section of the paper. */
-  readonly section: string;
+/** The parts in which the problems of one kind differ. */
+export interface Details extends Pick<Problem, "text">, Partial<Pick<Problem, "because">> {
+  readonly range: Range;
 }
 
 /**
@@ -23,17 +24,17 @@ export class Findings {
   >();
 
   /** Calls `details` only if it keeps the problem. */
-  add(file: string, rule: Rule, details: () => Details): void {
+  add(file: string, kind: ProblemKind, details: () => Details): void {
     const found = this.#files.get(file) ?? { problems: [], errors: 0, left: 0 };
     this.#files.set(file, found);
-    const isError = rule.severity === "error";
+    const isError = kind.severity === "error";
     const others = found.problems.length - found.errors;
     if ((isError ? found.errors : others) >= problemLimit) {
       found.left++;
       return;
     }
     if (isError) found.errors++;
-    found.problems.push({ related: [], ...rule, ...details() });
+    found.problems.push(problemOf(file, kind, details()));
   }
 
   /**
@@ -48,20 +49,26 @@ export class Findings {
     if (problems.length + left <= problemLimit) return all;
     const kept = all.toSorted(bySeverity).slice(0, problemLimit - 1);
     const count = problems.length + left - kept.length;
-    return [summary(count), ...kept].toSorted(byPlace);
+    return [summary(file, count), ...kept].toSorted(byPlace);
   }
 }
 
-function summary(count: number): Problem {
+function problemOf(
+  file: string,
+  { rule, severity, certainty = "proved" }: ProblemKind,
+  { range, text, because = [] }: Details,
+): Problem {
+  return { ...cite("files", rule), severity, certainty, text, at: { file, range }, because };
+}
+
+const tooMany: ProblemKind = { rule: "too-many-problems", severity: "information" };
+
+function summary(file: string, count: number): Problem {
   const start = { line: 0, character: 0 };
-  return {
+  return problemOf(file, tooMany, {
     range: { start, end: start },
-    code: "too-many-problems",
-    severity: "information",
-    message: `There are ${count} more problems in this file, which are not shown. Mend these first.`,
-    section: "",
-    related: [],
-  };
+    text: `There are ${count} more problems in this file, which are not shown. Mend these first.`,
+  });
 }
 
 const severities: readonly Severity[] = ["error", "warning", "information", "hint"];
@@ -70,8 +77,8 @@ function bySeverity(one: Problem, other: Problem): number {
   return severities.indexOf(one.severity) - severities.indexOf(other.severity);
 }
 
-function byPlace({ range: one }: Problem, { range: other }: Problem): number {
-  return compare(one, other);
+function byPlace({ at: one }: Problem, { at: other }: Problem): number {
+  return compare(one.range, other.range);
 }
 
 function compare({ start: one }: Range, { start: other }: Range): number {

@@ -11,13 +11,7 @@ export { LabFolder, type StoredLog } from "./lab-folder.ts";
 export { isMembersFile, membersFileName } from "./members-file.ts";
 export { copiesAmong, isHidden, isSameOriginal } from "./original-name.ts";
 export type { Place, Position, Range } from "./place.ts";
-export {
-  problemLimit,
-  type Problem,
-  type ProblemCode,
-  type RelatedPlace,
-  type Severity,
-} from "./problem.ts";
+export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
 export { firstLookAt } from "./first-look.ts";
 export {
   checkFolderRequest,

@@ -1,32 +1,32 @@
 import type { LogDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import { firstColumn } from "./lines.ts";
 import type { EntryLine, LogLine } from "./log-line.ts";
 import { rangeInLine, type Range } from "./place.ts";
 
-const rules = {
-  malformed: { code: "malformed-line", severity: "error", section: "" },
-  torn: { code: "torn-line", severity: "error", section: "" },
-  unended: { code: "missing-final-newline", severity: "information", section: "" },
-  long: { code: "long-line", severity: "information", section: "" },
-  packed: { code: "messagepack", severity: "error", section: "" },
-  odd: { code: "odd-number", severity: "information", section: "" },
-  falling: { code: "term-decreases", severity: "error", section: "5.3" },
-  gap: { code: "index-gap", severity: "error", section: "5.3" },
-} as const satisfies Record<string, Rule>;
+const kinds = {
+  malformed: { rule: "malformed-line", severity: "error" },
+  torn: { rule: "torn-line", severity: "error" },
+  unended: { rule: "missing-final-newline", severity: "information" },
+  long: { rule: "long-line", severity: "information" },
+  packed: { rule: "messagepack", severity: "error" },
+  odd: { rule: "odd-number", severity: "information" },
+  falling: { rule: "terms-in-order", severity: "error" },
+  gap: { rule: "index-gap", severity: "error" },
+} as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
 export function judgeLines(document: LogDocument, found: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
-    found.add(file, rules.packed, () => ({ range: wholeLine(document, 0), message: packedText }));
+    found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), text: packedText }));
     return;
   }
   const [first] = lines.lines;
   if (first !== undefined && first.kind !== "entry" && isNoLog(document)) {
-    found.add(file, rules.malformed, () => ({
+    found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
-      message: `None of the ${lines.lines.length} lines of this file is an entry of a log, so it was not compared with other nodes. Line 1 ${first.reason}. ${entryForm}`,
+      text: `None of the ${lines.lines.length} lines of this file is an entry of a log, so it was not compared with other nodes. Line 1 ${first.reason}. ${entryForm}`,
     }));
     return;
   }
@@ -37,9 +37,9 @@ export function judgeLines(document: LogDocument, found: Findings): void {
       continue;
     }
     if (!read.isStrict) {
-      found.add(file, rules.odd, () => ({
+      found.add(file, kinds.odd, () => ({
         range: commandRange(document, line, read),
-        message: `Line ${line + 1} holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.`,
+        text: `Line ${line + 1} holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.`,
       }));
     }
     if (before !== undefined) judgePair(document, { line, entry: read, before }, found);
@@ -47,10 +47,9 @@ export function judgeLines(document: LogDocument, found: Findings): void {
   }
   const last = lines.lines.length - 1;
   if (!lines.isEnded && lines.lines[last]?.kind === "entry") {
-    found.add(file, rules.unended, () => ({
+    found.add(file, kinds.unended, () => ({
       range: lineEnd(document, last),
-      message:
-        "Add a newline after the last line. Without it the next entry would be written onto this line, and neither could be read.",
+      text: "Add a newline after the last line. Without it the next entry would be written onto this line, and neither could be read.",
     }));
   }
 }
@@ -82,10 +81,10 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
     before.entry.index !== null &&
     entry.index !== before.entry.index + (line - before.line);
   if (termFell) {
-    found.add(file, rules.falling, () => ({
+    found.add(file, kinds.falling, () => ({
       range: termRange(document, line, entry),
-      message: `The term falls from ${before.entry.term} to ${entry.term}, but terms in a log never fall: a leader appends only entries of its own term, and a node refuses leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
-      related: [
+      text: `The term falls from ${before.entry.term} to ${entry.term}, but terms in a log never fall: a leader appends only entries of its own term, and a node refuses leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
+      because: [
         {
           file,
           range: termRange(document, before.line, before.entry),
@@ -95,9 +94,9 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
     }));
   }
   if (isGap) {
-    found.add(file, rules.gap, () => ({
+    found.add(file, kinds.gap, () => ({
       range: wholeLine(document, line),
-      message: `Index ${entry.index} stands after index ${before.entry.index}. A log has no gaps: AppendEntries must be refused if the entry at prevLogIndex is missing.`,
+      text: `Index ${entry.index} stands after index ${before.entry.index}. A log has no gaps: AppendEntries must be refused if the entry at prevLogIndex is missing.`,
     }));
   }
 }
@@ -114,16 +113,16 @@ function judgeBroken(
   const range = rangeInLine(line, start + read.start, start + read.end);
   switch (read.kind) {
     case "long":
-      found.add(file, rules.long, () => ({
+      found.add(file, kinds.long, () => ({
         range: rangeInLine(line, 0, 80),
-        message: `Line ${line + 1} has ${read.length} characters, too many to be read here. Raftos could not send such an entry, since a message holds about 48,000: store something shorter.`,
+        text: `Line ${line + 1} has ${read.length} characters, too many to be read here. Raftos could not send such an entry, since a message holds about 48,000: store something shorter.`,
       }));
       return;
     case "cut":
       if (isLast) {
-        found.add(file, rules.torn, () => ({
+        found.add(file, kinds.torn, () => ({
           range,
-          message: `The last line is cut off: its writer was stopped, or is still writing. If it stays so, delete what is left of line ${line + 1}, or raftos does not start from this log; a leader that has the entry sends it again.`,
+          text: `The last line is cut off: its writer was stopped, or is still writing. If it stays so, delete what is left of line ${line + 1}, or raftos does not start from this log; a leader that has the entry sends it again.`,
         }));
         return;
       }
@@ -138,9 +137,9 @@ function judgeBroken(
       ? "Raftos does not start from a log with a blank line: delete it."
       : entryForm;
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
-  found.add(file, rules.malformed, () => ({
+  found.add(file, kinds.malformed, () => ({
     range,
-    message: `Line ${line + 1} ${read.reason}. ${advice}${compared}`,
+    text: `Line ${line + 1} ${read.reason}. ${advice}${compared}`,
   }));
 }
 

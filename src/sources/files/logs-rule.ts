@@ -1,17 +1,17 @@
 import type { Commitment } from "./commitment.ts";
 import type { Comparison, Difference, Reunion, Version } from "./comparison.ts";
 import type { LogDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import { entryOf } from "./log-shape.ts";
 import { commandRange, termRange, wholeLine } from "./log-lines-rule.ts";
 import type { Range } from "./place.ts";
 import type { RelatedPlace } from "./problem.ts";
 import { listed } from "./shown-text.ts";
 
-const rules = {
-  matching: { code: "log-matching", severity: "error", section: "5.3" },
-  diverge: { code: "logs-diverge", severity: "warning", section: "5.3" },
-} as const satisfies Record<string, Rule>;
+const kinds = {
+  matching: { rule: "log-matching", severity: "error" },
+  diverge: { rule: "logs-diverge", severity: "warning" },
+} as const satisfies Record<string, ProblemKind>;
 
 /** Reports where the logs of a folder contradict each other. Each log that takes part gets the problem. */
 export function* judgeLogs(
@@ -44,17 +44,17 @@ function judgeEntry(held: Held, commitment: Commitment, found: Findings): void {
   const sameTerm = versions.filter((each) => each !== version && each.term === version.term);
   const otherTerms = versions.filter((each) => each.term !== version.term);
   if (sameTerm.length > 0) {
-    found.add(log.file, rules.matching, () => ({
+    found.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, commandRange),
-      message: `Entry ${index} of term ${version.term} holds another command on ${nodesOf(sameTerm)}, but the one leader of a term appends one entry at an index and never changes it. Look for two leaders in term ${version.term}, for a log that was edited, or for files of two runs in this folder.`,
-      related: relatedTo(sameTerm, index),
+      text: `Entry ${index} of term ${version.term} holds another command on ${nodesOf(sameTerm)}, but the one leader of a term appends one entry at an index and never changes it. Look for two leaders in term ${version.term}, for a log that was edited, or for files of two runs in this folder.`,
+      because: relatedTo(sameTerm, index),
     }));
   }
   if (otherTerms.length > 0) {
-    found.add(log.file, rules.diverge, () => ({
+    found.add(log.file, kinds.diverge, () => ({
       range: rangeAt(log, index, wholeLine),
-      message: `Entry ${index} is of term ${version.term} here${alsoOn(held)}, but ${versionsText(otherTerms)}. ${meaningOf(held, commitment)}`,
-      related: relatedTo(otherTerms, index),
+      text: `Entry ${index} is of term ${version.term} here${alsoOn(held)}, but ${versionsText(otherTerms)}. ${meaningOf(held, commitment)}`,
+      because: relatedTo(otherTerms, index),
     }));
   }
 }
@@ -63,10 +63,10 @@ function judgeReunion({ index, term, logs, differAt }: Reunion, found: Findings)
   for (const [at, log] of logs.entries()) {
     const other = logs[1 - at];
     if (other === undefined) continue;
-    found.add(log.file, rules.matching, () => ({
+    found.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, termRange),
-      message: `${log.node} and ${other.node} both hold entry ${index} of term ${term}, yet their entries ${differAt} differ. Logs that share an entry share all entries before it: AppendEntries must be refused if the entry at prevLogIndex is not of prevLogTerm.`,
-      related: [
+      text: `${log.node} and ${other.node} both hold entry ${index} of term ${term}, yet their entries ${differAt} differ. Logs that share an entry share all entries before it: AppendEntries must be refused if the entry at prevLogIndex is not of prevLogTerm.`,
+      because: [
         { file: log.file, range: rangeAt(log, differAt, wholeLine), message: "Here they differ." },
         {
           file: other.file,

@@ -1,9 +1,9 @@
 import type { MembersDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import type { FolderView } from "./folder-view.ts";
 import { rangeIn } from "./object-file.ts";
 
-const unreadable: Rule = { code: "malformed-file", severity: "warning", section: "" };
+const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
 
 /**
  * Reports a `cluster.json` that is not JSON: without it, accounts cannot be matched with logs and storages.
@@ -17,7 +17,7 @@ export function judgeMembers(view: FolderView, found: Findings): void {
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
   found.add(members.file, unreadable, () => ({
     range,
-    message: `This file is not JSON from line ${range.start.line + 1} on. It should say which account belongs to which log and storage, so those were not compared. Look for a comma too many, or for a comma or a bracket that is missing.`,
+    text: `This file is not JSON from line ${range.start.line + 1} on. It should say which account belongs to which log and storage, so those were not compared. Look for a comma too many, or for a comma or a bracket that is missing.`,
   }));
 }
 

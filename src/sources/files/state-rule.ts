@@ -2,7 +2,7 @@ import { unreachable } from "../../raft/index.ts";
 import { isReplay, explain, type Explained } from "./state-from-log.ts";
 import type { Commitment, Explanations } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "./documents.ts";
-import type { Findings, Rule } from "./findings.ts";
+import type { Findings, ProblemKind } from "./findings.ts";
 import type { FolderView } from "./folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
 import { positionAt, rangeIn, wholeRange, type ObjectFile } from "./object-file.ts";
@@ -10,46 +10,44 @@ import { rangeInLine, type Range } from "./place.ts";
 import type { RelatedPlace } from "./problem.ts";
 import { counted, listed } from "./shown-text.ts";
 
-const rules = {
-  empty: { code: "empty-file", severity: "error", section: "" },
-  perhapsEmpty: { code: "empty-file", severity: "information", section: "" },
-  emptyStorage: { code: "empty-file", severity: "error", section: "5.1" },
-  malformed: { code: "malformed-file", severity: "error", section: "" },
-  packed: { code: "messagepack", severity: "error", section: "" },
-  odd: { code: "odd-number", severity: "information", section: "" },
-  long: { code: "long-line", severity: "information", section: "" },
-  behind: { code: "storage-behind-log", severity: "error", section: "5.1" },
-  notFromLog: { code: "state-not-from-log", severity: "error", section: "5.3" },
-  replay: { code: "state-not-from-log", severity: "information", section: "5.3" },
-} as const satisfies Record<string, Rule>;
+const kinds = {
+  empty: { rule: "empty-file", severity: "error" },
+  perhapsEmpty: { rule: "empty-file", severity: "information", certainty: "likely" },
+  emptyStorage: { rule: "empty-storage", severity: "error" },
+  malformed: { rule: "malformed-file", severity: "error" },
+  packed: { rule: "messagepack", severity: "error" },
+  odd: { rule: "odd-number", severity: "information" },
+  long: { rule: "long-line", severity: "information" },
+  behind: { rule: "storage-behind-log", severity: "error" },
+  notFromLog: { rule: "state-not-from-log", severity: "error" },
+  replay: { rule: "state-not-from-log", severity: "information" },
+} as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.storage`, by itself and compared with the log of its node. */
 export function judgeStorage(document: StorageDocument, view: FolderView, found: Findings): void {
   const { file, text, object, storage } = document;
   if (object.kind === "empty") {
-    found.add(file, rules.emptyStorage, () => ({
+    found.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
-      message:
-        "This file is empty, so term and vote are lost: the node starts with term 0 again, and may vote twice in a term. Raftos empties the file before it writes to it, and a crash came in between; a new file that is then renamed would not be lost.",
+      text: "This file is empty, so term and vote are lost: the node starts with term 0 again, and may vote twice in a term. Raftos empties the file before it writes to it, and a crash came in between; a new file that is then renamed would not be lost.",
     }));
     return;
   }
   judgeObject(document, 'It should hold {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
   if (object.kind === "object" && storage === undefined) {
-    found.add(file, rules.malformed, () => ({
+    found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
-      message:
-        'This is no storage of raftos, which is {"term": 1, "voted_for": "HOST:PORT" or null}, with a term from 0 on.',
+      text: 'This is no storage of raftos, which is {"term": 1, "voted_for": "HOST:PORT" or null}, with a term from 0 on.',
     }));
   }
   const log = view.logOf.get(document.node);
   if (storage === undefined || log === undefined) return;
   const { lastTerm, lastTermLine } = log.shape;
   if (storage.term >= lastTerm) return;
-  found.add(file, rules.behind, () => ({
+  found.add(file, kinds.behind, () => ({
     range: storage.termAt,
-    message: `The term saved here is ${storage.term}, but the log of ${log.node} holds an entry of term ${lastTerm}. A node must save its term before it takes entries of it: with the older one it could vote again in a term that it has been in.`,
-    related: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
+    text: `The term saved here is ${storage.term}, but the log of ${log.node} holds an entry of term ${lastTerm}. A node must save its term before it takes entries of it: with the older one it could vote again in a term that it has been in.`,
+    because: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
   }));
 }
 
@@ -105,9 +103,9 @@ export function* judgeState(
   if (object.kind !== "object" || log === undefined || !isJudged || !log.shape.isWhole) return;
 
   if (isReplay(object.members, log.shape.entries)) {
-    found.add(file, rules.replay, () => ({
+    found.add(file, kinds.replay, () => ({
       range: wholeRange(text),
-      message: `Applying the log of ${node} from its first entry on never gives this state. Raftos leaves it on the way when it starts anew, because it applies its log to the state that it had before: some names are set back, others not yet.`,
+      text: `Applying the log of ${node} from its first entry on never gives this state. Raftos leaves it on the way when it starts anew, because it applies its log to the state that it had before: some names are set back, others not yet.`,
     }));
     return;
   }
@@ -125,10 +123,10 @@ export function* judgeState(
   const others = otherLogsText(
     view.logs.filter((each) => related.some(({ file: name }) => name === each.file)),
   );
-  found.add(file, rules.notFromLog, () => ({
+  found.add(file, kinds.notFromLog, () => ({
     range: wholeRange(text),
-    message: `Applying the log of ${node}, which has ${entries}, from the first on never gives this state. A node applies only what stands in its log, so the log has lost entries since, or one of the two files was changed or is of another run.${others}`,
-    related,
+    text: `Applying the log of ${node}, which has ${entries}, from the first on never gives this state. A node applies only what stands in its log, so the log has lost entries since, or one of the two files was changed or is of another run.${others}`,
+    because: related,
   }));
 }
 
@@ -149,10 +147,10 @@ function judgeEmptyState(
   const count = log?.shape.entries.length ?? 0;
   if (log === undefined || count === 0) return;
   const isSure = count > 1 || commitment.known.has(log);
-  found.add(file, isSure ? rules.empty : rules.perhapsEmpty, () => ({
+  found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
     range: wholeRange(text),
-    message: `This file is empty, though the log of ${node} has ${counted(count, "entry", "entries")}. Raftos empties it before it writes to it, so a crash in between leaves this. It is written anew from the log when the node starts.`,
-    related: [lineOf(log, count - 1, "The last entry of the log.")],
+    text: `This file is empty, though the log of ${node} has ${counted(count, "entry", "entries")}. Raftos empties it before it writes to it, so a crash in between leaves this. It is written anew from the log when the node starts.`,
+    because: [lineOf(log, count - 1, "The last entry of the log.")],
   }));
 }
 
@@ -166,25 +164,23 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
   switch (object.kind) {
     case "object":
       if (object.isStrict) return;
-      found.add(file, rules.odd, () => ({
+      found.add(file, kinds.odd, () => ({
         range: wholeRange(text),
-        message:
-          "This file holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.",
+        text: "This file holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.",
       }));
       return;
     case "empty":
       return;
     case "messagePack":
-      found.add(file, rules.packed, () => ({
+      found.add(file, kinds.packed, () => ({
         range: wholeRange(text),
-        message:
-          "This file is written with MessagePack, the default of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
+        text: "This file is written with MessagePack, the default of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
       }));
       return;
     case "long":
-      found.add(file, rules.long, () => ({
+      found.add(file, kinds.long, () => ({
         range: rangeInLine(0, 0, 80),
-        message: `This file has ${text.length} characters, too many to be read here.`,
+        text: `This file has ${text.length} characters, too many to be read here.`,
       }));
       return;
     case "cut":
@@ -211,8 +207,8 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
   }
 }
 
-function malformed(file: string, range: Range, message: string, found: Findings): void {
-  found.add(file, rules.malformed, () => ({ range, message }));
+function malformed(file: string, range: Range, text: string, found: Findings): void {
+  found.add(file, kinds.malformed, () => ({ range, text }));
 }
 
 function rangeAtEnd(text: string): Range {

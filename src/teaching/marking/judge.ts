@@ -59,9 +59,7 @@ function foundInFiles(
   readonly uncounted: readonly string[];
 } {
   const view = lab.view();
-  const problems = [...lab.allProblems()].flatMap(([file, found]) =>
-    found.map((problem) => ({ file, problem })),
-  );
+  const problems = [...lab.allProblems().values()].flat();
   return {
     found: {
       leader: leaderIn(view),

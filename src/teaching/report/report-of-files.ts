@@ -125,17 +125,11 @@ function entriesBlocks(
 
 const mostProblems = 16;
 
-interface Found {
-  readonly file: string;
-  readonly problem: Problem;
-}
-
 /** If two files contradict each other, both have a problem. The report names it only once. */
-function withoutMirrored(all: readonly Found[]): readonly Found[] {
+function withoutMirrored(all: readonly Problem[]): readonly Problem[] {
   const told: Set<string>[] = [];
-  return all.filter(({ file, problem }) => {
-    const { code, range, related } = problem;
-    const places = [{ file, range }, ...related].map((each) => {
+  return all.filter(({ code, at, because }) => {
+    const places = [at, ...because].map((each) => {
       return `${code} ${each.file}:${each.range.start.line}`;
     });
     const known = told.find((group) => places.some((place) => group.has(place)));
@@ -147,9 +141,7 @@ function withoutMirrored(all: readonly Found[]): readonly Found[] {
 
 function problemsBlocks(lab: LabFolder, { say }: Words): readonly Block[] {
   const isTold = ({ severity }: Problem): boolean => severity === "error" || severity === "warning";
-  const all = [...lab.allProblems()].flatMap(([file, problems]) => {
-    return problems.filter(isTold).map((problem) => ({ file, problem }));
-  });
+  const all = [...lab.allProblems().values()].flat().filter(isTold);
   if (all.length === 0)
     return [paragraph(say("Raft Lab has found no contradiction between the files."))];
   const rank: Readonly<Record<Severity, number>> = {
@@ -159,11 +151,12 @@ function problemsBlocks(lab: LabFolder, { say }: Words): readonly Block[] {
     hint: 3,
   };
   const sorted = withoutMirrored(all).toSorted(
-    (one, other) => rank[one.problem.severity] - rank[other.problem.severity],
+    (one, other) => rank[one.severity] - rank[other.severity],
   );
-  const rows = sorted.slice(0, mostProblems).map(({ file, problem }) => {
+  const rows = sorted.slice(0, mostProblems).map((problem) => {
+    const { file, range } = problem.at;
     const severity = problem.severity === "error" ? say("error") : say("warning");
-    return [severity, `${file}:${problem.range.start.line + 1}`, messageOf(problem)];
+    return [severity, `${file}:${range.start.line + 1}`, messageOf(problem)];
   });
   const columns = [
     { title: say("Kind") },

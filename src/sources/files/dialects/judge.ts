@@ -1,4 +1,4 @@
-import type { Findings, Rule } from "../findings.ts";
+import type { Findings, ProblemKind } from "../findings.ts";
 import type { LoggedCluster } from "./clusters.ts";
 import { lineRange, type LabLog } from "./document.ts";
 import { judgeApplied } from "./rules/applied.ts";
@@ -12,7 +12,7 @@ import { judgeSlowness } from "./rules/slowness.ts";
 import { judgeTerms } from "./rules/terms.ts";
 import { judgeVotes } from "./rules/votes.ts";
 
-const unread: Rule = { code: "unknown-lines", severity: "information", section: "" };
+const unread: ProblemKind = { rule: "unknown-lines", severity: "information" };
 
 const rules = [
   judgeLeaders,
@@ -37,7 +37,7 @@ export function* judgeLabLogs(
     if (program === null) continue;
     found.add(file, unread, () => ({
       range: lineRange(document, 0),
-      message: `This is a log of ${program}, which Raft Lab does not read, so it was not judged.`,
+      text: `This is a log of ${program}, which Raft Lab does not read, so it was not judged.`,
     }));
   }
   tellOfSeveralClusters(clusters, found);

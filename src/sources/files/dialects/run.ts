@@ -1,5 +1,6 @@
 import type { LabFolder } from "../lab-folder.ts";
-import { importedFinding, type Finding } from "../../../rules/index.ts";
+import type { Place } from "../place.ts";
+import type { Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { clustersInSteps } from "./clusters.ts";
 import { traceOf, type LoggedTrace } from "./trace.ts";
@@ -23,18 +24,12 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   }
   yield;
   const findings: Finding[] = [];
-  for (const [file, problems] of folder.allProblems()) {
-    for (const { range, code, message, section, severity, related } of problems) {
-      const at = events.get(keyOf(file, range.start.line));
-      if (severity !== "error" || at === undefined) continue;
-      const because = related.flatMap(
-        (each) => events.get(keyOf(each.file, each.range.start.line)) ?? [],
-      );
-      const cited = { check: code, section: section.replace(/^(?=\d)/, "§") };
-      findings.push(
-        importedFinding({ ...cited, text: message, isHint: false, method: null }, at, because),
-      );
-    }
+  const eventAt = ({ file, range }: Place) => events.get(keyOf(file, range.start.line));
+  for (const { severity, ...problem } of [...folder.allProblems().values()].flat()) {
+    const at = eventAt(problem.at);
+    if (severity !== "error" || at === undefined) continue;
+    const because = problem.because.flatMap((place) => eventAt(place) ?? []);
+    findings.push({ ...problem, at, because });
   }
   return {
     events: trace.events,

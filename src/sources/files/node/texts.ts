@@ -4,13 +4,16 @@ import type { Problem } from "../index.ts";
 // are written out, so that they have no effect.
 
 /** The message of a problem, with the section of the paper as text: a link would need the network. */
-export function messageOf({ message, section }: Pick<Problem, "message" | "section">): string {
-  return visible(section === "" ? message : `${message} (${sectionText(section)})`, 4_000);
+export function messageOf({ text, section }: Pick<Problem, "text" | "section">): string {
+  return visible(section === "" ? text : `${text} (${sectionText(section)})`, 4_000);
 }
 
-/** Names a place in the Raft paper: `5.4.2` becomes `Raft §5.4.2`, `Figure 8` becomes `Raft, Figure 8`. */
+/**
+ * Names a place in the Raft paper: `5.4.2` and `§5.4.2` become `Raft §5.4.2`, `Figure 8` becomes
+ * `Raft, Figure 8`.
+ */
 export function sectionText(section: string): string {
-  return /^\d/.test(section) ? `Raft §${section}` : `Raft, ${section}`;
+  return /^§?\d/.test(section) ? `Raft §${section.replace("§", "")}` : `Raft, ${section}`;
 }
 
 /** Returns a text on one line, cut after `most` characters, and with its invisible characters written out. */

@@ -1,17 +1,6 @@
-import {
-  leadershipsIn,
-  type FolderView,
-  type Problem,
-  type ProblemCode,
-} from "../../../sources/files/index.ts";
+import { leadershipsIn, type FolderView, type Problem } from "../../../sources/files/index.ts";
 import { packedIn } from "./entries.ts";
 import { met, missed, untold, type Found } from "./found.ts";
-
-/** A problem in the node files, and the file for which it is reported. */
-export interface FileProblem {
-  readonly file: string;
-  readonly problem: Problem;
-}
 
 /** Which requirement loses its points because of a problem, and when the problem does not count. */
 interface Counting {
@@ -29,25 +18,27 @@ interface Counting {
 }
 
 /**
- * The problems that cost points. All others may be the result of a crash, or of copying a file while its node
+ * The rules whose problems cost points. All others may be the result of a crash, or of copying a file while its node
  * wrote to it: incomplete lines, empty files, and logs that differ only in uncommitted entries.
  */
-export const countedProblems: Partial<Record<ProblemCode, Counting>> = {
+export const countedProblems: Partial<Record<Problem["rule"], Counting>> = {
   "log-matching": { against: "agree" },
   "malformed-line": { against: "agree" },
   "state-not-from-log": { against: "agree", notOfRaftos: true, unlessCutOff: true },
   "storage-behind-log": { against: "agree", notOfRaftos: true },
-  "term-decreases": { against: "rules" },
+  "terms-in-order": { against: "rules" },
+  "terms-never-go-back": { against: "rules" },
   "index-gap": { against: "rules" },
   "election-safety": { against: "rules" },
   "one-vote-per-term": { against: "rules", notOfRaftos: true },
-  "committed-overwritten": { against: "rules", notOfRaftos: true },
+  "committed-stays": { against: "rules", notOfRaftos: true },
+  "commit-never-goes-back": { against: "rules", notOfRaftos: true },
   "votes-of-old-term": { against: "rules" },
   "state-machine-safety": { against: "agree" },
 };
 
 /** Whether the files of the nodes agree with each other. */
-export function agreementIn(view: FolderView, problems: readonly FileProblem[]): Found {
+export function agreementIn(view: FolderView, problems: readonly Problem[]): Found {
   const found = countedIn(view, problems, "agree") ?? packedIn(view);
   if (found !== undefined) return found;
   const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
@@ -57,7 +48,7 @@ export function agreementIn(view: FolderView, problems: readonly FileProblem[]):
 }
 
 /** Whether the files show that a rule of Raft was broken. */
-export function rulesIn(view: FolderView, problems: readonly FileProblem[]): Found {
+export function rulesIn(view: FolderView, problems: readonly Problem[]): Found {
   const found = countedIn(view, problems, "rules") ?? packedIn(view);
   if (found !== undefined) return found;
   if (leadershipsIn(view.labLogs).length > 0) return met("No line shows that a rule was broken.");
@@ -68,43 +59,36 @@ export function rulesIn(view: FolderView, problems: readonly FileProblem[]): Fou
 }
 
 /** Problems that cost no points, but that the teacher may want to know. */
-export function uncountedIn(view: FolderView, problems: readonly FileProblem[]): readonly string[] {
-  const left = problems.filter(
-    (each) => each.problem.severity === "error" && !isCounted(view, each),
-  );
-  const codes = new Map(
-    left.map(({ file, problem }) => [`${problem.code} ${file}`, { file, problem }]),
-  );
-  return [...codes.values()].map(({ file, problem }) => {
-    const line = problem.range.start.line + 1;
-    return `${file}, line ${line}, takes no points (${problem.code}): ${problem.message}`;
+export function uncountedIn(view: FolderView, problems: readonly Problem[]): readonly string[] {
+  const left = problems.filter((each) => each.severity === "error" && !isCounted(view, each));
+  const codes = new Map(left.map((each) => [`${each.code} ${each.at.file}`, each]));
+  return [...codes.values()].map(({ code, text, at }) => {
+    return `${at.file}, line ${at.range.start.line + 1}, takes no points (${code}): ${text}`;
   });
 }
 
 function countedIn(
   view: FolderView,
-  problems: readonly FileProblem[],
+  problems: readonly Problem[],
   against: Counting["against"],
 ): Found | undefined {
   // If the logs hold different versions of an entry, the version on the fewest nodes is usually the wrong
   // one.
   const [first] = problems
-    .filter(
-      (each) => isCounted(view, each) && countedProblems[each.problem.code]?.against === against,
-    )
+    .filter((each) => isCounted(view, each) && countedProblems[each.rule]?.against === against)
     .map((each) => ({ ...each, holders: holdersOf(view, each) }))
     .toSorted((one, other) => one.holders - other.holders);
   if (first === undefined) return undefined;
-  const { file, problem } = first;
-  return missed(`${file}: ${problem.message}`, { file, line: problem.range.start.line + 1 });
+  const { file, range } = first.at;
+  return missed(`${file}: ${first.text}`, { file, line: range.start.line + 1 });
 }
 
 /**
  * How many logs hold the entry that the problem is about. If it is about no entry, this is the number of all
  * logs.
  */
-function holdersOf({ logs }: FolderView, { file, problem }: FileProblem): number {
-  const { line } = problem.range.start;
+function holdersOf({ logs }: FolderView, { at: { file, range } }: Problem): number {
+  const { line } = range.start;
   const own = logs.find((log) => log.file === file)?.shape;
   const entry = own?.entries[line];
   if (own === undefined || entry === undefined) return logs.length;
@@ -114,11 +98,10 @@ function holdersOf({ logs }: FolderView, { file, problem }: FileProblem): number
   }).length;
 }
 
-function isCounted(view: FolderView, { file, problem }: FileProblem): boolean {
-  const { code, severity, related } = problem;
-  const counting = countedProblems[code];
+function isCounted(view: FolderView, { rule, severity, at: { file }, because }: Problem): boolean {
+  const counting = countedProblems[rule];
   if (severity !== "error" || counting === undefined) return false;
-  if (counting.unlessCutOff === true && (related.length > 0 || hasCutLog(view, file))) return false;
+  if (counting.unlessCutOff === true && (because.length > 0 || hasCutLog(view, file))) return false;
   const isOfOther = view.labLogs.some((log) => log.file === file);
   return counting.notOfRaftos !== true || isOfOther || isOfRaftLab(view);
 }

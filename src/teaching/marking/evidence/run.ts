@@ -1,4 +1,5 @@
 import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
+import type { BookRuleId } from "../../../rules/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import type { RequirementId } from "../task.ts";
 import { committedText, type Wanted } from "./entries.ts";
@@ -37,7 +38,7 @@ export function foundInRun(
 }
 
 /** These checks compare the data that nodes hold. All other checks are about how a node acts. */
-const aboutLogs: ReadonlySet<string> = new Set([
+const aboutLogs: ReadonlySet<string> = new Set<BookRuleId>([
   "log-matching",
   "same-state",
   "state-machine-safety",

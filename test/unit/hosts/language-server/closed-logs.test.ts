@@ -5,7 +5,7 @@ import { test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Location } from "vscode-languageserver";
-import { checkFolder, type Finding } from "../../../../src/hosts/cli/check-folder.ts";
+import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check-folder.ts";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import { folderFor } from "../../sources/live/folders.ts";
 import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
@@ -287,7 +287,10 @@ for (const name of checkedFolders) {
 }
 
 /** The line of an open log at which the editor shows a finding, with its code. */
-function placeIn(file: string, { file: own, line, code, related }: Finding): readonly string[] {
+function placeIn(
+  file: string,
+  { file: own, line, code, related }: PrintedFinding,
+): readonly string[] {
   const at = own === file ? line : related.find((each) => each.file === file)?.line;
   return at == null ? [] : [`${at} ${code}`];
 }

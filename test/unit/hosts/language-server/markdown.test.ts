@@ -72,9 +72,9 @@ test("what cannot be seen is written out", () => {
 });
 
 test("a problem tells its section", () => {
-  assert.equal(messageOf({ message: "So.", section: "5.3" }), "So. (Raft §5.3)");
-  assert.equal(messageOf({ message: "So.", section: "Figure 8" }), "So. (Raft, Figure 8)");
-  assert.equal(messageOf({ message: "So.", section: "" }), "So.");
+  assert.equal(messageOf({ text: "So.", section: "§5.3" }), "So. (Raft §5.3)");
+  assert.equal(messageOf({ text: "So.", section: "Figure 8" }), "So. (Raft, Figure 8)");
+  assert.equal(messageOf({ text: "So.", section: "" }), "So.");
 });
 
 test("without Markdown it is the text", () => {

@@ -25,7 +25,7 @@ function told(...nodes: readonly (readonly [terms: string, says: string])[]): re
   return [...folder.allProblems()].flatMap(([file, problems]) =>
     problems
       .filter(({ severity }) => severity === "error")
-      .map(({ code, range }) => `${file}:${range.start.line + 1} ${code}`),
+      .map(({ code, at }) => `${file}:${at.range.start.line + 1} ${code}`),
   );
 }
 

@@ -28,8 +28,8 @@ test("two nodes that lead in one term are told in both accounts", () => {
     "node2.log:2 election-safety",
   ]);
   const problem = only(folder, "node1.log", "election-safety");
-  assert.equal(problem.related[0]?.file, "node2.log");
-  assert.equal(problem.section, "5.2");
+  assert.equal(problem.because[0]?.file, "node2.log");
+  assert.equal(problem.section, "§5.2");
 });
 
 test("followers of two leaders in one term prove that there were two", () => {

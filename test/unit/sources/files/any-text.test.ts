@@ -129,9 +129,9 @@ test("every problem lies within its file, is one line to read, and leads to plac
       const texts = new Map(Object.entries(files));
       for (const [file, problems] of folderOf(texts).allProblems()) {
         for (const problem of problems) {
-          assertWithin(texts.get(file), problem.range, problem);
-          assert.doesNotMatch(problem.message, /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u);
-          for (const { file: other, range } of problem.related) {
+          assertWithin(texts.get(file), problem.at.range, problem);
+          assert.doesNotMatch(problem.text, /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u);
+          for (const { file: other, range } of problem.because) {
             assertWithin(texts.get(other), range, problem);
           }
         }

@@ -67,11 +67,11 @@ function textsOf({
   );
 }
 
-function textOf(file: string, { code, severity, range, related }: Problem): string {
+function textOf(file: string, { code, severity, at: { range }, because }: Problem): string {
   const isOfLine = code === "logs-diverge" || code === "log-matching";
   const place = (name: string, line: number) => (isOfLine ? `${name}:${line + 1}` : name);
   const places =
-    code === "empty-file" ? [] : related.map((each) => place(each.file, each.range.start.line));
+    code === "empty-file" ? [] : because.map((each) => place(each.file, each.range.start.line));
   return `${place(file, range.start.line)} ${code} ${severity} ${places.join(" ")}`.trim();
 }
 

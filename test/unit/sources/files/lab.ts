@@ -1,9 +1,4 @@
-import {
-  LabFolder,
-  type HoverPart,
-  type Problem,
-  type ProblemCode,
-} from "../../../../src/sources/files/index.ts";
+import { LabFolder, type HoverPart, type Problem } from "../../../../src/sources/files/index.ts";
 
 /** A folder of these files. */
 export function lab(files: Readonly<Record<string, string>>): LabFolder {
@@ -43,7 +38,7 @@ export const three = {
 
 /** Problems as `LINE CODE SEVERITY`, lines from 1, in order. */
 export function told(problems: readonly Problem[]): readonly string[] {
-  return problems.map(({ range, code, severity }) => `${range.start.line + 1} ${code} ${severity}`);
+  return problems.map(({ at, code, severity }) => `${at.range.start.line + 1} ${code} ${severity}`);
 }
 
 export function toldOf(text: string, file = one.log): readonly string[] {
@@ -55,11 +50,11 @@ export function toldOfAll(folder: LabFolder): readonly string[] {
   return [...folder.allProblems()].flatMap(([file, problems]) =>
     problems
       .filter(({ severity }) => severity === "error" || severity === "warning")
-      .map(({ range, code }) => `${file}:${range.start.line + 1} ${code}`),
+      .map(({ at, code }) => `${file}:${at.range.start.line + 1} ${code}`),
   );
 }
 
-export function only(folder: LabFolder, file: string, code: ProblemCode): Problem {
+export function only(folder: LabFolder, file: string, code: string): Problem {
   const found = folder.problems(file).filter((problem) => problem.code === code);
   const [problem] = found;
   if (problem === undefined || found.length > 1) {

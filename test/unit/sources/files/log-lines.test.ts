@@ -21,12 +21,12 @@ test("a gap in terms is nothing wrong", () => {
 test("a term that falls is told where it falls", () => {
   const folder = lab({ [one.log]: log("1:1 3:2 2:3 2:4") });
   const problem = only(folder, one.log, "term-decreases");
-  assert.deepEqual(problem.range, {
+  assert.deepEqual(problem.at.range, {
     start: { line: 2, character: 9 },
     end: { line: 2, character: 10 },
   });
-  assert.equal(problem.related[0]?.range.start.line, 1);
-  assert.equal(problem.section, "5.3");
+  assert.equal(problem.because[0]?.range.start.line, 1);
+  assert.equal(problem.section, "§5.3");
 });
 
 test("a last line is torn wherever it is cut", () => {
@@ -79,7 +79,7 @@ test("what is told of a line shows control characters escaped", () => {
   const folder = lab({
     [one.log]: '{"term": "\u202e\u001b[2J", "command": {}}\n{"term": 1 \u0000\n',
   });
-  for (const { message } of folder.problems(one.log)) {
+  for (const { text: message } of folder.problems(one.log)) {
     assert.doesNotMatch(message, /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u);
   }
 });
@@ -98,7 +98,7 @@ test("a log of MessagePack is told once, with what to do", () => {
   const text = `${packed.toString("utf8")}\n${packed.toString("utf8")}\n`;
   assert.deepEqual(toldOf(text), ["1 messagepack error"]);
   assert.deepEqual(toldOf(packed.toString("latin1")), ["1 messagepack error"]);
-  const { message } = only(lab({ [one.log]: text }), one.log, "messagepack");
+  const { text: message } = only(lab({ [one.log]: text }), one.log, "messagepack");
   assert.match(message, /JSONSerializer/);
 });
 
@@ -120,7 +120,7 @@ test("of very many problems the errors are told first, and the rest is summed up
   const problems = lab({ [one.log]: `${odd}${bad}` }).problems(one.log);
   assert.equal(problems.length, problemLimit);
   assert.equal(problems[0]?.code, "too-many-problems");
-  assert.match(problems[0]?.message ?? "", /2001 more/);
+  assert.match(problems[0]?.text ?? "", /2001 more/);
   assert(problems.slice(1).every(({ code }) => code === "malformed-line"));
 });
 
@@ -140,6 +140,6 @@ test("problems come in order of place", () => {
 test("a file that is no log says so once, and not for each of its lines", () => {
   const text = "2025/03/02 10:15:04 [node1] starting election\n".repeat(77);
   const folder = lab({ [one.log]: text });
-  const { message } = only(folder, one.log, "malformed-line");
+  const { text: message } = only(folder, one.log, "malformed-line");
   assert.match(message, /^None of the 77 lines of this file is an entry of a log, /);
 });

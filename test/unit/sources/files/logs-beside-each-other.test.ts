@@ -35,8 +35,8 @@ for (const [name, first, second] of [
     const folder = lab({ [one.log]: line(first), [two.log]: line(second) });
     assert.deepEqual(toldOfAll(folder), [`${one.log}:1 log-matching`, `${two.log}:1 log-matching`]);
     const problem = only(folder, one.log, "log-matching");
-    assert.deepEqual(problem.related[0]?.file, two.log);
-    assert.equal(problem.section, "5.3");
+    assert.deepEqual(problem.because[0]?.file, two.log);
+    assert.equal(problem.section, "§5.3");
   });
 }
 
@@ -49,11 +49,11 @@ test("another term at the same index is a warning, and it says which nodes agree
   assert.deepEqual(told(folder.problems(two.log)), ["2 logs-diverge warning"]);
   const problem = only(folder, two.log, "logs-diverge");
   assert.match(
-    problem.message,
+    problem.text,
     /of term 2 here, but of term 3 on 127\.0\.0\.1_8000 and 127\.0\.0\.1_8002/,
   );
   assert.deepEqual(
-    problem.related.map(({ file, range }) => `${file}:${range.start.line + 1}`),
+    problem.because.map(({ file, range }) => `${file}:${range.start.line + 1}`),
     [`${one.log}:2`, `${three.log}:2`],
   );
 });
@@ -64,7 +64,7 @@ test("logs that meet again after they differed contradict the property of log ma
     "2 logs-diverge warning",
     "3 log-matching error",
   ]);
-  const { message } = only(folder, one.log, "log-matching");
+  const { text: message } = only(folder, one.log, "log-matching");
   assert.match(message, /both hold entry 3 of term 4, yet their entries 2 differ/);
 });
 
@@ -81,9 +81,9 @@ test("what follows from another command in the same term is not told again, howe
     toldOfAll(folder),
     [one.log, two.log, three.log, four].map((file) => `${file}:2 log-matching`),
   );
-  const { message, related } = only(folder, one.log, "log-matching");
+  const { text: message, because } = only(folder, one.log, "log-matching");
   assert.match(message, /on 127\.0\.0\.1_8001, 127\.0\.0\.1_8002 and 127\.0\.0\.1_8003,/);
-  assert.equal(related.length, 3);
+  assert.equal(because.length, 3);
 });
 
 test("a log that begins later is not said to have differed before", () => {
@@ -121,8 +121,8 @@ test("a storage of an earlier term than the log's last entry is told", () => {
   const folder = lab({ [one.log]: log("1:1 3:2"), [one.storage]: storage });
   assert.deepEqual(toldOfAll(folder), [`${one.storage}:1 storage-behind-log`]);
   const problem = only(folder, one.storage, "storage-behind-log");
-  assert.deepEqual(problem.range.start, { line: 0, character: 9 });
-  assert.equal(problem.related[0]?.range.start.line, 1);
+  assert.deepEqual(problem.at.range.start, { line: 0, character: 9 });
+  assert.equal(problem.because[0]?.range.start.line, 1);
 });
 
 test("a storage of another node's earlier term, or without a vote, is nothing wrong", () => {
@@ -182,7 +182,7 @@ test("a state that no first entries of the log come to is told, with whose log e
   assert.deepEqual(toldOfAll(folder), [`${one.state}:1 state-not-from-log`]);
   const problem = only(folder, one.state, "state-not-from-log");
   assert.deepEqual(
-    problem.related.map(({ file, range }) => `${file}:${range.start.line + 1}`),
+    problem.because.map(({ file, range }) => `${file}:${range.start.line + 1}`),
     [`${two.log}:4`],
   );
 });

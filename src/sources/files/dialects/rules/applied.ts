@@ -1,11 +1,15 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, statementsInStep, type NodeStatementOf } from "../node-statement.ts";
 import { lineText, placeOf, related } from "./places.ts";
 
-const different: Rule = { code: "state-machine-safety", severity: "error", section: "5.4.3" };
-const outOfOrder: Rule = { code: "applied-out-of-order", severity: "warning", section: "5.3" };
+const different: ProblemKind = { rule: "state-machine-safety", severity: "error" };
+const outOfOrder: ProblemKind = {
+  rule: "applied-in-order",
+  severity: "warning",
+  certainty: "likely",
+};
 
 /** A gap is reported only after the node has applied this many entries without a gap. */
 const fewestInOrder = 3;
@@ -30,8 +34,8 @@ export function* judgeApplied(
     else if (areDifferent(known, applied)) {
       found.add(applied.log.file, different, () => ({
         range: placeOf(applied).range,
-        message: `${node} applies ${said.command} at index ${said.index}, where ${known.node} applied ${known.said.command} (${lineText(known, applied)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
-        related: [related(known, `What ${known.node} applied there.`)],
+        text: `${node} applies ${said.command} at index ${said.index}, where ${known.node} applied ${known.said.command} (${lineText(known, applied)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
+        because: [related(known, `What ${known.node} applied there.`)],
       }));
     }
     const before = last.get(node);
@@ -43,8 +47,8 @@ export function* judgeApplied(
     if (said.index <= before.at.said.index + 1) continue;
     found.add(applied.log.file, outOfOrder, () => ({
       range: placeOf(applied).range,
-      message: `${node} applies entry ${said.index} after entry ${before.at.said.index}, and nothing in between. Unless a snapshot came, an entry is missing: apply each index after the one before it.`,
-      related: [related(before.at, "The entry before.")],
+      text: `${node} applies entry ${said.index} after entry ${before.at.said.index}, and nothing in between. Unless a snapshot came, an entry is missing: apply each index after the one before it.`,
+      because: [related(before.at, "The entry before.")],
     }));
   }
 }

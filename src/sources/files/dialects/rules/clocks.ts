@@ -1,11 +1,11 @@
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { shownText } from "../../shown-text.ts";
 import { clockText } from "../clocks.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { secondsText, statementText } from "../statement-text.ts";
 import { placeOf, related } from "./places.ts";
 
-const clocks: Rule = { code: "clocks-differ", severity: "information", section: "" };
+const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
 /** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
 export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
@@ -15,8 +15,8 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     const { at, proof } = wrong;
     found.add(at.log.file, clocks, () => ({
       range: placeOf(at).range,
-      message: `Messages seem to arrive before they are sent. So ${text}. Raft Lab compares the logs by corrected times.`,
-      related: [proof?.sent, proof?.received].flatMap((each) => {
+      text: `Messages seem to arrive before they are sent. So ${text}. Raft Lab compares the logs by corrected times.`,
+      because: [proof?.sent, proof?.received].flatMap((each) => {
         return each ? related(each, statementText(each.said, shownText(each.node), null)) : [];
       }),
     }));
@@ -30,7 +30,7 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     told.add(pair);
     found.add(log.file, clocks, () => ({
       range: placeOf(statement).range,
-      message: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Look whether both hosts synchronise their clocks (NTP).`,
+      text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Look whether both hosts synchronise their clocks (NTP).`,
     }));
   }
 }

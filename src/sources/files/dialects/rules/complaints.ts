@@ -1,4 +1,4 @@
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { listed, shownText } from "../../shown-text.ts";
 import type { Test, LoggedCluster } from "../clusters.ts";
 import { lineRange } from "../document.ts";
@@ -7,7 +7,7 @@ import { statementText } from "../statement-text.ts";
 import type { Complaint } from "../statement.ts";
 import { related } from "./places.ts";
 
-const rule: Rule = { code: "tester-complaint", severity: "information", section: "" };
+const kind: ProblemKind = { rule: "tester-complaint", severity: "information" };
 
 /** Explains each complaint of the tester: which lines belong to it, and how far the command came. */
 export function explainComplaints(cluster: LoggedCluster, found: Findings): void {
@@ -16,10 +16,10 @@ export function explainComplaints(cluster: LoggedCluster, found: Findings): void
   for (const { line, complaint } of test.complaints) {
     const { text, lines } = explained(complaint, cluster, test);
     if (text === "") continue;
-    found.add(test.log.file, rule, () => ({
+    found.add(test.log.file, kind, () => ({
       range: lineRange(test.log, line),
-      message: text,
-      related: lines
+      text,
+      because: lines
         .slice(-mostLines)
         .map((statement) =>
           related(statement, statementText(statement.said, shownText(statement.node), null)),

@@ -1,5 +1,5 @@
 import type { Millis, Term } from "../../../../raft/index.ts";
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { shownText } from "../../shown-text.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { leaderIn, type NodeStatement } from "../node-statement.ts";
@@ -7,9 +7,9 @@ import { followInSteps } from "../nodes.ts";
 import { judgeLonelyCandidates, longestPause } from "./lonely-candidates.ts";
 import { lineText, placeOf, related } from "./places.ts";
 
-const storm: Rule = { code: "election-storm", severity: "information", section: "5.6" };
-const noLeader: Rule = { code: "elections-without-leader", severity: "warning", section: "5.2" };
-const quorum: Rule = { code: "lost-majority", severity: "information", section: "5.2" };
+const storm: ProblemKind = { rule: "election-storm", severity: "information" };
+const noLeader: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
+const quorum: ProblemKind = { rule: "lost-majority", severity: "information" };
 
 /** A series of elections is reported if it has at least this many. */
 const fewestInSeries = 6;
@@ -37,7 +37,7 @@ export function* judgeElections(cluster: LoggedCluster, found: Findings): Genera
     if (statement.said.kind !== "losesQuorum") continue;
     found.add(statement.log.file, quorum, () => ({
       range: placeOf(statement).range,
-      message: `${statement.node} no longer leads, because it does not hear from a majority. Look for a cut network or stopped nodes at this time.`,
+      text: `${statement.node} no longer leads, because it does not hear from a majority. Look for a cut network or stopped nodes at this time.`,
     }));
   }
   yield;
@@ -126,20 +126,20 @@ function tellWithoutLeader(elections: readonly Election[], found: Findings): voi
 
 function tell(
   elections: readonly Election[],
-  rule: Rule,
+  kind: ProblemKind,
   found: Findings,
   textOf: (every: string, last: string) => string,
 ): void {
   const [first, last] = [elections[0], elections.at(-1)];
   if (first === undefined || last === undefined) return;
-  found.add(first.at.log.file, rule, () => {
+  found.add(first.at.log.file, kind, () => {
     const millis = (last.time ?? 0) - (first.time ?? 0);
     const every =
       millis <= 0 ? " in each term" : ` every ${Math.round(millis / (elections.length - 1))} ms`;
     return {
       range: placeOf(first.at).range,
-      message: textOf(every, lineText(last.at, first.at)),
-      related: [
+      text: textOf(every, lineText(last.at, first.at)),
+      because: [
         ...elections.slice(1, mostLines),
         ...(elections.length > mostLines ? [last] : []),
       ].map(({ at, term, hasLeader }) =>

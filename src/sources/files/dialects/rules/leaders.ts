@@ -1,12 +1,12 @@
 import type { Term } from "../../../../raft/index.ts";
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, type NodeStatement, type NodeStatementOf } from "../node-statement.ts";
 import { followInSteps, type KnownNode } from "../nodes.ts";
 import { lineText, placeOf, related } from "./places.ts";
 
-const twoLeaders: Rule = { code: "election-safety", severity: "error", section: "5.2" };
-const oldVotes: Rule = { code: "votes-of-old-term", severity: "error", section: "5.2" };
+const twoLeaders: ProblemKind = { rule: "election-safety", severity: "error" };
+const oldVotes: ProblemKind = { rule: "votes-of-old-term", severity: "error" };
 
 interface Leader {
   readonly statement: NodeStatement;
@@ -35,8 +35,8 @@ export function* judgeLeaders(cluster: LoggedCluster, found: Findings): Generato
     else if (countedOldVotes(first, term) && first.before.since?.said.kind === "votes") {
       found.add(first.statement.log.file, oldVotes, () => ({
         range: placeOf(first.statement).range,
-        message: `${first.statement.node} leads in term ${term}, but ${oldVotesText(first, term)}`,
-        related: proofOf(first),
+        text: `${first.statement.node} leads in term ${term}, but ${oldVotesText(first, term)}`,
+        because: proofOf(first),
       }));
     }
   }
@@ -54,12 +54,12 @@ function tellTwo(
   const twice = culprit === undefined ? votedForBoth(votes, first, second) : undefined;
   found.add(at.statement.log.file, twoLeaders, () => ({
     range: placeOf(at.statement).range,
-    message: `${at.statement.node} and ${other.statement.node} both lead in term ${term}. ${
+    text: `${at.statement.node} and ${other.statement.node} both lead in term ${term}. ${
       culprit === undefined
         ? twiceText(twice, at.statement)
         : `${culprit.statement.node} ${oldVotesText(culprit, term)}`
     }`,
-    related: [
+    because: [
       related(other.statement, `${other.statement.node} leads in term ${term}, too.`),
       ...(culprit === undefined ? [] : proofOf(culprit)),
       ...(twice ?? []).map((vote) =>

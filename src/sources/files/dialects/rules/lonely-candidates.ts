@@ -1,12 +1,12 @@
 import type { Millis } from "../../../../raft/index.ts";
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { shownText } from "../../shown-text.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, leaderIn, type NodeStatement } from "../node-statement.ts";
 import { secondsText } from "../statement-text.ts";
 import { lineText, placeOf, related } from "./places.ts";
 
-const rule: Rule = { code: "elections-without-leader", severity: "warning", section: "5.2" };
+const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
 
 /** A node may fail this often by chance, or while the others are restarted. */
 const fewestTries = 6;
@@ -39,15 +39,15 @@ export function judgeLonelyCandidates(
     if (first === undefined || last === undefined || tries.length < fewestTries) continue;
     if (told.has(first.node)) continue;
     if (hasLeader && !hadLeader) continue;
-    found.add(first.log.file, rule, () => {
+    found.add(first.log.file, kind, () => {
       const millis = ((last.time ?? 0) - (first.time ?? 0)) / (tries.length - 1);
       const every = millis > 0 ? `, every ${secondsText(millis / 1000)}` : "";
       const isAlone = cluster.statements.every(({ node }) => node === first.node);
       const refusals = refusalsOf(first.node, cluster, first.time, last.time);
       return {
         range: placeOf(first).range,
-        message: `${first.node} tries ${tries.length} times to become leader from here to ${lineText(last, first)}${every}, and gets no majority. ${reasonIn(refusals, first.node, isAlone)}`,
-        related: refusals
+        text: `${first.node} tries ${tries.length} times to become leader from here to ${lineText(last, first)}${every}, and gets no majority. ${reasonIn(refusals, first.node, isAlone)}`,
+        because: refusals
           .slice(0, mostRefusals)
           .map((each) => related(each, `${shownText(each.node)} refuses it.`)),
       };

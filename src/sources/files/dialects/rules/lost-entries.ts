@@ -1,12 +1,12 @@
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf } from "../node-statement.ts";
 import { followInSteps } from "../nodes.ts";
 import { isStart } from "../starts.ts";
 import { lineText, placeOf, related } from "./places.ts";
 
-const lost: Rule = { code: "entries-lost", severity: "error", section: "Figure 2" };
-const empty: Rule = { code: "began-empty", severity: "warning", section: "Figure 2" };
+const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
+const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
 
 /**
  * Figure 2: a node keeps its term, its vote and its log on disk. Reports each node that has lost entries which
@@ -25,7 +25,7 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
         range: placeOf(statement).range,
-        message: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
+        text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
       }));
     }
     // An address may get a new node, but an id of etcd stays with its data.
@@ -34,8 +34,8 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
     told.add(node);
     found.add(log.file, empty, () => ({
       range: placeOf(statement).range,
-      message: `${node} starts without data, though it was in term ${term} before (${lineText(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
-      related: [related(since, `${node} is in term ${term}.`)],
+      text: `${node} starts without data, though it was in term ${term} before (${lineText(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
+      because: [related(since, `${node} is in term ${term}.`)],
     }));
   });
 }

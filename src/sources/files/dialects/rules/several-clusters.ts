@@ -1,12 +1,12 @@
 import type { Term } from "../../../../raft/index.ts";
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { shownText } from "../../shown-text.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, type NodeStatementOf } from "../node-statement.ts";
 import { follow } from "../nodes.ts";
 import { placeOf, related } from "./places.ts";
 
-const rule: Rule = { code: "several-clusters", severity: "information", section: "" };
+const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
 
 /**
  * Logs of clusters without a common node are judged apart, so two leaders in one term are right. But if the
@@ -20,10 +20,10 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       const other = leaders.get(key);
       if (other === undefined) leaders.set(key, { leader, cluster });
       if (other === undefined || other.cluster.group === cluster.group) continue;
-      found.add(leader.log.file, rule, () => ({
+      found.add(leader.log.file, kind, () => ({
         range: placeOf(leader).range,
-        message: `These logs are of clusters that have no node in common, so they were judged apart: ${shownText(other.cluster.group, 100)}; ${shownText(cluster.group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
-        related: [related(other.leader, `${other.leader.node} leads in term ${term}, too.`)],
+        text: `These logs are of clusters that have no node in common, so they were judged apart: ${shownText(other.cluster.group, 100)}; ${shownText(cluster.group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
+        because: [related(other.leader, `${other.leader.node} leads in term ${term}, too.`)],
       }));
       return;
     }

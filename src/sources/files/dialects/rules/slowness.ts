@@ -1,11 +1,11 @@
-import type { Findings, Rule } from "../../findings.ts";
+import type { Findings, ProblemKind } from "../../findings.ts";
 import { counted } from "../../shown-text.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, type NodeStatement } from "../node-statement.ts";
 import { lineText, placeOf } from "./places.ts";
 
-const slow: Rule = { code: "slow-node", severity: "information", section: "5.6" };
-const slowWithElections: Rule = { ...slow, severity: "warning" };
+const slow: ProblemKind = { rule: "slow-node", severity: "information" };
+const slowWithElections: ProblemKind = { ...slow, severity: "warning" };
 
 /** A node that is slow once or twice does not matter. */
 const fewestSlow = 3;
@@ -41,7 +41,7 @@ function tellSlow(
   const caused = electionsAfter(lines, elections);
   found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
     range: placeOf(first).range,
-    message: `${node} says ${lines.length} times, up to ${lineText(last, first)}, that it was too slow, most likely because of its disk. ${
+    text: `${node} says ${lines.length} times, up to ${lineText(last, first)}, that it was too slow, most likely because of its disk. ${
       caused === 0
         ? "If it gets worse, the others will miss its heartbeats and elect another leader."
         : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`

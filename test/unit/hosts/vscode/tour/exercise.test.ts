@@ -21,7 +21,7 @@ function judged(files: readonly NamedText[]) {
   const lab = new LabFolder();
   for (const { name, text } of files) lab.set(name, text);
   return files.flatMap(({ name }) =>
-    lab.problems(name).map(({ code, range }) => ({ name, code, line: range.start.line + 1 })),
+    lab.problems(name).map(({ code, at }) => ({ name, code, line: at.range.start.line + 1 })),
   );
 }
 

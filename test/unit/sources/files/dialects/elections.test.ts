@@ -21,9 +21,9 @@ function elections(terms: readonly number[], haveLeaders: boolean): readonly str
 function found(...lines: readonly string[]) {
   return lab({ "out.log": `${lines.join("\n")}\n` })
     .problems("out.log")
-    .map(({ code, severity, range, message, related }) => {
-      const proof = related.map((each) => each.range.start.line + 1);
-      return { code, severity, line: range.start.line + 1, message, proof };
+    .map(({ code, severity, at, text: message, because }) => {
+      const proof = because.map((each) => each.range.start.line + 1);
+      return { code, severity, line: at.range.start.line + 1, message, proof };
     });
 }
 

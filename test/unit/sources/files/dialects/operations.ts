@@ -34,7 +34,7 @@ export function foundIn(files: Readonly<Record<string, readonly string[]>>) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
   const problems = lab(Object.fromEntries(texts)).allProblems();
   return [...problems].flatMap(([file, each]) =>
-    each.map(({ range, code, severity, message }) => ({
+    each.map(({ at: { range }, code, severity, text: message }) => ({
       at: `${file}:${range.start.line + 1}`,
       code,
       severity,

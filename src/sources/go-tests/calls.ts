@@ -1,18 +1,11 @@
-import type { Entry, LogIndex, Millis, Term } from "../../raft/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
+import type { Millis, Term } from "../../raft/index.ts";
 import type { StudentEntry } from "./entries.ts";
 import { boolOf, fieldOf, numberOf, type Fields, type Meaning } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
+import type { Call, Reply, Request } from "./rules/index.ts";
 
-/** The number that the tester gives to a node. */
-export type NodeNumber = number;
-
-/** A call from one node to another, with what is known about it so far. */
-export interface Call {
-  readonly from: NodeNumber;
-  readonly to: NodeNumber;
-  /** The handler, by the student's name, such as `RequestVote`. */
-  readonly method: string;
+/** A call of the lab's network, with its times and the fields of the student's structs. */
+export interface GoCall extends Call {
   readonly sent: Millis;
   /**
    * Why the call cannot arrive: its link is cut, or the receiver is down. Null if neither was true when
@@ -20,46 +13,9 @@ export interface Call {
    */
   readonly barrier: "cut" | "down" | null;
   readonly values: Fields;
-  readonly request: Request;
   arrived?: Millis;
   answered?: Millis;
-  returned?: { readonly time: Millis; readonly isOk: boolean };
-  /** Undefined until the node replies, and also if its reply cannot be read. */
   reply?: { readonly values: Fields } & Reply;
-  /** The trace events in which the request and the reply are sent. */
-  requestEvent?: TraceEvent;
-  replyEvent?: TraceEvent;
-}
-
-/** A request as the paper defines it. A value is undefined if the student's request has no field for it. */
-export type Request =
-  | ({ readonly kind: "RequestVote" } & Candidacy)
-  | ({ readonly kind: "PreVote" } & Candidacy)
-  | {
-      readonly kind: "AppendEntries";
-      readonly term: Term;
-      readonly prevLogIndex: LogIndex;
-      readonly prevLogTerm: Term | undefined;
-      readonly entries: readonly Entry[];
-      readonly leaderCommit: LogIndex | undefined;
-    }
-  | {
-      readonly kind: "InstallSnapshot";
-      readonly term: Term;
-      readonly lastIncludedIndex: LogIndex;
-      readonly lastIncludedTerm: Term | undefined;
-    };
-
-interface Candidacy {
-  readonly term: Term;
-  readonly lastLogIndex: LogIndex | undefined;
-  readonly lastLogTerm: Term | undefined;
-}
-
-export interface Reply {
-  readonly term: Term | undefined;
-  /** Whether the node granted its vote, or accepted the entries. */
-  readonly isGranted: boolean | undefined;
 }
 
 /**

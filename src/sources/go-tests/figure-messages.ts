@@ -5,12 +5,13 @@ import {
   type Message,
   type NodeId,
 } from "../../raft/index.ts";
-import type { Call, NodeNumber } from "./calls.ts";
+import type { GoCall } from "./calls.ts";
 import type { Fields } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
+import type { NodeNumber } from "./rules/index.ts";
 
 /** Turns the request into a message of the paper. A value that the student does not send becomes 0. */
-export function requestMessage(call: Call, members: readonly NodeId[]): Message {
+export function requestMessage(call: GoCall, members: readonly NodeId[]): Message {
   const { request } = call;
   const envelope = { from: idOf(call.from), to: idOf(call.to), term: count(request.term) };
   switch (request.kind) {
@@ -44,7 +45,7 @@ export function requestMessage(call: Call, members: readonly NodeId[]): Message 
   }
 }
 
-export function replyMessage({ from, to, request, reply }: Call): Message {
+export function replyMessage({ from, to, request, reply }: GoCall): Message {
   const envelope = { from: idOf(to), to: idOf(from), term: count(reply?.term) };
   const isGranted = reply?.isGranted === true;
   switch (request.kind) {

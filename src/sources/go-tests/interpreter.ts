@@ -1,14 +1,15 @@
 import { unreachable, type Millis } from "../../raft/index.ts";
-import { missingFields, replyOf, requestOf, type Call, type Request } from "./calls.ts";
+import { missingFields, replyOf, requestOf, type GoCall } from "./calls.ts";
 import { Entries } from "./entries.ts";
-import type { Fact, Happened, SavedState } from "./facts.ts";
+import type { GoFact, GoHappened, GoState } from "./facts.ts";
 import { isFields } from "./figure-names.ts";
 import { GobDecoder, type GobValue } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
+import type { Request } from "./rules/index.ts";
 import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {
-  readonly call: Call;
+  readonly call: GoCall;
   /** The life of each node when the call was sent. A node begins a new life each time it starts. */
   readonly lives: { readonly from: number; readonly to: number };
 }
@@ -54,14 +55,14 @@ export class Interpreter {
     return [...this.#missing, ...others];
   }
 
-  take(record: RawRecord): readonly Fact[] {
+  take(record: RawRecord): readonly GoFact[] {
     this.#start ??= record.micros;
     // Time must not go back, but several processes write records, and the wall clock may be set back.
     this.#time = Math.max(this.#time, (record.micros - this.#start) / 1000);
     return this.#happened(record).map((happened) => ({ time: this.#time, ...happened }));
   }
 
-  #happened(record: RawRecord): readonly Happened[] {
+  #happened(record: RawRecord): readonly GoHappened[] {
     switch (record.kind) {
       case "network":
         // Since 2026 each server is a process of its own and makes a network, too. Only the tester's
@@ -69,7 +70,15 @@ export class Interpreter {
         this.#tester ??= record.process;
         return record.process === this.#tester ? this.#begin(record.test) : [];
       case "testEnded":
-        return [{ kind: "testEnded", name: record.test, hasFailed: record.hasFailed, text: "" }];
+        return [
+          {
+            kind: "testEnded",
+            name: record.test,
+            hasFailed: record.hasFailed,
+            text: "",
+            complaints: [],
+          },
+        ];
       case "control":
         if (record.process !== this.#tester) return [];
         return this.#control(record.method, record.values);
@@ -102,7 +111,7 @@ export class Interpreter {
     }
   }
 
-  #begin(name: string): readonly Happened[] {
+  #begin(name: string): readonly GoHappened[] {
     this.#gob.forget();
     this.#entries = new Entries();
     this.#wiring = new Wiring();
@@ -111,7 +120,7 @@ export class Interpreter {
     return [{ kind: "testBegan", name }];
   }
 
-  #control(method: string, [first = "", second = ""]: readonly string[]): readonly Happened[] {
+  #control(method: string, [first = "", second = ""]: readonly string[]): readonly GoHappened[] {
     switch (method) {
       case "Connect":
         this.#wiring.connect(first, second);
@@ -139,13 +148,13 @@ export class Interpreter {
     }
   }
 
-  #appear(node: number, members: number): readonly Happened[] {
+  #appear(node: number, members: number): readonly GoHappened[] {
     const crashed = this.#crash(node);
     this.#lives.set(node, 1 - this.#lifeOf(node));
     return [...crashed, { kind: "appeared", node, members }];
   }
 
-  #crash(node: number): readonly Happened[] {
+  #crash(node: number): readonly GoHappened[] {
     const life = this.#lifeOf(node);
     if (life <= 0) return [];
     this.#lives.set(node, -life);
@@ -156,7 +165,7 @@ export class Interpreter {
     return this.#lives.get(node) ?? 0;
   }
 
-  #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly Happened[] {
+  #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly GoHappened[] {
     const route = this.#wiring.route(record.end);
     if (route === undefined || route.from === route.to) return [];
     // A crashed node may still run for a moment, but no other node receives its calls.
@@ -176,7 +185,7 @@ export class Interpreter {
     const shifted = this.#shifted(request);
     this.#place(shifted);
     const sent = this.#time;
-    const call: Call = { ...route, method, sent, values, request: shifted };
+    const call: GoCall = { ...route, method, sent, values, request: shifted };
     const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
     this.#calls.set(record.id, { call, lives });
     return [{ kind: "called", call }];
@@ -184,7 +193,7 @@ export class Interpreter {
 
   #follow(
     record: Extract<RawRecord, { readonly kind: "arrived" | "answered" | "returned" }>,
-  ): readonly Happened[] {
+  ): readonly GoHappened[] {
     const open = this.#calls.get(record.id);
     if (open === undefined) return [];
     const { call, lives } = open;
@@ -245,7 +254,7 @@ export class Interpreter {
     }
   }
 
-  #state(data: Blob): SavedState {
+  #state(data: Blob): GoState {
     const values = (this.#gob.values(data) ?? []).flatMap((value) => partsOf(value, 2));
     const numbers = values.filter((value) => typeof value === "number");
     const lists = values.flatMap((value) => {

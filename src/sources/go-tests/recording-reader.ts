@@ -1,10 +1,11 @@
 import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Fact } from "./facts.ts";
+import type { GoFact } from "./facts.ts";
 import { Interpreter } from "./interpreter.ts";
 import { RecordDecoder, type RawRecord } from "./records.ts";
-import { Rulebook } from "./rules/rulebook.ts";
+import { ObservedChecker } from "./rules/index.ts";
+import { complaintsIn } from "./tester-output.ts";
 import { TraceWriter } from "./trace-writer.ts";
 
 export interface ReaderOptions {
@@ -27,18 +28,18 @@ export class RecordingReader {
   readonly #decoder = new RecordDecoder();
   readonly #interpreter = new Interpreter();
   readonly #writer: TraceWriter;
-  readonly #rules: Rulebook;
+  readonly #rules: ObservedChecker;
   /** The test that is running. */
   #test: string | null = null;
   #isDamaged = false;
-  #waiting: Fact[] = [];
+  #waiting: GoFact[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
     this.#writer = new TraceWriter(options.onEvent, () => this.#interpreter.entries);
-    this.#rules = new Rulebook(options.onFinding, (node) => this.#writer.logOf(node));
+    this.#rules = new ObservedChecker(options.onFinding, (node) => this.#writer.logOf(node));
   }
 
   get messages(): number {
@@ -97,10 +98,10 @@ export class RecordingReader {
     this.#tell(Number.POSITIVE_INFINITY, true);
     if (words === null || this.#test === null) return;
     const time = this.#writer.last?.time ?? 0;
-    this.#take({ kind: "testEnded", time, name: this.#test, hasFailed: true, text: words });
+    this.#take({ kind: "testEnded", time, name: this.#test, hasFailed: true, ...verdict(words) });
   }
 
-  #take(fact: Fact): void {
+  #take(fact: GoFact): void {
     if (fact.kind === "testBegan") this.#test = fact.name;
     if (fact.kind === "testEnded") this.#test = null;
     this.#writer.take(fact);
@@ -116,7 +117,7 @@ export class RecordingReader {
       const text = hasFailed ? this.#options.verdictOf(fact.name) : "";
       // The tester prints the reason a moment after the test has ended.
       if (text === undefined && !isEnd) break;
-      this.#take(fact.kind === "testEnded" ? { ...fact, text: text ?? "" } : fact);
+      this.#take(fact.kind === "testEnded" ? { ...fact, ...verdict(text ?? "") } : fact);
     }
     if (this.#told < mostTold && this.#told < this.#waiting.length) return;
     this.#waiting = this.#waiting.slice(this.#told);
@@ -130,7 +131,11 @@ export class RecordingReader {
  */
 const mostTold = 1024;
 
-function eventOf(fact: Fact): TraceEvent | undefined {
+function verdict(text: string) {
+  return { text, complaints: complaintsIn(text) };
+}
+
+function eventOf(fact: GoFact): TraceEvent | undefined {
   if (fact.kind === "called") return fact.call.requestEvent;
   return fact.kind === "answered" ? fact.call.replyEvent : undefined;
 }

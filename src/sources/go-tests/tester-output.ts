@@ -1,3 +1,5 @@
+import type { TesterComplaint } from "./rules/index.ts";
+
 /** We keep only the last characters of the output, this many. The tester's reasons are at the end. */
 const keptLength = 64 * 1024;
 const longestVerdict = 500;
@@ -12,6 +14,24 @@ export function failureIn(output: string, test: string): readonly string[] {
   if (at === -1) return [];
   const end = lines.findIndex((line, place) => place > at && !/^[ \t]/.test(line));
   return lines.slice(at, end === -1 ? lines.length : end);
+}
+
+/** The complaints of the lab's tester in its verdict on a test. */
+export function complaintsIn(verdict: string): readonly TesterComplaint[] {
+  const complaints: TesterComplaint[] = [];
+  if (verdict.includes("expected one leader")) complaints.push({ kind: "noLeader" });
+  if (verdict.includes("failed to reach agreement")) {
+    complaints.push({ kind: "noAgreement", command: commandIn(verdict) });
+  }
+  if (/too many RPCs/i.test(verdict)) complaints.push({ kind: "tooManyMessages" });
+  return complaints;
+}
+
+/** The command in the complaint `one(COMMAND) failed to reach agreement`. */
+function commandIn(verdict: string): string | null {
+  const end = verdict.indexOf(") failed to reach agreement");
+  const begin = verdict.lastIndexOf("one(", end);
+  return end === -1 || begin === -1 ? null : verdict.slice(begin + "one(".length, end);
 }
 
 /** Keeps the output of `go test`, and finds in it why a test failed. */

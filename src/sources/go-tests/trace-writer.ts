@@ -1,9 +1,10 @@
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../trace/index.ts";
-import type { Call, NodeNumber } from "./calls.ts";
+import type { GoCall } from "./calls.ts";
 import type { Entries } from "./entries.ts";
-import type { Fact, SavedState } from "./facts.ts";
+import type { GoFact, GoState } from "./facts.ts";
 import { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
+import type { NodeNumber } from "./rules/index.ts";
 import { StudentLog, type LogChange } from "./student-log.ts";
 
 /** The name that the trace gives to the tester, which cuts and heals links. */
@@ -33,7 +34,7 @@ export class TraceWriter {
   readonly #entriesOf: () => Entries;
   #nodes = new Map<NodeNumber, Told>();
   #members: readonly NodeId[] = [];
-  #ids = new Map<Call, { readonly request: number; readonly reply: number }>();
+  #ids = new Map<GoCall, { readonly request: number; readonly reply: number }>();
   #cut = new Set<string>();
   #nextId = 1;
   #seq = 0;
@@ -60,7 +61,7 @@ export class TraceWriter {
     return this.#nodes.get(node)?.log;
   }
 
-  take(fact: Fact): void {
+  take(fact: GoFact): void {
     this.#time = fact.time;
     switch (fact.kind) {
       case "testBegan":
@@ -122,7 +123,7 @@ export class TraceWriter {
     this.#nodes.set(node, { ...before, ...begun });
   }
 
-  #call(call: Call): void {
+  #call(call: GoCall): void {
     const { from, request } = call;
     const told = this.#told(from);
     if (request.kind === "RequestVote" && isCandidacy(request.term, from, told)) {
@@ -149,7 +150,7 @@ export class TraceWriter {
     }
   }
 
-  #answer(call: Call): void {
+  #answer(call: GoCall): void {
     const { to, from, request, reply } = call;
     if (reply === undefined) return;
     const told = this.#told(to);
@@ -178,7 +179,7 @@ export class TraceWriter {
     if (arrival === null) this.#cluster({ kind: "dropped", id, reason: "lost" });
   }
 
-  #return(call: Call): void {
+  #return(call: GoCall): void {
     const { request, reply } = this.#idsOf(call);
     this.#ids.delete(call);
     const isHeard = call.returned?.isOk === true;
@@ -197,7 +198,7 @@ export class TraceWriter {
     });
   }
 
-  #save(node: NodeNumber, state: SavedState): void {
+  #save(node: NodeNumber, state: GoState): void {
     const { log } = state;
     if (log === undefined) return;
     const told = this.#told(node);
@@ -275,7 +276,7 @@ export class TraceWriter {
     return told;
   }
 
-  #idsOf(call: Call): { readonly request: number; readonly reply: number } {
+  #idsOf(call: GoCall): { readonly request: number; readonly reply: number } {
     let ids = this.#ids.get(call);
     if (ids === undefined) {
       ids = { request: this.#nextId, reply: this.#nextId + 1 };

@@ -1,8 +1,8 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { NodeNumber } from "../calls.ts";
-import { callIn, counted, lastIndexOf, termIn, type RecordedRule } from "./rule.ts";
+import type { NodeNumber } from "./facts.ts";
+import { callIn, counted, lastIndexOf, termIn, type ObservedRule } from "./rule.ts";
 
-export const majorityHoldsCommitted: RecordedRule = {
+export const majorityHoldsCommitted: ObservedRule = {
   id: "quorum-holds-committed",
   watch(cluster) {
     /**
@@ -44,7 +44,7 @@ export const majorityHoldsCommitted: RecordedRule = {
  * may rightly report that commit. The entries that it has applied reveal most such commits, but not all.
  * So the finding is only a hint.
  */
-export const leaderCommitsOwnTerm: RecordedRule = {
+export const leaderCommitsOwnTerm: ObservedRule = {
   id: "leader-commits-own-term",
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by leader, the leader's term, and index. */

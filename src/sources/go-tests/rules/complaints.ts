@@ -1,19 +1,19 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber } from "../calls.ts";
+import type { Call, Fact, NodeNumber, TesterComplaint } from "./facts.ts";
 import {
   callIn,
   counted,
   lastIndexOf,
   lastTermOf,
   type CallOf,
-  type RecordedRule,
+  type ObservedRule,
   type Watched,
 } from "./rule.ts";
 
-// The complaints of the tester are not rules of Raft. The checks in this file explain their cause.
+// The complaints of the tester are not rules of Raft. The rules in this file explain their cause.
 
 /** If the tester complains that the nodes did not agree on a command, says how far the command got. */
-export const commandIsAgreedOn: RecordedRule = {
+export const commandIsAgreedOn: ObservedRule = {
   id: "command-is-agreed-on",
   watch(cluster) {
     const applied = new Map<string, Set<NodeNumber>>();
@@ -25,8 +25,8 @@ export const commandIsAgreedOn: RecordedRule = {
         applied.set(fact.command, nodes.add(fact.node));
       }
       if (fact.kind !== "testEnded") return;
-      const command = commandIn(fact.text);
-      if (command === undefined) return;
+      const command = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
+      if (command === null) return;
       const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
       found({ about: command, text, call: last ?? null, certainty: "likely" });
     };
@@ -79,7 +79,7 @@ const leastSplit = 4;
  * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
  * since then had several candidates. The election timeouts of the nodes are then too similar.
  */
-export const electionsAreApart: RecordedRule = {
+export const electionsAreApart: ObservedRule = {
   id: "elections-are-apart",
   watch() {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
@@ -98,7 +98,7 @@ export const electionsAreApart: RecordedRule = {
           if (term <= led.request.term) candidates.delete(term);
         }
       }
-      if (fact.kind !== "testEnded" || !isWithoutLeader(fact.text) || last === undefined) return;
+      if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       if (split < leastSplit || split <= candidates.size / 2) return;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
@@ -111,7 +111,7 @@ export const electionsAreApart: RecordedRule = {
  * If the tester complains that no node leads, or that nothing was agreed on, looks for a vote that was
  * refused without a reason since a node last led.
  */
-export const refusalHasReason: RecordedRule = {
+export const refusalHasReason: ObservedRule = {
   id: "refusal-has-reason",
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
@@ -134,7 +134,7 @@ export const refusalHasReason: RecordedRule = {
           if (request.term <= led.request.term) refusals.delete(node);
         }
       }
-      if (fact.kind !== "testEnded" || !isWithoutLeader(fact.text)) return;
+      if (!complains(fact, "noLeader", "noAgreement")) return;
       const call = [...refusals.values()]
         .filter(({ to, request }) => !used.has(`${to} ${request.term}`))
         .toSorted((one, other) => one.request.term - other.request.term)
@@ -155,8 +155,9 @@ export const refusalHasReason: RecordedRule = {
   },
 };
 
-function isWithoutLeader(complaint: string): boolean {
-  return /expected one leader|failed to reach agreement/.test(complaint);
+/** Whether the fact ends a test with one of these complaints. */
+function complains(fact: Fact, ...kinds: readonly TesterComplaint["kind"][]): boolean {
+  return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
 }
 
 /** Whether neither the term nor the log of the receiver speaks against its vote. */
@@ -182,7 +183,7 @@ function isFreeToVote(call: CallOf<"RequestVote">, cluster: Watched): boolean {
 }
 
 /** If the tester complains about too many RPCs, says which node sent the most, and which calls. */
-export const messagesAreFew: RecordedRule = {
+export const messagesAreFew: ObservedRule = {
   id: "messages-are-few",
   watch() {
     const sent = new Map<string, { readonly call: Call; count: number; empty: number }>();
@@ -196,7 +197,7 @@ export const messagesAreFew: RecordedRule = {
           before.empty++;
         sent.set(about, before);
       }
-      if (fact.kind !== "testEnded" || !/too many RPCs/i.test(fact.text)) return;
+      if (!complains(fact, "tooManyMessages")) return;
       const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
       if (most === undefined) return;
       const { call, count, empty } = most;
@@ -206,10 +207,3 @@ export const messagesAreFew: RecordedRule = {
     };
   },
 };
-
-/** The command in the complaint `one(COMMAND) failed to reach agreement`. */
-function commandIn(complaint: string): string | undefined {
-  const end = complaint.indexOf(") failed to reach agreement");
-  const begin = complaint.lastIndexOf("one(", end);
-  return end === -1 || begin === -1 ? undefined : complaint.slice(begin + "one(".length, end);
-}

@@ -1,16 +1,15 @@
 import type { Entry } from "../../../raft/index.ts";
-import type { Call, NodeNumber } from "../calls.ts";
-import type { Fact, PlacedLog } from "../facts.ts";
+import type { Call, Fact, NodeNumber, PlacedLog } from "./facts.ts";
 import {
   callIn,
   lastIndexOf,
   termIn,
   type CallOf,
-  type RecordedRule,
+  type ObservedRule,
   type Watched,
 } from "./rule.ts";
 
-export const logsMatch: RecordedRule = {
+export const logsMatch: ObservedRule = {
   id: "log-matching",
   watch() {
     const known = new Map<string, { readonly entry: Entry; readonly call: Call }>();
@@ -51,7 +50,7 @@ function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
   return { call, logs: cluster.statesDuring(call).map(({ placed }) => placed) };
 }
 
-export const conflictIsRemoved: RecordedRule = {
+export const conflictIsRemoved: ObservedRule = {
   id: "conflict-is-removed",
   watch(cluster) {
     return (fact, found) => {
@@ -78,7 +77,7 @@ export const conflictIsRemoved: RecordedRule = {
   },
 };
 
-export const entriesAreSaved: RecordedRule = {
+export const entriesAreSaved: ObservedRule = {
   id: "entries-are-saved",
   watch(cluster) {
     return (fact, found) => {
@@ -100,7 +99,7 @@ export const entriesAreSaved: RecordedRule = {
  * A follower may get a late request that has fewer entries than its log has by now. It must not remove
  * the entries that came since.
  */
-export const lateRequestKeepsLog: RecordedRule = {
+export const lateRequestKeepsLog: ObservedRule = {
   id: "late-request-keeps-log",
   watch(cluster) {
     return (fact, found) => {
@@ -124,7 +123,7 @@ export const lateRequestKeepsLog: RecordedRule = {
   },
 };
 
-export const appliedIsTheSame: RecordedRule = {
+export const appliedIsTheSame: ObservedRule = {
   id: "state-machine-safety",
   watch() {
     const applied = new Map<number, { readonly command: string; readonly node: NodeNumber }>();

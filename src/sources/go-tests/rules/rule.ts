@@ -1,21 +1,19 @@
-import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { Certainty, RuleFoundIn } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { Call, NodeNumber, Request } from "../calls.ts";
-import type { StudentLog } from "../student-log.ts";
-import type { Fact, PlacedLog, SavedState } from "../facts.ts";
+import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
 
-/** A rule of Raft that we check in a student's cluster. */
-export interface RecordedRule {
+/** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
+export interface ObservedRule {
   /** The rule of the book that it detects. */
   readonly id: RuleFoundIn<"observed">;
   /** Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. */
   watch(cluster: Watched): (fact: Fact, found: Found) => void;
 }
 
-export type Found = (violation: RecordedViolation) => void;
+export type Found = (violation: ObservedViolation) => void;
 
-export interface RecordedViolation {
+export interface ObservedViolation {
   /** What the violation is about, such as a node and a term. A rule reports each of these only once. */
   readonly about: string;
   readonly text: string;
@@ -48,7 +46,12 @@ function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K>
 }
 
 /** The log of a node, as far as it is known. */
-export type LogOf = (node: NodeNumber) => StudentLog | undefined;
+export type LogOf = (node: NodeNumber) => KnownLog | undefined;
+
+interface KnownLog {
+  readonly lastIndex: LogIndex;
+  entryAt(index: LogIndex): Entry | undefined;
+}
 
 /** What the rules need to know about the cluster. */
 export class Watched {

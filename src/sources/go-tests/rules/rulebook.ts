@@ -1,6 +1,5 @@
 import { cite, type Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { Fact } from "../facts.ts";
 import { leaderCommitsOwnTerm, majorityHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,
@@ -8,6 +7,7 @@ import {
   messagesAreFew,
   refusalHasReason,
 } from "./complaints.ts";
+import type { Fact } from "./facts.ts";
 import {
   appliedIsTheSame,
   conflictIsRemoved,
@@ -15,7 +15,7 @@ import {
   lateRequestKeepsLog,
   logsMatch,
 } from "./logs.ts";
-import { Watched, type LogOf, type RecordedRule, type RecordedViolation } from "./rule.ts";
+import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
 import {
   leaderHasMajority,
   oldTermsAreRefused,
@@ -30,7 +30,7 @@ import {
 } from "./votes.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
-export const recordedRules: readonly RecordedRule[] = [
+export const observedRules: readonly ObservedRule[] = [
   oneVotePerTerm,
   voteIsSaved,
   voteForUpToDateLog,
@@ -58,7 +58,7 @@ export const recordedRules: readonly RecordedRule[] = [
 const mostFindings = 5;
 
 /** Checks the facts of each test against all rules. */
-export class Rulebook {
+export class ObservedChecker {
   readonly #onFinding: (finding: Finding) => void;
   readonly #logOf: LogOf;
   #cluster: Watched;
@@ -89,15 +89,15 @@ export class Rulebook {
   }
 
   #watch() {
-    return recordedRules.map((rule) => {
+    return observedRules.map((rule) => {
       return { rule, take: rule.watch(this.#cluster), told: new Set<string>() };
     });
   }
 }
 
 function findingOf(
-  { id }: RecordedRule,
-  { text, call, because = [], certainty = "proved" }: RecordedViolation,
+  { id }: ObservedRule,
+  { text, call, because = [], certainty = "proved" }: ObservedViolation,
   at: TraceEvent,
 ): Finding {
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);

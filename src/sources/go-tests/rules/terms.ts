@@ -1,8 +1,8 @@
 import { majorityOf, type Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber } from "../calls.ts";
-import { callIn, counted, type RecordedRule } from "./rule.ts";
+import type { Call, NodeNumber } from "./facts.ts";
+import { callIn, counted, type ObservedRule } from "./rule.ts";
 
-export const oneLeaderPerTerm: RecordedRule = {
+export const oneLeaderPerTerm: ObservedRule = {
   id: "election-safety",
   watch() {
     const leaders = new Map<Term, Call>();
@@ -24,7 +24,7 @@ export const oneLeaderPerTerm: RecordedRule = {
  * A vote counts if it is for this term and its reply reaches the candidate before the candidate sends its
  * first AppendEntries.
  */
-export const leaderHasMajority: RecordedRule = {
+export const leaderHasMajority: ObservedRule = {
   id: "leader-elected-by-quorum",
   watch(cluster) {
     const votes = new Map<string, Map<NodeNumber, Call>>();
@@ -53,7 +53,7 @@ export const leaderHasMajority: RecordedRule = {
   },
 };
 
-export const oldTermsAreRefused: RecordedRule = {
+export const oldTermsAreRefused: ObservedRule = {
   id: "old-terms-are-refused",
   watch(cluster) {
     return (fact, found) => {
@@ -68,7 +68,7 @@ export const oldTermsAreRefused: RecordedRule = {
   },
 };
 
-export const termSurvivesCrash: RecordedRule = {
+export const termSurvivesCrash: ObservedRule = {
   id: "terms-never-go-back",
   watch(cluster) {
     /** The last term of each crashed node, until the node asks for votes again. */

@@ -1,9 +1,8 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Call, NodeNumber } from "../calls.ts";
-import type { SavedState } from "../facts.ts";
-import { callIn, lastIndexOf, lastTermOf, type RecordedRule } from "./rule.ts";
+import type { Call, NodeNumber, SavedState } from "./facts.ts";
+import { callIn, lastIndexOf, lastTermOf, type ObservedRule } from "./rule.ts";
 
-export const oneVotePerTerm: RecordedRule = {
+export const oneVotePerTerm: ObservedRule = {
   id: "one-vote-per-term",
   watch() {
     const votes = new Map<string, Call>();
@@ -27,7 +26,7 @@ export const oneVotePerTerm: RecordedRule = {
  * only a hint: some programs build the request late, and it may then name a term in which the node was no
  * candidate.
  */
-export const candidateVotesForItself: RecordedRule = {
+export const candidateVotesForItself: ObservedRule = {
   id: "candidate-votes-for-itself",
   watch() {
     const votes = new Map<string, Call>();
@@ -56,7 +55,7 @@ export const candidateVotesForItself: RecordedRule = {
  * among them. So we look for two places that explain every vote so far. If no two places do, a vote was
  * not saved.
  */
-export const voteIsSaved: RecordedRule = {
+export const voteIsSaved: ObservedRule = {
   id: "vote-is-saved",
   watch(cluster) {
     let places: readonly string[] | undefined;
@@ -102,7 +101,7 @@ function placesOfVote(
   });
 }
 
-export const voteForUpToDateLog: RecordedRule = {
+export const voteForUpToDateLog: ObservedRule = {
   id: "vote-for-up-to-date-log",
   watch(cluster) {
     return (fact, found) => {

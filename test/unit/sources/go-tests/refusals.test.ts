@@ -1,15 +1,20 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Call, NodeNumber, Request } from "../../../../src/sources/go-tests/calls.ts";
-import type { Happened } from "../../../../src/sources/go-tests/facts.ts";
-import { Rulebook } from "../../../../src/sources/go-tests/rules/rulebook.ts";
+import {
+  ObservedChecker,
+  type Call,
+  type Happened,
+  type NodeNumber,
+  type Request,
+} from "../../../../src/sources/go-tests/rules/index.ts";
+import { complaintsIn } from "../../../../src/sources/go-tests/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";
 
 /** What the rules say about these facts of a test with three nodes that fails with this complaint. */
 function said(facts: readonly Happened[], complaint = noLeader): readonly string[] {
   const texts: string[] = [];
-  const rules = new Rulebook(
+  const rules = new ObservedChecker(
     ({ text }) => texts.push(text),
     () => undefined,
   );
@@ -17,7 +22,13 @@ function said(facts: readonly Happened[], complaint = noLeader): readonly string
     { kind: "testBegan", name: "TestReElection3A" },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
     ...facts,
-    { kind: "testEnded", name: "TestReElection3A", hasFailed: true, text: complaint },
+    {
+      kind: "testEnded",
+      name: "TestReElection3A",
+      hasFailed: true,
+      text: complaint,
+      complaints: complaintsIn(complaint),
+    },
   ];
   for (const [seq, fact] of all.entries()) {
     const event = { seq, time: seq, node: null, kind: "testBegan", name: "" } as const;
@@ -34,19 +45,9 @@ function answer(
   term = request.term,
 ): readonly Happened[] {
   const method = request.kind;
-  const reply = { values: {}, term, isGranted };
+  const reply = { term, isGranted };
   const returned = { time: 0, isOk: true };
-  const call: Call = {
-    from,
-    to,
-    method,
-    sent: 0,
-    barrier: null,
-    values: {},
-    request,
-    reply,
-    returned,
-  };
+  const call: Call = { from, to, method, request, reply, returned };
   return (["called", "arrived", "answered", "returned"] as const).map((kind) => ({ kind, call }));
 }
 
@@ -63,7 +64,7 @@ function heartbeat(from: NodeNumber, to: NodeNumber, term: number) {
 /** The receiver has saved a log with one entry of term 1. */
 function savedEntry(node: NodeNumber): Happened {
   const placed = { start: 0, startTerm: 0, entries: [{ kind: "noOp", term: 1 } as const] };
-  return { kind: "saved", node, state: { numbers: [1, -1], log: undefined, placed } };
+  return { kind: "saved", node, state: { numbers: [1, -1], placed } };
 }
 
 test("if no node leads in the end, a vote that was refused without a reason is named", () => {

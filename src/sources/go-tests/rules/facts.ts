@@ -1,0 +1,121 @@
+import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+
+/**
+ * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
+ * these, whatever the language of the nodes. It may keep more in them than the rules need.
+ */
+export type Fact<OwnCall = Call, OwnState = SavedState> = { readonly time: Millis } & Happened<
+  OwnCall,
+  OwnState
+>;
+
+export type Happened<OwnCall = Call, OwnState = SavedState> =
+  /** The test begins with a new cluster. Nothing is left of the cluster before it. */
+  | { readonly kind: "testBegan"; readonly name: string }
+  | {
+      readonly kind: "testEnded";
+      readonly name: string;
+      readonly hasFailed: boolean;
+      /** What the tester printed about the test. */
+      readonly text: string;
+      readonly complaints: readonly TesterComplaint[];
+    }
+  | { readonly kind: "appeared"; readonly node: NodeNumber; readonly members: number }
+  | { readonly kind: "crashed"; readonly node: NodeNumber }
+  | {
+      readonly kind: "linkChanged";
+      readonly from: NodeNumber;
+      readonly to: NodeNumber;
+      readonly isWhole: boolean;
+    }
+  /** In this order: the call is sent; its handler begins; its handler answers; the caller gets the result. */
+  | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
+  | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
+  | {
+      readonly kind: "applied";
+      readonly node: NodeNumber;
+      readonly index: LogIndex;
+      readonly command: string;
+    }
+  | {
+      readonly kind: "restored";
+      readonly node: NodeNumber;
+      readonly index: LogIndex;
+      readonly term: Term;
+    };
+
+/** A reason why the tester has failed a test. Some rules then look for its cause. */
+export type TesterComplaint =
+  | { readonly kind: "noLeader" }
+  /** `command` is null if the tester does not name it. */
+  | { readonly kind: "noAgreement"; readonly command: string | null }
+  | { readonly kind: "tooManyMessages" };
+
+/** The nodes of a cluster are numbered from 0. */
+export type NodeNumber = number;
+
+/** A call from one node to another, with what is known about it so far. */
+export interface Call {
+  readonly from: NodeNumber;
+  readonly to: NodeNumber;
+  /** The handler, by the student's name, such as `RequestVote`. */
+  readonly method: string;
+  readonly request: Request;
+  /** Undefined until the node replies, and also if its reply cannot be read. */
+  reply?: Reply;
+  /** `isOk` is true if the caller has got the reply. */
+  returned?: { readonly time: Millis; readonly isOk: boolean };
+  /** The trace events in which the request and the reply are sent. */
+  requestEvent?: TraceEvent;
+  replyEvent?: TraceEvent;
+}
+
+/** A request as the paper defines it. A value is undefined if the student's request has no field for it. */
+export type Request =
+  | ({ readonly kind: "RequestVote" } & Candidacy)
+  | ({ readonly kind: "PreVote" } & Candidacy)
+  | {
+      readonly kind: "AppendEntries";
+      readonly term: Term;
+      readonly prevLogIndex: LogIndex;
+      readonly prevLogTerm: Term | undefined;
+      readonly entries: readonly Entry[];
+      readonly leaderCommit: LogIndex | undefined;
+    }
+  | {
+      readonly kind: "InstallSnapshot";
+      readonly term: Term;
+      readonly lastIncludedIndex: LogIndex;
+      readonly lastIncludedTerm: Term | undefined;
+    };
+
+interface Candidacy {
+  readonly term: Term;
+  readonly lastLogIndex: LogIndex | undefined;
+  readonly lastLogTerm: Term | undefined;
+}
+
+export interface Reply {
+  readonly term: Term | undefined;
+  /** Whether the node granted its vote, or accepted the entries. */
+  readonly isGranted: boolean | undefined;
+}
+
+/** The state that a node saved. The values have no names, and every student saves them in another order. */
+export interface SavedState {
+  /** All numbers in the state. The term and the vote are among them. */
+  readonly numbers: readonly number[];
+  /** The log with its indexes, once these are known. */
+  placed?: PlacedLog;
+}
+
+/**
+ * A saved log with known indexes. Its first entry has the index `start` + 1. A snapshot replaces the
+ * entries up to `start`.
+ */
+export interface PlacedLog {
+  readonly start: LogIndex;
+  readonly startTerm: Term;
+  readonly entries: readonly Entry[];
+}

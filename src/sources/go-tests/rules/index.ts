@@ -1,0 +1,12 @@
+export type {
+  Call,
+  Fact,
+  Happened,
+  NodeNumber,
+  PlacedLog,
+  Reply,
+  Request,
+  SavedState,
+  TesterComplaint,
+} from "./facts.ts";
+export { ObservedChecker, observedRules } from "./rulebook.ts";

@@ -5,7 +5,7 @@ import type { GoFact, GoHappened, GoState } from "./facts.ts";
 import { isFields } from "./figure-names.ts";
 import { GobDecoder, type GobValue } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
-import type { Request } from "./rules/index.ts";
+import type { Request } from "../../rules/observed/index.ts";
 import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {

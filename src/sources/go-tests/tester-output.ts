@@ -1,4 +1,4 @@
-import type { TesterComplaint } from "./rules/index.ts";
+import type { TesterComplaint } from "../../rules/observed/index.ts";
 
 /** We keep only the last characters of the output, this many. The tester's reasons are at the end. */
 const keptLength = 64 * 1024;

@@ -1,4 +1,4 @@
-import type { NodeNumber } from "./rules/index.ts";
+import type { NodeNumber } from "../../rules/observed/index.ts";
 
 /**
  * The tester's network. Each node sends through ends, and each end leads to one node. This class knows

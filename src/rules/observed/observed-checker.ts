@@ -1,5 +1,5 @@
-import { cite, type Finding } from "../../../rules/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
+import { cite, type Finding } from "../finding.ts";
+import type { TraceEvent } from "../../trace/index.ts";
 import { leaderCommitsOwnTerm, majorityHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,

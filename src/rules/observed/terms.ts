@@ -1,4 +1,4 @@
-import { majorityOf, type Term } from "../../../raft/index.ts";
+import { majorityOf, type Term } from "../../raft/index.ts";
 import type { Call, NodeNumber } from "./facts.ts";
 import { callIn, counted, type ObservedRule } from "./rule.ts";
 

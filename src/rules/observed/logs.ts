@@ -1,4 +1,4 @@
-import type { Entry } from "../../../raft/index.ts";
+import type { Entry } from "../../raft/index.ts";
 import type { Call, Fact, NodeNumber, PlacedLog } from "./facts.ts";
 import {
   callIn,

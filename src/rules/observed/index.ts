@@ -9,4 +9,4 @@ export type {
   SavedState,
   TesterComplaint,
 } from "./facts.ts";
-export { ObservedChecker, observedRules } from "./rulebook.ts";
+export { ObservedChecker, observedRules } from "./observed-checker.ts";

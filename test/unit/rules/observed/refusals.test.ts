@@ -6,7 +6,7 @@ import {
   type Happened,
   type NodeNumber,
   type Request,
-} from "../../../../src/sources/go-tests/rules/index.ts";
+} from "../../../../src/rules/observed/index.ts";
 import { complaintsIn } from "../../../../src/sources/go-tests/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";

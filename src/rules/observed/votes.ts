@@ -1,4 +1,4 @@
-import type { Term } from "../../../raft/index.ts";
+import type { Term } from "../../raft/index.ts";
 import type { Call, NodeNumber, SavedState } from "./facts.ts";
 import { callIn, lastIndexOf, lastTermOf, type ObservedRule } from "./rule.ts";
 

@@ -1,4 +1,4 @@
-import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { NodeNumber } from "./facts.ts";
 import { callIn, counted, lastIndexOf, termIn, type ObservedRule } from "./rule.ts";
 

@@ -1,4 +1,4 @@
-import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Call, Fact, NodeNumber, TesterComplaint } from "./facts.ts";
 import {
   callIn,

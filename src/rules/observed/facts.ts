@@ -1,5 +1,5 @@
-import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
+import type { Entry, LogIndex, Millis, Term } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
 
 /**
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into

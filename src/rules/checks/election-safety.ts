@@ -1,5 +1,5 @@
 import type { NodeId, Term } from "../../raft/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
+import type { EventOf } from "../../trace/index.ts";
 import type { Check, Found } from "./check.ts";
 import { Recent, termLimit } from "./recent.ts";
 
@@ -11,26 +11,44 @@ export const electionSafety: Check = {
   id: "election-safety",
   needs: ["roleChanged"],
   watch() {
-    const leaders = new Recent<Term, { readonly node: NodeId; readonly event: TraceEvent }>(
-      termLimit,
-    );
+    const leaders = new TermLeaders<Leading>(termLimit);
 
-    function leads(node: NodeId, term: Term, event: TraceEvent, found: Found): void {
-      const first = leaders.get(term);
-      if (first === undefined) return leaders.set(term, { node, event });
-      if (first.node === node) return;
-      const text = `${first.node} and ${node} both lead term ${term}.`;
-      found({ about: term, text, because: [first.event] });
+    function leads(term: Term, event: Leading, found: Found): void {
+      const first = leaders.rivalOf(event.node, term, event);
+      if (first === undefined) return;
+      const text = `${first.node} and ${event.node} both lead term ${term}.`;
+      found({ about: term, text, because: [first] });
     }
 
     return {
       roleChanged(event, found) {
-        if (event.role === "leader") leads(event.node, event.term, event, found);
+        if (event.role === "leader") leads(event.term, event, found);
       },
       sent(event, found) {
         const { kind, term } = event.message;
-        if (kind === "AppendEntries") leads(event.node, term, event, found);
+        if (kind === "AppendEntries") leads(term, event, found);
       },
     };
   },
 };
+
+type Leading = EventOf<"roleChanged" | "sent">;
+
+/**
+ * Decides whether a term has two leaders, for every kind of evidence. A detector only says what counts as
+ * leading in its evidence, and words the finding.
+ */
+export class TermLeaders<Proof> {
+  readonly #first: Recent<Term, { readonly node: NodeId | number; readonly proof: Proof }>;
+
+  constructor(keptTerms = Number.POSITIVE_INFINITY) {
+    this.#first = new Recent(keptTerms);
+  }
+
+  /** Notes that the node leads the term. If another node led it first, returns the proof of that. */
+  rivalOf(node: NodeId | number, term: Term, proof: Proof): Proof | undefined {
+    const first = this.#first.get(term);
+    if (first === undefined) this.#first.set(term, { node, proof });
+    return first?.node === node ? undefined : first?.proof;
+  }
+}

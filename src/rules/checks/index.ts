@@ -36,6 +36,8 @@ export {
   type Recorded,
   type Verdict,
 } from "./check.ts";
+export { TermLeaders } from "./election-safety.ts";
+export { TermVotes } from "./one-vote-per-term.ts";
 
 /**
  * All checks, in the order in which users see them: first the properties of Figure 3, then the rules behind

@@ -19,19 +19,11 @@ export const oneVotePerTerm: Check = {
   id: "one-vote-per-term",
   needs: ["sent"],
   watch(seen) {
-    const votes = new Map<NodeId, Recent<Term, Vote>>();
-
-    function votesOf(node: NodeId): Recent<Term, Vote> {
-      let all = votes.get(node);
-      if (all === undefined) votes.set(node, (all = new Recent(termLimit)));
-      return all;
-    }
+    const votes = new TermVotes<Vote>(termLimit);
 
     function gave(node: NodeId, term: Term, vote: Vote, found: Found): void {
-      const all = votesOf(node);
-      const first = all.get(term);
-      if (first === undefined) return all.set(term, vote);
-      if (first.candidate === vote.candidate) return;
+      const first = votes.otherVoteOf(node, term, vote.candidate, vote);
+      if (first === undefined) return;
       const both = `${node} voted for ${first.candidate} and for ${vote.candidate} in term ${term}`;
       const restart = seen.now?.started;
       const about = `${node} ${term}`;
@@ -56,3 +48,30 @@ export const oneVotePerTerm: Check = {
     };
   },
 };
+
+/**
+ * Decides whether a node has voted twice in a term, for every kind of evidence. A detector only says what
+ * counts as a vote in its evidence, and words the finding.
+ */
+export class TermVotes<Proof> {
+  readonly #first = new Map<
+    Node,
+    Recent<Term, { readonly candidate: Node; readonly proof: Proof }>
+  >();
+  readonly #keptTerms: number;
+
+  constructor(keptTerms = Number.POSITIVE_INFINITY) {
+    this.#keptTerms = keptTerms;
+  }
+
+  /** Notes a vote. If the voter's first vote in the term was for another candidate, returns its proof. */
+  otherVoteOf(voter: Node, term: Term, candidate: Node, proof: Proof): Proof | undefined {
+    let votes = this.#first.get(voter);
+    if (votes === undefined) this.#first.set(voter, (votes = new Recent(this.#keptTerms)));
+    const first = votes.get(term);
+    if (first === undefined) votes.set(term, { candidate, proof });
+    return first?.candidate === candidate ? undefined : first?.proof;
+  }
+}
+
+type Node = NodeId | number;

@@ -2,7 +2,7 @@ import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { NodeNumber } from "./facts.ts";
 import { callIn, counted, lastIndexOf, termIn, type ObservedRule } from "./rule.ts";
 
-export const majorityHoldsCommitted: ObservedRule = {
+export const observedQuorumHoldsCommitted: ObservedRule = {
   id: "quorum-holds-committed",
   watch(cluster) {
     /**
@@ -44,7 +44,7 @@ export const majorityHoldsCommitted: ObservedRule = {
  * may rightly report that commit. The entries that it has applied reveal most such commits, but not all.
  * So the finding is only a hint.
  */
-export const leaderCommitsOwnTerm: ObservedRule = {
+export const observedLeaderCommitsOwnTerm: ObservedRule = {
   id: "leader-commits-own-term",
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by leader, the leader's term, and index. */

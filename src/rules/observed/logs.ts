@@ -9,7 +9,7 @@ import {
   type Watched,
 } from "./rule.ts";
 
-export const logsMatch: ObservedRule = {
+export const observedLogMatching: ObservedRule = {
   id: "log-matching",
   watch() {
     const known = new Map<string, { readonly entry: Entry; readonly call: Call }>();
@@ -123,7 +123,7 @@ export const lateRequestKeepsLog: ObservedRule = {
   },
 };
 
-export const appliedIsTheSame: ObservedRule = {
+export const observedStateMachineSafety: ObservedRule = {
   id: "state-machine-safety",
   watch() {
     const applied = new Map<number, { readonly command: string; readonly node: NodeNumber }>();

@@ -1,6 +1,6 @@
-import { cite, type Finding } from "../finding.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { leaderCommitsOwnTerm, majorityHoldsCommitted } from "./commits.ts";
+import { cite, type Finding } from "../finding.ts";
+import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,
   electionsAreApart,
@@ -9,43 +9,43 @@ import {
 } from "./complaints.ts";
 import type { Fact } from "./facts.ts";
 import {
-  appliedIsTheSame,
   conflictIsRemoved,
   entriesAreSaved,
   lateRequestKeepsLog,
-  logsMatch,
+  observedLogMatching,
+  observedStateMachineSafety,
 } from "./logs.ts";
 import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
 import {
-  leaderHasMajority,
+  observedElectionSafety,
+  observedLeaderElectedByQuorum,
+  observedTermsNeverGoBack,
   oldTermsAreRefused,
-  oneLeaderPerTerm,
-  termSurvivesCrash,
 } from "./terms.ts";
 import {
   candidateVotesForItself,
-  oneVotePerTerm,
+  observedOneVotePerTerm,
   voteForUpToDateLog,
   voteIsSaved,
 } from "./votes.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
 export const observedRules: readonly ObservedRule[] = [
-  oneVotePerTerm,
+  observedOneVotePerTerm,
   voteIsSaved,
   voteForUpToDateLog,
   candidateVotesForItself,
   oldTermsAreRefused,
-  termSurvivesCrash,
-  leaderHasMajority,
-  oneLeaderPerTerm,
+  observedTermsNeverGoBack,
+  observedLeaderElectedByQuorum,
+  observedElectionSafety,
   conflictIsRemoved,
   lateRequestKeepsLog,
   entriesAreSaved,
-  logsMatch,
-  majorityHoldsCommitted,
-  leaderCommitsOwnTerm,
-  appliedIsTheSame,
+  observedLogMatching,
+  observedQuorumHoldsCommitted,
+  observedLeaderCommitsOwnTerm,
+  observedStateMachineSafety,
   commandIsAgreedOn,
   electionsAreApart,
   refusalHasReason,

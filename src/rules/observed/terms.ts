@@ -1,21 +1,21 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
+import { TermLeaders } from "../checks/index.ts";
 import type { Call, NodeNumber } from "./facts.ts";
 import { callIn, counted, type ObservedRule } from "./rule.ts";
 
-export const oneLeaderPerTerm: ObservedRule = {
+/** A node that sends AppendEntries in a term counts as its leader. */
+export const observedElectionSafety: ObservedRule = {
   id: "election-safety",
   watch() {
-    const leaders = new Map<Term, Call>();
+    const leaders = new TermLeaders<Call>();
     return (fact, found) => {
       const call = callIn(fact, "called", "AppendEntries");
       if (call === undefined) return;
       const { from, request } = call;
-      const before = leaders.get(request.term);
-      if (before === undefined) leaders.set(request.term, call);
-      else if (before.from !== from) {
-        const text = `nodes ${before.from} and ${from} both lead term ${request.term}: both send ${call.method}`;
-        found({ about: `${request.term}`, text, call, because: [before.requestEvent] });
-      }
+      const before = leaders.rivalOf(from, request.term, call);
+      if (before === undefined) return;
+      const text = `nodes ${before.from} and ${from} both lead term ${request.term}: both send ${call.method}`;
+      found({ about: `${request.term}`, text, call, because: [before.requestEvent] });
     };
   },
 };
@@ -24,7 +24,7 @@ export const oneLeaderPerTerm: ObservedRule = {
  * A vote counts if it is for this term and its reply reaches the candidate before the candidate sends its
  * first AppendEntries.
  */
-export const leaderHasMajority: ObservedRule = {
+export const observedLeaderElectedByQuorum: ObservedRule = {
   id: "leader-elected-by-quorum",
   watch(cluster) {
     const votes = new Map<string, Map<NodeNumber, Call>>();
@@ -68,7 +68,7 @@ export const oldTermsAreRefused: ObservedRule = {
   },
 };
 
-export const termSurvivesCrash: ObservedRule = {
+export const observedTermsNeverGoBack: ObservedRule = {
   id: "terms-never-go-back",
   watch(cluster) {
     /** The last term of each crashed node, until the node asks for votes again. */

@@ -1,22 +1,25 @@
 import type { Term } from "../../raft/index.ts";
+import { TermVotes } from "../checks/index.ts";
 import type { Call, NodeNumber, SavedState } from "./facts.ts";
 import { callIn, lastIndexOf, lastTermOf, type ObservedRule } from "./rule.ts";
 
-export const oneVotePerTerm: ObservedRule = {
+/**
+ * A granted reply is a vote in the term of the request. The check of a trace takes the term of the reply, but
+ * a student's reply may lack it, or carry the term that the node had before the request.
+ */
+export const observedOneVotePerTerm: ObservedRule = {
   id: "one-vote-per-term",
   watch() {
-    const votes = new Map<string, Call>();
+    const votes = new TermVotes<Call>();
     return (fact, found) => {
       const call = callIn(fact, "answered", "RequestVote");
       if (call?.reply?.isGranted !== true) return;
       const { from, to, request } = call;
+      const before = votes.otherVoteOf(to, request.term, from, call);
+      if (before === undefined) return;
       const about = `${to} ${request.term}`;
-      const before = votes.get(about);
-      if (before === undefined) votes.set(about, call);
-      else if (before.from !== from) {
-        const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}`;
-        found({ about, text, call, because: [before.requestEvent, before.replyEvent] });
-      }
+      const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}`;
+      found({ about, text, call, because: [before.requestEvent, before.replyEvent] });
     };
   },
 };

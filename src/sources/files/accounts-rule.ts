@@ -1,3 +1,4 @@
+import { TermLeaders, TermVotes } from "../../rules/checks/index.ts";
 import type { Vote } from "./account-facts.ts";
 import type { AccountDocument, StorageDocument } from "./documents.ts";
 import type { Findings, ProblemKind } from "./findings.ts";
@@ -16,6 +17,9 @@ const kinds = {
 /**
  * Reports what the accounts prove, each by itself and all together. Lines without a term prove nothing: the
  * scripts of the lab print what a node believed some seconds ago.
+ *
+ * An account proves more than the log of another program (`dialects/`): every line has the node's true term,
+ * and every restart is told. So a falling term is an error here, unless a restart explains it.
  */
 export function judgeAccounts(view: FolderView, found: Findings): void {
   judgeLeaders(view, found);
@@ -45,12 +49,11 @@ function tellUnknown(account: AccountDocument, found: Findings): void {
 
 /** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
 function judgeLeaders({ accounts }: FolderView, found: Findings): void {
-  const leaders = new Map<number, readonly [account: AccountDocument, line: number]>();
+  const leaders = new TermLeaders<readonly [account: AccountDocument, line: number]>();
   for (const account of accounts) {
     for (const [term, line] of account.facts.ledAt) {
-      const first = leaders.get(term);
-      leaders.set(term, first ?? [account, line]);
-      if (first === undefined || first[0].node === account.node) continue;
+      const first = leaders.rivalOf(account.node, term, [account, line]);
+      if (first === undefined) continue;
       const [other, otherLine] = first;
       tellLeaders(account, line, [other, otherLine], found);
       tellLeaders(other, otherLine, [account, line], found);
@@ -89,12 +92,11 @@ function judgeBeliefs({ accounts }: FolderView, found: Findings): void {
     readonly address: string;
     readonly line: number;
   }
-  const believed = new Map<number, Believed>();
+  const believed = new TermLeaders<Believed>();
   for (const account of accounts) {
     for (const { term, address, line } of account.facts.beliefs) {
-      const first = believed.get(term);
-      believed.set(term, first ?? { account, address, line });
-      if (first === undefined || first.address === address) continue;
+      const first = believed.rivalOf(address, term, { account, address, line });
+      if (first === undefined) continue;
       found.add(account.file, kinds.twoLeaders, () => ({
         range: lineRange(account, line),
         text: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes once in a term.`,
@@ -122,12 +124,11 @@ function judgeTerms(account: AccountDocument, found: Findings): void {
 
 /** §5.2: a node votes for at most one candidate in a term. */
 function judgeVotes(account: AccountDocument, view: FolderView, found: Findings): void {
-  const firstOf = new Map<number, Vote>();
+  const votes = new TermVotes<Vote>();
   const lastOf = new Map<number, Vote>();
   for (const vote of account.facts.votes) {
-    const first = firstOf.get(vote.term);
-    if (first === undefined) firstOf.set(vote.term, vote);
-    else if (first.candidate !== vote.candidate) tellVotes(account, first, vote, found);
+    const first = votes.otherVoteOf(account.node, vote.term, vote.candidate, vote);
+    if (first !== undefined) tellVotes(account, first, vote, found);
     lastOf.set(vote.term, vote);
   }
   const address = view.addresses.get(account.node);

@@ -1,8 +1,8 @@
 import type { Millis, Term } from "../../raft/index.ts";
+import type { Call, Reply, Request } from "../../rules/observed/index.ts";
 import type { StudentEntry } from "./entries.ts";
 import { boolOf, fieldOf, numberOf, type Fields, type Meaning } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
-import type { Call, Reply, Request } from "../../rules/observed/index.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface GoCall extends Call {

@@ -1,6 +1,6 @@
+import type { Fact, Happened, SavedState } from "../../rules/observed/index.ts";
 import type { GoCall } from "./calls.ts";
 import type { StudentEntry } from "./entries.ts";
-import type { Fact, Happened, SavedState } from "../../rules/observed/index.ts";
 
 /** A fact for the rules, with what the trace needs in addition. */
 export type GoFact = Fact<GoCall, GoState>;

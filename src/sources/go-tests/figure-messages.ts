@@ -1,14 +1,14 @@
 import {
-  unreachable,
   simpleConfiguration,
+  unreachable,
   type AppendOutcome,
   type Message,
   type NodeId,
 } from "../../raft/index.ts";
+import type { NodeNumber } from "../../rules/observed/index.ts";
 import type { GoCall } from "./calls.ts";
 import type { Fields } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
-import type { NodeNumber } from "../../rules/observed/index.ts";
 
 /** Turns the request into a message of the paper. A value that the student does not send becomes 0. */
 export function requestMessage(call: GoCall, members: readonly NodeId[]): Message {

@@ -1,11 +1,11 @@
 import { unreachable, type Millis } from "../../raft/index.ts";
+import type { Request } from "../../rules/observed/index.ts";
 import { missingFields, replyOf, requestOf, type GoCall } from "./calls.ts";
 import { Entries } from "./entries.ts";
 import type { GoFact, GoHappened, GoState } from "./facts.ts";
 import { isFields } from "./figure-names.ts";
 import { GobDecoder, type GobValue } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
-import type { Request } from "../../rules/observed/index.ts";
 import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {

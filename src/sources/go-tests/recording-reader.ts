@@ -1,10 +1,10 @@
 import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
+import { ObservedChecker } from "../../rules/observed/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { GoFact } from "./facts.ts";
 import { Interpreter } from "./interpreter.ts";
 import { RecordDecoder, type RawRecord } from "./records.ts";
-import { ObservedChecker } from "../../rules/observed/index.ts";
 import { complaintsIn } from "./tester-output.ts";
 import { TraceWriter } from "./trace-writer.ts";
 

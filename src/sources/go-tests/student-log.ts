@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
-import type { Entries, StudentEntry } from "./entries.ts";
 import type { PlacedLog } from "../../rules/observed/index.ts";
+import type { Entries, StudentEntry } from "./entries.ts";
 
 /** How the log changes when the node saves a list of entries. */
 export interface LogChange {

@@ -1,10 +1,10 @@
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import type { NodeNumber } from "../../rules/observed/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../trace/index.ts";
 import type { GoCall } from "./calls.ts";
 import type { Entries } from "./entries.ts";
 import type { GoFact, GoState } from "./facts.ts";
 import { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
-import type { NodeNumber } from "../../rules/observed/index.ts";
 import { StudentLog, type LogChange } from "./student-log.ts";
 
 /** The name that the trace gives to the tester, which cuts and heals links. */

@@ -1,7 +1,7 @@
-import type { LabFolder } from "../lab-folder.ts";
-import type { Place } from "../place.ts";
 import type { Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import type { LabFolder } from "../lab-folder.ts";
+import type { Place } from "../place.ts";
 import { clustersInSteps } from "./clusters.ts";
 import { traceOf, type LoggedTrace } from "./trace.ts";
 

@@ -1,64 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  ObservedChecker,
-  type Call,
-  type Happened,
-  type NodeNumber,
-  type Request,
-} from "../../../../src/rules/observed/index.ts";
-import { complaintsIn } from "../../../../src/sources/go-tests/tester-output.ts";
+import type { Happened, NodeNumber } from "../../../../src/rules/observed/index.ts";
+import { findingsIn, heartbeat, vote } from "./facts.ts";
 
-const noLeader = "config.go:127: expected one leader, got none";
-
-/** What the rules say about these facts of a test with three nodes that fails with this complaint. */
-function said(facts: readonly Happened[], complaint = noLeader): readonly string[] {
-  const texts: string[] = [];
-  const rules = new ObservedChecker(
-    ({ text }) => texts.push(text),
-    () => undefined,
-  );
-  const all: readonly Happened[] = [
-    { kind: "testBegan", name: "TestReElection3A" },
-    ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
-    ...facts,
-    {
-      kind: "testEnded",
-      name: "TestReElection3A",
-      hasFailed: true,
-      text: complaint,
-      complaints: complaintsIn(complaint),
-    },
-  ];
-  for (const [seq, fact] of all.entries()) {
-    const event = { seq, time: seq, node: null, kind: "testBegan", name: "" } as const;
-    rules.take({ time: seq, ...fact }, event);
-  }
-  return texts;
-}
-
-function answer(
-  from: NodeNumber,
-  to: NodeNumber,
-  request: Request,
-  isGranted: boolean,
-  term = request.term,
-): readonly Happened[] {
-  const method = request.kind;
-  const reply = { term, isGranted };
-  const returned = { time: 0, isOk: true };
-  const call: Call = { from, to, method, request, reply, returned };
-  return (["called", "arrived", "answered", "returned"] as const).map((kind) => ({ kind, call }));
-}
-
-function vote(from: NodeNumber, to: NodeNumber, term: number, isGranted = false, told = term) {
-  const request = { kind: "RequestVote", term, lastLogIndex: 0, lastLogTerm: 0 } as const;
-  return answer(from, to, request, isGranted, told);
-}
-
-function heartbeat(from: NodeNumber, to: NodeNumber, term: number) {
-  const places = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
-  return answer(from, to, { kind: "AppendEntries", term, entries: [], ...places }, true);
+function said(facts: readonly Happened[], complaint?: string): readonly string[] {
+  return findingsIn(facts, complaint).map(({ text }) => text);
 }
 
 /** The receiver has saved a log with one entry of term 1. */
@@ -106,4 +52,14 @@ test("if most elections were split, the election timeouts are named", () => {
   const single = [7, 8, 9, 10].flatMap((term) => vote(0, 1, term, true));
   assert.deepEqual(said([...terms.flatMap(split), ...single]), []);
   assert.deepEqual(said([...terms.flatMap(split), ...heartbeat(0, 1, 6)]), []);
+});
+
+test("if the tester complains about a command or about too many RPCs, a hint says what happened", () => {
+  const led = [...vote(0, 1, 1, true), ...heartbeat(0, 1, 1), ...heartbeat(0, 2, 1)];
+  assert.deepEqual(said(led, "config.go:594: one(101) failed to reach agreement"), [
+    "no log holds the command 101; the last leader was node 0, in term 1",
+  ]);
+  assert.deepEqual(said(led, "test_test.go:640: too many RPCs (90) for 1 second of idleness"), [
+    "node 0 sent the most messages: 2 calls of AppendEntries, 2 of them without entries",
+  ]);
 });

@@ -1,4 +1,5 @@
 import type { Term } from "../../../../raft/index.ts";
+import { TermLeaders } from "../../../../rules/checks/index.ts";
 import type { Findings, ProblemKind } from "../../findings.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, type NodeStatement, type NodeStatementOf } from "../node-statement.ts";
@@ -15,7 +16,8 @@ interface Leader {
 
 /** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
 export function* judgeLeaders(cluster: LoggedCluster, found: Findings): Generator<void, void> {
-  const leaders = new Map<Term, Leader[]>();
+  const leaders = new TermLeaders<Leader>();
+  const terms = new Map<Term, readonly [first: Leader, second?: Leader]>();
   const votes = new Map<Term, NodeStatementOf<"votes">[]>();
   yield* followInSteps(cluster, (statement, term, before) => {
     if (isStatementOf(statement, "votes")) {
@@ -25,12 +27,12 @@ export function* judgeLeaders(cluster: LoggedCluster, found: Findings): Generato
     }
     // A node's term never falls. If a line has an older term, the term is a fixed text and proves nothing.
     if (statement.said.kind !== "leads" || term === 0 || term < before.term) return;
-    const known = leaders.get(term) ?? [];
-    if (known.some(({ statement: { node } }) => node === statement.node)) return;
-    leaders.set(term, [...known, { statement, before }]);
+    const leader = { statement, before };
+    const first = leaders.rivalOf(statement.node, term, leader);
+    if (!terms.has(term)) terms.set(term, [leader]);
+    else if (first !== undefined && terms.get(term)?.length === 1) terms.set(term, [first, leader]);
   });
-  for (const [term, [first, second]] of leaders) {
-    if (first === undefined) continue;
+  for (const [term, [first, second]] of terms) {
     if (second !== undefined) tellTwo(term, [first, second], votes.get(term) ?? [], found);
     else if (countedOldVotes(first, term) && first.before.since?.said.kind === "votes") {
       found.add(first.statement.log.file, oldVotes, () => ({

@@ -1,3 +1,4 @@
+import { TermVotes } from "../../../../rules/checks/index.ts";
 import type { Findings, ProblemKind } from "../../findings.ts";
 import type { LoggedCluster } from "../clusters.ts";
 import { isStatementOf, termOf, type NodeStatementOf } from "../node-statement.ts";
@@ -8,14 +9,12 @@ const kind: ProblemKind = { rule: "one-vote-per-term", severity: "error" };
 
 /** §5.2: a node votes for at most one candidate in a term. Votes without a term prove nothing. */
 export function* judgeVotes(cluster: LoggedCluster, found: Findings): Generator<void, void> {
-  const first = new Map<string, NodeStatementOf<"votes">>();
+  const votes = new TermVotes<NodeStatementOf<"votes">>();
   yield* followInSteps(cluster, (vote, term) => {
     if (!isStatementOf(vote, "votes") || termOf(vote) === null) return;
     const { node, said } = vote;
-    const key = `${term} ${node}`;
-    const before = first.get(key);
-    first.set(key, before ?? vote);
-    if (before === undefined || before.said.candidate === said.candidate) return;
+    const before = votes.otherVoteOf(node, term, said.candidate, vote);
+    if (before === undefined) return;
     found.add(vote.log.file, kind, () => ({
       range: placeOf(vote).range,
       text: `${node} votes for ${said.candidate} in term ${term}, after it voted for ${before.said.candidate} (${lineText(before, vote)}). A node votes once in a term, or two candidates could both get a majority.`,

@@ -5,8 +5,8 @@ interface RuleShape {
   readonly section: string;
   readonly says: string;
   /**
-   * The property that breaks if nodes ignore the rule. It is the id of a check in src/rules/checks, or `progress`
-   * if the cluster comes to a halt.
+   * The property that breaks if nodes ignore the rule. It is an id of src/rules/book.ts, or `progress` if the
+   * cluster comes to a halt. The core imports nothing, so a test holds the ids to the book.
    */
   readonly keeps: string;
 }

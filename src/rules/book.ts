@@ -485,7 +485,7 @@ const form = {
 export const chapters = {
   "What every cluster must keep": safety,
   "What a single node must do": conduct,
-  "Why a cluster or a test does not get on": progress,
+  "Why a cluster makes no progress, or a test fails": progress,
   "The form of files": form,
 };
 

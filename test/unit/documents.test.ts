@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { checks, logKinds, type EventKind } from "../../src/rules/checks/index.ts";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
 import { book } from "../../src/rules/index.ts";
@@ -24,7 +23,7 @@ const sources = ["src", "test", "tools", "bench"].flatMap((folder) =>
 const Package = v.object({ scripts: v.record(v.string(), v.string()) });
 const { scripts } = v.parse(Package, JSON.parse(readFileSync(join(root, "package.json"), "utf8")));
 const scenarios = readdirSync(join(root, "scenarios")).map((name) => name.replace(".raft", ""));
-const names = new Set([...scenarios, ...checks.map(({ id }) => id), ...rules.map(({ id }) => id)]);
+const names = new Set([...scenarios, ...Object.keys(book), ...rules.map(({ id }) => id)]);
 
 for (const document of documents) {
   const text = readFileSync(join(root, document), "utf8");
@@ -59,23 +58,3 @@ test("docs/features.md names scenarios, checks and planted bugs that there are",
     [],
   );
 });
-
-test("the table of docs/checks.md says of each check what the check says of itself", () => {
-  const rows = [...readFileSync(join(root, "docs/checks.md"), "utf8").matchAll(/^\| (`.*) \|$/gm)];
-  const told = rows.map(([, row = ""]) => row.split("|").map((cell) => cell.trim()));
-  assert.deepEqual(
-    told,
-    checks.map(({ id, needs }) => {
-      const { claim, section, otherwise } = book[id];
-      return [`\`${id}\``, claim, section, otherwise, needsText(needs)];
-    }),
-  );
-});
-
-/** A check that needs the logs needs all kinds of events about them. */
-function needsText(needs: readonly EventKind[]): string {
-  const ofLogs: ReadonlySet<EventKind> = new Set(logKinds);
-  const needsLogs = logKinds.every((kind) => needs.includes(kind));
-  const others = needs.filter((kind) => !needsLogs || !ofLogs.has(kind));
-  return [...(needsLogs ? ["_the logs_"] : []), ...others.map((kind) => `\`${kind}\``)].join(", ");
-}

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checks } from "../../../src/rules/checks/index.ts";
-import { runSeed } from "../../../tools/hunt/index.ts";
 import { rules, type Rule } from "../../../src/raft/index.ts";
+import { rulesFoundIn } from "../../../src/rules/index.ts";
+import { runSeed } from "../../../tools/hunt/index.ts";
 
 /**
  * Without one of these rules, a few seeds are enough to break a property. In addition, every rule
@@ -21,8 +21,8 @@ const shownBySeeds: ReadonlySet<string> = new Set([
   "repeated-once",
 ] satisfies readonly Rule["id"][]);
 
-test("each rule keeps a property that there is a check for, or the cluster going", () => {
-  const known = new Set(["progress", ...checks.map(({ id }) => id)]);
+test("each rule keeps a rule of the book that there is a check for, or the cluster going", () => {
+  const known = new Set(["progress", ...rulesFoundIn("trace")]);
   for (const { id, keeps } of rules) assert(known.has(keeps), `${id} keeps ${keeps}`);
   assert.equal(new Set(rules.map(({ id }) => id)).size, rules.length);
 });
@@ -48,7 +48,7 @@ function seedsWithout({ id, keeps }: Pick<Rule, "id" | "keeps">): number | null 
       );
       const isStuck =
         keeps === "progress" && failures.some((text) => /^no (?:agreement|leader)/.test(text));
-      if (isStuck || findings.some(({ code }) => code === keeps)) return seed;
+      if (isStuck || findings.some(({ rule }) => rule === keeps)) return seed;
     } catch (error) {
       if (!isEndless) throw error;
     }

@@ -1,6 +1,4 @@
 import { mixHigh, mixLow, seedHigh, seedLow, wholeHash, type Hash } from "./hash.ts";
-import { readEscape } from "./json-escape.ts";
-import { readNumber } from "./json-number.ts";
 
 /** One member of a JSON object. `Start` and `End` are places in the text. */
 export interface ScannedMember {
@@ -389,4 +387,86 @@ function lowOf(kind: number): number {
 
 function highOf(kind: number): number {
   return mixHigh(seedHigh, kind);
+}
+
+interface ReadEscape {
+  /** Where the escape ends or goes wrong. If the text ends within the escape, this is the end of the text. */
+  readonly end: number;
+  /** The UTF-16 unit that the escape stands for; undefined if the escape is wrong or cut off. */
+  readonly unit: number | undefined;
+}
+
+/** Reads an escape in a JSON string. `start` is the place of its backslash. */
+function readEscape(text: string, start: number, to: number): ReadEscape {
+  const letter = start + 1 < to ? text[start + 1] : undefined;
+  if (letter === undefined) return { end: to, unit: undefined };
+  if (letter !== "u") {
+    const unit = escapedUnits.get(letter);
+    return { end: unit === undefined ? start : start + 2, unit };
+  }
+  const digits = text.slice(start + 2, Math.min(to, start + 6));
+  if (!/^[\da-fA-F]*$/.test(digits)) return { end: start, unit: undefined };
+  if (digits.length < 4) return { end: to, unit: undefined };
+  return { end: start + 6, unit: Number.parseInt(digits, 16) };
+}
+
+const escapedUnits: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    '"': '"',
+    "\\": "\\",
+    "/": "/",
+    b: "\b",
+    f: "\f",
+    n: "\n",
+    r: "\r",
+    t: "\t",
+  }).map(([letter, meant]) => [letter, meant.charCodeAt(0)]),
+);
+
+interface ReadNumber {
+  /** Where the number ends, or where the text stops being a number. */
+  readonly end: number;
+  /** A text that is the same for all equal numbers; undefined if the text is not a number. */
+  readonly canonical: string | undefined;
+}
+
+/**
+ * Reads a JSON number. Integers keep all their digits. `1.0` equals `1`, because some libraries write whole
+ * floats without the point.
+ */
+function readNumber(text: string, start: number, to: number): ReadNumber {
+  const wholeStart = text[start] === "-" ? start + 1 : start;
+  let at = afterDigits(text, wholeStart, to);
+  if (at === wholeStart) return { end: at, canonical: undefined };
+  if (text[wholeStart] === "0" && at > wholeStart + 1) {
+    return { end: wholeStart + 1, canonical: undefined };
+  }
+  let isFloat = false;
+  if (at < to && text[at] === ".") {
+    const digits = at + 1;
+    at = afterDigits(text, digits, to);
+    if (at === digits) return { end: at, canonical: undefined };
+    isFloat = true;
+  }
+  if (at < to && (text[at] === "e" || text[at] === "E")) {
+    const hasSign = at + 1 < to && (text[at + 1] === "+" || text[at + 1] === "-");
+    const digits = hasSign ? at + 2 : at + 1;
+    at = afterDigits(text, digits, to);
+    if (at === digits) return { end: at, canonical: undefined };
+    isFloat = true;
+  }
+  const token = text.slice(start, at);
+  return { end: at, canonical: isFloat ? canonicalFloat(token) : token === "-0" ? "0" : token };
+}
+
+function afterDigits(text: string, from: number, to: number): number {
+  let at = from;
+  while (at < to && text.charCodeAt(at) >= 0x30 && text.charCodeAt(at) <= 0x39) at++;
+  return at;
+}
+
+function canonicalFloat(token: string): string {
+  const value = Number(token);
+  if (!Number.isFinite(value)) return token;
+  return Number.isInteger(value) ? BigInt(value).toString() : String(value);
 }

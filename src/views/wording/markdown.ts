@@ -28,8 +28,8 @@ const inlineMarkup = /[\\`*[\]<>|~$&]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu;
 /** The marks that begin a heading or a list at the start of a line, and the mark that closes a heading. */
 const blockMarkup = /(?<=^ {0,3})[#+=-]|(?<=^ {0,3}\d{1,9})[.)](?=\s|$)|#(?= *$)/g;
 
-/** Some programs that show Markdown turn plain addresses into links. */
-const addressMarks = /(?<=\b(?:https?|ftp|mailto)):|(?<=\bwww)\.|@/gi;
+/** Some programs that show Markdown turn plain addresses into links, even right after a word. */
+const addressMarks = /(?<=https?|ftp|mailto):|(?<=www)\.|@/gi;
 
 /** The backticks to put around code: at least `least`, and more than stand together in the code. */
 export function fenceAround(code: string, least = 1): string {

@@ -42,6 +42,8 @@ test("in a source, an address is not written as one", () => {
   assertSources([
     ["https://a.example", "https&#58;//a.example"],
     ["WWW.a.example", "WWW&#46;a.example"],
+    ["1http://a.example", "1http&#58;//a.example"],
+    ["a_www.b.example", "a_www&#46;b.example"],
     ["me@", "me&#64;"],
   ]);
 });

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ClientSessions } from "../src/cluster/index.ts";
 import { Exploration } from "../src/run/history/index.ts";
-import { submit, type Submitted } from "../src/hosts/vscode/cluster/submit.ts";
+import { submit, type Submitted } from "../src/run/submit.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
 import { openCluster, type LiveCluster, type OpenOptions } from "../src/sources/live/index.ts";
 import { RunKeeper } from "../src/sources/saved/index.ts";

@@ -8,7 +8,7 @@ import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { differenceText } from "./difference-text.ts";
 import { nodesText } from "../ui/nodes-text.ts";
-import { writeFinding } from "./write-finding.ts";
+import { writeFinding } from "../window/write-finding.ts";
 
 /**
  * Compares every file with what its node wrote, and with the files of the other nodes. Tells the user the

@@ -10,7 +10,7 @@ import type { RunningCluster } from "../window/running-cluster.ts";
 import { crashedNodes, runningNodes, nodeNamed, pickNode } from "../window/node-choice.ts";
 import { refuse, sayDone, type Offer, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import type { Submitted } from "./submit.ts";
+import type { Submitted } from "../../../run/index.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const patienceMillis = 10_000;

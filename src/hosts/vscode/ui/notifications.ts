@@ -7,7 +7,7 @@ import {
   type MessageOptions,
 } from "vscode";
 import { inNames } from "../../../views/presenter/index.ts";
-import { Announcer, type Severity } from "./announcer.ts";
+import { Announcer, type Severity } from "../window/announcer.ts";
 import type { Lab } from "../window/lab.ts";
 import type { CommandId } from "./manifest.ts";
 import { plainText } from "./plain-text.ts";

@@ -1,5 +1,5 @@
 import type { ExtensionContext, LogOutputChannel } from "vscode";
-import type { FailedLines } from "./failed-lines.ts";
+import type { FailedLines } from "../scenarios/failed-lines.ts";
 import type { Lab } from "./lab.ts";
 import type { LastRun } from "./last-run.ts";
 import type { LanguageClient } from "../logs/language-client.ts";

@@ -5,7 +5,7 @@ import type { Finding } from "../../../../rules/index.ts";
 import type { Excerpt } from "../../../../run/history/index.ts";
 import { unreachable } from "../../../../raft/index.ts";
 import type { TraceEvent } from "../../../../trace/index.ts";
-import { Unpacker } from "../packed-events.ts";
+import { Unpacker } from "../../../../run/index.ts";
 import type { RecorderTask, RecorderWord, ToldTests } from "./recorder-worker.ts";
 
 export interface RecordingOptions {

@@ -13,7 +13,7 @@ import {
   type RecordOptions,
 } from "../../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../../trace/index.ts";
-import { Packer, type Pack } from "../packed-events.ts";
+import { Packer, type Pack } from "../../../../run/index.ts";
 
 /** The data with which the thread starts. */
 export interface RecorderTask {

@@ -1,5 +1,5 @@
-import type { Entry } from "../../../raft/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
+import type { Entry } from "../raft/index.ts";
+import type { TraceEvent } from "../trace/index.ts";
 
 // A leader sends its log again and again to a node that does not answer, and every event is copied on
 // its way to another thread. So each entry is sent once, and later events name it by its number.

@@ -1,15 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Outcome } from "../../../../../src/run/outcomes.ts";
-import {
-  submit,
-  type Submission,
-  type Submitted,
-} from "../../../../../src/hosts/vscode/cluster/submit.ts";
-import { Watch } from "../../../../../src/run/watch.ts";
-import { ClientSessions } from "../../../../../src/cluster/index.ts";
-import { emptyLog, paperTiming, type NodeId } from "../../../../../src/raft/index.ts";
-import type { NodeHappening } from "../../../../../src/trace/index.ts";
+import type { Outcome } from "../../../src/run/outcomes.ts";
+import { submit, type Submission, type Submitted } from "../../../src/run/submit.ts";
+import { Watch } from "../../../src/run/watch.ts";
+import { ClientSessions } from "../../../src/cluster/index.ts";
+import { emptyLog, paperTiming, type NodeId } from "../../../src/raft/index.ts";
+import type { NodeHappening } from "../../../src/trace/index.ts";
 
 /** A cluster of three that gives these answers to submissions, one after the other. */
 function cluster(...outcomes: (Outcome | "silence")[]) {

@@ -4,16 +4,17 @@ import {
   type ClientAnswer,
   type ClientSession,
   type ClientSessions,
-} from "../../../cluster/index.ts";
+} from "../cluster/index.ts";
 import {
   InvariantViolation,
   unreachable,
   type LogIndex,
   type NodeId,
   type Term,
-} from "../../../raft/index.ts";
-import type { Outcome, Watch } from "../../../run/index.ts";
-import { leaderIn, type Refusal } from "../../../trace/index.ts";
+} from "../raft/index.ts";
+import { leaderIn, type Refusal } from "../trace/index.ts";
+import type { Outcome } from "./outcomes.ts";
+import type { Watch } from "./watch.ts";
 
 /** The part of a running cluster that a submission needs. */
 export interface SubmitTarget {

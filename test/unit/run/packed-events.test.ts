@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Packer, Unpacker } from "../../../../../src/hosts/vscode/recording/packed-events.ts";
-import { paperTiming, type Entry } from "../../../../../src/raft/index.ts";
-import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
-import type { TraceEvent } from "../../../../../src/trace/index.ts";
+import { Packer, Unpacker } from "../../../src/run/packed-events.ts";
+import { paperTiming, type Entry } from "../../../src/raft/index.ts";
+import { fairWeather, Simulator } from "../../../src/sources/simulator/index.ts";
+import type { TraceEvent } from "../../../src/trace/index.ts";
 
 /**
  * Sends events in packs of `size`, as one thread sends them to another. `sent` are the entries in

@@ -3,7 +3,7 @@ import { speedRange } from "../../../cluster/index.ts";
 import type { SpeedSet } from "../ui/api.ts";
 import { speedArgument } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import type { Parts } from "./parts.ts";
 import { pickSpeed } from "../ui/speed-choice.ts";
 
 const usualSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];

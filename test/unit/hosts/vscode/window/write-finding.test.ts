@@ -5,7 +5,7 @@ import { events, words } from "../../../views/presenter/stormy-cluster.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { writeFinding } = await import("../../../../../src/hosts/vscode/cluster/write-finding.ts");
+const { writeFinding } = await import("../../../../../src/hosts/vscode/window/write-finding.ts");
 
 test("a finding is written with the events that prove it, one line each, and what it leads to", () => {
   const lines: string[] = [];

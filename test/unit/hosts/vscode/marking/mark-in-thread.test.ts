@@ -3,10 +3,10 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { markInThread } from "../../../../src/hosts/vscode/marking/node/mark-in-thread.ts";
-import { longTest } from "../../../support/long-test.ts";
+import { markInThread } from "../../../../../src/hosts/vscode/marking/node/mark-in-thread.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
-const root = join(import.meta.dirname, "../../../..");
+const root = join(import.meta.dirname, "../../../../..");
 const module = join(root, "src/hosts/vscode/marking/node/mark-worker.ts");
 const never = new AbortController().signal;
 

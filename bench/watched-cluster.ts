@@ -1,15 +1,13 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { ClientSessions } from "../src/cluster/index.ts";
-import { Exploration } from "../src/run/history/index.ts";
-import { submit, type Submitted } from "../src/run/submit.ts";
+import { ClientSessions, type Action } from "../src/cluster/index.ts";
+import { runningRetention, type Exploration } from "../src/run/history/index.ts";
+import { Run, submit, type Submitted, type Watch } from "../src/run/index.ts";
+import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
+import { aboutOf, RunKeeper } from "../src/sources/saved/index.ts";
 import type { PanelUpdate } from "../src/views/panel/index.ts";
-import { openCluster, type LiveCluster, type OpenOptions } from "../src/sources/live/index.ts";
-import { RunKeeper } from "../src/sources/saved/index.ts";
-import { PanelPump, PanelSession } from "../src/views/presenter/index.ts";
-import { Watch } from "../src/run/index.ts";
-import type { TraceEvent } from "../src/trace/index.ts";
+import { PanelPump, PanelSession, sessionOptionsOf } from "../src/views/presenter/index.ts";
 
 /** How many entries a node applies before it takes the next snapshot: the default of the setting. */
 const snapshotAfterEntries = 10_000;
@@ -24,37 +22,31 @@ const patienceMillis = 30_000;
 export class WatchedCluster {
   readonly watch: Watch;
   readonly exploration: Exploration;
-  readonly cluster: LiveCluster;
   /** Holds the files of the nodes and of the last run. */
   readonly folder: string;
+  readonly #run: Run;
+  readonly #stopping = new AbortController();
+  readonly #ended: Promise<unknown>;
   readonly #pump: PanelPump;
   readonly #keeper: RunKeeper;
   readonly #sessions: ClientSessions;
   readonly #submissions = new Set<AbortController>();
   isVisible = true;
-  #actions = 0;
   #told = 0;
 
-  private constructor(
-    folder: string,
-    { cluster, watch, exploration }: Pick<WatchedCluster, "cluster" | "exploration" | "watch">,
-    failed: (error: unknown) => void,
-  ) {
+  private constructor(folder: string, source: LiveSource, failed: (error: unknown) => void) {
+    const cluster = source.control;
+    const run = new Run(source, { retention: runningRetention });
+    const { exploration } = run;
     this.folder = folder;
-    this.cluster = cluster;
-    this.watch = watch;
+    this.#run = run;
+    this.watch = run.watch;
     this.exploration = exploration;
     this.#sessions = new ClientSessions(
       () => crypto.randomUUID(),
       () => cluster.logTime,
     );
-    const { members } = cluster;
-    const session = new PanelSession({
-      exploration,
-      members,
-      source: () => ({ kind: "live", paused: watch.view.paused }),
-      now: () => cluster.readTime(),
-    });
+    const session = new PanelSession(sessionOptionsOf(run));
     this.#pump = new PanelPump({
       session: () => session,
       closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
@@ -69,9 +61,10 @@ export class WatchedCluster {
       exploration,
       path: join(folder, "runs", "last.rafttrace"),
       previousPath: join(folder, "runs", "previous.rafttrace"),
-      about: { members, date: Date.now(), run: { kind: "live" } },
+      about: aboutOf(run),
       failed,
     });
+    this.#ended = run.start(this.#stopping.signal, { onEvent: () => this.#pump.ask() });
   }
 
   /** Opens a cluster in a new folder. Calls `failed` with every unexpected error. */
@@ -80,26 +73,16 @@ export class WatchedCluster {
     failed: (error: unknown) => void,
   ): Promise<WatchedCluster> {
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-watched-"));
-    const exploration = Exploration.ofRunning();
-    const watch = new Watch((finding) => exploration.note(finding));
-    let ask = (): void => {};
-    const cluster = await openCluster({
+    const source = await openLiveSource({
       ...options,
       folder: join(folder, "raft-lab"),
       startAnew: false,
       snapshotAfter: { entries: snapshotAfterEntries },
       signal: new AbortController().signal,
-      listener(event: TraceEvent) {
-        exploration.take(event);
-        watch.take(event, exploration.view);
-        ask();
-      },
       fileFailed: (_node, _file, error) => failed(error),
       folderLost: failed,
     });
-    const watched = new WatchedCluster(folder, { cluster, watch, exploration }, failed);
-    ask = () => watched.#pump.ask();
-    return watched;
+    return new WatchedCluster(folder, source, failed);
   }
 
   /** The length of all updates for the panel so far, in characters. */
@@ -112,16 +95,10 @@ export class WatchedCluster {
    * changes.
    */
   submit(command: string): Promise<Submitted> {
-    const { watch, cluster } = this;
     const target = {
-      watch,
+      watch: this.watch,
       sessions: this.#sessions,
-      perform: (action: Parameters<LiveCluster["act"]>[1], signal: AbortSignal) => {
-        const id = `action ${++this.#actions}`;
-        const outcome = watch.outcomes.of(id, signal);
-        cluster.act(id, action);
-        return outcome;
-      },
+      perform: (action: Action, signal: AbortSignal) => this.#run.perform(action, signal),
     };
     const cancelling = new AbortController();
     this.#submissions.add(cancelling);
@@ -129,14 +106,14 @@ export class WatchedCluster {
     return submit(target, submission).finally(() => this.#submissions.delete(cancelling));
   }
 
-  act(action: Parameters<LiveCluster["act"]>[1]): void {
-    this.cluster.act(`action ${++this.#actions}`, action);
+  act(action: Action): void {
+    void this.#run.perform(action, new AbortController().signal);
   }
 
   async close(): Promise<void> {
     for (const submission of this.#submissions) submission.abort();
-    await this.cluster.close();
-    this.watch.end();
+    this.#stopping.abort();
+    await this.#ended;
     this.#pump.dispose();
     await this.#keeper.close();
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });

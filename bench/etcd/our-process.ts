@@ -5,9 +5,9 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Exploration } from "../../src/run/history/index.ts";
-import { openCluster } from "../../src/sources/live/index.ts";
-import { Watch } from "../../src/run/index.ts";
+import { runningRetention } from "../../src/run/history/index.ts";
+import { openLiveSource } from "../../src/sources/live/index.ts";
+import { Run } from "../../src/run/index.ts";
 import { leaderIn, type ClusterView } from "../../src/trace/index.ts";
 import { quickElections, timing } from "./contender.ts";
 
@@ -21,12 +21,8 @@ export interface State {
 }
 
 const folder = await mkdtemp(join(tmpdir(), "raft-lab-ours-"));
-const exploration = Exploration.ofRunning();
-const watch = new Watch((finding) => {
-  throw new Error(`a check found: ${JSON.stringify(finding)}`);
-});
 const never = new AbortController().signal;
-const cluster = await openCluster({
+const source = await openLiveSource({
   folder: join(folder, "raft-lab"),
   size: 3,
   startAnew: false,
@@ -34,13 +30,17 @@ const cluster = await openCluster({
   quickElections: process.argv.includes(quickElections),
   snapshotAfter: { entries: 10_000 },
   signal: never,
-  listener(event) {
-    exploration.take(event);
-    watch.take(event, exploration.view);
+});
+const cluster = source.control;
+const run = new Run(source, { retention: runningRetention });
+const { watch } = run;
+const stopping = new AbortController();
+const ended = run.start(stopping.signal, {
+  onFinding(finding) {
+    throw new Error(`a check found: ${JSON.stringify(finding)}`);
   },
 });
 let crashed = "";
-let actions = 0;
 
 process.on("message", (asked: Asked) => void perform(asked));
 await tell();
@@ -48,7 +48,8 @@ await tell();
 async function perform(asked: Asked): Promise<void> {
   const leader = leaderIn(watch.view)?.id;
   if (asked === "close") {
-    await cluster.close();
+    stopping.abort();
+    await ended;
     await rm(folder, { recursive: true, force: true });
     process.disconnect();
     return;
@@ -68,10 +69,7 @@ async function perform(asked: Asked): Promise<void> {
 }
 
 async function act(kind: "crash" | "restart"): Promise<void> {
-  const id = `action ${++actions}`;
-  const done = watch.outcomes.of(id, never);
-  cluster.act(id, { kind, node: crashed });
-  await done;
+  await run.perform({ kind, node: crashed }, never);
 }
 
 function hasCaughtUp(view: ClusterView): boolean {

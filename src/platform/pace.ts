@@ -7,6 +7,12 @@ const firstMillis = 1;
 /** How many jobs wait for their next slice. They all continue in the same turn, so they share its time. */
 let resting = 0;
 
+/** A browser has no `setImmediate`. Node's own timer would wait a millisecond. */
+function nextTurn(act: () => void): void {
+  if (typeof setImmediate === "function") setImmediate(act);
+  else setTimeout(act);
+}
+
 /**
  * Cuts long work into slices, such as reading a hundred thousand records. Between two slices, the
  * extension host can do its other work.
@@ -30,7 +36,7 @@ export class Pace {
   /** Lets the extension host do its other work, then begins the next slice. */
   async rest(): Promise<void> {
     resting++;
-    await new Promise<void>((resolve) => setImmediate(resolve));
+    await new Promise<void>((resolve) => nextTurn(resolve));
     const sliceMillis = turnMillis / resting;
     resting--;
     this.#goesOn();

@@ -73,11 +73,11 @@ export function exportedFinding(finding: Finding): ExportedFinding {
 }
 
 /** Reads a finding of a saved run. It keeps the code and the section with which it was saved. */
-export function importedFinding(
+export function importedFinding<Place>(
   { check: code, text, isHint, section, method }: ExportedFinding,
-  at: TraceEvent,
-  because: readonly TraceEvent[],
-): Finding {
+  at: Place,
+  because: readonly Place[],
+): Finding<Place> {
   const rule = ruleOf(code, section);
   const certainty = isHint ? "likely" : "proved";
   return { rule, code, section, certainty, text, at, because, ...(method !== null && { method }) };

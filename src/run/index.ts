@@ -1,4 +1,17 @@
-export { Watch } from "./watch.ts";
 export type { Outcome } from "./outcomes.ts";
-export { submit, type Submitted } from "./submit.ts";
-export { Unpacker, Packer, type Pack } from "./packed-events.ts";
+export { Run, type RunListener, type RunOptions } from "./run.ts";
+export { search } from "./search.ts";
+export {
+  inSteps,
+  stopped,
+  takeAll,
+  type Beginning,
+  type Bookmark,
+  type Control,
+  type Description,
+  type RunInput,
+  type RunSource,
+} from "./source.ts";
+export { submit, type SubmitTarget, type Submitted } from "./submit.ts";
+export { Watch } from "./watch.ts";
+export { Packer, Unpacker, type Pack } from "./packed-events.ts";

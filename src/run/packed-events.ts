@@ -16,7 +16,7 @@ export interface Pack {
   readonly entries: readonly Entry[];
 }
 
-/** Packs events in the thread that records them. */
+/** Packs events in the thread that makes them. */
 export class Packer {
   readonly #numbers = new Map<Entry, number>();
   #fresh: Entry[] = [];

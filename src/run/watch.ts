@@ -1,4 +1,4 @@
-import { Checker, checks } from "../rules/checks/index.ts";
+import { Checker, checks, type Recorded } from "../rules/checks/index.ts";
 import type { LogIndex, NodeId } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import {
@@ -11,14 +11,10 @@ import {
 } from "../trace/index.ts";
 import { Outcomes } from "./outcomes.ts";
 
-/**
- * What the extension keeps of a cluster's events: the current view, the findings of the checks, and
- * the actions that have not ended. It is in the bundle of the cluster, because it is useless
- * without events.
- */
+/** The present of a run: the current view, the findings of the checks, and the actions that have not ended. */
 export class Watch {
   readonly outcomes = new Outcomes();
-  readonly #checker: Checker;
+  readonly #checker: Checker | undefined;
   readonly #waiting = new Set<() => void>();
   readonly #awaitingLeader = new Set<(leader: NodeId | undefined) => void>();
   readonly #logFileBegins = new Map<NodeId, LogIndex>();
@@ -27,9 +23,13 @@ export class Watch {
   #eventCount: number;
   #isEnded = false;
 
-  /** `from` is the moment before the first event that `take` gets. */
-  constructor(onFinding: (finding: Finding) => void, from: Moment = beginning) {
-    this.#checker = new Checker(checks, onFinding, "everything", from);
+  /** `from` is the moment before the first event that `take` gets. If `recorded` is null, no check runs. */
+  constructor(
+    onFinding: (finding: Finding) => void,
+    from: Moment = beginning,
+    recorded: Recorded | null = "everything",
+  ) {
+    this.#checker = recorded === null ? undefined : new Checker(checks, onFinding, recorded, from);
     this.#view = from.view;
     this.#leader = leaderIn(from.view)?.id;
     this.#eventCount = from.seq;
@@ -41,7 +41,7 @@ export class Watch {
   }
 
   get findings(): readonly Finding[] {
-    return this.#checker.findings;
+    return this.#checker?.findings ?? [];
   }
 
   get eventCount(): number {
@@ -66,7 +66,7 @@ export class Watch {
     }
     const before = this.#view;
     this.#view = view;
-    this.#checker.take(event);
+    this.#checker?.take(event);
     this.outcomes.take(event);
     if (this.#view === before) return;
     for (const look of this.#waiting) look();
@@ -90,6 +90,12 @@ export class Watch {
   onLeader(tell: (leader: NodeId | undefined) => void): () => void {
     this.#awaitingLeader.add(tell);
     return () => void this.#awaitingLeader.delete(tell);
+  }
+
+  /** Answers true when the run has ended, and false if `signal` aborts first. */
+  async ended(signal: AbortSignal): Promise<boolean> {
+    await this.until(() => false, signal);
+    return this.#isEnded;
   }
 
   /**

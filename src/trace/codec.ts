@@ -12,15 +12,18 @@ import { MomentReader, recordsOf } from "./stored-moment.ts";
 // A trace is stored as JSON Lines. Its first line has the version. In version 1, every other line has one
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
 // trace is about, or a later moment than event 0 at which it begins. A long record takes several lines
-// (records.ts).
+// (records.ts). Version 3 adds one kind of run: a run that was read from logs.
 
-const version = 2;
+const version = 3;
 
 /** The first line of a trace that has only events. Every release can read such a trace. */
 export const traceHeader = `{"rafttrace":1}`;
 
 /** The first line of a trace that also has other records. */
-const recordsHeader = `{"rafttrace":${version}}`;
+const recordsHeader = `{"rafttrace":2}`;
+
+/** The first line of a run that was read from logs. Other runs keep version 2, which more releases read. */
+const logsHeader = `{"rafttrace":3}`;
 
 /** The longest line that is read, in characters. */
 export const lineLimit = 4 * 1024 * 1024;
@@ -70,7 +73,7 @@ export class TraceEncoder {
     from: Moment,
     landed: ReadonlyMap<MessageId, Message> = new Map(),
   ): Generator<string, void> {
-    yield recordsHeader;
+    yield about.run?.kind === "logs" ? logsHeader : recordsHeader;
     yield* this.#lines({ record: "about", ...about });
     for (const [id, message] of landed) yield* this.#lines({ record: "landed", id, message });
     if (from.seq === 0) return;

@@ -20,6 +20,7 @@ import {
   termSchema,
   timingSchema,
 } from "./schema-values.ts";
+import { aboutSchema } from "./about.ts";
 
 // The records of a trace that are no events: what the trace is about, and the moment at which it begins.
 // A record that needs a log has only the number of that log: see `LogWriter`.
@@ -32,14 +33,6 @@ const nodeSetSchema = v.pipe(
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 
 const memberSchema = v.strictObject({ id: nodeIdSchema, name: v.string(), address: v.string() });
-
-const runSchema = v.variant("kind", [
-  v.strictObject({ kind: v.literal("live") }),
-  v.strictObject({ kind: v.literal("simulation"), recipe: v.unknown() }),
-  v.strictObject({ kind: v.literal("scenario"), name: v.string() }),
-  /** A recorded test of a student's program. */
-  v.strictObject({ kind: v.literal("recording"), test: v.string() }),
-]);
 
 const installingSchema = v.strictObject({ snapshot: snapshotSchema, offset: countSchema });
 
@@ -165,7 +158,7 @@ export const recordSchema = v.variant("record", [
     record: v.literal("about"),
     members: list(memberSchema),
     date: v.nullable(countSchema),
-    run: v.nullable(runSchema),
+    run: v.nullable(aboutSchema),
   }),
   /** A remark about the moment before this line. `by` is `scenario`, or `user` for a bookmark. */
   v.strictObject({

@@ -1,5 +1,6 @@
 import type { FlightPicture, PanelUpdate, Picture } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
+import { liveSource } from "../support/sources.ts";
 import type { PreviewServer } from "./preview.ts";
 
 /** How smoothly a page draws while everything moves. */
@@ -105,7 +106,7 @@ function busy(picture: Picture, count: number): Picture {
     };
   });
   const clock = { ...picture.clock, runs: true, speed: 1 };
-  return { ...picture, source: { kind: "live", paused: false }, clock, flights };
+  return { ...picture, source: liveSource, clock, flights };
 }
 
 function step({ clock, nodes }: Picture, time: number): PanelUpdate {

@@ -5,11 +5,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openSample } from "../support/sample-pictures.ts";
-import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
+import { tourRun } from "../support/tour-run.ts";
 import { PreviewServer, showSample } from "./preview.ts";
-
-standInForVscode();
-const { openTour } = await import("../../src/hosts/vscode/tour/open-tour.ts");
 
 let server: PreviewServer;
 before(async () => {
@@ -18,9 +15,7 @@ before(async () => {
 after(() => server.stop());
 
 test("no text of the tour is cut off, and the way to the next stop is in sight", async () => {
-  const { stops } = await openTour((text, ...values) =>
-    text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)])),
-  );
+  const { stops } = await tourRun();
   assert(stops.length > 5);
   const sample = openSample("tour", null);
   assert(sample.opened.kind === "opened");

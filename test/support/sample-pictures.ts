@@ -6,7 +6,13 @@ import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
 import { Exploration } from "../../src/run/history/index.ts";
 import { LabFolder, runIn } from "../../src/sources/files/index.ts";
-import type { PanelUpdate, Selection, Source, TourPicture } from "../../src/views/panel/index.ts";
+import {
+  isLive,
+  type PanelUpdate,
+  type Selection,
+  type Source,
+  type TourPicture,
+} from "../../src/views/panel/index.ts";
 import type { NodeId } from "../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { OpenRun } from "../../src/views/presenter/index.ts";
@@ -14,6 +20,13 @@ import { leaderIn } from "../../src/trace/index.ts";
 import { findingOf } from "./findings.ts";
 import { observedRun } from "./observed-run.ts";
 import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
+import {
+  guidedSource,
+  liveSource,
+  playedLogsSource,
+  recordedSource,
+  watchedSource,
+} from "./sources.ts";
 
 standInForVscode();
 const { PanelSession } = await import("../../src/views/presenter/panel-session.ts");
@@ -26,7 +39,7 @@ const weather = { ...fairWeather, delay: { min: 300, max: 600 }, disk: { min: 5,
 export class SampleRun {
   readonly exploration = new Exploration();
   readonly session: InstanceType<typeof PanelSession>;
-  source: Source = { kind: "live", paused: false };
+  source: Source = liveSource;
   /** The runs that the panel can show in turn. */
   runs: readonly OpenRun[] = [];
 
@@ -49,7 +62,7 @@ export class SampleRun {
 
   /** Stops the clock, so that the picture does not change. */
   pause(): this {
-    if (this.source.kind === "live") this.source = { ...this.source, paused: true };
+    if (isLive(this.source)) this.source = { ...this.source, state: "paused" };
     return this;
   }
 }
@@ -234,11 +247,13 @@ function violation(): SampleCluster {
 function scenario(): SampleCluster {
   const cluster = violation();
   cluster.source = {
-    kind: "scenario",
-    title: "A leader is elected that lacks what is committed",
-    shows: "Without the rule that logs are compared (§5.4.1), whoever stands first may lead.",
+    ...watchedSource,
+    about: { kind: "scenario", name: "A leader is elected that lacks what is committed" },
+    lesson: {
+      shows: "Without the rule that logs are compared (§5.4.1), whoever stands first may lead.",
+      total: 250_000,
+    },
     without: [{ text: "A node votes for nobody whose log is behind its own.", section: "§5.4.1" }],
-    total: 250_000,
   };
   return cluster;
 }
@@ -247,12 +262,14 @@ function scenario(): SampleCluster {
 function saved(): SampleCluster {
   const cluster = violation();
   cluster.source = {
-    kind: "run",
-    name: "<b>my</b> long evening with five nodes and a partition.rafttrace",
-    of: { kind: "scenario", title: "A leader is elected that lacks what is committed" },
-    date: Date.UTC(2026, 11, 19, 18, 30),
+    ...watchedSource,
+    about: { kind: "scenario", name: "A leader is elected that lacks what is committed" },
+    file: {
+      name: "<b>my</b> long evening with five nodes and a partition.rafttrace",
+      date: Date.UTC(2026, 11, 19, 18, 30),
+      problem: "Line 1178 is incomplete, as after a crash. The run ends before it.",
+    },
     without: [{ text: "A node votes for nobody whose log is behind its own.", section: "§5.4.1" }],
-    problem: "Line 1178 is incomplete, as after a crash. The run ends before it.",
   };
   return cluster;
 }
@@ -283,7 +300,7 @@ function many(size: number): SampleCluster {
 /** The cluster behind the card of the guided tour. */
 function tour(): SampleCluster {
   const cluster = healthy(3, 9);
-  cluster.source = { kind: "simulated", seed: 9 };
+  cluster.source = guidedSource(9);
   return cluster;
 }
 
@@ -293,7 +310,7 @@ function branch(): SampleCluster {
   cluster.elect();
   const seq = cluster.exploration.count;
   succession(cluster, 3);
-  cluster.source = { kind: "live", paused: false, simulation: { seed: 7, without: [] } };
+  cluster.source = { ...liveSource, about: { kind: "simulation", recipe: { seed: 7 } } };
   const of = { id: 1, name: "Your Cluster", exploration: origin.exploration, origin: null };
   const { exploration } = cluster;
   cluster.runs = [of, { id: 2, name: "Branch 1", exploration, origin: { of, seq } }];
@@ -322,12 +339,7 @@ function recorded(outcome: "failed" | null): SampleRun {
     run.exploration.take({ ...event, seq: run.exploration.count });
   }
   const complaint = "config.go:600: one(102) failed to reach agreement";
-  run.source = {
-    kind: "recording",
-    test: "TestBackup3B",
-    outcome,
-    ...(outcome !== null && { complaint }),
-  };
+  run.source = recordedSource("TestBackup3B", { outcome, ...(outcome !== null && { complaint }) });
   const grants = run.exploration
     .events(0, run.exploration.count)
     .filter(({ kind }) => kind === "voted");
@@ -355,8 +367,7 @@ function played(): SampleRun {
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   for (const event of step.value.events) run.exploration.take(event);
-  const of = { kind: "logs" } as const;
-  run.source = { kind: "run", name: "output.log", of, date: null, without: [], problem: null };
+  run.source = playedLogsSource("output.log");
   return run;
 }
 
@@ -420,7 +431,7 @@ export function openSample(name: string, selection: unknown): Sample {
   const make = samples[base];
   if (make === undefined) throw new Error(`there is no sample ${name}`);
   const cluster = make();
-  if (look !== "live" && cluster.source.kind === "live") cluster.pause();
+  if (look !== "live" && isLive(cluster.source)) cluster.pause();
   if (look === "past") cluster.session.seek(Math.round(cluster.exploration.count * 0.7));
   if (selection !== null) cluster.session.request({ kind: "select", selection });
   const update = cluster.update();

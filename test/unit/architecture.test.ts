@@ -62,12 +62,15 @@ const files = readdirSync(src, { recursive: true, encoding: "utf8" })
   .map((path) => path.replaceAll(sep, "/"))
   .map((path) => ({ path, folder: layerOf(path), text: readFileSync(join(src, path), "utf8") }));
 
+type SourceFile = (typeof files)[number];
+
 test("there are files to look at", () => {
   assert(files.length > 10, `only ${files.length} files under src`);
   assert(files.every(({ text }) => text.length > 0));
 });
 
-test("every folder under src has its place in the layers", () => {
+test("every folder under src has its place in the layers, and src has at most eleven", () => {
+  assert(readdirSync(src).length <= 11);
   for (const { path, folder } of files) assert(layers.has(folder), `${path} has no layer`);
   for (const folder of layers.keys()) {
     assert(existsSync(join(src, folder)), `the layer ${folder} has no folder`);
@@ -75,9 +78,9 @@ test("every folder under src has its place in the layers", () => {
 });
 
 test("a folder imports only folders below it, through their index", () => {
-  for (const { path, folder, text } of files) {
-    for (const target of imports(text).filter((name) => name.startsWith("."))) {
-      const resolved = normalize(join(dirname(path), target)).replaceAll(sep, "/");
+  for (const file of files) {
+    const { path, folder } = file;
+    for (const resolved of importedBy(file)) {
       const other = layerOf(resolved);
       if (other === folder) continue;
       assert(
@@ -90,22 +93,58 @@ test("a folder imports only folders below it, through their index", () => {
   }
 });
 
-test("files import each other in no circle, not even for a type; the extension's bundles may", () => {
-  const known = new Map(files.map((file) => [file.path, file]));
+/** The first circle of imports among these files, as their paths; undefined if there is none. */
+function circleIn(
+  all: readonly Pick<SourceFile, "path" | "text">[],
+): readonly string[] | undefined {
+  const targets = new Map(all.map((file) => [file.path, importedBy(file)]));
   const done = new Set<string>();
-  const follow = (path: string, way: readonly string[]): void => {
-    const circle = way.slice(way.indexOf(path));
-    assert(!way.includes(path), `a circle: ${[...circle, path].join(" → ")}`);
-    const file = known.get(path);
-    // A type import loads nothing, so it may name code that is loaded later.
-    if (file === undefined || file.folder === "hosts/vscode" || done.has(path)) return;
-    for (const target of imports(file.text).filter((name) => name.startsWith("."))) {
-      follow(normalize(join(dirname(path), target)).replaceAll(sep, "/"), [...way, path]);
+  const follow = (path: string, way: readonly string[]): readonly string[] | undefined => {
+    if (way.includes(path)) return [...way.slice(way.indexOf(path)), path];
+    if (done.has(path)) return undefined;
+    for (const target of targets.get(path) ?? []) {
+      const circle = follow(target, [...way, path]);
+      if (circle !== undefined) return circle;
     }
     done.add(path);
+    return undefined;
   };
-  for (const { path } of files) follow(path, []);
-  assert(done.size > 100);
+  return all.reduce<readonly string[] | undefined>(
+    (found, { path }) => found ?? follow(path, []),
+    undefined,
+  );
+}
+
+test("files import each other in no circle, not even for a type", () => {
+  assert.equal(circleIn(files)?.join(" → "), undefined);
+});
+
+test("a planted circle is found, through whichever kind of import it closes", () => {
+  const lab = "hosts/vscode/window/lab.ts";
+  for (const line of [
+    'import type { ClusterPanel } from "./panel.ts";',
+    'export * from "./panel.ts";',
+    'type Panel = import("./panel.ts").ClusterPanel;',
+  ]) {
+    const planted = files.map((file) =>
+      file.path === lab ? { ...file, text: `${line}\n${file.text}` } : file,
+    );
+    const circle = circleIn(planted) ?? [];
+    assert(circle.includes(lab) && circle.includes("hosts/vscode/window/panel.ts"), line);
+  }
+});
+
+test("a feature of the VS Code host imports only window and ui, and window only ui", () => {
+  const featureOf = (path: string) => /^hosts\/vscode\/(?:([^/]+)\/)?/.exec(path)?.[1] ?? "the top";
+  const inHost = files.filter(({ folder }) => folder === "hosts/vscode");
+  assert(new Set(inHost.map(({ path }) => featureOf(path))).size > 10);
+  for (const file of inHost.filter(({ path }) => featureOf(path) !== "the top")) {
+    const feature = featureOf(file.path);
+    const allowed = feature === "ui" ? ["ui"] : ["ui", "window", feature];
+    for (const target of importedBy(file).filter((path) => layerOf(path) === "hosts/vscode")) {
+      assert(allowed.includes(featureOf(target)), `${file.path} imports ${target}`);
+    }
+  }
 });
 
 test("only where the layers say so does code touch Node or a package", () => {
@@ -123,11 +162,44 @@ test("only where the layers say so does code touch Node or a package", () => {
 
 test("code that must replay names no clock, no chance, no promise and no outside", () => {
   for (const { path, text } of files.filter(({ folder }) => replayed.includes(folder))) {
+    // A source brings the replayed code into real time.
+    if (path.endsWith("-source.ts")) continue;
     assert.equal(impure.exec(withoutComments(text))?.[0], undefined, path);
   }
 });
 
-test("only the runtime and the extension's Node side read or write files, and never while waiting", () => {
+/** The modules, the functions of `platform` and the parts of VS Code with which this code can touch a file. */
+function fileAccessIn(text: string): readonly string[] {
+  const modules = imports(text).filter((name) => /^(?:node:)?(?:fs|child_process)\b/.test(name));
+  const [, ofPlatform = ""] = /\{([^}]*)\} from "[./]*platform\/node\/index\.ts"/.exec(text) ?? [];
+  const functions = ofPlatform
+    .split(",")
+    .filter((name) => !/^\s*(?:$|type |runInThread|serveJobs)/.test(name));
+  return [...modules, ...functions, ...(withoutComments(text).match(/\bworkspace\.fs\b/g) ?? [])];
+}
+
+/** The layers whose job includes files. The core, the rules, the simulator and the views have none. */
+const withFiles = [
+  "platform",
+  "sources/live",
+  "sources/go-tests",
+  "sources/files",
+  "sources/saved",
+  "teaching/marking",
+  "teaching/report",
+  "hosts/cli",
+  "hosts/language-server",
+  "hosts/vscode",
+];
+
+test("only the layers whose job it is can read or write files", () => {
+  const folders = files
+    .filter(({ text }) => fileAccessIn(text).length > 0)
+    .map(({ folder }) => folder);
+  assert.deepEqual(new Set(folders), new Set(withFiles));
+});
+
+test("no code waits for a file or a process synchronously", () => {
   for (const { path, text } of files) {
     // The Language Server Protocol has a word that ends like that, too.
     const found = /\b(?!textDocumentSync\b)\w+Sync\b/.exec(withoutComments(text));
@@ -148,6 +220,13 @@ function withoutComments(text: string): string {
   return text.replace(/"(?:[^"\\\n]|\\.)*"|\/\*[\s\S]*?\*\/|\/\/.*/g, (found) =>
     found.startsWith('"') ? '""' : "",
   );
+}
+
+/** The paths under src of the files that a file imports. */
+function importedBy({ path, text }: Pick<SourceFile, "path" | "text">): readonly string[] {
+  return imports(text)
+    .filter((name) => name.startsWith("."))
+    .map((name) => normalize(join(dirname(path), name)).replaceAll(sep, "/"));
 }
 
 function imports(text: string): string[] {

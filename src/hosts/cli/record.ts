@@ -1,8 +1,7 @@
 import { access } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import type { Finding } from "../../rules/index.ts";
-import { Exploration } from "../../run/history/index.ts";
+import { Run, type RunInput } from "../../run/index.ts";
 import { errorName } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
@@ -11,10 +10,10 @@ import {
   findLab,
   goFor,
   isWrong,
-  recordTests,
+  oneRunSource,
   type RecordedTests,
 } from "../../sources/go-tests/index.ts";
-import { saveRun } from "../../sources/saved/index.ts";
+import { aboutOf, saveRun } from "../../sources/saved/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { recordingJson, recordingText, type Chapter } from "./recording-report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -66,11 +65,11 @@ export async function record(words: readonly string[], terminal: Terminal): Prom
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const recording = await recordUntilFailure(asked, go.path, terminal, signal);
   if (signal.aborted || recording === undefined) return stopped;
-  const { result, chapters, exploration } = recording;
+  const { result, chapters, run } = recording;
   const report = asked.isJson ? recordingJson : recordingText;
   terminal.out(report(result, chapters));
-  if (asked.out !== undefined && exploration !== undefined) {
-    const problem = await save(exploration, asked.out, chapters);
+  if (asked.out !== undefined && run !== undefined) {
+    const problem = await save(run, asked.out);
     if (problem !== undefined) {
       terminal.err(`raft-lab: ${visible(asked.out)} cannot be written (${visible(problem)})\n`);
       return wrong;
@@ -145,7 +144,7 @@ async function goIn(folder: string): Promise<GoFound> {
 interface Recording {
   readonly result: RecordedTests;
   readonly chapters: readonly Chapter[];
-  readonly exploration: Exploration | undefined;
+  readonly run: Run | undefined;
 }
 
 async function recordUntilFailure(
@@ -173,21 +172,18 @@ async function recordRuns(
   const write = asked.isJson ? terminal.err : terminal.out;
   let last: Recording | undefined;
   for (let round = 1; round <= times && !signal.aborted; round++) {
-    const exploration = asked.out === undefined ? undefined : new Exploration();
     const chapters: Chapter[] = [];
     // If the tests run several times, only the output of a failed run or of the last run is printed.
     let output = "";
     const onOutput = times === 1 ? write : (text: string) => void (output += text);
     const onEvent = (event: TraceEvent) => {
-      exploration?.take(event);
-      if (event.kind === "testBegan") {
-        chapters.push({ name: event.name, from: event.time });
-      }
+      if (event.kind === "testBegan") chapters.push({ name: event.name, from: event.time });
     };
-    const onFinding = (finding: Finding) => exploration?.note(finding);
-    const options = { folder: resolve(folder), run, isRace, go, signal, onOutput, onEvent };
-    const result = await recordTests({ ...options, onFinding }, builds);
-    last = { result, chapters, exploration };
+    const source = oneRunSource({ folder: resolve(folder), run, isRace, go, onOutput }, builds);
+    // The past of a run costs time and memory, so it is kept only if it will be saved.
+    const kept = asked.out === undefined ? undefined : new Run(source);
+    const result = await (kept?.start(signal, { onEvent }) ?? source.feed(unkept(onEvent), signal));
+    last = { result, chapters, run: kept };
     if (isWrong(result) || round === times) write(output);
     if (isWrong(result)) break;
     if (times > 1) terminal.err(`run ${round} of ${times} has passed\n`);
@@ -195,16 +191,14 @@ async function recordRuns(
   return last;
 }
 
+function unkept(take: RunInput["take"]): RunInput {
+  return { take, begin() {}, note() {}, describe() {}, rest: () => undefined };
+}
+
 /** Saves the run. Returns the reason if it cannot be saved. */
-async function save(
-  exploration: Exploration,
-  path: string,
-  chapters: readonly Chapter[],
-): Promise<string | undefined> {
-  const test = chapters.at(-1)?.name ?? "";
+async function save(run: Run, path: string): Promise<string | undefined> {
   try {
-    const run = { kind: "recording", test } as const;
-    await saveRun(exploration, path, { members: [], date: Date.now(), run });
+    await saveRun(run.exploration, path, aboutOf(run));
     return undefined;
   } catch (error) {
     return errorName(error);

@@ -1,26 +1,26 @@
 export {
   FileIsHeld,
-  writeAtomically,
-  renamePatiently,
   isHolding,
-  removePatiently,
   removeLeftovers,
-  temporaryBeside,
+  removePatiently,
+  renamePatiently,
   syncFolder,
+  temporaryBeside,
+  writeAtomically,
 } from "./write-atomically.ts";
-export { isAbsence, find } from "./find.ts";
+export { find, isAbsence } from "./find.ts";
 export {
   createRegular,
   isPresence,
+  isSameFile,
   NotAFile,
   openRegular,
   readAt,
-  writeAtEnd,
   readRegular,
   writeAt,
-  isSameFile,
-  type Access,
+  writeAtEnd,
   writeDurably,
+  type Access,
 } from "./regular-file.ts";
 export { errorText } from "./error-text.ts";
 export {
@@ -28,7 +28,15 @@ export {
   isHeldHere,
   nobodyListens,
   setHold,
-  type FolderListener,
-  type FolderHold,
   tellOfReading,
+  type FolderHold,
+  type FolderListener,
 } from "./folder-holds.ts";
+export {
+  runInThread,
+  serveJobs,
+  type Job,
+  type JobLoader,
+  type Link,
+  type Thread,
+} from "./thread.ts";

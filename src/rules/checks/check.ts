@@ -1,6 +1,6 @@
 import { invariant } from "../../raft/index.ts";
 import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
-import { type RuleFoundIn, cite, type Finding } from "../index.ts";
+import { cite, type Finding, type RuleFoundIn } from "../index.ts";
 import { Seen } from "./seen.ts";
 
 /**

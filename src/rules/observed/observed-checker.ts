@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import { cite, type Finding } from "../index.ts";
+import { cite, type Finding } from "../finding.ts";
 import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,

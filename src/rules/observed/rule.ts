@@ -1,6 +1,7 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { RuleFoundIn, Certainty } from "../index.ts";
+import type { RuleFoundIn } from "../book.ts";
+import type { Certainty } from "../finding.ts";
 import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */

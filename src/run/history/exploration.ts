@@ -19,7 +19,6 @@ import { Journeys, type Around, type Journey } from "./journeys.ts";
 import { Members } from "./members.ts";
 import {
   charactersIn,
-  runningRetention,
   spareChunks,
   usualRetention,
   type Retention,
@@ -95,11 +94,6 @@ export class Exploration {
     this.#newest = new Scene(from, () => this.#journeys.message(this.#copied));
     this.#chunks = [this.#chunkFrom(from)];
     this.#latest = from;
-  }
-
-  /** For a cluster that runs in the editor, perhaps all day. */
-  static ofRunning(): Exploration {
-    return new Exploration(runningRetention);
   }
 
   /**

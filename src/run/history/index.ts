@@ -22,3 +22,5 @@ export {
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";
 export type { Chapter, Mark, MarkKind, Stretch, Tape, TermSpan } from "./tape.ts";
+export { NewestEvents } from "./newest-events.ts";
+export { runningRetention } from "./retention.ts";

@@ -22,3 +22,4 @@ export {
 } from "./requests.ts";
 export { checksOn, type JudgedCheck } from "./told-events.ts";
 export { namesUniqueNodes } from "./dialects/apart.ts";
+export { logsSource } from "./logs-source.ts";

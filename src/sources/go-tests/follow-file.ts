@@ -9,13 +9,15 @@ const sliceMillis = 8;
 
 /**
  * Reads a file while another process writes it, until `isOver` is true and the file ends. `take` reads
- * one piece in small steps. `idle` is called each time the file has not grown.
+ * one piece in small steps. `idle` is called each time the file has not grown. `rest` can hold the
+ * reading back between two steps.
  */
 export async function followFile(
   path: string,
   isOver: () => boolean,
   take: (piece: Buffer) => Iterable<void>,
   idle: () => void,
+  rest: () => Promise<void> | undefined = () => undefined,
 ): Promise<void> {
   const file = await open(path, "r");
   try {
@@ -37,8 +39,9 @@ export async function followFile(
       at += bytesRead;
       let begin = performance.now();
       for (const _ of take(buffer.subarray(0, bytesRead))) {
-        if (performance.now() - begin < sliceMillis) continue;
-        await setImmediate();
+        const resting = rest();
+        if (resting === undefined && performance.now() - begin < sliceMillis) continue;
+        await (resting ?? setImmediate());
         begin = performance.now();
       }
     }

@@ -6,3 +6,11 @@ export { recordTests } from "./record-tests.ts";
 export { isWrong } from "./recording.ts";
 export { failureIn } from "./tester-output.ts";
 export type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
+export {
+  oneRunSource,
+  recordingSource,
+  type RecordingNews,
+  type RecordingTask,
+  type Repeat,
+  type ToldTests,
+} from "./recording-source.ts";

@@ -70,6 +70,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       () => isOver,
       (piece) => reader.take(piece),
       () => reader.flush(),
+      options.rest,
     ).finally(() => stopping.abort());
     // Wait for both, even if one of them fails: after this, the folder is removed.
     await Promise.allSettled([run, reading]);

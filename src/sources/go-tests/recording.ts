@@ -22,6 +22,8 @@ export interface RecordOptions {
   /** Gets each event of the trace while the tests run. */
   readonly onEvent?: (event: TraceEvent) => void;
   readonly onFinding?: (finding: Finding) => void;
+  /** The reading of the recording waits for this, so that `onEvent` is not called faster than it can work. */
+  readonly rest?: () => Promise<void> | undefined;
 }
 
 export interface RecordedTest {

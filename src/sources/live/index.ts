@@ -14,3 +14,4 @@ export {
 export { logFileBeginsAfter, storedNodes } from "./stored-nodes.ts";
 export type { SnapshotAfter } from "./surroundings.ts";
 export { logLine, storageText } from "./raftos/raftos-format.ts";
+export { openLiveSource, type LiveSource } from "./live-source.ts";

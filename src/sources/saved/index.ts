@@ -1,10 +1,5 @@
 export { earlierCopies } from "./node/earlier-work.ts";
-export {
-  openRun,
-  openRunIn,
-  type OpenedRun,
-  type OpenRunOptions,
-  type RunProblem,
-} from "./node/open-run.ts";
+export { openRun, openRunIn, type OpenedRun, type OpenRunOptions } from "./node/open-run.ts";
+export type { RunProblem } from "./node/saved-source.ts";
 export { RunKeeper, type RunKeeperOptions } from "./node/run-keeper.ts";
-export { saveRun, type Bookmark, type RunAbout, type SaveRunOptions } from "./save-run.ts";
+export { aboutOf, saveRun, type RunAbout, type SaveRunOptions } from "./save-run.ts";

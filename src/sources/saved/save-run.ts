@@ -8,6 +8,7 @@ import {
   type TraceEvent,
   type TraceRemark,
 } from "../../trace/index.ts";
+import type { Bookmark, Run } from "../../run/index.ts";
 
 /**
  * The author of a remark about a line of a scenario that failed. Such a remark must be saved, because no
@@ -18,19 +19,17 @@ export const scenario = "scenario";
 /** The author of a bookmark. */
 export const user = "user";
 
-/** A user's text about a moment of a run. */
-export interface Bookmark {
-  /** The number of events before that moment. */
-  readonly seq: number;
-  readonly text: string;
-}
-
 /** What a run is about. */
 export interface RunAbout extends Pick<TraceAbout, "run"> {
   /** The members of the cluster before event 0. */
   readonly members: readonly Member[];
   /** The date of the run, in milliseconds since 1970; null if it is unknown. */
   readonly date: number | null;
+}
+
+/** What the file of a run says about the run. */
+export function aboutOf({ members, description: { about, date = null } }: Run): RunAbout {
+  return { members, date, run: about };
 }
 
 export interface SaveRunOptions {

@@ -12,3 +12,4 @@ export {
 export { asFastAsItGoes, Simulator, type SimulatorOptions } from "./simulator.ts";
 export type { DriverSettings, Mishap } from "./simulated-node.ts";
 export { fairWeather, weatherOf, type Weather } from "./weather.ts";
+export { simulationSource, type SimulationSource } from "./simulation-source.ts";

@@ -8,6 +8,7 @@ import {
 import type { Exploration } from "../../run/history/index.ts";
 import { invariant, unreachable, type Millis } from "../../raft/index.ts";
 import { PanelSession, type Words } from "../../views/presenter/index.ts";
+import { stoppedSource } from "../../views/panel/index.ts";
 import type { Figure } from "./model.ts";
 
 export type Draw = (request: PictureRequest) => DrawnPicture;
@@ -72,7 +73,7 @@ export class Figures {
       exploration,
       members,
       say: words.say,
-      source: () => ({ kind: "stopped" }),
+      source: () => stoppedSource,
     });
     session.request({ kind: "look", first: null, columns: ledgerColumns });
     session.seek(seq);

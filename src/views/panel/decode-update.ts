@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { figureRules } from "../../trace/index.ts";
+import { aboutSchema, figureRules } from "../../trace/index.ts";
 import type { PanelUpdate } from "./protocol.ts";
 
 const text = v.string();
@@ -25,46 +25,22 @@ const messageKind = v.picklist([
 
 const why = list(v.object({ text, section: text }));
 
-const simulation = v.object({ seed: number, without: why });
-
-const source = v.variant("kind", [
-  v.object({
-    kind: v.literal("live"),
-    paused: v.boolean(),
-    simulation: v.exactOptional(simulation),
-  }),
-  v.object({ kind: v.literal("stopped"), simulation: v.exactOptional(simulation) }),
-  v.object({ kind: v.literal("simulated"), seed: number }),
-  v.object({
-    kind: v.literal("scenario"),
-    title: text,
-    shows: text,
-    without: why,
-    total: orNull(count),
-  }),
-  v.object({
-    kind: v.literal("recording"),
-    test: text,
-    outcome: orNull(v.picklist(["passed", "failed", "unfinished"])),
-    complaint: v.exactOptional(text),
-  }),
-  v.object({
-    kind: v.literal("run"),
-    name: text,
-    of: orNull(
-      v.variant("kind", [
-        v.object({ kind: v.literal("live") }),
-        v.object({ kind: v.literal("simulation"), seed: orNull(number) }),
-        v.object({ kind: v.literal("scenario"), title: text }),
-        v.object({ kind: v.literal("recording"), test: text }),
-        v.object({ kind: v.literal("logs") }),
-      ]),
-    ),
-    date: orNull(number),
-    without: why,
-    problem: orNull(text),
-  }),
-]);
+const source = v.object({
+  about: orNull(aboutSchema),
+  state: v.picklist(["running", "paused", "ended"]),
+  hasControl: v.boolean(),
+  isGuided: v.boolean(),
+  isObserved: v.boolean(),
+  without: why,
+  file: v.exactOptional(v.object({ name: text, date: orNull(number), problem: orNull(text) })),
+  lesson: v.exactOptional(v.object({ shows: text, total: orNull(count) })),
+  verdict: v.exactOptional(
+    v.object({
+      outcome: orNull(v.picklist(["passed", "failed", "unfinished"])),
+      complaint: v.exactOptional(text),
+    }),
+  ),
+});
 
 const member = v.object({ id: text, name: text, address: text });
 

@@ -1,27 +1,19 @@
 import type { Say } from "../wording/index.ts";
 import { linkState, type Ends } from "./link-look.ts";
 import type { PanelAction } from "./panel-action.ts";
-import type { FlightPicture, NodePicture, Picture } from "./protocol.ts";
-
-/**
- * True if the user acts on the cluster that the page shows. In a scenario, the scenario decides
- * what happens.
- */
-function isActedOn({ source }: Picture): boolean {
-  return source.kind === "live";
-}
+import { isLive, type FlightPicture, type NodePicture, type Picture } from "./protocol.ts";
 
 /** The buttons that cut a node off from the others, or end its election timeout at once. */
 export function nodeFaults(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
-  const isLive = isActedOn(picture);
-  const isWaiting = isLive && node.life === "running" && node.role !== "leader";
+  const canAct = isLive(picture.source);
+  const isWaiting = canAct && node.life === "running" && node.role !== "leader";
   return [
     {
       command: "isolateNode",
       icon: "circle-slash",
       text: say("Isolate"),
       key: "I",
-      isEnabled: isLive && picture.members.length > 1,
+      isEnabled: canAct && picture.members.length > 1,
     },
     { command: "timeOutNode", icon: "bell", text: say("Time out"), key: "T", isEnabled: isWaiting },
   ];
@@ -34,7 +26,7 @@ export function messageFaults(
   time: number,
   say: Say,
 ): readonly PanelAction[] {
-  if (!isActedOn(picture)) return [];
+  if (!isLive(picture.source)) return [];
   const isFlying = end === null && (arrival === null || time < arrival);
   const isEnabled = isFlying && picture.clock.position === "live";
   const target = { message: id };
@@ -52,7 +44,7 @@ export function linkFaults(
   nameOf: (id: string) => string,
   say: Say,
 ): readonly PanelAction[] {
-  if (!isActedOn(picture)) return [];
+  if (!isLive(picture.source)) return [];
   const state = linkState(picture, { from, to });
   const isCut = (one: string, other: string) =>
     picture.cutLinks.some((link) => link.from === one && link.to === other);

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { Picture } from "./protocol.ts";
+import { isLive, type Picture } from "./protocol.ts";
 import { distance, type Point } from "./ring-layout.ts";
 
 // The user can choose several nodes together, to cut them off from the others.
@@ -8,7 +8,7 @@ type Cluster = Pick<Picture, "members" | "source">;
 
 /** True if the user can cut nodes off. In a scenario, the scenario decides what happens. */
 export function canBeParted({ members, source }: Cluster): boolean {
-  return source.kind === "live" && members.length > 1;
+  return isLive(source) && members.length > 1;
 }
 
 /** The chosen nodes that still belong to the cluster, in the order of the members. */

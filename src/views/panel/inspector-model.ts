@@ -3,6 +3,7 @@ import type { Model } from "./model.ts";
 import { nodeFaults } from "./fault-actions.ts";
 import type { PanelAction } from "./panel-action.ts";
 import {
+  isLive,
   isOnlyWatched,
   type FlightEnd,
   type FlightPicture,
@@ -51,7 +52,7 @@ export function inspectedNode(
  * there.
  */
 export function isWithFiles(source: Picture["source"]): boolean {
-  return (source.kind === "live" || source.kind === "stopped") && source.simulation === undefined;
+  return source.hasControl && source.about?.kind === "live";
 }
 
 /**
@@ -61,14 +62,14 @@ export function isWithFiles(source: Picture["source"]): boolean {
 export function nodeActions(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
   const { source } = picture;
   if (isOnlyWatched(source)) return [];
-  const isLive = source.kind === "live";
-  const isUp = isLive && node.life === "running";
+  const canAct = isLive(source);
+  const isUp = canAct && node.life === "running";
   const leader = leaderIn(picture);
   const hasFiles = isWithFiles(source);
   const life: PanelAction =
     node.life === "running"
-      ? { command: "crashNode", icon: "zap", text: say("Crash"), isEnabled: isLive }
-      : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: isLive };
+      ? { command: "crashNode", icon: "zap", text: say("Crash"), isEnabled: canAct }
+      : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: canAct };
   const transfer: PanelAction = {
     command: "transferLeadership",
     icon: "star-empty",
@@ -89,7 +90,7 @@ export function nodeActions(node: NodePicture, picture: Picture, say: Say): read
       isEnabled: hasFiles,
     },
     { command: "followAccounts", icon: "library", text: say("All accounts"), isEnabled: true },
-    { command: "removeNode", icon: "trash", text: say("Remove"), isEnabled: isLive },
+    { command: "removeNode", icon: "trash", text: say("Remove"), isEnabled: canAct },
   ];
 }
 

@@ -1,5 +1,5 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
-import { isObserved, type NodePicture, type Picture } from "./protocol.ts";
+import type { NodePicture, Picture } from "./protocol.ts";
 import type { Say } from "../wording/index.ts";
 import {
   configurationOf,
@@ -49,7 +49,7 @@ export function ballotTallies(
 
 /** Whether we know which entries the nodes have saved. A recording may lack this. */
 export function isSavingKnown({ source, nodes }: Pick<Picture, "source" | "nodes">): boolean {
-  return !isObserved(source) || nodes.some(({ savedIndex }) => savedIndex > 0);
+  return !source.isObserved || nodes.some(({ savedIndex }) => savedIndex > 0);
 }
 
 /** The name that users read for a node: `node1`. */

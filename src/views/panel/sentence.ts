@@ -27,7 +27,11 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
   const nameOf = nameIn(picture);
   const leader = leaderIn(picture);
   const broken = brokenOf(picture, say);
-  if (picture.source.kind === "stopped" && picture.clock.position === "live") {
+  if (
+    picture.source.hasControl &&
+    picture.source.state === "ended" &&
+    picture.clock.position === "live"
+  ) {
     return [
       ...broken,
       strong(say("The cluster has stopped.")),

@@ -1,86 +1,72 @@
 import type { Millis } from "../../raft/index.ts";
+import type { About } from "../../trace/index.ts";
 
-/** What the panel shows. */
-export type Source =
-  /** A cluster that runs. */
-  | { readonly kind: "live"; readonly paused: boolean; readonly simulation?: SimulationPicture }
-  /** A cluster that has stopped. The user can still travel through its past. */
-  | { readonly kind: "stopped"; readonly simulation?: SimulationPicture }
-  /** A simulated cluster, for the guided tour. */
-  | { readonly kind: "simulated"; readonly seed: number }
-  /** A simulated cluster that is controlled by a scenario. */
-  | {
-      readonly kind: "scenario";
-      readonly title: string;
-      /** What the user can learn from the scenario, as a sentence. */
-      readonly shows: string;
-      /** The rules of the paper that its nodes ignore. */
-      readonly without: readonly Why[];
-      /** The number of all events, if only some of them are kept; else null. */
-      readonly total: number | null;
-    }
-  | RecordingPicture
-  | SavedRunPicture;
+/** What the panel knows about the source of its run. Only titles depend on `about`. */
+export interface Source {
+  /** Null if a saved run does not say so. */
+  readonly about: About | null;
+  /** The user can still travel through the past of a run that has ended. */
+  readonly state: "running" | "paused" | "ended";
+  /** Whether the user acts on the nodes, as long as the run goes on. */
+  readonly hasControl: boolean;
+  /** Whether the guided tour plays the run. */
+  readonly isGuided: boolean;
+  /** Whether the nodes run another program, so that we know only the recorded events and no timers. */
+  readonly isObserved: boolean;
+  /** The rules of the paper that the nodes ignore. */
+  readonly without: readonly Why[];
+  readonly file?: FilePicture;
+  readonly lesson?: LessonPicture;
+  readonly verdict?: VerdictPicture;
+}
 
-/**
- * A student's program, recorded while its tests ran. The user can only watch it. Values that were not
- * recorded, such as its timers, are unknown.
- */
-export interface RecordingPicture {
-  readonly kind: "recording";
-  /** The name of the test that runs, or that ran last. */
-  readonly test: string;
+/** The file from which a run was read. */
+export interface FilePicture {
+  readonly name: string;
+  /** When the run took place, in milliseconds since 1970; null if the file does not say so. */
+  readonly date: Millis | null;
+  /** Why the rest of the file could not be read, as a whole sentence; null if the file is complete. */
+  readonly problem: string | null;
+}
+
+export interface LessonPicture {
+  /** What the user can learn from the run, as a sentence. */
+  readonly shows: string;
+  /** The number of all events, if only some of them are kept; else null. */
+  readonly total: number | null;
+}
+
+/** The result of a recorded test. */
+export interface VerdictPicture {
   /** Null while the test runs. `unfinished`: the test was stopped, or ended without a verdict. */
   readonly outcome: "passed" | "failed" | "unfinished" | null;
   /** Why the test failed, in the tester's words. */
   readonly complaint?: string;
 }
 
-/** A run that was saved to a file. */
-export interface SavedRunPicture {
-  readonly kind: "run";
-  /** The name of the file. */
-  readonly name: string;
-  /** The kind of run that was saved; null if the file does not say so. */
-  readonly of: RunOf | null;
-  /** When the run took place, in milliseconds since 1970; null if the file does not say so. */
-  readonly date: Millis | null;
-  /** The rules of the paper that its nodes ignore. */
-  readonly without: readonly Why[];
-  /** Why the rest of the file could not be read, as a whole sentence; null if the file is complete. */
-  readonly problem: string | null;
+/** For pictures on paper: a cluster of ours that has stopped. */
+export const stoppedSource: Source = {
+  about: { kind: "live" },
+  state: "ended",
+  hasControl: true,
+  isGuided: false,
+  isObserved: false,
+  without: [],
+};
+
+/** Whether the user can act on the nodes now. */
+export function isLive(source: Source): boolean {
+  return source.hasControl && isGoingOn(source);
 }
 
-export type RunOf =
-  | { readonly kind: "live" }
-  | { readonly kind: "simulation"; readonly seed: number | null }
-  | { readonly kind: "scenario"; readonly title: string }
-  | { readonly kind: "recording"; readonly test: string }
-  /** A run that was read from the logs of another program. */
-  | { readonly kind: "logs" };
-
-/** Whether the user can only watch the run, because it is over or a recording. */
-export function isOnlyWatched({ kind }: Source): boolean {
-  return kind === "scenario" || kind === "run" || kind === "recording";
+/** Whether the user plays the run like a film. The guided tour has its own way through its run. */
+export function isOnlyWatched({ hasControl, isGuided }: Source): boolean {
+  return !hasControl && !isGuided;
 }
 
 /** Whether the run still goes on. */
-export function isGoingOn(source: Source): boolean {
-  return source.kind === "live" || (source.kind === "recording" && source.outcome === null);
-}
-
-/** Whether the nodes run a recorded program, so that we know only the recorded events. */
-export function isObserved(source: Source): boolean {
-  if (source.kind !== "run") return source.kind === "recording";
-  return source.of?.kind === "recording" || source.of?.kind === "logs";
-}
-
-/** How a simulated cluster began. The user can act on this cluster. */
-export interface SimulationPicture {
-  /** The same seed and the same actions give the same run. */
-  readonly seed: number;
-  /** The rules of the paper that its nodes ignore. */
-  readonly without: readonly Why[];
+export function isGoingOn({ state }: Source): boolean {
+  return state !== "ended";
 }
 
 /** A sentence, and the section of the paper that says so. The section may be empty. */
@@ -94,5 +80,5 @@ export const lostShownMillis = 700;
 
 /** A student's program sends much faster than ours. Its lost messages would soon cover the others. */
 export function lostShownIn(source: Source): Millis {
-  return isObserved(source) ? lostShownMillis / 10 : lostShownMillis;
+  return source.isObserved ? lostShownMillis / 10 : lostShownMillis;
 }

@@ -1,12 +1,12 @@
 import {
-  majorityOf,
   isVoter,
+  majorityOf,
   membersIn,
   simpleConfiguration,
   type Configuration,
   type NodeId,
 } from "../../raft/index.ts";
-import { isObserved, type NodePicture, type Picture } from "./protocol.ts";
+import type { NodePicture, Picture } from "./protocol.ts";
 
 /** The leader: the node in the newest term among those that say they lead. */
 export function leaderIn({ nodes }: Pick<Picture, "nodes">): NodePicture | undefined {
@@ -25,7 +25,7 @@ type Cluster = Pick<Picture, "members" | "nodes">;
  * that never wrote a line.
  */
 export function isMajorityKnown({ source, nodes }: Pick<Picture, "source" | "nodes">): boolean {
-  return !isObserved(source) || nodes.some(hasVoters);
+  return !source.isObserved || nodes.some(hasVoters);
 }
 
 /**

@@ -1,10 +1,4 @@
-/** A moment that a user has marked. It is plain data, so that a saved run can contain it. */
-export interface Bookmark {
-  /** How many events have happened by this moment. */
-  readonly seq: number;
-  /** What the user wrote; it may be empty. */
-  readonly text: string;
-}
+import type { Bookmark } from "../../run/index.ts";
 
 /** The bookmarks of one run, in the order of its moments. Each moment has at most one. */
 export class Bookmarks {

@@ -1,4 +1,3 @@
-export type { Bookmark } from "./bookmarks.ts";
 export { explanationLimit, explanationOf } from "./explanation.ts";
 export { eventText, levelOf, type Level } from "./event-text.ts";
 export { findingLines } from "./finding-lines.ts";
@@ -7,7 +6,8 @@ export { FollowPump, type Followed } from "./follow-pump.ts";
 export { FollowSession } from "./follow-session.ts";
 export { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 export { PanelPump } from "./panel-pump.ts";
-export { PanelSession, type Run, type SessionOptions } from "./panel-session.ts";
+export { PanelSession, type SessionOptions } from "./panel-session.ts";
+export { sessionOptionsOf } from "./session-options.ts";
 export type { OpenRun } from "./run-list.ts";
 export { entryText, configurationText } from "./entry-text.ts";
 export { messageLabel } from "./message-text.ts";

@@ -2,9 +2,9 @@ import type { Member } from "../../cluster/index.ts";
 import { entriesThatCount, type Exploration, type Moment } from "../../run/history/index.ts";
 import {
   decodePanelRequest,
+  type MomentPicture,
   type PanelCommand,
   type PanelUpdate,
-  type MomentPicture,
   type Picture,
   type PictureChange,
   type Selection,
@@ -23,8 +23,9 @@ import {
 } from "../../raft/index.ts";
 import { cutLinksAmong } from "../../trace/index.ts";
 import { Aids } from "./aids.ts";
-import { Bookmarks, type Bookmark } from "./bookmarks.ts";
-import { inEnglish, namesOf, type Words, inNames } from "./words.ts";
+import { Bookmarks } from "./bookmarks.ts";
+import type { Bookmark } from "../../run/index.ts";
+import { inEnglish, inNames, namesOf, type Words } from "./words.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
@@ -60,7 +61,7 @@ export interface SessionOptions {
 }
 
 /** A command that the extension must run, because it goes beyond this panel. */
-export interface Run {
+export interface RunCommand {
   readonly kind: "run";
   readonly command: PanelCommand;
   readonly target: Target;
@@ -174,7 +175,7 @@ export class PanelSession {
   }
 
   /** Handles a request from the panel. Answers what the extension must still do, or a refusal. */
-  request(raw: unknown): PanelUpdate | Run | ShowRun | undefined {
+  request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
     const request = decodePanelRequest(raw);
     if (request === undefined) {
       const { say } = this.#words;

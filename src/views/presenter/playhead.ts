@@ -1,11 +1,5 @@
 import type { Exploration, Moment } from "../../run/history/index.ts";
-import {
-  isGoingOn,
-  isObserved,
-  isOnlyWatched,
-  type ClockPicture,
-  type Source,
-} from "../panel/index.ts";
+import { isGoingOn, isOnlyWatched, type ClockPicture, type Source } from "../panel/index.ts";
 import type { Millis } from "../../raft/index.ts";
 
 type Position =
@@ -90,8 +84,7 @@ export class Playhead {
   }
 
   get #isRunning(): boolean {
-    const source = this.#source();
-    return isGoingOn(source) && !(source.kind === "live" && source.paused);
+    return this.#source().state === "running";
   }
 
   /** How fast this past is played, compared to real time. */
@@ -100,7 +93,7 @@ export class Playhead {
   }
 
   #speedIn(view: Moment["view"]): number {
-    return this.#speed ?? (isObserved(this.#source()) ? watchingSpeed : view.speed);
+    return this.#speed ?? (this.#source().isObserved ? watchingSpeed : view.speed);
   }
 
   /** The clock as the panel shows it at this moment. */
@@ -113,7 +106,7 @@ export class Playhead {
       return { position: "past", ...at, runs, speed: play?.speed ?? this.#speedIn(view) };
     }
     // We cannot slow down the student's program while it runs.
-    const speed = runs && isObserved(this.#source()) ? 1 : this.#speedIn(view);
+    const speed = runs && this.#source().isObserved ? 1 : this.#speedIn(view);
     return { position: "live", ...at, runs, speed };
   }
 

@@ -1,5 +1,6 @@
 import { InputBoxValidationSeverity, l10n } from "vscode";
 import { refusalText } from "../../../views/presenter/index.ts";
+import { speedRange } from "../../../cluster/index.ts";
 import type { SpeedSet } from "../ui/api.ts";
 import { speedArgument } from "../ui/arguments.ts";
 import { askText, type Judgement } from "../ui/ask.ts";
@@ -38,7 +39,7 @@ async function chosenSpeed(running: RunningCluster): Promise<number | undefined>
 }
 
 async function askSpeed(running: RunningCluster): Promise<number | undefined> {
-  const { slowest, fastest } = running.bundle.speedRange;
+  const { slowest, fastest } = speedRange;
   const answer = await askText({
     title: l10n.t("Set Speed"),
     prompt: l10n.t("From {0} to {1}; 1 is the speed of the timing.", slowest, fastest),
@@ -50,8 +51,8 @@ async function askSpeed(running: RunningCluster): Promise<number | undefined> {
   return answer === undefined ? undefined : numberIn(answer.text);
 }
 
-function judgementOf(text: string, { bundle, words }: RunningCluster): Judgement {
-  const { slowest, fastest } = bundle.speedRange;
+function judgementOf(text: string, { words }: RunningCluster): Judgement {
+  const { slowest, fastest } = speedRange;
   const speed = numberIn(text);
   if (speed >= slowest && speed <= fastest) return { isAcceptable: true, message: undefined };
   if (text.trim() === "") return { isAcceptable: false, message: undefined };

@@ -1,6 +1,7 @@
 import { l10n } from "vscode";
 import type { NodeId } from "../../../raft/index.ts";
 import { refusalText } from "../../../views/presenter/index.ts";
+import { leaderIn } from "../../../trace/index.ts";
 import type { NodeChanged } from "../ui/api.ts";
 import { isConfirmedArgument, nodeArgument, standingArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
@@ -73,8 +74,8 @@ function chosenStanding(): Promise<"voter" | "learner" | undefined> {
   return pickOne({ title, placeholder, items, active: items[0] }).then((choice) => choice?.as);
 }
 
-function isMeant(node: NodeId, { words, bundle, watch }: RunningCluster): Promise<boolean> {
-  const leader = bundle.leaderIn(watch.view);
+function isMeant(node: NodeId, { words, watch }: RunningCluster): Promise<boolean> {
+  const leader = leaderIn(watch.view);
   const stays = l10n.t(
     "It is stopped for good. Its files stay in the folder, and its name is not given again.",
   );

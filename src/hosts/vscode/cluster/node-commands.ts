@@ -1,6 +1,6 @@
 import { l10n } from "vscode";
 import type { NodeId } from "../../../raft/index.ts";
-import type { NodeView } from "../../../trace/index.ts";
+import { leaderIn, type NodeView } from "../../../trace/index.ts";
 import type { NodeChanged } from "../ui/api.ts";
 import { hasJustReturned, nodeArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
@@ -66,7 +66,7 @@ export async function timeOutNode(
   raw: unknown,
   running: RunningCluster,
 ): Promise<NodeChanged | Refused | undefined> {
-  const leader = running.bundle.leaderIn(running.watch.view)?.id;
+  const leader = leaderIn(running.watch.view)?.id;
   const node = await chosenNode(raw, running, {
     title: l10n.t("Let Election Timeout Run Out"),
     among: (other) => runningNodes(other) && other.id !== leader,
@@ -83,7 +83,7 @@ export async function transferLeadership(
   raw: unknown,
   running: RunningCluster,
 ): Promise<NodeChanged | Refused | undefined> {
-  const leader = running.bundle.leaderIn(running.watch.view)?.id;
+  const leader = leaderIn(running.watch.view)?.id;
   const node = await chosenNode(raw, running, {
     title: l10n.t("Transfer Leadership"),
     among: (other) => runningNodes(other) && other.id !== leader,

@@ -1,6 +1,7 @@
 import { l10n, type QuickPickItem } from "vscode";
 import { membersOf, valueText } from "../../../cluster/index.ts";
 import { lastIndex, slice, type NodeId } from "../../../raft/index.ts";
+import { leaderIn } from "../../../trace/index.ts";
 import type { ValueRead } from "../ui/api.ts";
 import { readArgument } from "../ui/arguments.ts";
 import { pickOrType } from "../ui/ask.ts";
@@ -73,9 +74,9 @@ interface NameItem extends QuickPickItem {
 }
 
 /** The names in the newest committed entries, the newest first. */
-function namesIn({ watch, bundle }: RunningCluster): readonly NameItem[] {
+function namesIn({ watch }: RunningCluster): readonly NameItem[] {
   const { nodes } = watch.view;
-  const teller = bundle.leaderIn(watch.view) ?? [...nodes.values()][0];
+  const teller = leaderIn(watch.view) ?? [...nodes.values()][0];
   if (teller === undefined) return [];
   const last = Math.min(teller.commitIndex, lastIndex(teller.log));
   const entries = slice(teller.log, Math.max(1, last - entriesWithNames + 1), last);

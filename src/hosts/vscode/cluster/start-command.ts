@@ -1,22 +1,28 @@
 import { l10n, workspace, type LogOutputChannel } from "vscode";
 import type { NodeId } from "../../../raft/index.ts";
-import type {
-  FolderContents,
-  FolderProblem,
-  FoundCluster,
-  OpenOptions,
+import {
+  clustersWithin,
+  FolderInUse,
+  FolderLost,
+  inspectFolder,
+  OpenFailure,
+  openLiveSource,
+  type FolderContents,
+  type FolderProblem,
+  type FoundCluster,
+  type OpenOptions,
 } from "../../../sources/live/index.ts";
+import { FileIsHeld } from "../../../platform/node/index.ts";
 import type { Started } from "../ui/api.ts";
 import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { refuseBusy } from "../window/busy.ts";
-import type { ClusterBundle } from "../window/cluster-bundle.ts";
 import { folderFailureText } from "./folder-failure.ts";
 import { closeUnseen, leftTabs } from "./left-tabs.ts";
 import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
-import type { RunningCluster } from "../window/running-cluster.ts";
+import { runningCluster, type RunningCluster } from "../window/running-cluster.ts";
 import { readSettings, type LabFolder } from "../ui/settings.ts";
 import { sizeChoices, sizes, startsAnew } from "../ui/size-choices.ts";
 import { nodesText } from "../ui/nodes-text.ts";
@@ -27,7 +33,6 @@ const rememberedSize = "raftLab.size";
 /** Starts a cluster in the lab's folder. Asks for its size and for nothing else. */
 export async function startCluster(
   raw: unknown,
-  bundle: ClusterBundle,
   parts: Parts,
 ): Promise<Started | Refused | undefined> {
   if (!workspace.isTrusted) return refuseUntrusted();
@@ -44,10 +49,10 @@ export async function startCluster(
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
-    contents = await withProgressIfLong(looking, () => bundle.inspectFolder(usual.path));
+    contents = await withProgressIfLong(looking, () => inspectFolder(usual.path));
     // The lab's folder may have another name now, or the user has opened that folder itself.
     if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
-      elsewhere = await bundle.clustersWithin(settings.workspace);
+      elsewhere = await clustersWithin(settings.workspace);
     }
   } catch (error) {
     return refuseAccess(usual, error, parts.channel);
@@ -63,8 +68,8 @@ export async function startCluster(
   await parts.extension.globalState.update(rememberedSize, size);
 
   const left = parts.panel.isOpen ? [] : leftTabs();
-  const isFirst = parts.lab.explored === undefined;
-  const started = await start(parts, folder, bundle, {
+  const isFirst = parts.lab.run === undefined;
+  const started = await start(parts, folder, {
     size,
     startAnew,
     preset,
@@ -88,7 +93,6 @@ export async function startCluster(
 async function start(
   { lab, channel }: Parts,
   folder: LabFolder,
-  bundle: ClusterBundle,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | Refused | undefined> {
   const title = l10n.t("Starting {0} in {1}", nodesText(options.size), folder.shown);
@@ -100,18 +104,15 @@ async function start(
       signal = cancelling;
       const progress = (share: number): void => tell(progressText(share));
       return await lab.start({
-        bundle,
         signal,
-        open: async (listener, closing) => {
-          const opening = { ...options, progress, listener, signal: closing };
-          const cluster = await bundle.openCluster(opening);
-          return { cluster, files: cluster };
+        open: async (closing) => {
+          const source = await openLiveSource({ ...options, progress, signal: closing });
+          return runningCluster(source, source.control);
         },
       });
     });
   } catch (error) {
     if (signal?.aborted === true) return undefined;
-    const { OpenFailure, FolderInUse, FolderLost, FileIsHeld } = bundle;
     if (error instanceof OpenFailure) {
       const [first] = error.problems;
       // The folder itself is a link. Starting anew moves bad files away, but it cannot move the folder.
@@ -230,7 +231,7 @@ function problemText({ file, line, reason }: FolderProblem): string {
 
 function refuseUsed(
   { shown }: LabFolder,
-  { processId, file, host, isUncertain }: InstanceType<ClusterBundle["FolderInUse"]>,
+  { processId, file, host, isUncertain }: FolderInUse,
 ): Refused {
   if (host !== null) {
     return refuse(
@@ -261,10 +262,7 @@ function refuseUsed(
 }
 
 /** No file was moved: see `moveToEarlier`. */
-function refuseHeld(
-  error: InstanceType<ClusterBundle["FileIsHeld"]>,
-  channel: LogOutputChannel,
-): Refused {
+function refuseHeld(error: FileIsHeld, channel: LogOutputChannel): Refused {
   channel.error(error);
   const text = l10n.t(
     "Another program keeps {0} open, so it cannot be replaced. Close that program, then try again.",
@@ -276,7 +274,7 @@ function refuseHeld(
 /** Two clusters that write to one folder would damage its files, so this one ends. */
 async function stopWithout(
   folder: LabFolder,
-  error: InstanceType<ClusterBundle["FolderLost"]>,
+  error: FolderLost,
   { lab, channel }: Parts,
 ): Promise<void> {
   const text = lostText(folder, error);
@@ -287,10 +285,7 @@ async function stopWithout(
   await lab.stopStarted();
 }
 
-function lostText(
-  { shown }: LabFolder,
-  { loss }: InstanceType<ClusterBundle["FolderLost"]>,
-): string {
+function lostText({ shown }: LabFolder, { loss }: FolderLost): string {
   if (loss.kind === "moved") {
     return l10n.t(
       "The folder {0} was moved, renamed or deleted, so its cluster has been stopped.",

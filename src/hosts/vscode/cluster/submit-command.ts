@@ -1,16 +1,15 @@
 import { InputBoxValidationSeverity, l10n, ThemeIcon } from "vscode";
-import { valueText } from "../../../cluster/index.ts";
+import { commandOf, valueText } from "../../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { answerText, refusalText } from "../../../views/presenter/index.ts";
 import type { Stored } from "../ui/api.ts";
 import { nodeArgument, submitArgument } from "../ui/arguments.ts";
 import { askText, type Judgement } from "../ui/ask.ts";
-import type { ClusterBundle } from "../window/cluster-bundle.ts";
 import type { RunningCluster } from "../window/running-cluster.ts";
-import { crashedNodes, runningNodes, nodeNamed, pickNode } from "../window/node-choice.ts";
+import { crashedNodes, nodeNamed, pickNode, runningNodes } from "../window/node-choice.ts";
 import { refuse, sayDone, type Offer, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import type { Submitted } from "../../../run/index.ts";
+import { submit, type Submitted } from "../../../run/index.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const patienceMillis = 10_000;
@@ -30,7 +29,6 @@ export async function submitEntry(
   if (wish === undefined) return undefined;
   const { node, text } = wish;
 
-  const { commandOf, submit } = running.bundle;
   const read = commandOf(text);
   if (read.kind !== "command") return refuse(problemText(read));
   const title = l10n.t("Submitting an entry: waiting for a leader and a majority of the nodes");
@@ -72,7 +70,7 @@ async function askEntry(
       prompt: l10n.t("An entry gives a value to a name: x=1, city=Bern or list=[1, 2]."),
       placeholder: "x=1",
       value,
-      judge: (text) => judgementOf(text, running.bundle),
+      judge: judgementOf,
       button: {
         iconPath: new ThemeIcon("server"),
         tooltip: l10n.t("Give It to a Chosen Node"),
@@ -93,7 +91,7 @@ function titleOf(node: NodeId | null, { words }: RunningCluster): string {
 }
 
 /** Shows what would be stored, while the user types. */
-function judgementOf(text: string, { commandOf }: ClusterBundle): Judgement {
+function judgementOf(text: string): Judgement {
   const read = commandOf(text);
   switch (read.kind) {
     case "command": {
@@ -118,7 +116,7 @@ function judgementOf(text: string, { commandOf }: ClusterBundle): Judgement {
   }
 }
 
-type NoCommand = Exclude<ReturnType<ClusterBundle["commandOf"]>, { readonly kind: "command" }>;
+type NoCommand = Exclude<ReturnType<typeof commandOf>, { readonly kind: "command" }>;
 
 function problemText(problem: NoCommand): string {
   switch (problem.kind) {

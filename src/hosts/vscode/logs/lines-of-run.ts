@@ -9,7 +9,8 @@ import {
   type Uri,
 } from "vscode";
 import type { LoggedRun } from "../../../sources/files/index.ts";
-import type { ClusterPanel, Explored } from "../window/panel.ts";
+import type { Run } from "../../../run/index.ts";
+import type { ClusterPanel } from "../window/panel.ts";
 
 /**
  * Connects the panel with the lines of the logs that it plays. The line of the moment on the panel is
@@ -18,8 +19,8 @@ import type { ClusterPanel, Explored } from "../window/panel.ts";
  */
 export class LinesOfRun implements Disposable {
   readonly #panel: ClusterPanel;
-  readonly #explored: Explored;
-  readonly #run: LoggedRun;
+  readonly #run: Run;
+  readonly #logged: LoggedRun;
   /** The URIs of the logs, by the names of the files. */
   readonly #uris: ReadonlyMap<string, Uri>;
   readonly #marking = window.createTextEditorDecorationType({
@@ -33,22 +34,22 @@ export class LinesOfRun implements Disposable {
   /** Connects the lines with the panel until it shows another run. */
   static follow(
     panel: ClusterPanel,
-    explored: Explored,
-    run: LoggedRun,
+    run: Run,
+    logged: LoggedRun,
     uris: ReadonlyMap<string, Uri>,
   ): Disposable {
-    return new LinesOfRun(panel, explored, run, uris);
+    return new LinesOfRun(panel, run, logged, uris);
   }
 
   private constructor(
     panel: ClusterPanel,
-    explored: Explored,
-    run: LoggedRun,
+    run: Run,
+    logged: LoggedRun,
     uris: ReadonlyMap<string, Uri>,
   ) {
     this.#panel = panel;
-    this.#explored = explored;
     this.#run = run;
+    this.#logged = logged;
     this.#uris = uris;
     this.#watching = Disposable.from(
       this.#marking,
@@ -69,7 +70,7 @@ export class LinesOfRun implements Disposable {
   }
 
   #follow(): void {
-    if (this.#panel.explored !== this.#explored) return this.dispose();
+    if (this.#panel.run !== this.#run) return this.dispose();
     const seq = this.#panel.session?.seq ?? -1;
     if (seq === this.#seq) return;
     this.#seq = seq;
@@ -77,7 +78,7 @@ export class LinesOfRun implements Disposable {
   }
 
   #mark(isMoved: boolean): void {
-    const statement = this.#run.lines.slice(0, this.#seq).findLast((each) => each !== undefined);
+    const statement = this.#logged.lines.slice(0, this.#seq).findLast((each) => each !== undefined);
     for (const editor of window.visibleTextEditors) {
       const file = this.#fileIn(editor);
       if (file === undefined) continue;
@@ -94,11 +95,11 @@ export class LinesOfRun implements Disposable {
 
   #travelTo(editor: TextEditor): void {
     const file = this.#fileIn(editor);
-    if (file === undefined || this.#panel.explored !== this.#explored) return;
+    if (file === undefined || this.#panel.run !== this.#run) return;
     const { line } = editor.selection.active;
     const isThere = (statement: LoggedRun["lines"][number]) =>
       statement !== undefined && statement.log.file === file && statement.line === line;
-    const seq = this.#run.lines.findLastIndex(isThere);
+    const seq = this.#logged.lines.findLastIndex(isThere);
     if (seq === -1 || seq + 1 === this.#seq) return;
     this.#seq = seq + 1;
     this.#panel.session?.seek(seq + 1);

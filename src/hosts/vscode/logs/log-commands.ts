@@ -2,13 +2,14 @@ import { commands, FileType, l10n, Location, Uri, window, workspace } from "vsco
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
+import type { LanguageClient } from "./language-client.ts";
+import type { LogDetection } from "./log-detection.ts";
 
 /** Checks the files of nodes in the given folder, or in one that the user chooses. */
 export async function checkLogs(
   raw: unknown,
-  { language }: Parts,
+  language: LanguageClient,
 ): Promise<LogsChecked | Refused | undefined> {
   const folder = await folderOf(raw);
   if (folder === undefined) return undefined;
@@ -33,10 +34,7 @@ export async function checkLogs(
 }
 
 /** Takes the entry at the cursor, and shows the same entry in the log of the next node. */
-export async function goToSameEntry(
-  _raw: unknown,
-  { language }: Parts,
-): Promise<SameEntry | Refused> {
+export async function goToSameEntry(language: LanguageClient): Promise<SameEntry | Refused> {
   const editor = window.activeTextEditor;
   if (editor === undefined) return refuse(l10n.t("Open the log of a node first."));
   await language.started();
@@ -54,7 +52,10 @@ export async function goToSameEntry(
 }
 
 /** Treats the given document, or the one in front, as the log of a node, whatever its name. */
-export async function treatAsRaftLog(raw: unknown, { detection }: Parts): Promise<void | Refused> {
+export async function treatAsRaftLog(
+  raw: unknown,
+  detection: LogDetection,
+): Promise<void | Refused> {
   const uri = uriArgument(raw);
   const document =
     uri === null

@@ -1,16 +1,8 @@
 import { FileType, l10n, Uri, ViewColumn, workspace, type FileStat } from "vscode";
 import { textOfBytes } from "../../../cluster/index.ts";
-import { Exploration, momentWorthSeeing } from "../../../run/history/index.ts";
-import {
-  LabFolder,
-  runIn,
-  tellsOfRaft,
-  type LineForm,
-  type LoggedRun,
-} from "../../../sources/files/index.ts";
-import type { SavedRunPicture } from "../../../views/panel/index.ts";
-import { Pace, paced } from "../../../platform/index.ts";
-import { PanelSession } from "../../../views/presenter/index.ts";
+import { momentWorthSeeing } from "../../../run/history/index.ts";
+import { Run } from "../../../run/index.ts";
+import { logsSource, tellsOfRaft, type LineForm } from "../../../sources/files/index.ts";
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -52,7 +44,10 @@ export async function playLogs(
     try {
       const forms = await formsFor(uri);
       const logs = await logsAmong(files, forms);
-      return logs.length === 0 ? null : { logs, ...(await read(logs, forms, signal)) };
+      if (logs.length === 0) return null;
+      const named = logs.map((log) => ({ name: nameOf(log.uri), text: log.text }));
+      const run = new Run(logsSource({ name: nameOf(uri), logs: named, forms }));
+      return { logs, run, logged: await run.start(signal) };
     } catch (error) {
       if (signal.aborted) return undefined;
       throw error;
@@ -68,53 +63,19 @@ export async function playLogs(
     );
   }
   if (played === undefined) return undefined;
-  const { logs, run, exploration } = played;
-  const source: SavedRunPicture = {
-    kind: "run",
-    name: nameOf(uri),
-    of: { kind: "logs" },
-    date: null,
-    without: [],
-    problem: null,
-  };
-  const bundle = { PanelSession };
-  const saved = { date: null, run: { kind: "recording", test: nameOf(uri) } } as const;
-  const explored = { exploration, members: [], bundle, source: () => source, saved };
+  const { logs, run, logged } = played;
   // The log stays in sight, because its lines and the panel follow each other.
   if (given === null && !panel.isOpen) panel.show(ViewColumn.Beside);
-  panel.explore(explored);
-  panel.session?.seek(momentWorthSeeing(exploration));
+  panel.explore(run);
+  panel.session?.seek(momentWorthSeeing(run.exploration));
   const uris = new Map(logs.map((log) => [nameOf(log.uri), log.uri]));
-  LinesOfRun.follow(panel, explored, run, uris);
+  LinesOfRun.follow(panel, run, logged, uris);
   panel.refresh();
   return {
     files: logs.map((log) => log.uri.fsPath),
-    events: run.events.length,
-    findings: run.findings.map(({ code, text }) => ({ check: code, text })),
+    events: logged.events.length,
+    findings: logged.findings.map(({ code, text }) => ({ check: code, text })),
   };
-}
-
-async function read(
-  logs: readonly Log[],
-  forms: readonly LineForm[],
-  signal: AbortSignal,
-): Promise<{ readonly run: LoggedRun; readonly exploration: Exploration }> {
-  const pace = new Pace();
-  const folder = new LabFolder();
-  folder.forms = forms;
-  for (const { uri, text } of logs) {
-    await paced(folder.setInSteps(nameOf(uri), text, "labLog"), pace);
-    signal.throwIfAborted();
-  }
-  const run = await paced(runIn(folder), pace);
-  const exploration = new Exploration();
-  for (const event of run.events) {
-    exploration.take(event);
-    if (pace.isOver) await pace.rest();
-    signal.throwIfAborted();
-  }
-  for (const finding of run.findings) exploration.note(finding);
-  return { run, exploration };
 }
 
 /** At most this many files of a folder are read. */

@@ -1,13 +1,14 @@
 import { FileType, l10n, Uri, window, workspace } from "vscode";
 import type { ClassMarked } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
-import { markInThread } from "./node/mark-in-thread.ts";
+import { markInThread } from "./mark-in-thread.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { MarksPanel, type ClassMarks } from "./marks-panel.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { threadFor } from "../ui/thread.ts";
 
 /** Marks the submissions in the given folder, or in one that the user chooses, and shows the marks. */
 export async function markClass(
@@ -38,9 +39,9 @@ async function marksOf(
     () => false,
   );
   if (!isFolder) return refuse(l10n.t("There is no folder {0}.", name));
-  const module = extension.asAbsolutePath("dist/mark-worker.cjs");
+  const thread = threadFor("marking", extension);
   const marking = await withProgressIfLong(l10n.t("Marking {0}", name), (signal, tell) =>
-    markInThread(module, { folder: folder.fsPath }, signal, (done, all) => {
+    markInThread(thread, folder.fsPath, signal, (done, all) => {
       tell(l10n.t("{0} of {1}", done, all));
     }),
   );

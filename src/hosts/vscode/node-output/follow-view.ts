@@ -1,33 +1,31 @@
 import {
   commands,
   l10n,
-  window,
   workspace,
   type Disposable,
   type ExtensionContext,
   type LogOutputChannel,
   type WebviewView,
-  type WebviewViewProvider,
 } from "vscode";
-import type {
-  FollowRequest,
-  FollowUpdate,
-  NothingBecause,
-} from "../../../views/node-output/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import type { Followed, FollowPump, FollowSession } from "../../../views/presenter/index.ts";
-import { loadFollowBundle, type FollowBundle } from "./follow-bundle.ts";
+import {
+  decodeFollowRequest,
+  type FollowRequest,
+  type FollowUpdate,
+  type NothingBecause,
+} from "../../../views/node-output/index.ts";
+import { FollowPump, FollowSession, type Followed } from "../../../views/presenter/index.ts";
+import type { Run } from "../../../run/index.ts";
 import type { Lab } from "../window/lab.ts";
-import { accountsView } from "../ui/manifest.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
-import type { ClusterPanel, Explored } from "../window/panel.ts";
+import type { ClusterPanel } from "../window/panel.ts";
 import { showPage } from "../ui/show-page.ts";
 
 /**
  * The view below the editors that follows the accounts of all nodes side by side, like terminals with
  * `tail -f`. It shows the same run and the same moment as the cluster panel.
  */
-export class FollowView implements WebviewViewProvider, Disposable {
+export class FollowView implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
   readonly #panel: ClusterPanel;
@@ -37,7 +35,7 @@ export class FollowView implements WebviewViewProvider, Disposable {
   #pump: FollowPump | undefined;
   #session: FollowSession | undefined;
   /** The run that the session shows. */
-  #explored: Explored | undefined;
+  #run: Run | undefined;
 
   constructor(
     extension: ExtensionContext,
@@ -50,20 +48,15 @@ export class FollowView implements WebviewViewProvider, Disposable {
     this.#panel = panel;
     this.#channel = channel;
     const ask = () => this.#pump?.ask();
-    this.#disposables = [
-      window.registerWebviewViewProvider(accountsView, this),
-      lab.onDidHappen(ask),
-      lab.onDidChange(ask),
-      panel.onDidChange(ask),
-    ];
+    this.#disposables = [lab.onDidHappen(ask), lab.onDidChange(ask), panel.onDidChange(ask)];
   }
 
-  async resolveWebviewView(view: WebviewView): Promise<void> {
-    const bundle = await loadFollowBundle();
+  /** Shows the page in the view that VS Code has opened. */
+  adopt(view: WebviewView): void {
     this.#view = view;
     this.#pump?.dispose();
-    const pump = new bundle.FollowPump({
-      followed: () => this.#followed(bundle),
+    const pump = new FollowPump({
+      followed: () => this.#followed(),
       closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: { ...l10n.bundle } }),
       post: (update) => this.#post(update),
       isVisible: () => view.visible,
@@ -80,7 +73,7 @@ export class FollowView implements WebviewViewProvider, Disposable {
       pump.dispose();
       if (this.#view === view) this.#view = undefined;
     });
-    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, bundle, pump));
+    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, pump));
     showPage(view.webview, this.#extension.extensionUri, {
       script: "follow.js",
       style: "follow.css",
@@ -93,16 +86,16 @@ export class FollowView implements WebviewViewProvider, Disposable {
     for (const disposable of this.#disposables) disposable.dispose();
   }
 
-  #followed(bundle: FollowBundle): Followed | undefined {
-    const explored = this.#panel.guest ?? this.#lab.explored;
-    if (explored !== this.#explored) {
-      this.#explored = explored;
+  #followed(): Followed | undefined {
+    const { run } = this.#panel;
+    if (run !== this.#run) {
+      this.#run = run;
       this.#session =
-        explored &&
-        new bundle.FollowSession({
-          exploration: explored.exploration,
-          members: explored.members,
-          hasFiles: explored === this.#lab.explored,
+        run &&
+        new FollowSession({
+          exploration: run.exploration,
+          members: run.members,
+          hasFiles: run === this.#lab.run,
           strings: { ...l10n.bundle },
         });
     }
@@ -112,8 +105,8 @@ export class FollowView implements WebviewViewProvider, Disposable {
     return { session: this.#session, moment: { seq, isPast }, isPlaying };
   }
 
-  async #hear(raw: unknown, bundle: FollowBundle, pump: FollowPump): Promise<void> {
-    const request = bundle.decodeFollowRequest(raw);
+  async #hear(raw: unknown, pump: FollowPump): Promise<void> {
+    const request = decodeFollowRequest(raw);
     if (request === undefined) return;
     this.#session?.hear(request);
     if (request.kind === "ready") return pump.reset();

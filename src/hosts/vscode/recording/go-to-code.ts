@@ -12,7 +12,7 @@ import type { StudentLab } from "./labs.ts";
  */
 export async function goToCode(
   raw: unknown,
-  panel: Pick<ClusterPanel, "explored" | "hasFocus" | "session">,
+  panel: Pick<ClusterPanel, "run" | "hasFocus" | "session">,
   labs: readonly StudentLab[],
 ): Promise<HandlerShown | Refused> {
   const method =
@@ -42,22 +42,19 @@ function messageMeant(raw: unknown, { session }: Pick<ClusterPanel, "session">):
 }
 
 /** The student's method that handles a message: `RequestVote` if it calls `Raft.RequestVote`. */
-function methodOf(
-  message: number | null,
-  { explored }: Pick<ClusterPanel, "explored">,
-): string | undefined {
-  const journey = message === null ? undefined : explored?.exploration.journey(message);
+function methodOf(message: number | null, { run }: Pick<ClusterPanel, "run">): string | undefined {
+  const journey = message === null ? undefined : run?.exploration.journey(message);
   return journey?.original?.method.replace(/^.*\./, "");
 }
 
 /** The method that the selected finding is about. */
 function methodOfFinding({
-  explored,
+  run,
   session,
-}: Pick<ClusterPanel, "explored" | "session">): string | undefined {
+}: Pick<ClusterPanel, "run" | "session">): string | undefined {
   const selection = session?.selection;
   if (selection?.kind !== "finding") return undefined;
-  const finding = explored?.exploration.findings.find(
+  const finding = run?.exploration.findings.find(
     ({ at, code }) => at.seq + 1 === selection.seq && code === selection.check,
   );
   return finding?.method;

@@ -13,8 +13,8 @@ import {
   type Uri,
 } from "vscode";
 import type { Finding } from "../../../rules/index.ts";
+import type { Run } from "../../../run/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
-import type { Explored } from "../window/panel.ts";
 import { handlerIn } from "./handlers.ts";
 import type { LabTest } from "./test-tree.ts";
 
@@ -26,7 +26,7 @@ export interface Problem {
   readonly test: LabTest;
   readonly finding: Finding;
   /** The reference is weak, because recordings are large: only the newest ones are kept. */
-  readonly explored: WeakRef<Explored>;
+  readonly run: WeakRef<Run>;
   readonly uri: Uri;
   readonly diagnostic: Diagnostic;
 }
@@ -47,7 +47,7 @@ export class Problems {
     this.#show();
   }
 
-  async add(finding: Finding, test: LabTest, explored: Explored): Promise<void> {
+  async add(finding: Finding, test: LabTest, run: Run): Promise<void> {
     const key = [test.item.id, finding.code, finding.method].join("\n");
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
@@ -65,7 +65,7 @@ export class Problems {
     // The test may have been recorded again during the search for the handler.
     if (!this.#seen.has(key)) return;
     const id = ++this.#count;
-    const problem = { id, test, finding, explored: new WeakRef(explored), uri, diagnostic };
+    const problem = { id, test, finding, run: new WeakRef(run), uri, diagnostic };
     this.#problems = [...this.#problems, problem];
     this.#show();
   }

@@ -1,13 +1,17 @@
 import { l10n, type TestRun } from "vscode";
 import type { Finding } from "../../../rules/index.ts";
-import { Exploration, momentWorthSeeing } from "../../../run/history/index.ts";
-import type { RecordingPicture } from "../../../views/panel/index.ts";
-import { PanelSession } from "../../../views/presenter/index.ts";
+import { momentWorthSeeing } from "../../../run/history/index.ts";
+import { Run } from "../../../run/index.ts";
+import { inThread } from "../../../run/node/index.ts";
+import type {
+  RecordingNews,
+  RecordingTask,
+  Repeat,
+  ToldTests,
+} from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
-import { recordInThread, type Recorded } from "./node/record-in-thread.ts";
-import type { Repeat } from "./node/recorder-worker.ts";
-import type { Explored } from "../window/panel.ts";
+import { threadFor } from "../ui/thread.ts";
 import type { Parts } from "../window/parts.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { runPattern } from "./go-tests.ts";
@@ -26,12 +30,12 @@ export interface Order {
 
 export interface Recorder extends Pick<Parts, "extension" | "panel"> {
   readonly problems: Problems;
-  readonly run: TestRun;
+  readonly testRun: TestRun;
   readonly signal: AbortSignal;
   /** Shows the progress in a few words. */
   readonly tell: (message: string) => void;
   /** Keeps a recording in memory, so that its problems can show it again. */
-  readonly keep: (explored: Explored) => void;
+  readonly keep: (run: Run) => void;
 }
 
 /** How many events of a recording are kept. The panel can travel through these. */
@@ -40,125 +44,105 @@ const keptEvents = 200_000;
 /** If the build takes longer than this, the user is told that Go builds the test. */
 const longBuildMillis = 2000;
 
+/** How long a stopped test may take to end. After that, its thread is terminated. */
+const patienceMillis = 5000;
+
 /** While events arrive, the panel is refreshed at most once in this time. */
 const restMillis = 33;
 
 /** Runs tests and shows on the panel what the nodes do. Answers undefined if the run was stopped. */
 export async function record(order: Order, recorder: Recorder): Promise<TestRecorded | undefined> {
-  const { extension, problems, run, signal, tell } = recorder;
+  const { extension, problems, testRun, signal, tell } = recorder;
   const { tests, isRace, repeat, go } = order;
-  const report = await TestReport.of(run, tests);
+  const report = await TestReport.of(testRun, tests);
   problems.forget(tests);
-  const show = new Show(order, recorder);
+  const pattern = runPattern(tests.map(({ name }) => name));
+  const source = inThread<RecordingNews, ToldTests | undefined>(
+    threadFor("recording", extension),
+    {
+      folder: tests[0].lab.folder,
+      run: pattern,
+      isRace,
+      go,
+      repeat,
+      keep: keptEvents,
+    } satisfies RecordingTask,
+    {
+      patienceMillis,
+      hear: (news) =>
+        news.kind === "output"
+          ? report.print(news.text)
+          : tell(l10n.t("{0} runs passed", news.runs)),
+    },
+  );
+  const run = new Run(source, { retention: { keep: keptEvents } });
+  const show = new Show(run, order, recorder);
   // The very first build compiles Go's own library, which takes a minute or more.
   const building = setTimeout(() => {
     if (!show.hasBegun && repeat === null) tell(l10n.t("Go is building the test"));
   }, longBuildMillis);
-  const task = {
-    folder: tests[0].lab.folder,
-    run: runPattern(tests.map(({ name }) => name)),
-    isRace,
-    go,
-    repeat,
-    keep: keptEvents,
-  };
-  let recorded: Recorded | undefined;
+  let told: ToldTests | undefined;
   try {
-    recorded = await recordInThread({
-      module: extension.asAbsolutePath("dist/recorder-worker.cjs"),
-      task,
-      signal,
-      onOutput: (text) => report.print(text),
+    told = await run.start(signal, {
       onEvent: (event) => show.take(event),
       onFinding: (finding) => show.find(finding),
-      onLater: (beginning) => show.begin(new Exploration({ keep: keptEvents, ...beginning })),
-      onPassed: (runs) => tell(l10n.t("{0} runs passed", runs)),
     });
+  } catch (error) {
+    if (!signal.aborted) throw error;
   } finally {
     clearTimeout(building);
-    show.end(recorded?.result.exitCode ?? null);
+    show.end(told?.exitCode ?? null);
   }
-  for (const text of recorded?.result.missing ?? []) report.print(`Raft Lab: ${text}\n`);
-  report.end(recorded?.result ?? null);
-  return recorded && { ...recorded.result, run: recorded.run };
+  for (const text of told?.missing ?? []) report.print(`Raft Lab: ${text}\n`);
+  report.end(told ?? null);
+  return told;
 }
 
-/** A recording on the panel, during the test and afterwards. */
+/** A recording on the panel, from its first event on. */
 class Show {
+  readonly #run: Run;
   readonly #order: Order;
   readonly #recorder: Recorder;
-  #exploration = new Exploration({ keep: keptEvents });
-  #explored: Explored | undefined;
-  #test: LabTest;
-  #outcome: RecordingPicture["outcome"] = null;
-  /** What the tester said about the test that ended last; empty if the test passed. */
-  #complaint = "";
   readonly #refreshing: Throttle;
+  #test: LabTest;
+  #hasBegun = false;
 
-  constructor(order: Order, recorder: Recorder) {
+  constructor(run: Run, order: Order, recorder: Recorder) {
+    this.#run = run;
     this.#order = order;
     this.#recorder = recorder;
     this.#test = order.tests[0];
     this.#refreshing = new Throttle(restMillis, () => {
-      if (recorder.panel.guest === this.#explored) recorder.panel.refresh();
+      if (recorder.panel.guest === run) recorder.panel.refresh();
     });
   }
 
   get hasBegun(): boolean {
-    return this.#explored !== undefined;
-  }
-
-  /** Begins with an exploration that lacks the first events of the run. */
-  begin(exploration: Exploration): void {
-    this.#exploration = exploration;
+    return this.#hasBegun;
   }
 
   take(event: TraceEvent): void {
-    this.#exploration.take(event);
     if (event.kind === "testBegan") this.#enter(event.name);
-    if (event.kind === "testEnded") this.#complaint = event.text;
-    if (this.#explored === undefined) this.#open();
-    else this.#refreshing.ask();
+    if (this.#hasBegun) return this.#refreshing.ask();
+    this.#hasBegun = true;
+    this.#recorder.keep(this.#run);
+    this.#recorder.panel.explore(this.#run);
   }
 
   find(finding: Finding): void {
-    this.#exploration.note(finding);
-    const explored = this.#explored ?? this.#open();
-    void this.#recorder.problems.add(finding, this.#test, explored);
+    void this.#recorder.problems.add(finding, this.#test, this.#run);
   }
 
   end(exitCode: number | null): void {
-    this.#outcome = exitCode === null ? "unfinished" : exitCode === 0 ? "passed" : "failed";
     const { panel } = this.#recorder;
-    const isFollowed = panel.guest === this.#explored && panel.session?.isPast === false;
-    if (isFollowed && exitCode !== null) panel.session?.seek(momentWorthSeeing(this.#exploration));
+    const isFollowed = panel.guest === this.#run && panel.session?.isPast === false;
+    if (isFollowed && exitCode !== null)
+      panel.session?.seek(momentWorthSeeing(this.#run.exploration));
     this.#refreshing.ask();
   }
 
   #enter(name: string): void {
-    this.#complaint = "";
     this.#test = this.#order.tests.find((each) => each.name === name) ?? this.#test;
     if (this.#order.repeat === null) this.#recorder.tell(name);
-  }
-
-  #open(): Explored {
-    const explored: Explored = {
-      exploration: this.#exploration,
-      members: [],
-      bundle: { PanelSession },
-      source: () => this.#source,
-      date: Date.now(),
-    };
-    this.#explored = explored;
-    this.#recorder.keep(explored);
-    this.#recorder.panel.explore(explored);
-    return explored;
-  }
-
-  get #source(): RecordingPicture {
-    // The other lines are about Go's routines, or repeat the first.
-    const [complaint = ""] = this.#complaint.split("\n", 1);
-    const about = complaint === "" ? {} : { complaint };
-    return { kind: "recording", test: this.#test.name, outcome: this.#outcome, ...about };
   }
 }

@@ -10,11 +10,11 @@ import {
   type TestRun,
   type Uri,
 } from "vscode";
+import type { Run } from "../../../run/index.ts";
 import type { FindingShown, HandlerShown, RunExplained, TestRecorded } from "../ui/api.ts";
 import { confirmed } from "../ui/ask.ts";
 import { keepOpen } from "../window/keep-open.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Explored } from "../window/panel.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgress } from "../ui/progress.ts";
 import { Throttle } from "../ui/throttle.ts";
@@ -54,7 +54,7 @@ export class Recordings implements Disposable {
   readonly #under = new Set<Promise<unknown>>();
   readonly #disposables: readonly Disposable[];
   #labs: readonly StudentLab[] = [];
-  #kept: readonly Explored[] = [];
+  #kept: readonly Run[] = [];
 
   constructor(parts: RecordingParts) {
     this.#parts = parts;
@@ -226,13 +226,13 @@ export class Recordings implements Disposable {
           { tests: [first, ...others], ...way, go: ready.go },
           {
             ...this.#parts,
-            run,
+            testRun: run,
             tell,
             problems: this.problems,
             signal: AbortSignal.any([signal, stopping.signal, this.#closing.signal]),
-            keep: (explored) => {
-              this.#kept = [explored, ...this.#kept].slice(0, mostKept);
-              keepOpen(name, explored, this.#parts.lab.runs);
+            keep: (kept) => {
+              this.#kept = [kept, ...this.#kept].slice(0, mostKept);
+              keepOpen(name, kept, this.#parts.lab.runs);
             },
           },
         ),

@@ -2,7 +2,7 @@ import { l10n } from "vscode";
 import { fieldsOf } from "../ui/arguments.ts";
 import { pickOrType } from "../ui/ask.ts";
 import { runsAtOnce } from "./node/go-program.ts";
-import type { Repeat } from "./node/recorder-worker.ts";
+import type { Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;

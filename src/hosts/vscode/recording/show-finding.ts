@@ -9,12 +9,12 @@ export function showFinding(
   problem: Problem | undefined,
   panel: Pick<ClusterPanel, "explore" | "refresh" | "session">,
 ): FindingShown | Refused {
-  const explored = problem?.explored.deref();
-  if (problem === undefined || explored === undefined) {
+  const run = problem?.run.deref();
+  if (problem === undefined || run === undefined) {
     return refuse(l10n.t("This recording is no longer kept. Record the test again."));
   }
   const seq = problem.finding.at.seq + 1;
-  panel.explore(explored);
+  panel.explore(run);
   panel.session?.seek(seq);
   panel.refresh();
   return { event: seq };

@@ -1,5 +1,5 @@
 import { Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
-import type { ToldTests } from "./node/recorder-worker.ts";
+import type { ToldTests } from "../../../sources/go-tests/index.ts";
 import { failureOf, Lines, placeIn } from "./go-output.ts";
 import { goFilesOf } from "./labs.ts";
 import type { LabTest } from "./test-tree.ts";

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { fieldsOf } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import type { Repeat } from "./node/recorder-worker.ts";
+import type { Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
 

@@ -1,14 +1,14 @@
 import { commands, l10n, Uri, window, workspace } from "vscode";
 import { pickOne } from "../ui/ask.ts";
 import { invariant } from "../../../raft/index.ts";
-import { saveRun as write } from "../../../sources/saved/index.ts";
+import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
+import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { hasLastRun } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
-import { forget } from "./node/report-in-thread.ts";
 import type { Parts } from "../window/parts.ts";
-import { aboutOf } from "../saved/save-run.ts";
+import { nameOf } from "../window/run-name.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** The files from which a report is made. The thread that writes the report can read them. */
@@ -33,18 +33,18 @@ export async function sourceOf(
   if (subject.kind === "file") {
     return { path: subject.uri.fsPath, folder: null, release: () => Promise.resolve() };
   }
-  const { explored } = panel;
-  invariant(explored !== undefined, "a report is about a run");
+  const { run } = panel;
+  invariant(run !== undefined, "a report is about a run");
   const { storageUri, globalStorageUri } = extension;
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "reports");
   await workspace.fs.createDirectory(folder);
   const path = Uri.joinPath(folder, `${crypto.randomUUID()}${runExtension}`).fsPath;
-  const release = (): Promise<void> => forget(path);
+  const release = (): Promise<void> => removePatiently(path);
   try {
     // Only the cluster that the user started has files. They are as new as its run.
     const { latestStarted } = lab;
-    const files = latestStarted?.explored === explored ? latestStarted.files : null;
-    await write(explored.exploration, path, aboutOf(explored), { signal });
+    const files = latestStarted?.run === run ? latestStarted.files : null;
+    await write(run.exploration, path, aboutOf(run), { signal });
     await files?.settled();
     return { path, folder: files?.folder ?? null, release };
   } catch (error) {
@@ -62,7 +62,7 @@ export async function chooseSubject({
   lastRun,
   panel,
 }: Parts): Promise<Subject | undefined> {
-  const shown = panel.explored && {
+  const shown = panel.run && {
     label: l10n.t("The run on the panel"),
     detail: nameOfShown(panel),
     choose: () => Promise.resolve({ kind: "shown" } as const),
@@ -122,12 +122,10 @@ export async function chooseSubject({
   return await chosen?.choose();
 }
 
-function nameOfShown({ explored }: Parts["panel"]): string {
-  const source = explored?.source();
-  if (source?.kind === "run") return source.name;
-  if (source?.kind === "scenario") return source.title;
-  if (source?.kind === "recording") return source.test;
-  return explored?.exploration.start.seq === 0
+function nameOfShown({ run }: Parts["panel"]): string {
+  const name = run && nameOf(run);
+  if (name !== undefined) return name;
+  return run?.exploration.start.seq === 0
     ? l10n.t("From its beginning until now")
     : l10n.t("Only its newest part: the panel has forgotten the beginning");
 }

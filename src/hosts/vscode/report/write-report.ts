@@ -4,7 +4,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { reportArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
-import { reportInThread } from "./node/report-in-thread.ts";
+import { reportInThread } from "./report-in-thread.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
@@ -12,6 +12,7 @@ import { chooseSubject, sourceOf, type Subject } from "./report-source.ts";
 import { showReport } from "./report-view.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { threadFor } from "../ui/thread.ts";
 
 /** The report that a user or a program wants. */
 interface Wanted extends Pick<ReportRequest, "replaces" | "title" | "name"> {
@@ -59,7 +60,7 @@ async function writeByHand(parts: Parts): Promise<ReportWritten | Refused | unde
 
 /** Refuses a report that cannot be written; undefined if it can. */
 function refusalOf({ subject, out }: Wanted, { panel }: Parts): Refused | undefined {
-  if (subject.kind === "shown" && panel.explored === undefined) {
+  if (subject.kind === "shown" && panel.run === undefined) {
     return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
   }
   const isOnDisk =
@@ -71,7 +72,7 @@ function refusalOf({ subject, out }: Wanted, { panel }: Parts): Refused | undefi
 
 function write(wanted: Wanted, parts: Parts): Promise<ReportOutcome | undefined> {
   const { subject, out, ...rest } = wanted;
-  const module = parts.extension.asAbsolutePath("dist/report-worker.cjs");
+  const thread = threadFor("report", parts.extension);
   return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, tell) => {
     const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
     try {
@@ -80,7 +81,7 @@ function write(wanted: Wanted, parts: Parts): Promise<ReportOutcome | undefined>
       const strings = { ...l10n.bundle };
       const request = { source: path, folder, out: out.fsPath, strings, ...rest };
       try {
-        return await reportInThread({ module, request, signal, progress });
+        return await reportInThread({ thread, request, signal, progress });
       } finally {
         await release();
       }

@@ -1,10 +1,8 @@
 import { l10n, window, workspace, type Uri } from "vscode";
-import { momentWorthSeeing, type Exploration } from "../../../run/history/index.ts";
-import type { RunOf, SavedRunPicture } from "../../../views/panel/index.ts";
-import { rules, unreachable } from "../../../raft/index.ts";
-import { openRun as read, type OpenedRun, type RunAbout } from "../../../sources/saved/index.ts";
 import { isAbsence } from "../../../platform/node/index.ts";
-import { PanelSession } from "../../../views/presenter/index.ts";
+import { momentWorthSeeing } from "../../../run/history/index.ts";
+import type { Run } from "../../../run/index.ts";
+import { openRun as read } from "../../../sources/saved/index.ts";
 import type { RunOpened } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
@@ -14,13 +12,10 @@ import { keptRuns } from "../window/keep-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { OpenRuns } from "../window/open-runs.ts";
-import type { Explored } from "../window/panel.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-
-type Run = Extract<OpenedRun, { readonly kind: "run" }>;
 
 /** Shows a saved run: that of the given file, or of one that the user chooses. */
 export async function openRun(
@@ -81,19 +76,18 @@ async function show(
 ): Promise<RunOpened | Refused | undefined> {
   const file = await stateOf(uri, told);
   const known = runOfFile(file, runs);
-  const explored = known ?? (await open(uri, told, file, runs));
-  if (explored === undefined || "refused" in explored) return explored;
+  const run = known ?? (await open(uri, told, file, runs));
+  if (run === undefined || "refused" in run) return run;
   // If the panel still shows the run somewhere, the user returns to the moment at which they left it.
   const isNew = known === undefined || !panel.isOpen;
-  panel.explore(explored);
-  const { exploration } = explored;
+  panel.explore(run);
+  const { exploration } = run;
   if (isNew && exploration.isObserved) panel.session?.seek(momentWorthSeeing(exploration));
-  const source = explored.source();
   return {
     file: uri.fsPath,
     events: exploration.count - exploration.start.seq,
     findings: exploration.findings.map(({ code, text }) => ({ check: code, text })),
-    problem: source.kind === "run" ? source.problem : null,
+    problem: run.description.file?.problem ?? null,
   };
 }
 
@@ -111,11 +105,11 @@ async function open(
   { name, missing }: Told,
   file: string | undefined,
   runs: OpenRuns,
-): Promise<Explored | Refused | undefined> {
+): Promise<Run | Refused | undefined> {
   const opened = await withProgressIfLong(l10n.t("Opening {0}", name), async (signal, tell) => {
     try {
       const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
-      return await read(uri.fsPath, { signal, progress });
+      return await read(uri.fsPath, { name, signal, progress });
     } catch (error) {
       if (signal.aborted) return undefined;
       if (isAbsence(error)) return "missing";
@@ -130,70 +124,8 @@ async function open(
   // The user may have opened a long run a second time before it was read.
   const known = runOfFile(file, runs);
   if (known !== undefined) return known;
-  const explored = exploredOf(opened, name);
-  keepOpen(name, explored, runs, file);
-  return explored;
-}
-
-/** A run as the panel shows it. */
-export function exploredOf(run: Run, name: string): Explored {
-  const { about, bookmarks, exploration, members } = run;
-  const { date, run: of } = about ?? { date: null, run: null };
-  const source: SavedRunPicture = {
-    kind: "run",
-    name,
-    of: of && pictureOf(of),
-    date,
-    without: rulesLeftOut(exploration),
-    problem: run.problem?.text ?? null,
-  };
-  const { timing } = exploration.moment(exploration.count);
-  return {
-    exploration,
-    members,
-    bookmarks,
-    bundle: { PanelSession },
-    source: () => source,
-    saved: { date, run: of },
-    // A scenario is played slowly, because its messages are too fast to follow. Other runs are played as
-    // fast as they went.
-    ...(of?.kind === "scenario" && timing && { speed: timing.heartbeatMillis / 1000 }),
-  };
-}
-
-function pictureOf(run: NonNullable<RunAbout["run"]>): RunOf {
-  switch (run.kind) {
-    case "live":
-      return run;
-    case "simulation":
-      return { kind: "simulation", seed: seedIn(run.recipe) };
-    case "scenario":
-      return { kind: "scenario", title: run.name };
-    case "recording":
-      return run;
-    default:
-      return unreachable(run);
-  }
-}
-
-function seedIn(recipe: unknown): number | null {
-  const isObject = typeof recipe === "object" && recipe !== null;
-  return isObject && "seed" in recipe && typeof recipe.seed === "number" ? recipe.seed : null;
-}
-
-/**
- * Within this many events, every node has started. The event `started` tells which rules a node leaves out.
- */
-const settled = 100;
-
-function rulesLeftOut(exploration: Exploration): SavedRunPicture["without"] {
-  const { seq } = exploration.start;
-  const begun = exploration.events(seq, seq + settled).filter((event) => event.kind === "started");
-  const nodes = [...exploration.moment(seq).states.values(), ...begun];
-  const ignored = new Set(nodes.flatMap(({ ignoring = [] }) => ignoring));
-  return rules
-    .filter(({ id }) => ignored.has(id))
-    .map(({ says, section }) => ({ text: says, section }));
+  keepOpen(name, opened.run, runs, file);
+  return opened.run;
 }
 
 async function chosenFile(): Promise<Uri | undefined> {

@@ -1,11 +1,9 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import type { Source } from "../../../views/panel/index.ts";
-import { unreachable } from "../../../raft/index.ts";
-import { saveRun as write, type RunAbout } from "../../../sources/saved/index.ts";
+import type { Run } from "../../../run/index.ts";
+import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import type { RunSaved } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
-import type { Explored } from "../window/panel.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { runExtension } from "../ui/manifest.ts";
@@ -20,12 +18,12 @@ export async function saveRun(
   raw: unknown,
   { panel }: Parts,
 ): Promise<RunSaved | Refused | undefined> {
-  const { explored, session } = panel;
-  if (explored === undefined) {
+  const { run, session } = panel;
+  if (run === undefined) {
     return refuse(l10n.t("There is no run to save. Start a cluster or play a scenario first."));
   }
   const given = fileArgument(raw);
-  const uri = given === null ? await chosenFile(explored) : uriOf(given);
+  const uri = given === null ? await chosenFile(run) : uriOf(given);
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("A run can only be saved in a folder on disk."));
   // VS Code recognises a run by the ending of its name. This check also protects other files from being
@@ -34,12 +32,12 @@ export async function saveRun(
     return refuse(l10n.t("The name of the file must end with {0}.", runExtension));
   }
   const name = workspace.asRelativePath(uri);
-  const { exploration } = explored;
+  const { exploration } = run;
   const events = exploration.count - exploration.start.seq;
   const isSaved = await withProgressIfLong(l10n.t("Saving {0}", name), async (signal, tell) => {
     try {
       const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
-      await write(exploration, uri.fsPath, aboutOf(explored), {
+      await write(exploration, uri.fsPath, aboutOf(run), {
         signal,
         progress,
         bookmarks: session?.bookmarks.items ?? [],
@@ -56,10 +54,9 @@ export async function saveRun(
   return { file: uri.fsPath, events };
 }
 
-async function chosenFile({ source }: Explored): Promise<Uri | undefined> {
+async function chosenFile({ description }: Run): Promise<Uri | undefined> {
   const folder = workspaceOnDisk();
-  const shown = source();
-  const name = shown.kind === "run" ? shown.name : `raft-run-${nowInName()}`;
+  const name = description.file?.name ?? `raft-run-${nowInName()}`;
   const file = name.endsWith(runExtension) ? name : `${name}${runExtension}`;
   return await window.showSaveDialog({
     title: l10n.t("Save Run"),
@@ -75,30 +72,4 @@ function nowInName(): string {
     .toISOString()
     .split("T");
   return `${day}-${time.slice(0, 5).replace(":", "")}`;
-}
-
-/** What the file of a run says about the run. */
-export function aboutOf({ members, source, saved, date }: Explored): RunAbout {
-  return { members, ...(saved ?? { date: date ?? null, run: runOf(source()) }) };
-}
-
-function runOf(source: Source): RunAbout["run"] {
-  switch (source.kind) {
-    case "live":
-    case "stopped": {
-      const { simulation } = source;
-      if (simulation === undefined) return { kind: "live" };
-      return { kind: "simulation", recipe: { seed: simulation.seed } };
-    }
-    case "simulated":
-      return { kind: "simulation", recipe: { seed: source.seed } };
-    case "scenario":
-      return { kind: "scenario", name: source.title };
-    case "recording":
-      return { kind: "recording", test: source.test };
-    case "run":
-      return null;
-    default:
-      return unreachable(source);
-  }
 }

@@ -4,27 +4,29 @@ import type { Played } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { chooseScenario } from "./choose-scenario.ts";
 import { scenarioLanguage } from "../ui/manifest.ts";
-import { openScenario } from "./node/open-scenario.ts";
+import type { FailedLines } from "./failed-lines.ts";
+import { openScenario, play } from "./open-scenario.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { exploredOf, play } from "./show-scenario.ts";
+import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 
 /** Runs the scenario of a file and plays it on the panel, up to where something first goes wrong. */
 export async function playScenario(
   raw: unknown,
-  { extension, panel, failedLines }: Parts,
+  { extension, panel }: Parts,
+  failedLines: FailedLines,
 ): Promise<Played | Refused | undefined> {
   const document = await documentOf(raw, extension.extensionUri);
   if (document === undefined) return undefined;
   const name = workspace.asRelativePath(document.uri);
   const text = document.getText();
-  const module = extension.asAbsolutePath("dist/scenario-worker.cjs");
+  const thread = threadFor("scenario", extension);
   const title = l10n.t("Running {0}", name);
   const opened = await withProgressIfLong(title, async (signal) => {
     try {
-      return await openScenario({ module, text, signal });
+      return await openScenario({ thread, text, signal });
     } catch (error) {
       if (signal.aborted) return undefined;
       throw error;
@@ -32,10 +34,10 @@ export async function playScenario(
   });
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
-  panel.explore(exploredOf(opened, text));
-  if (panel.session !== undefined) play(opened, panel.session);
+  const { run, scenario, outcome } = opened;
+  panel.explore(run);
+  if (panel.session !== undefined) play(scenario, panel.session);
   panel.refresh();
-  const { scenario, outcome } = opened;
   // If the text was changed meanwhile, the numbers of the lines may be wrong.
   if (document.getText() === text) failedLines.show(document, outcome.failures);
   return {

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import type { Action } from "../../../cluster/index.ts";
 import type { Exploration, Journey } from "../../../run/history/index.ts";
-import type { Source } from "../../../views/panel/index.ts";
+import type { Run } from "../../../run/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import {
   fairWeather,
@@ -14,17 +14,17 @@ import {
 } from "../../../sources/simulator/index.ts";
 import type { Branched } from "../ui/api.ts";
 import { goOnArgument } from "../ui/arguments.ts";
-import type { ClusterBundle } from "../window/cluster-bundle.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { OpenRuns, ShownRun } from "../window/open-runs.ts";
-import type { ClusterPanel, Explored } from "../window/panel.ts";
+import type { ClusterPanel } from "../window/panel.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
+import { nameOf } from "../window/run-name.ts";
 import { drawnSeed } from "./simulation-choices.ts";
 
 /** The part of the panel that this command uses. */
-type PanelToBranch = Pick<ClusterPanel, "explore" | "explored" | "session" | "show">;
+type PanelToBranch = Pick<ClusterPanel, "explore" | "run" | "session" | "show">;
 
 /** The most branches that can be open at a time. Each keeps its own events in memory. */
 const mostBranches = 20;
@@ -35,11 +35,10 @@ const mostBranches = 20;
  */
 export async function goOnFromHere(
   raw: unknown,
-  bundle: ClusterBundle,
   { lab, panel }: Pick<Parts, "lab"> & { readonly panel: PanelToBranch },
 ): Promise<Branched | Refused | undefined> {
-  const { explored, session } = panel;
-  if (explored === undefined || session === undefined) {
+  const { run, session } = panel;
+  if (run === undefined || session === undefined) {
     return refuse(l10n.t("There is no run to go on from. Start a cluster or a simulation first."), {
       label: l10n.t("Start Simulation"),
       command: "raftLab.startSimulation",
@@ -51,7 +50,7 @@ export async function goOnFromHere(
       l10n.t("{0} branches are open; there cannot be more. Close one first.", mostBranches),
     );
   }
-  const { exploration } = explored;
+  const { exploration } = run;
   if (exploration.isObserved) {
     return refuse(
       l10n.t(
@@ -66,7 +65,7 @@ export async function goOnFromHere(
     const text = l10n.t("The run can go on from the events {0} to {1}.", start.seq, count);
     return refuse(text);
   }
-  const origin = runs.of(exploration) ?? addOrigin(explored, runs);
+  const origin = runs.of(run) ?? addOrigin(run, runs);
   const running = await withProgressIfLong(
     l10n.t("Going on from event {0}", seq),
     async (signal) => {
@@ -74,8 +73,7 @@ export async function goOnFromHere(
         return await hostSimulation(
           {
             recipe: await recipeAt(origin, seq, seed),
-            bundle,
-            before: { exploration: exploration.fork(seq), members: explored.members },
+            continues: { run, seq },
             first: isPausedAt(exploration, seq) ? [] : [pause],
             signal,
           },
@@ -89,7 +87,7 @@ export async function goOnFromHere(
   );
   if (running === undefined) return undefined;
   const name = l10n.t("Branch {0}", nextNumber(runs));
-  runs.add({ name, explored: running.explored, running, origin: { of: origin, seq } });
+  runs.add({ name, run: running.run, running, origin: { of: origin, seq } });
   panel.explore(undefined);
   lab.toFront(running);
   panel.show();
@@ -106,14 +104,10 @@ const pause: Action = { kind: "pause" };
  * the moment; if the user does nothing, it goes on exactly as it did. For any other run, the trace tells
  * the state of the nodes, and what happens next is random.
  */
-async function recipeAt(
-  { running, explored }: ShownRun,
-  seq: number,
-  seed: number,
-): Promise<Recipe> {
+async function recipeAt({ running, run }: ShownRun, seq: number, seed: number): Promise<Recipe> {
   const recipe = running?.cluster.recipe;
   if (recipe !== undefined) return recipeUntil(recipe, seq);
-  const { exploration, members } = explored;
+  const { exploration, members } = run;
   const told = new Told();
   for (let at = exploration.start.seq; at < seq; at += atOnce) {
     told.take(exploration.events(at, Math.min(at + atOnce, seq)));
@@ -154,13 +148,9 @@ function isPausedAt(exploration: Exploration, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-function addOrigin(explored: Explored, runs: OpenRuns): ShownRun {
-  return runs.add({ name: nameOf(explored.source()), explored, running: null, origin: null });
-}
-
-function nameOf(source: Source): string {
-  if (source.kind === "scenario") return source.title;
-  return source.kind === "run" ? source.name : l10n.t("The Run Before");
+function addOrigin(run: Run, runs: OpenRuns): ShownRun {
+  const name = nameOf(run) ?? l10n.t("The Run Before");
+  return runs.add({ name, run, running: null, origin: null });
 }
 
 function nextNumber(runs: OpenRuns): number {

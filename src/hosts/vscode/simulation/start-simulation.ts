@@ -3,7 +3,6 @@ import type { Action } from "../../../cluster/index.ts";
 import { newRecipe } from "../../../sources/simulator/index.ts";
 import type { Simulated } from "../ui/api.ts";
 import { simulationArgument } from "../ui/arguments.ts";
-import type { ClusterBundle } from "../window/cluster-bundle.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
@@ -13,7 +12,6 @@ import { chosenSimulation } from "./simulation-choices.ts";
 /** Starts a simulated cluster, on which the user can act. It stands in front of the lab's other clusters. */
 export async function startSimulation(
   raw: unknown,
-  bundle: ClusterBundle,
   { lab, panel }: Pick<Parts, "lab"> & { readonly panel: Pick<ClusterPanel, "show"> },
 ): Promise<Simulated | Refused | undefined> {
   const choice = await chosenSimulation(simulationArgument(raw));
@@ -21,10 +19,10 @@ export async function startSimulation(
   if (typeof choice === "string") return refuse(choice);
   const { options, speed } = choice;
   const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
-  const running = await hostSimulation({ recipe: newRecipe(options), bundle, first }, lab);
+  const running = await hostSimulation({ recipe: newRecipe(options), first }, lab);
   const { seed } = options;
   const name = l10n.t("Simulation {0}", seed);
-  lab.runs.add({ name, explored: running.explored, running, origin: null });
+  lab.runs.add({ name, run: running.run, running, origin: null });
   lab.toFront(running);
   panel.show();
   return { seed, members: running.cluster.members };

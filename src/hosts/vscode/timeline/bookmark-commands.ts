@@ -1,5 +1,6 @@
 import { l10n } from "vscode";
-import type { Bookmark, PanelSession } from "../../../views/presenter/index.ts";
+import type { Bookmark } from "../../../run/index.ts";
+import type { PanelSession } from "../../../views/presenter/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
 import { bookmarkArgument } from "../ui/arguments.ts";
 import { askText, pickOne } from "../ui/ask.ts";

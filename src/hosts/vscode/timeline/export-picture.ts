@@ -2,15 +2,16 @@ import { commands, l10n, Uri, window, workspace, type QuickPickItem } from "vsco
 import type { DrawnPicture, PictureKind, PictureRequest } from "../../../views/pictures/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
+import { runInThread } from "../../../platform/node/index.ts";
 import type { PictureExported } from "../ui/api.ts";
 import { fieldsOf, fileArgument } from "../ui/arguments.ts";
 import { askPage } from "./ask-page.ts";
 import { pickOne } from "../ui/ask.ts";
-import { drawInThread } from "./node/draw-in-thread.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import type { Parts } from "../window/parts.ts";
 import { uriOf } from "../ui/uri-of.ts";
+import { threadFor } from "../ui/thread.ts";
 
 /**
  * The width of each picture in CSS pixels. A page of A4 has room for 640; there, the wider pictures are
@@ -44,9 +45,16 @@ export async function exportPicture(
     return refuse(l10n.t("The name of the file must end with .svg or .png."));
   }
   const title = titleOf(kind, opened.picture.clock.time);
-  const request = { kind, opened, width: widths[kind], title, ...(span && { span }) };
-  const module = extension.asAbsolutePath("dist/drawing-worker.cjs");
-  const picture = await drawInThread(module, request);
+  const request: PictureRequest = {
+    kind,
+    opened,
+    width: widths[kind],
+    title,
+    ...(span && { span }),
+  };
+  const picture: DrawnPicture = await runInThread(threadFor("drawing", extension), request, {
+    signal: new AbortController().signal,
+  });
   const bytes = format === "svg" ? Buffer.from(picture.svg) : await pngOf(picture, panel);
   if (bytes === undefined) {
     return refuse(

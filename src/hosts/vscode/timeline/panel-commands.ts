@@ -10,10 +10,10 @@ export function showPanel(_raw: unknown, { panel }: Parts): void {
  * Plays or pauses what the panel shows. If that is the live cluster, the cluster itself goes on or is
  * paused.
  */
-export async function playOrPause(_raw: unknown, { panel, lab, tours }: Parts): Promise<void> {
+export async function playOrPause(_raw: unknown, { panel, lab }: Parts): Promise<void> {
   const { session } = panel;
   // A tour plays to its next stop, even if the user has stepped to another moment.
-  const isOnTour = session?.isPlaying === false && tours.tour?.play() === true;
+  const isOnTour = session?.isPlaying === false && panel.guide?.play() === true;
   if (isOnTour || session?.playOrPause() === true) return panel.refresh();
   if (lab.running === undefined || panel.guest !== undefined) return;
   const isPaused = lab.view?.paused === true;

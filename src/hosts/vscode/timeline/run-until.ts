@@ -1,13 +1,8 @@
 import { l10n } from "vscode";
-import {
-  Awaited,
-  holdsAlready,
-  newestTerm,
-  type Condition,
-  type Exploration,
-} from "../../../run/history/index.ts";
+import { Awaited, holdsAlready, newestTerm, type Condition } from "../../../run/history/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { PanelSession } from "../../../views/presenter/index.ts";
+import { search } from "../../../run/index.ts";
 import type { Reached } from "../ui/api.ts";
 import { conditionArgument } from "../ui/arguments.ts";
 import { refuseWithoutRun } from "./bookmark-commands.ts";
@@ -19,8 +14,6 @@ import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import type { RunningCluster } from "../window/running-cluster.ts";
 import { selectedNode } from "../ui/selected.ts";
 
-/** This many events are searched at a time. That takes a millisecond or two. */
-const sliceLength = 8192;
 /** A moment in the past is reached by playing the run. That takes at most this much real time. */
 const longestPlayMillis = 5000;
 
@@ -37,12 +30,12 @@ export async function runUntil(
   raw: unknown,
   { panel, lab }: Pick<Parts, "panel" | "lab">,
 ): Promise<Reached | Refused | undefined> {
-  const { session, explored } = panel;
-  if (session === undefined || explored === undefined) {
+  const { session, run } = panel;
+  if (session === undefined || run === undefined) {
     return refuseWithoutRun();
   }
-  const { exploration } = explored;
-  const members = exploration.membersAt(session.seq, explored.members);
+  const { exploration } = run;
+  const members = exploration.membersAt(session.seq, run.members);
   const moment = exploration.moment(session.seq);
   const given = conditionArgument(raw);
   const condition =
@@ -79,31 +72,6 @@ export async function runUntil(
   const waiting = wait({ condition, text, running, lab, stopping });
   over = waiting.catch(() => {});
   return await waiting;
-}
-
-/**
- * Searches for the first moment after `seq` at which the condition holds; undefined if the run has none so
- * far.
- */
-async function search(
-  condition: Condition,
-  seq: number,
-  exploration: Exploration,
-  signal: AbortSignal,
-): Promise<number | "cancelled" | undefined> {
-  const awaited = new Awaited(condition, exploration.moment(seq));
-  const found = new Set(exploration.findings.map(({ at }) => at.seq));
-  for (let from = seq; from < exploration.count; from += sliceLength) {
-    const to = Math.min(from + sliceLength, exploration.count);
-    const event = exploration
-      .events(from, to)
-      .find((each) => awaited.take(each, found.has(each.seq)));
-    if (event !== undefined) return event.seq + 1;
-    // Lets the extension host do other work.
-    await new Promise((next) => setTimeout(next));
-    if (signal.aborted) return "cancelled";
-  }
-  return undefined;
 }
 
 /**
@@ -168,27 +136,26 @@ async function wait(waiting: Waiting): Promise<Reached | Refused | undefined> {
 function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
   const { exploration, watch } = running;
   const awaited = new Awaited(condition, exploration.moment(exploration.count));
+  const waiting = new AbortController();
   return new Promise((resolve) => {
     const end = (how: End) => {
-      for (const each of listening) each.dispose();
+      listening.dispose();
+      waiting.abort();
       resolve(how);
     };
-    const listening = [
-      lab.onDidHappen(({ running: other, what }) => {
-        if (other !== running) return;
-        const isFound = exploration.findings.at(-1)?.at === what;
-        if (awaited.take(what, isFound)) {
-          // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
-          const paused = running.perform({ kind: "pause" }, new AbortController().signal);
-          end({ kind: "reached", seq: what.seq + 1, time: what.time, paused });
-        } else if (what.kind === "paused") end({ kind: "paused" });
-      }),
-      lab.onDidChange(() => {
-        if (watch.isEnded) end({ kind: "stopped" });
-      }),
-    ];
+    const listening = lab.onDidHappen(({ running: other, what }) => {
+      if (other !== running) return;
+      const isFound = exploration.findings.at(-1)?.at === what;
+      if (awaited.take(what, isFound)) {
+        // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
+        const paused = running.perform({ kind: "pause" }, new AbortController().signal);
+        end({ kind: "reached", seq: what.seq + 1, time: what.time, paused });
+      } else if (what.kind === "paused") end({ kind: "paused" });
+    });
+    void watch.ended(waiting.signal).then((isEnded) => {
+      if (isEnded) end({ kind: "stopped" });
+    });
     stopping.signal.addEventListener("abort", () => end({ kind: "cancelled" }));
     if (stopping.signal.aborted) end({ kind: "cancelled" });
-    else if (watch.isEnded) end({ kind: "stopped" });
   });
 }

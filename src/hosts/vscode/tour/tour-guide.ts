@@ -1,42 +1,41 @@
-import { EventEmitter, type Disposable } from "vscode";
-import type { ClusterPanel, Explored } from "../window/panel.ts";
+import { Run } from "../../../run/index.ts";
+import { stopsOf, tourSource } from "../../../teaching/tour/index.ts";
+import { namesOf } from "../../../views/presenter/index.ts";
 import { say } from "../ui/say.ts";
-import { loadTourBundle, type TourBundle } from "./tour-bundle.ts";
-import type { Tour } from "./tour.ts";
-
-interface CurrentTour {
-  readonly tour: Tour;
-  readonly explored: Explored;
-}
+import type { ClusterPanel } from "../window/panel.ts";
+import { Tour } from "./tour.ts";
 
 /** Shows the guided tour on the panel. */
-export class TourGuide implements Disposable {
+export class TourGuide {
   readonly #panel: ClusterPanel;
-  readonly #ended = new EventEmitter<void>();
-  #current: CurrentTour | undefined;
+  readonly #ended: () => void;
+  #current: Tour | undefined;
 
-  /** Fires when the user reaches the end page of a tour. */
-  readonly onDidEnd = this.#ended.event;
-
-  constructor(panel: ClusterPanel) {
+  /** `ended` is called when the user reaches the end page of a tour. */
+  constructor(panel: ClusterPanel, ended: () => void) {
     this.#panel = panel;
+    this.#ended = ended;
   }
 
   /** The tour that the panel shows. */
   get tour(): Tour | undefined {
     // If a cluster is started, the panel shows that cluster and no longer the tour.
-    return this.#current !== undefined && this.#current.explored === this.#panel.guest
-      ? this.#current.tour
-      : undefined;
+    return this.#current === this.#panel.guide ? this.#current : undefined;
   }
 
   /** Begins a tour anew. */
   async start(): Promise<void> {
-    const bundle = await loadTourBundle();
-    const current = await this.#open(bundle);
-    this.#current = current;
-    this.#panel.explore(current.explored);
-    this.go((tour) => tour.start());
+    const run = new Run(tourSource);
+    const recorded = await run.start(new AbortController().signal);
+    const tour: Tour = new Tour({
+      stops: stopsOf(recorded, namesOf(run.members), say),
+      timeAt: (seq) => run.exploration.timeAt(seq),
+      session: () => (this.tour === tour ? this.#panel.session : undefined),
+      ended: this.#ended,
+    });
+    this.#current = tour;
+    this.#panel.explore(run, tour);
+    this.go((each) => each.start());
   }
 
   /** Moves the tour, if there is one, and updates the panel. */
@@ -51,27 +50,5 @@ export class TourGuide implements Disposable {
     if (this.tour === undefined) return;
     this.#current = undefined;
     this.#panel.explore(undefined);
-  }
-
-  dispose(): void {
-    this.#ended.dispose();
-  }
-
-  async #open(bundle: TourBundle): Promise<CurrentTour> {
-    const { exploration, members, seed, stops } = await bundle.openTour(say);
-    const tour = new bundle.Tour({
-      stops,
-      timeAt: (seq) => exploration.timeAt(seq),
-      session: () => (this.tour === tour ? this.#panel.session : undefined),
-      ended: () => this.#ended.fire(),
-    });
-    const explored: Explored = {
-      exploration,
-      members,
-      bundle,
-      source: () => ({ kind: "simulated", seed }),
-      tour: () => tour.picture(),
-    };
-    return { tour, explored };
   }
 }

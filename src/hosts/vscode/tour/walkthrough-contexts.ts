@@ -10,7 +10,6 @@ import {
 import type { Lab } from "../window/lab.ts";
 import { walkthroughId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
-import type { TourGuide } from "./tour-guide.ts";
 import { Walkthrough } from "./walkthrough.ts";
 
 /** The source that the language server gives to its diagnostics. */
@@ -26,36 +25,48 @@ const timeToRead = 1000;
  * VS Code never marks the step as done (seen in 1.100 and 1.139). So a key is true only for a moment. This
  * is repeated when a page opens that may be a walkthrough.
  */
-export function followWalkthrough(lab: Lab, tours: TourGuide): Disposable {
-  const walkthrough = new Walkthrough((key) => {
+export class WalkthroughContexts implements Disposable {
+  readonly #walkthrough = new Walkthrough((key) => {
     void commands.executeCommand("setContext", key, true);
     void commands.executeCommand("setContext", key, false);
   });
-  let later: ReturnType<typeof setTimeout> | undefined;
-  const look = (): void => {
-    walkthrough.see(window.visibleTextEditors.map(({ document }) => document.languageId));
-  };
-  return Disposable.from(
-    lab.onDidHappen(({ what }) => {
-      walkthrough.take(what);
-      if (what.kind === "answered") look();
-    }),
-    tours.onDidEnd(() => walkthrough.tourEnded()),
-    window.onDidChangeVisibleTextEditors(look),
-    window.tabGroups.onDidChangeTabs(({ opened, changed }) => {
-      if (![...opened, ...changed].some(mayBeWalkthrough)) return;
-      clearTimeout(later);
-      later = setTimeout(() => walkthrough.tellAgain(), timeToRead);
-    }),
-    new Disposable(() => clearTimeout(later)),
-    languages.onDidChangeDiagnostics(({ uris }) => {
-      const found = uris.flatMap((uri) => languages.getDiagnostics(uri));
-      const isOurs = found.some(
-        (each) => each.source === source && each.severity <= DiagnosticSeverity.Warning,
-      );
-      if (isOurs) walkthrough.foundProblem();
-    }),
-  );
+  readonly #listening: Disposable;
+  #later: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(lab: Lab) {
+    this.#listening = Disposable.from(
+      lab.onDidHappen(({ what }) => {
+        this.#walkthrough.take(what);
+        if (what.kind === "answered") this.#look();
+      }),
+      window.onDidChangeVisibleTextEditors(() => this.#look()),
+      window.tabGroups.onDidChangeTabs(({ opened, changed }) => {
+        if (![...opened, ...changed].some(mayBeWalkthrough)) return;
+        clearTimeout(this.#later);
+        this.#later = setTimeout(() => this.#walkthrough.tellAgain(), timeToRead);
+      }),
+      languages.onDidChangeDiagnostics(({ uris }) => {
+        const found = uris.flatMap((uri) => languages.getDiagnostics(uri));
+        const isOurs = found.some(
+          (each) => each.source === source && each.severity <= DiagnosticSeverity.Warning,
+        );
+        if (isOurs) this.#walkthrough.foundProblem();
+      }),
+    );
+  }
+
+  tourEnded(): void {
+    this.#walkthrough.tourEnded();
+  }
+
+  dispose(): void {
+    clearTimeout(this.#later);
+    this.#listening.dispose();
+  }
+
+  #look(): void {
+    this.#walkthrough.see(window.visibleTextEditors.map(({ document }) => document.languageId));
+  }
 }
 
 /** True for a page of VS Code's own: such a tab has no `input`. Walkthroughs are on one of these pages. */

@@ -55,7 +55,7 @@ export interface RunShown {
  * `raftLab.goToBookmark` are called with `seq` or `{ seq }`, `raftLab.nextBookmark` and
  * `raftLab.previousBookmark` without an argument.
  */
-export type { Bookmark } from "../../../views/presenter/index.ts";
+export type { Bookmark } from "../../../run/index.ts";
 
 /**
  * `raftLab.runUntil`, called with `{ until, term?, index?, node? }`: `until` is `election`, `leader`,

@@ -1,14 +1,4 @@
-import {
-  commands,
-  l10n,
-  window,
-  type Disposable,
-  type LogOutputChannel,
-  type MessageOptions,
-} from "vscode";
-import { inNames } from "../../../views/presenter/index.ts";
-import { Announcer, type Severity } from "../window/announcer.ts";
-import type { Lab } from "../window/lab.ts";
+import { commands, l10n, window, type LogOutputChannel, type MessageOptions } from "vscode";
 import type { CommandId } from "./manifest.ts";
 import { plainText } from "./plain-text.ts";
 import { unreachable } from "../../../raft/index.ts";
@@ -18,6 +8,9 @@ import { unreachable } from "../../../raft/index.ts";
 
 /** The status bar shows a confirmation for this time. */
 const saidMillis = 4000;
+
+/** How serious a notification is. */
+export type Severity = "warning" | "error";
 
 /** A button of a notification. */
 export interface Offer {
@@ -93,29 +86,6 @@ export function sayDone(text: string): void {
 
 export function offerOutput(): Offer {
   return { label: l10n.t("Show Output"), command: "raftLab.showOutput" };
-}
-
-/** Notifies the user of problems that the nodes report, and of what the checks find. */
-export function announce(lab: Lab): Disposable {
-  const announcer = new Announcer((severity, text, more) => {
-    const whole = more === 0 ? text : l10n.t("{0} (And {1} more.)", text, more);
-    notify(severity, whole, [offerOutput()]);
-  });
-  lab.onDidHappen(({ running, what }) => {
-    if (what.kind !== "noticed" && what.kind !== "failed") return;
-    // If an action made the node fail, the command for this action tells the user.
-    if (what.kind === "failed" && what.action !== null) return;
-    const { eventText, levelOf } = running.bundle;
-    const level = levelOf(what);
-    if (level === "warning" || level === "error") {
-      announcer.tell(level, eventText(what, running.words));
-    }
-  });
-  lab.onDidFind(({ running, what }) => {
-    const told = inNames(what.text, running.words);
-    announcer.tell("error", l10n.t("A property of Raft is violated: {0}", told));
-  });
-  return { dispose: () => announcer.clear() };
 }
 
 function show(

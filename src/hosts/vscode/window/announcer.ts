@@ -1,5 +1,4 @@
-/** How serious a notification is. */
-export type Severity = "warning" | "error";
+import type { Severity } from "../ui/notifications.ts";
 
 /** Shows one notification: the first text, and how many more texts there are. */
 export type Show = (severity: Severity, text: string, more: number) => void;

@@ -1,6 +1,6 @@
 import { commands, type Disposable } from "vscode";
-import type { Source } from "../../../views/panel/index.ts";
 import type { ClusterView } from "../../../trace/index.ts";
+import { guestOf, type Guest } from "./guest.ts";
 import type { Lab, LabState } from "./lab.ts";
 import { contextKeys, type ContextKey } from "../ui/manifest.ts";
 import type { ClusterPanel } from "./panel.ts";
@@ -10,15 +10,14 @@ import { Throttle } from "../ui/throttle.ts";
 /** Sets the contexts from which VS Code decides which commands to show. */
 export class Contexts implements Disposable {
   readonly #lab: Lab;
-  readonly #panel: ClusterPanel;
   readonly #throttle = new Throttle(50, () => this.#refresh());
   readonly #told = new Map<ContextKey, boolean>();
+  /** Undefined until the panel is loaded. */
+  #panel: ClusterPanel | undefined;
   #hadRun = false;
 
-  constructor(lab: Lab, panel: ClusterPanel) {
+  constructor(lab: Lab) {
     this.#lab = lab;
-    this.#panel = panel;
-    panel.onDidChange(() => this.#throttle.ask());
     lab.onDidChange(() => this.#throttle.ask());
     lab.onDidHappen(({ what }) => {
       if (mattersTo.has(what.kind)) this.#throttle.ask();
@@ -27,25 +26,31 @@ export class Contexts implements Disposable {
     this.#throttle.ask();
   }
 
+  follow(panel: ClusterPanel): void {
+    this.#panel = panel;
+    panel.onDidChange(() => this.#throttle.ask());
+  }
+
   dispose(): void {
     this.#throttle.dispose();
     this.#refresh();
   }
 
   #refresh(): void {
-    const { session, guest } = this.#panel;
+    const panel = this.#panel;
+    const session = panel?.session;
     const { view } = this.#lab;
     const selected = selectedNode(session);
     const node = selected === null ? undefined : view?.nodes.get(selected);
     this.#hadRun ||= session !== undefined;
     const contexts = contextsOf(this.#lab.state.kind, view, {
       hasFiles: this.#lab.latest !== undefined,
-      hasFocus: this.#panel.hasFocus,
+      hasFocus: panel?.hasFocus ?? false,
       hasRun: session !== undefined,
       hadRun: this.#hadRun,
       isPast: session?.isPast ?? false,
       isNodeDown: node !== undefined && node.life.kind !== "running",
-      guest: guest?.source().kind ?? null,
+      guest: panel === undefined ? null : guestOf(panel),
       isSimulated: this.#lab.front !== undefined,
     });
     for (const key of contextKeys) {
@@ -67,7 +72,7 @@ export interface PanelContexts {
   readonly isPast: boolean;
   readonly isNodeDown: boolean;
   /** The kind of run that the panel shows in place of the lab's cluster; null if it shows the cluster. */
-  readonly guest: Source["kind"] | null;
+  readonly guest: Guest | null;
   /** Whether a simulated cluster is in front of the lab's own. */
   readonly isSimulated: boolean;
 }
@@ -101,7 +106,7 @@ export function contextsOf(
     "raftLab.panel.hadRun": panel.hadRun,
     "raftLab.panel.past": panel.isPast,
     "raftLab.panel.nodeIsDown": panel.isNodeDown,
-    "raftLab.tour": panel.guest === "simulated",
+    "raftLab.tour": panel.guest === "tour",
     "raftLab.scenario": panel.guest === "scenario",
     "raftLab.simulation": panel.isSimulated,
     "raftLab.savedRun": panel.guest === "run" || panel.guest === "recording",

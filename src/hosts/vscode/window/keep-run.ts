@@ -1,7 +1,12 @@
-import { l10n, Uri, type ExtensionContext } from "vscode";
+import { l10n, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
 import { RunKeeper } from "../../../sources/saved/index.ts";
-import type { Parts } from "./parts.ts";
 import type { RunningCluster } from "./running-cluster.ts";
+
+/** The extension in whose storage runs are kept, and the output that is told of failures. */
+export interface Keeping {
+  readonly extension: ExtensionContext;
+  readonly channel: LogOutputChannel;
+}
 
 /** A run that is saved while it goes on. */
 export type KeptRun = Pick<RunKeeper, "close" | "keepForgotten" | "settled">;
@@ -12,7 +17,7 @@ export type KeptRun = Pick<RunKeeper, "close" | "keepForgotten" | "settled">;
  */
 export function keepRun(
   { cluster, exploration }: RunningCluster,
-  { extension, channel }: Pick<Parts, "channel" | "extension">,
+  { extension, channel }: Keeping,
   before: Promise<void> = Promise.resolve(),
 ): KeptRun {
   const { last, previous } = keptRuns(extension);

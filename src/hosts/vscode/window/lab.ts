@@ -1,19 +1,10 @@
 import { EventEmitter, l10n, type Disposable } from "vscode";
-import type { Listener } from "../../../cluster/index.ts";
-import type { Finding } from "../../../rules/index.ts";
-import type { Source } from "../../../views/panel/index.ts";
 import { invariant } from "../../../raft/index.ts";
+import type { Finding } from "../../../rules/index.ts";
+import type { Run } from "../../../run/index.ts";
 import type { ClusterView, TraceEvent } from "../../../trace/index.ts";
-import type { ClusterBundle } from "./cluster-bundle.ts";
 import { OpenRuns } from "./open-runs.ts";
-import type { Explored } from "./panel.ts";
-import {
-  runningCluster,
-  type ClusterFiles,
-  type HostedCluster,
-  type RunningCluster,
-  type RunningOptions,
-} from "./running-cluster.ts";
+import type { RunningCluster } from "./running-cluster.ts";
 
 export type LabState =
   | { readonly kind: "idle" }
@@ -21,16 +12,9 @@ export type LabState =
   | { readonly kind: "running"; readonly running: RunningCluster }
   | { readonly kind: "stopping" };
 
-/** A cluster that was opened, with its files if it has any. */
-export interface Opened {
-  readonly cluster: HostedCluster;
-  readonly files: ClusterFiles | null;
-}
-
 export interface StartOptions {
-  readonly bundle: ClusterBundle;
-  /** Opens the cluster. The listener gets all its events. Rejects if opening fails or is aborted. */
-  readonly open: (listener: Listener, signal: AbortSignal) => Promise<Opened>;
+  /** Opens the cluster. Rejects if opening fails or is aborted. */
+  readonly open: (signal: AbortSignal) => Promise<RunningCluster>;
   readonly signal: AbortSignal;
 }
 
@@ -96,8 +80,8 @@ export class Lab implements Disposable {
   }
 
   /** The run that the panel can show: that of the cluster in front, or else of the last one. */
-  get explored(): Explored | undefined {
-    return this.latest?.explored;
+  get run(): Run | undefined {
+    return this.latest?.run;
   }
 
   get view(): ClusterView | undefined {
@@ -121,19 +105,12 @@ export class Lab implements Disposable {
     }
   }
 
-  /** Makes a cluster one of the lab's. Its events must be passed to `take`. */
-  host(options: Pick<RunningOptions, "before" | "bundle" | "cluster" | "files" | "source">) {
-    return runningCluster({
-      ...options,
-      found: (running, what) => this.#found.fire({ running, what }),
+  /** Starts the run of a cluster, and tells the lab's listeners of its events and findings. */
+  host(running: RunningCluster): void {
+    running.start({
+      onEvent: (what) => this.#happened.fire({ running, what }),
+      onFinding: (what) => this.#found.fire({ running, what }),
     });
-  }
-
-  /** Takes in an event of one of the lab's clusters. */
-  take(running: RunningCluster, what: TraceEvent): void {
-    running.exploration.take(what);
-    running.watch.take(what, running.exploration.view);
-    this.#happened.fire({ running, what });
   }
 
   /**
@@ -152,8 +129,7 @@ export class Lab implements Disposable {
   async stop(): Promise<void> {
     const front = this.#front;
     if (front?.watch.isEnded !== false) return this.stopStarted();
-    await front.cluster.close();
-    front.watch.end();
+    await front.stop();
     if (this.#started.kind === "running") this.toFront(undefined);
     else this.#changed.fire();
   }
@@ -162,10 +138,8 @@ export class Lab implements Disposable {
   closeFront(): void {
     const front = this.#front;
     if (front === undefined) return;
-    void front.cluster.close();
-    front.watch.end();
-    const run = this.runs.of(front.exploration);
-    if (run !== undefined) this.runs.remove(run);
+    void front.stop();
+    this.runs.remove(this.runs.of(front.run));
     this.toFront(undefined);
   }
 
@@ -174,8 +148,8 @@ export class Lab implements Disposable {
    * return to it.
    */
   #forgetLatest(): void {
-    const run = this.#latest && this.runs.of(this.#latest.exploration);
-    if (run !== undefined && !this.runs.hasBranches(run)) this.runs.remove(run);
+    const shown = this.runs.of(this.#latest?.run);
+    if (shown !== undefined && !this.runs.hasBranches(shown)) this.runs.remove(shown);
     this.#latest = undefined;
   }
 
@@ -184,14 +158,11 @@ export class Lab implements Disposable {
     if (this.#started.kind !== "running") return;
     const { running } = this.#started;
     this.#become({ kind: "stopping" });
-    const closing = Promise.resolve(running.cluster.close());
+    const closing = running.stop();
     this.#work = closing.catch(() => {});
     try {
       await closing;
     } finally {
-      // The nodes send no more events. This tells commands that still wait for one that the cluster was
-      // stopped.
-      running.watch.end();
       this.#become({ kind: "idle" });
     }
   }
@@ -201,8 +172,7 @@ export class Lab implements Disposable {
     this.#closing.abort();
     await this.#work;
     this.#front = undefined;
-    for (const { running } of this.runs.all)
-      if (running?.files === null) void running.cluster.close();
+    for (const { running } of this.runs.all) if (running?.files === null) void running.stop();
     await this.stop();
     this.dispose();
   }
@@ -211,27 +181,13 @@ export class Lab implements Disposable {
     for (const emitter of [this.#changed, this.#happened, this.#found]) emitter.dispose();
   }
 
-  async #open({ bundle, open, signal }: StartOptions): Promise<RunningCluster> {
-    // The first events come before the cluster is known to the lab. They are kept until then.
-    const early: TraceEvent[] = [];
-    let listener: Listener = (event) => void early.push(event);
-    const opened = await open(
-      (event) => listener(event),
-      AbortSignal.any([signal, this.#closing.signal]),
-    );
-    const running = this.host({ ...opened, bundle, source: (one) => this.#sourceOf(one) });
-    listener = (event) => this.take(running, event);
+  async #open({ open, signal }: StartOptions): Promise<RunningCluster> {
+    const running = await open(AbortSignal.any([signal, this.#closing.signal]));
     this.#latest = running;
-    const name = l10n.t("Your Cluster");
-    this.runs.add({ name, explored: running.explored, running, origin: null });
+    this.runs.add({ name: l10n.t("Your Cluster"), run: running.run, running, origin: null });
     this.#become({ kind: "running", running });
-    for (const event of early) listener(event);
+    this.host(running);
     return running;
-  }
-
-  #sourceOf(running: RunningCluster): Source {
-    const isRunning = this.#started.kind === "running" && this.#started.running === running;
-    return isRunning ? { kind: "live", paused: running.watch.view.paused } : { kind: "stopped" };
   }
 
   #become(state: LabState): void {

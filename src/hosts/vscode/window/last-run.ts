@@ -1,7 +1,6 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
-import type { KeptRun } from "./keep-run.ts";
+import { keepRun, type Keeping, type KeptRun } from "./keep-run.ts";
 import type { Lab } from "./lab.ts";
-import type { Parts } from "./parts.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 
@@ -10,15 +9,15 @@ export class LastRun implements Disposable {
   #kept: KeptRun | undefined;
   #closing = Promise.resolve();
 
-  constructor({ lab, ...parts }: Pick<Parts, "channel" | "extension" | "lab">) {
+  constructor({ lab, ...parts }: Keeping & { readonly lab: Lab }) {
     lab.onDidChange(() => this.#follow(lab, parts));
   }
 
-  #follow({ started }: Lab, parts: Pick<Parts, "channel" | "extension">): void {
+  #follow({ started }: Lab, parts: Keeping): void {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#kept !== undefined) return;
     const { running } = started;
-    this.#kept = running.bundle.keepRun(running, parts, this.#closing);
+    this.#kept = keepRun(running, parts, this.#closing);
     void mementoOf(parts.extension).update(rememberedRun, true);
   }
 

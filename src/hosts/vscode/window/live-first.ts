@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
-import type { Source } from "../../../views/panel/index.ts";
 import { refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import { guestOf, type Guest } from "./guest.ts";
 import type { ClusterPanel } from "./panel.ts";
 
 // While the cluster runs on, the panel may show the past, the guided tour, a scenario, a saved run or a
@@ -10,13 +10,10 @@ import type { ClusterPanel } from "./panel.ts";
 /** What the user sees in the panel. It counts as `live` if the panel is not visible. */
 type Shown = "live" | "past" | Guest;
 
-type Guest = "tour" | "scenario" | "run" | "recording";
-
-export function shownBy({ isVisible, guest, session }: ClusterPanel): Shown {
+export function shownBy(panel: ClusterPanel): Shown {
   // If the panel is hidden, the user sees the tree and the status bar. They show the cluster as it is now.
-  if (!isVisible) return "live";
-  if (guest !== undefined) return guestOf(guest.source().kind);
-  return session?.isPast === true ? "past" : "live";
+  if (!panel.isVisible) return "live";
+  return guestOf(panel) ?? (panel.session?.isPast === true ? "past" : "live");
 }
 
 /** Makes the panel show the cluster as it is now. */
@@ -61,10 +58,6 @@ export function refuseOverGuest(guest: Guest): Refused {
 
 function offer(label: string, command: Offer["command"]): Offer {
   return { label, command };
-}
-
-function guestOf(kind: Source["kind"]): Guest {
-  return kind === "scenario" || kind === "run" || kind === "recording" ? kind : "tour";
 }
 
 export function isGuest(shown: Shown): shown is Guest {

@@ -1,7 +1,7 @@
 import { l10n, ThemeColor, ThemeIcon, type QuickPickItem } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import type { NodeView } from "../../../trace/index.ts";
+import { leaderIn, type NodeView } from "../../../trace/index.ts";
 import { pickOne, pickSome } from "../ui/ask.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 import { nodeRow } from "./node-row.ts";
@@ -39,11 +39,11 @@ export interface NodeChoice {
 
 /** Asks the user which node is meant. If there is only one, it is chosen without a question. */
 export async function pickNode({ title, running, among }: NodeChoice): Promise<NodeId | undefined> {
-  const { watch, bundle } = running;
+  const { watch } = running;
   const items = nodeItems(running, among);
   const [only, ...others] = items;
   if (others.length === 0) return only?.node;
-  const leader = bundle.leaderIn(watch.view)?.id;
+  const leader = leaderIn(watch.view)?.id;
   const placeholder = l10n.t("Which node?");
   const active = items.find(({ node }) => node === leader);
   return (await pickOne({ title, placeholder, items, active }))?.node;

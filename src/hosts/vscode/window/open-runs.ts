@@ -1,11 +1,10 @@
-import type { Exploration } from "../../../run/history/index.ts";
+import type { Run } from "../../../run/index.ts";
 import type { OpenRun } from "../../../views/presenter/index.ts";
-import type { Explored } from "./panel.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 
 /** A run that the panel can show. */
 export interface ShownRun extends OpenRun {
-  readonly explored: Explored;
+  readonly run: Run;
   /** The cluster that the run belongs to; null if there is none any more, as for a saved run. */
   readonly running: RunningCluster | null;
   readonly origin: { readonly of: ShownRun; readonly seq: number } | null;
@@ -22,14 +21,14 @@ export class OpenRuns {
     return this.#runs;
   }
 
-  add(run: Omit<ShownRun, "exploration" | "id">): ShownRun {
-    const added = { ...run, exploration: run.explored.exploration, id: ++this.#count };
+  add(shown: Omit<ShownRun, "exploration" | "id">): ShownRun {
+    const added = { ...shown, exploration: shown.run.exploration, id: ++this.#count };
     this.#runs = [...this.#runs, added];
     return added;
   }
 
-  of(exploration: Exploration | undefined): ShownRun | undefined {
-    return this.#runs.find((run) => run.exploration === exploration);
+  of(run: Run | undefined): ShownRun | undefined {
+    return this.#runs.find((each) => each.run === run);
   }
 
   byId(id: number): ShownRun | undefined {

@@ -1,23 +1,22 @@
 import { l10n, LogLevel, type LogOutputChannel } from "vscode";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import type { Level } from "../../../views/presenter/index.ts";
+import { eventText, levelOf, type Level } from "../../../views/presenter/index.ts";
 import type { Lab } from "./lab.ts";
 import type { RunningCluster } from "./running-cluster.ts";
+import { writeFinding } from "./write-finding.ts";
 
 /** Writes the events of the cluster into the output. The log level of the output decides which events. */
 export function writeOutput(channel: Output, lab: Lab): void {
   lab.onDidHappen(({ running, what }) => {
     // The output tells only of the cluster that the user started. A simulation has no files.
     if (running.files === null) return;
-    // The texts of events come with the cluster's bundle. It is loaded by now, because a cluster runs.
-    const { eventText, levelOf } = running.bundle;
     const level = levelOf(what);
     // There may be thousands of events a second, and most are not shown. No texts are made for those.
     if (logLevels[level] < channel.logLevel || channel.logLevel === LogLevel.Off) return;
     write(channel, level, eventText(what, running.words));
     if (what.kind === "nodeRemoved") write(channel, level, filesText(what.member, running));
   });
-  lab.onDidFind(({ running, what }) => running.bundle.writeFinding(channel, what, running.words));
+  lab.onDidFind(({ running, what }) => writeFinding(channel, what, running.words));
 }
 
 /** The part of the output that is used here. */

@@ -10,20 +10,15 @@ import {
   type LogOutputChannel,
   type WebviewPanel,
 } from "vscode";
-import type { Member } from "../../../cluster/index.ts";
-import type { Exploration } from "../../../run/history/index.ts";
+import type { Run } from "../../../run/index.ts";
 import type {
   ClosedBecause,
   PanelRequest,
   PanelUpdate,
-  Source,
   Target,
   TourPicture,
 } from "../../../views/panel/index.ts";
-import type { Millis } from "../../../raft/index.ts";
-import type { RunAbout } from "../../../sources/saved/index.ts";
-import { PanelPump, type Bookmark, type PanelSession } from "../../../views/presenter/index.ts";
-import type { ClusterBundle } from "./cluster-bundle.ts";
+import { PanelPump, PanelSession, sessionOptionsOf } from "../../../views/presenter/index.ts";
 import type { Lab } from "./lab.ts";
 import { hasLastRun } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
@@ -33,27 +28,12 @@ import { say } from "../ui/say.ts";
 import { showRun } from "./show-run.ts";
 import { panelIcon, showPage } from "../ui/show-page.ts";
 
-/** A run that the panel can show. */
-export interface Explored {
-  readonly exploration: Exploration;
-  /** The members of the cluster before its first event. */
-  readonly members: readonly Member[];
-  readonly bundle: Pick<ClusterBundle, "PanelSession">;
-  readonly source: () => Source;
-  /** The present time of a running cluster. A run that is over has none; its last event tells the time. */
-  readonly now?: () => Millis;
-  readonly tour?: () => TourPicture | null;
-  /**
-   * The cluster's time that passes in a second of real time when the run is played. Without it, the run is
-   * played as fast as it went.
-   */
-  readonly speed?: number;
-  /** The bookmarks that were saved with the run. */
-  readonly bookmarks?: readonly Bookmark[];
-  /** When the run began, in milliseconds since 1970. Left out if the date tells the user nothing. */
-  readonly date?: number;
-  /** What the file of a saved run says about the run. */
-  readonly saved?: Pick<RunAbout, "date" | "run">;
+/** Leads the user through a run, as the guided tour does. */
+export interface Guide {
+  /** The card that the panel shows. */
+  picture(): TourPicture | null;
+  /** Plays the run to the next stop. Answers false if there is none. */
+  play(): boolean;
 }
 
 /**
@@ -68,13 +48,14 @@ export class ClusterPanel implements Disposable {
   readonly #disposables: Disposable[] = [];
   #panel: WebviewPanel | undefined;
   #session: PanelSession | undefined;
-  readonly #sessions = new WeakMap<Explored, PanelSession>();
+  readonly #sessions = new WeakMap<Run, PanelSession>();
+  readonly #guides = new WeakMap<Run, Guide>();
   /** The run that the session shows. */
-  #explored: Explored | undefined;
+  #sessionRun: Run | undefined;
   readonly #focus = new PanelFocus();
   #isUnattended = false;
   /** The run that is shown in place of the lab's cluster. */
-  #guest: Explored | undefined;
+  #guest: Run | undefined;
 
   /** Fires when the panel opens or closes, shows another moment, or has another selection. */
   readonly onDidChange = this.#changed.event;
@@ -106,25 +87,27 @@ export class ClusterPanel implements Disposable {
       lab.onDidHappen(() => this.#pump.ask()),
       lab.onDidFind(() => this.#pump.ask()),
       lab.onDidChange(() => this.#labChanged()),
-      window.registerWebviewPanelSerializer(panelView, {
-        deserializeWebviewPanel: (panel) => Promise.resolve(this.#adopt(panel)),
-      }),
     );
   }
 
   /** The session of the run that is shown; undefined if there is no run. */
   get session(): PanelSession | undefined {
-    const { explored } = this;
-    if (explored !== this.#explored) {
-      this.#explored = explored;
-      this.#session = explored && this.#sessionOf(explored);
+    const { run } = this;
+    if (run !== this.#sessionRun) {
+      this.#sessionRun = run;
+      this.#session = run && this.#sessionOf(run);
     }
     return this.#session;
   }
 
   /** The run that is shown in place of the lab's cluster: the guided tour, a scenario, or a saved run. */
-  get guest(): Explored | undefined {
+  get guest(): Run | undefined {
     return this.#guest;
+  }
+
+  /** The guide of the run that is shown, if it has one. */
+  get guide(): Guide | undefined {
+    return this.#guest && this.#guides.get(this.#guest);
   }
 
   /** True if the page has the focus, so that keys are meant for it. */
@@ -155,19 +138,20 @@ export class ClusterPanel implements Disposable {
     if (this.#panel !== undefined) return this.#panel.reveal();
     const options = { enableFindWidget: false };
     const panel = window.createWebviewPanel(panelView, titleOfPanel(), column, options);
-    this.#adopt(panel);
+    this.adopt(panel);
   }
 
-  /** Shows another run in place of the lab's cluster; undefined returns to the cluster. */
-  explore(guest: Explored | undefined): void {
+  /** Shows another run in place of the lab's cluster; undefined returns to the cluster. A run keeps its guide. */
+  explore(guest: Run | undefined, guide?: Guide): void {
+    if (guest !== undefined && guide !== undefined) this.#guides.set(guest, guide);
     this.#guest = guest;
     if (guest !== undefined) this.show();
     this.refresh();
   }
 
   /** The run that is shown: that of the lab's cluster, or another one in its place. */
-  get explored(): Explored | undefined {
-    return this.#guest ?? this.#lab.explored;
+  get run(): Run | undefined {
+    return this.#guest ?? this.#lab.run;
   }
 
   /** Updates the page. Call this after a change of the session. */
@@ -185,18 +169,18 @@ export class ClusterPanel implements Disposable {
    * The session of a run. A run that was shown before keeps its session. For example, the user closes a
    * scenario, and the cluster is shown as they left it.
    */
-  #sessionOf(explored: Explored): PanelSession {
-    const known = this.#sessions.get(explored);
+  #sessionOf(run: Run): PanelSession {
+    const known = this.#sessions.get(run);
     known?.reset();
     if (known !== undefined) return known;
-    const { bundle, ...options } = explored;
-    const session = new bundle.PanelSession({
-      ...options,
+    const guide = this.#guides.get(run);
+    const session = new PanelSession({
+      ...sessionOptionsOf(run, guide && (() => guide.picture())),
       say,
       strings: stringsOfPage(),
       runs: () => this.#lab.runs.all,
     });
-    this.#sessions.set(explored, session);
+    this.#sessions.set(run, session);
     return session;
   }
 
@@ -209,7 +193,8 @@ export class ClusterPanel implements Disposable {
     this.refresh();
   }
 
-  #adopt(panel: WebviewPanel): void {
+  /** Shows the page in this webview. VS Code brings one back after a reload of the window. */
+  adopt(panel: WebviewPanel): void {
     this.#panel?.dispose();
     this.#panel = panel;
     const { webview } = panel;
@@ -250,7 +235,7 @@ export class ClusterPanel implements Disposable {
     const { session } = this;
     if (session === undefined) return this.#hearClosed(raw);
     const answer = session.request(raw);
-    if (answer?.kind === "run") await this.#run(answer.command, answer.target);
+    if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
     else if (answer?.kind === "showRun") this.#showRun(answer.id);
     else if (answer !== undefined) await this.#post(answer);
     // The page has loaded.
@@ -271,7 +256,7 @@ export class ClusterPanel implements Disposable {
   async #hearClosed(raw: unknown): Promise<void> {
     const command = isRequest(raw, "run") ? raw["command"] : undefined;
     const offered = offeredWhenClosed.find((each) => each === command);
-    if (offered !== undefined) await this.#run(offered, {});
+    if (offered !== undefined) await this.#execute(offered, {});
     this.#pump.reset();
   }
 
@@ -280,7 +265,7 @@ export class ClusterPanel implements Disposable {
     if (run !== undefined) showRun(run, { lab: this.#lab, panel: this });
   }
 
-  async #run(command: string, target: Target): Promise<void> {
+  async #execute(command: string, target: Target): Promise<void> {
     await (Object.keys(target).length === 0
       ? commands.executeCommand(`raftLab.${command}`)
       : // Marks the call as one of the panel. A call with a node and no mark would count as one of a program.

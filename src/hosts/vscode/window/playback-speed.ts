@@ -8,8 +8,13 @@ import { pickSpeed } from "../ui/speed-choice.ts";
 
 const usualSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];
 
+/** True if the panel plays a run on which nobody can act: a scenario, a saved run or a recorded test. */
+export function isPlayed({ guest, guide }: Parts["panel"]): boolean {
+  return guest !== undefined && guest.control === undefined && guide === undefined;
+}
+
 /** Sets the speed at which the panel plays a scenario or a saved run. */
-export async function setScenarioSpeed(
+export async function setPlaybackSpeed(
   raw: unknown,
   { panel }: Parts,
 ): Promise<SpeedSet | Refused | undefined> {

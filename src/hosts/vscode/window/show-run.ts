@@ -1,23 +1,23 @@
+import type { Run } from "../../../run/index.ts";
 import type { OpenRuns, ShownRun } from "./open-runs.ts";
 import type { Lab } from "./lab.ts";
-import type { ClusterPanel } from "./panel.ts";
 
 export interface Shown {
   readonly lab: Lab;
-  readonly panel: Pick<ClusterPanel, "explore" | "show">;
+  readonly panel: { explore(guest: Run | undefined): void; show(): void };
 }
 
 /**
  * Shows another run on the panel. If it is that of a simulated cluster, commands then act on this cluster.
  */
-export function showRun({ running, explored }: ShownRun, { lab, panel }: Shown): void {
+export function showRun({ running, run }: ShownRun, { lab, panel }: Shown): void {
   if (running !== null && running.files === null && !running.watch.isEnded) {
     panel.explore(undefined);
     lab.toFront(running);
   } else if (running !== null && running === lab.latestStarted) {
     panel.explore(undefined);
     lab.toFront(undefined);
-  } else panel.explore(explored);
+  } else panel.explore(run);
   panel.show();
 }
 
@@ -27,10 +27,10 @@ export function showRun({ running, explored }: ShownRun, { lab, panel }: Shown):
  */
 export function closeSimulation(parts: Shown): void {
   const { lab } = parts;
-  const run = lab.front && lab.runs.of(lab.front.exploration);
+  const shown = lab.front && lab.runs.of(lab.front.run);
   lab.closeFront();
-  if (run === undefined) return;
-  const origin = run.origin?.of;
+  if (shown === undefined) return;
+  const origin = shown.origin?.of;
   if (origin !== undefined && isOpen(lab.runs, origin)) showRun(origin, parts);
 }
 

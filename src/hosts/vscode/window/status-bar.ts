@@ -4,6 +4,7 @@ import { nodesView } from "../ui/manifest.ts";
 import { passingStatus, statusOf, type Status } from "./status.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { unreachable } from "../../../raft/index.ts";
+import { leaderIn } from "../../../trace/index.ts";
 
 /** Our item in the status bar. It shows the leader and the term, and is hidden while there is no cluster. */
 export class StatusBar implements Disposable {
@@ -48,8 +49,8 @@ export class StatusBar implements Disposable {
       case "stopping":
         return passingStatus(state.kind);
       case "running": {
-        const { watch, bundle, words } = state.running;
-        return statusOf({ view: watch.view, leader: bundle.leaderIn(watch.view), words });
+        const { watch, words } = state.running;
+        return statusOf({ view: watch.view, leader: leaderIn(watch.view), words });
       }
       default:
         return unreachable(state);

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import type { Say } from "../../wording/index.ts";
 import { faultsText } from "../link-look.ts";
-import type { Picture } from "../protocol.ts";
+import { isLive, type Picture } from "../protocol.ts";
 import type { Surroundings } from "./view.ts";
 
 const heal = { command: "healEverything", key: "Shift+H" } as const;
@@ -13,7 +13,7 @@ export function faultsChip(
   { send }: Surroundings,
 ): readonly TemplateResult[] {
   const text = faultsText(picture, say);
-  if (text === "" || picture.source.kind !== "live" || picture.clock.position !== "live") return [];
+  if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];
   const { command, key } = heal;
   return [
     html`<button

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { isObserved, type FindingLine } from "../protocol.ts";
+import { type FindingLine } from "../protocol.ts";
 import {
   actionButtons,
   hint,
@@ -11,7 +11,7 @@ import {
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function findingsPart(chosen: number | null, scene: InspectorScene): TemplateResult {
   const { picture, say } = scene;
-  if (picture.findings.length === 0 && isObserved(picture.source)) {
+  if (picture.findings.length === 0 && picture.source.isObserved) {
     return html`<h2>${say("No findings")}</h2>
       ${hint(say("The recorded events break no rule of the paper. Raft Lab cannot judge events that were not recorded."))}`;
   }

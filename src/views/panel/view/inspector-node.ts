@@ -7,7 +7,7 @@ import {
   roleText,
   roundedMillis,
 } from "../node-look.ts";
-import { isObserved, type Detail, type NodePicture } from "../protocol.ts";
+import type { Detail, NodePicture } from "../protocol.ts";
 import { isMajorityKnown } from "../voting.ts";
 import { outlookBox } from "./inspector-outlook.ts";
 import {
@@ -62,7 +62,7 @@ function volatilePart(
 ): TemplateResult {
   const { say } = scene;
   // A recording has no nextIndex, no matchIndex and no state machine.
-  const isOurs = !isObserved(scene.picture.source);
+  const isOurs = !scene.picture.source.isObserved;
   return html`<h3>${say("Volatile state")}</h3>
     ${factList([
       { name: "commitIndex", value: node.commitIndex },

@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { isObserved } from "../protocol.ts";
 import { ruleGroups, type RuleWords } from "../figure-words.ts";
 import { hint, type InspectorScene } from "./inspector-parts.ts";
 import { outlookBox } from "./inspector-outlook.ts";
@@ -7,7 +6,7 @@ import { outlookBox } from "./inspector-outlook.ts";
 /** The rules of Figure 2. The rules that were followed at this moment stand out. */
 export function rulesPart(scene: InspectorScene): TemplateResult {
   const { say } = scene;
-  const isKnown = !isObserved(scene.picture.source);
+  const isKnown = !scene.picture.source.isObserved;
   return html`<h2>${say("The rules of Figure 2")}</h2>
     ${
       isKnown

@@ -116,7 +116,7 @@ export class LedgerFrame {
 const emptySize = "12px";
 
 function emptyText(source: Source, say: Say): string {
-  if (source.kind === "run" && source.of?.kind === "logs") {
+  if (source.about?.kind === "logs") {
     return say("Up to this moment, no line tells of an entry.");
   }
   return isOnlyWatched(source)

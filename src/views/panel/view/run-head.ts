@@ -1,12 +1,8 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
 import type { Say } from "../../wording/index.ts";
-import {
-  isObserved,
-  type RecordingPicture,
-  type RunOf,
-  type SavedRunPicture,
-} from "../protocol.ts";
+import { seedOf, type About } from "../../../trace/index.ts";
+import type { FilePicture, Source, VerdictPicture } from "../protocol.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { Surroundings } from "./view.ts";
 
@@ -15,18 +11,18 @@ import type { Surroundings } from "./view.ts";
  * missing.
  */
 export function runHead(
-  source: SavedRunPicture,
+  { about: of, without, isObserved }: Source,
+  { name, date, problem }: FilePicture,
   say: Say,
   surroundings: Surroundings,
 ): TemplateResult {
-  const { name, of, date, without, problem } = source;
   const about = [
     ...(of === null ? [] : [ofText(of, say)]),
     ...(date === null ? [] : [whenText(date)]),
   ];
   const words = html`
     ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}</p>`}
-    ${rulesLeftOut(without, say)} ${isObserved(source) ? unrecorded(say, of) : null}
+    ${rulesLeftOut(without, say)} ${isObserved ? unrecorded(say, of) : null}
     ${
       problem === null
         ? null
@@ -43,14 +39,16 @@ export function runHead(
 
 /** Shows the name and the result of the recorded test. */
 export function recordingHead(
-  { test, outcome, complaint }: RecordingPicture,
+  { about }: Source,
+  { outcome, complaint }: VerdictPicture,
   say: Say,
   surroundings: Surroundings,
 ): TemplateResult {
   const words = html`<p class="muted">${outcomeText(outcome, say)}</p>
     ${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say)}`;
   const close = say("Close the Test");
-  return headOf({ label: say("Recording"), name: test, words, close }, surroundings);
+  const name = about?.kind === "recording" ? about.test : "";
+  return headOf({ label: say("Recording"), name, words, close }, surroundings);
 }
 
 interface Head {
@@ -78,7 +76,7 @@ function headOf({ label, name, words, close }: Head, { send }: Surroundings): Te
 }
 
 /** Says which values are missing, so that nobody takes this for a mistake of the program. */
-function unrecorded(say: Say, of: RunOf | null = null): TemplateResult {
+function unrecorded(say: Say, of: About | null = null): TemplateResult {
   return html`<p class="muted">
     ${
       of?.kind === "logs"
@@ -88,7 +86,7 @@ function unrecorded(say: Say, of: RunOf | null = null): TemplateResult {
   </p>`;
 }
 
-function outcomeText(outcome: RecordingPicture["outcome"], say: Say): string {
+function outcomeText(outcome: VerdictPicture["outcome"], say: Say): string {
   switch (outcome) {
     case "passed":
       return say("Recorded test · passed");
@@ -103,14 +101,16 @@ function outcomeText(outcome: RecordingPicture["outcome"], say: Say): string {
   }
 }
 
-function ofText(of: RunOf, say: Say): string {
+function ofText(of: About, say: Say): string {
   switch (of.kind) {
     case "live":
       return say("Run of a cluster");
-    case "simulation":
-      return of.seed === null ? say("Simulation") : say("Simulation, seed {0}", of.seed);
+    case "simulation": {
+      const seed = seedOf(of);
+      return seed === null ? say("Simulation") : say("Simulation, seed {0}", seed);
+    }
     case "scenario":
-      return say("Scenario: {0}", of.title);
+      return say("Scenario: {0}", of.name);
     case "recording":
       return say("Recording of {0}", of.test);
     case "logs":

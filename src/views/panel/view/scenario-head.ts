@@ -1,21 +1,20 @@
 import { html, type TemplateResult } from "lit";
-import type { Source, Why } from "../protocol.ts";
+import type { LessonPicture, Source, Why } from "../protocol.ts";
 import type { Say } from "../../wording/index.ts";
 import { sectionMark } from "./inspector-parts.ts";
 import type { Surroundings } from "./view.ts";
 
-type Scenario = Extract<Source, { readonly kind: "scenario" }>;
-
 /** The name of the scenario that is played, and what the user can learn from it. */
 export function scenarioHead(
-  { title, shows, without, total }: Scenario,
+  { about, without }: Source,
+  { shows, total }: LessonPicture,
   say: Say,
   { send }: Surroundings,
 ): TemplateResult {
   const close = say("Close the Scenario");
   return html`<section class="scenario" aria-label=${say("Scenario")}>
     <div class="scenario-words">
-      <h2>${title}</h2>
+      <h2>${about?.kind === "scenario" ? about.name : null}</h2>
       <p>${shows}</p>
       ${rulesLeftOut(without, say)}
       ${

@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import type { Picture, RunPicture, SimulationPicture } from "../protocol.ts";
+import type { Picture, RunPicture, Source } from "../protocol.ts";
 import { timeText, type Say } from "../../wording/index.ts";
 import { differenceLine } from "./runs-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
@@ -7,7 +7,8 @@ import type { Surroundings } from "./view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
 export function simulationHead(
-  { seed, without }: SimulationPicture,
+  { without }: Source,
+  seed: number,
   runs: Picture["runs"],
   say: Say,
   surroundings: Surroundings,

@@ -1,8 +1,9 @@
 import { unreachable } from "../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
+import { seedOf } from "../../../trace/index.ts";
 import type { Model } from "../model.ts";
 import { faultsText } from "../link-look.ts";
-import { isGoingOn, isObserved, type FindingLine, type Picture } from "../protocol.ts";
+import { isGoingOn, type FindingLine, type Picture } from "../protocol.ts";
 import { happenedNow, sentenceOf, sentenceText, type Piece } from "../sentence.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 import { faultsChip } from "./faults-chip.ts";
@@ -68,11 +69,12 @@ export class StatusView implements View {
 
   /** Describes the run, unless it is the user's own cluster. */
   #head({ source, runs }: Picture, say: Say): TemplateResult | null {
-    if (source.kind === "scenario") return scenarioHead(source, say, this.#surroundings);
-    if (source.kind === "run") return runHead(source, say, this.#surroundings);
-    if (source.kind === "recording") return recordingHead(source, say, this.#surroundings);
-    if (source.kind === "simulated" || source.simulation === undefined) return null;
-    return simulationHead(source.simulation, runs, say, this.#surroundings);
+    const { file, lesson, verdict, hasControl } = source;
+    if (file !== undefined) return runHead(source, file, say, this.#surroundings);
+    if (lesson !== undefined) return scenarioHead(source, lesson, say, this.#surroundings);
+    if (verdict !== undefined) return recordingHead(source, verdict, say, this.#surroundings);
+    const seed = hasControl ? seedOf(source.about) : null;
+    return seed === null ? null : simulationHead(source, seed, runs, say, this.#surroundings);
   }
 
   #speak(text: string): void {
@@ -98,7 +100,7 @@ export class StatusView implements View {
       isPast ? this.#pastChip(source, say) : sourceChip(source, say),
       ...faultsChip(picture, say, this.#surroundings),
       first === undefined
-        ? template`<span class="chip"><i class="codicon codicon-check" aria-hidden="true"></i>${isObserved(source) ? say("no findings") : say("checks hold")}</span>`
+        ? template`<span class="chip"><i class="codicon codicon-check" aria-hidden="true"></i>${source.isObserved ? say("no findings") : say("checks hold")}</span>`
         : template`<button class="chip violation" title=${say("Go to the first violation")} @click=${() => this.#goTo(first)}>
             <i class="codicon codicon-error" aria-hidden="true"></i>${
               isLikely
@@ -117,8 +119,7 @@ export class StatusView implements View {
    * is called simulated.
    */
   #pastChip(source: Picture["source"], say: Say): TemplateResult {
-    const { kind } = source;
-    const isSimulated = kind === "scenario" || kind === "simulated";
+    const isSimulated = source.lesson !== undefined || source.isGuided;
     const icon = isSimulated ? "beaker" : "history";
     return template`<button class="chip past" @click=${() => this.#surroundings.send({ kind: "run", command: "goLive" })}>
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${isSimulated ? say("Simulated") : say("Past")} ·
@@ -133,25 +134,17 @@ export class StatusView implements View {
 }
 
 function sourceChip(source: Picture["source"], say: Say): TemplateResult {
-  switch (source.kind) {
-    case "live":
-      return source.paused
-        ? template`<span class="chip strong"><i class="codicon codicon-debug-pause" aria-hidden="true"></i>${say("Paused")}</span>`
-        : template`<span class="chip"><i class="codicon codicon-broadcast" aria-hidden="true"></i>${say("Live")}</span>`;
-    case "stopped":
-      return template`<span class="chip strong"><i class="codicon codicon-debug-stop" aria-hidden="true"></i>${say("Stopped")}</span>`;
-    case "recording":
-      return source.outcome === null
-        ? template`<span class="chip"><i class="codicon codicon-record" aria-hidden="true"></i>${say("Recording")}</span>`
-        : template`<span class="chip"><i class="codicon codicon-archive" aria-hidden="true"></i>${say("Recorded")}</span>`;
-    case "run":
-      return template`<span class="chip"><i class="codicon codicon-archive" aria-hidden="true"></i>${say("Saved run")}</span>`;
-    case "scenario":
-    case "simulated":
-      return template`<span class="chip"><i class="codicon codicon-beaker" aria-hidden="true"></i>${say("Simulated")}</span>`;
-    default:
-      return unreachable(source);
+  const chip = (icon: string, text: string, look = "chip") =>
+    template`<span class=${look}><i class="codicon codicon-${icon}" aria-hidden="true"></i>${text}</span>`;
+  if (source.file !== undefined) return chip("archive", say("Saved run"));
+  if (source.hasControl) {
+    if (source.state === "running") return chip("broadcast", say("Live"));
+    return source.state === "paused"
+      ? chip("debug-pause", say("Paused"), "chip strong")
+      : chip("debug-stop", say("Stopped"), "chip strong");
   }
+  if (!source.isObserved) return chip("beaker", say("Simulated"));
+  return isGoingOn(source) ? chip("record", say("Recording")) : chip("archive", say("Recorded"));
 }
 
 function pieceOf(piece: Piece): TemplateResult {

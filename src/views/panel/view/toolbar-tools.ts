@@ -1,12 +1,6 @@
 import type { Say } from "../../wording/index.ts";
 import { isWithFiles } from "../inspector-model.ts";
-import {
-  isGoingOn,
-  isObserved,
-  isOnlyWatched,
-  type NodePicture,
-  type Picture,
-} from "../protocol.ts";
+import { isGoingOn, isLive, isOnlyWatched, type NodePicture, type Picture } from "../protocol.ts";
 import { momentTools } from "./moment-tools.ts";
 import type { Tool } from "./tool.ts";
 
@@ -36,7 +30,7 @@ function timeTools({ clock, source }: Picture, say: Say): readonly Tool[] {
   const isPast = clock.position === "past";
   const isPlayed = isOnlyWatched(source);
   const hasPast = clock.seq > 0;
-  const isEnabled = isPast || isPlayed || source.kind === "live";
+  const isEnabled = isPast || isPlayed || isLive(source);
   return [
     {
       command: "previousEvent",
@@ -76,13 +70,13 @@ function timeTools({ clock, source }: Picture, say: Say): readonly Tool[] {
       isMinor: true,
     },
     // We cannot run the nodes of a recording, so a recording cannot go on.
-    ...(isObserved(source) ? [] : [goOnFromHere(isPast, say)]),
+    ...(source.isObserved ? [] : [goOnFromHere(isPast, say)]),
     {
       command: "setSpeed",
       icon: "dashboard",
       title: say("Set Speed"),
       key: "S",
-      isEnabled: source.kind === "live" || isPlayed,
+      isEnabled: isLive(source) || isPlayed,
       words: `${Number(clock.speed.toPrecision(2))}×`,
     },
   ];
@@ -97,7 +91,7 @@ function playing(
       ? { icon: "debug-pause", title: say("Stop Playing") }
       : { icon: "play", title: say("Play") };
   }
-  return source.kind === "live" && source.paused
+  return source.state === "paused"
     ? { icon: "play", title: say("Resume the Cluster") }
     : { icon: "debug-pause", title: say("Pause the Cluster") };
 }
@@ -120,7 +114,7 @@ function clusterTools(
   node: NodePicture | undefined,
   say: Say,
 ): readonly Tool[] {
-  const isLive = source.kind === "live";
+  const canAct = isLive(source);
   const hasUp = nodes.some(({ life }) => life === "running");
   const hasDown = nodes.some(({ life }) => life !== "running");
   const isDown = node !== undefined && node.life !== "running";
@@ -129,14 +123,14 @@ function clusterTools(
     icon: "debug-restart",
     title: say("Restart Node"),
     key: "X",
-    isEnabled: isLive,
+    isEnabled: canAct,
   };
   const crash: Tool = {
     command: "crashNode",
     icon: "zap",
     title: say("Crash Node"),
     key: "X",
-    isEnabled: isLive && hasUp,
+    isEnabled: canAct && hasUp,
     ...of(node),
     words: say("Crash"),
   };
@@ -146,7 +140,7 @@ function clusterTools(
       icon: "add",
       title: say("Submit Entry"),
       key: "C",
-      isEnabled: isLive && hasUp,
+      isEnabled: canAct && hasUp,
       words: say("Submit"),
     },
     {
@@ -154,7 +148,7 @@ function clusterTools(
       icon: "eye",
       title: say("Read Value"),
       key: "",
-      isEnabled: isLive && hasUp,
+      isEnabled: canAct && hasUp,
       ...of(node),
       isMinor: true,
       words: say("Read"),
@@ -166,7 +160,7 @@ function clusterTools(
       icon: "split-horizontal",
       title: say("Partition Network"),
       key: "P",
-      isEnabled: isLive && nodes.length > 1,
+      isEnabled: canAct && nodes.length > 1,
       isMinor: true,
     },
     {
@@ -174,7 +168,7 @@ function clusterTools(
       icon: "server-environment",
       title: say("Add Node"),
       key: "",
-      isEnabled: isLive && hasUp,
+      isEnabled: canAct && hasUp,
       isMinor: true,
       words: say("Add Node"),
     },
@@ -207,7 +201,7 @@ function fileTools({ source }: Picture, node: NodePicture | undefined, say: Say)
       icon: "checklist",
       title: say("Check Cluster Now"),
       key: "K",
-      isEnabled: source.kind === "live",
+      isEnabled: isLive(source),
       isMinor: true,
     },
   ];
@@ -237,7 +231,7 @@ function keepingTools(say: Say): readonly Tool[] {
 
 function startOrStop({ source }: Picture, say: Say): Tool {
   const always = { key: "", isEnabled: true, isMinor: true };
-  return source.kind === "live"
+  return isLive(source)
     ? { command: "stopCluster", icon: "debug-stop", title: say("Stop the Cluster"), ...always }
     : { command: "startCluster", icon: "debug-start", title: say("Start Raft Cluster"), ...always };
 }

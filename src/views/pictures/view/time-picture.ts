@@ -3,8 +3,8 @@ import {
   firstZoom,
   hatchPatterns,
   scaleOf,
-  StrandLayer,
   spanOf,
+  StrandLayer,
   strandsAround,
   strandsOf,
   svg,
@@ -20,6 +20,7 @@ import {
   type Strand,
   type TapeShape,
 } from "../../panel/view/index.ts";
+import { stoppedSource } from "../../panel/index.ts";
 import type { PictureRequest } from "../index.ts";
 import type { Sheet } from "./sheet.ts";
 import { laneNotes } from "./lane-notes.ts";
@@ -53,13 +54,12 @@ export function timePicture(
   const { left, right, height } = shape;
   // Draw the run like one that has stopped, so that no message is still on its way.
   const clock = { ...picture.clock, position: "past", time: window.to } as const;
-  const source = { kind: "stopped" } as const;
   const hasMessages = areKnown(picture, window);
   const strands = hasMessages ? picture.strands : [];
   const quiet = strands.length === 0 ? null : quietIn(picture, window);
   const scale = quiet ? scaleAround(window, quiet, shape) : scaleOf(window, left, right);
   const ticks = quiet && ticksAround(window, quiet, { scale, shape });
-  const shown = { ...picture, source, clock, strands };
+  const shown = { ...picture, source: stoppedSource, clock, strands };
   const scene: LanesScene = { picture: shown, shape, window, scale, ...(ticks && { ticks }) };
   const lanes = new TapeLanes();
   lanes.draw(scene);

@@ -22,7 +22,7 @@ import { encodeEvent, type NodeHappening, type TraceEvent } from "../../../../sr
 import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { Observer, observedRun } from "../../../support/observed-run.ts";
+import { observedRun, Observer } from "../../../support/observed-run.ts";
 import { explorationOf, runOf } from "../../run/history/runs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -133,8 +133,8 @@ test("a file that holds no run is refused with a sentence", async (context) => {
     "foreign: Line 1 does not begin a run that Raft Lab has saved.",
   );
   assert.equal(
-    await refusal(path, '{"rafttrace":3}\n{"kind":"better"}\n'),
-    "newer: Line 1 begins a trace of version 3, and this version of Raft Lab reads 1 to 2.",
+    await refusal(path, '{"rafttrace":4}\n{"kind":"better"}\n'),
+    "newer: Line 1 begins a trace of version 4, and this version of Raft Lab reads 1 to 3.",
   );
   assert.equal(await refusal(path, '{"rafttrace":2}\n'), "empty: The file holds no event.");
   assert.match(

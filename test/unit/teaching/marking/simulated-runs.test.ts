@@ -7,6 +7,7 @@ import { judgeEvidence, type Evidence } from "../../../../src/teaching/marking/j
 import { WrittenCluster, type Files } from "../../../logs/written-cluster.ts";
 import { writeRun } from "../../../logs/written-runs.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { finishedRun } from "../../../support/finished-run.ts";
 
 const seeds = 7;
 
@@ -48,7 +49,7 @@ longTest(
   },
 );
 
-longTest("the files of a run give the same marks as the run itself", () => {
+longTest("the files of a run give the same marks as the run itself", async () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= seeds; seed++) {
     const cluster = new WrittenCluster();
@@ -59,7 +60,8 @@ longTest("the files of a run give the same marks as the run itself", () => {
     };
     runSeed(seed, take, { isFixed: true });
     const told = { about: null, members: [], verdicts: new Map(), bookmarks: [], problem: null };
-    const opened = { kind: "run", exploration, ...told } as const;
+    const run = await finishedRun({ about: null, recorded: "everything" });
+    const opened = { kind: "run", run, exploration, ...told } as const;
     const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
       const task = { ...usualTask, nodes: 1, entries: 40 };
       return judgeEvidence({ folder: "", ...evidence }, task)

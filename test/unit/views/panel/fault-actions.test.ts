@@ -4,6 +4,7 @@ import { linkFaults, messageFaults } from "../../../../src/views/panel/fault-act
 import type { PanelAction } from "../../../../src/views/panel/panel-action.ts";
 import type { Picture } from "../../../../src/views/panel/protocol.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { stoppedSource } from "../../../support/sources.ts";
 import { flight, node, picture } from "./pictures.ts";
 
 const say = sayIn({});
@@ -17,7 +18,7 @@ test("a message can be dropped, doubled and held back while it is on its way, an
   assert.deepEqual(at(50), ["Drop", "Duplicate", "Hold back"]);
   assert.deepEqual(at(100), []);
   assert.deepEqual(at(50, { clock: { ...shown.clock, position: "past" } }), []);
-  assert.deepEqual(at(50, { source: { kind: "stopped" } }), []);
+  assert.deepEqual(at(50, { source: stoppedSource }), []);
   const [drop] = messageFaults(flight(7), shown, 50, say);
   assert.deepEqual(drop?.target, { message: 7 });
   const end = { time: 40, how: "lost" } as const;

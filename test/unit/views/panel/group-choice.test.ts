@@ -6,6 +6,7 @@ import {
   groupIn,
   toggled,
 } from "../../../../src/views/panel/group-choice.ts";
+import { stoppedSource } from "../../../support/sources.ts";
 import { node, picture } from "./pictures.ts";
 
 /** Four nodes at the corners of a square of 100 pixels. */
@@ -49,6 +50,6 @@ test("who has left the cluster is in no group, and nobody is parted in a scenari
   const shown = picture([node("n1"), node("n2")]);
   assert.deepEqual(groupIn(shown, ["n3", "n2", "n1"]), ["n1", "n2"]);
   assert(canBeParted(shown));
-  assert(!canBeParted({ ...shown, source: { kind: "stopped" } }));
+  assert(!canBeParted({ ...shown, source: stoppedSource }));
   assert(!canBeParted(picture([node("n1")])));
 });

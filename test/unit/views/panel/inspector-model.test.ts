@@ -9,6 +9,7 @@ import {
 } from "../../../../src/views/panel/inspector-model.ts";
 import type { EventLine, MemberPicture, Picture } from "../../../../src/views/panel/protocol.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { liveSource, stoppedSource } from "../../../support/sources.ts";
 import { flight, holding, picture } from "./pictures.ts";
 
 const sent = flight(1, { sent: 100, arrival: 200 });
@@ -101,7 +102,7 @@ test("a node offers all that can be done with it: transfer, reading and removal,
       .map(({ command }) => command)
       .join(" ");
   };
-  const live = { kind: "live", paused: false } as const;
+  const live = liveSource;
   const files = "openNodeAccount openReplicatedLog followAccounts";
   assert.equal(
     offered("n2", live),
@@ -112,5 +113,5 @@ test("a node offers all that can be done with it: transfer, reading and removal,
     `crashNode submitEntryToNode readValue isolateNode ${files} removeNode`,
   );
   assert.equal(offered("n3", live), `restartNode isolateNode ${files} removeNode`);
-  assert.equal(offered("n2", { kind: "stopped" }), files, "the files are there after a stop");
+  assert.equal(offered("n2", stoppedSource), files, "the files are there after a stop");
 });

@@ -1,4 +1,5 @@
 import type { FlightPicture, NodePicture, Picture } from "../../../../src/views/panel/protocol.ts";
+import { liveSource } from "../../../support/sources.ts";
 
 /** A follower of term 1 with an empty log. */
 export function node(id: string, more: Partial<NodePicture> = {}): NodePicture {
@@ -55,7 +56,7 @@ export function flight(id: number, more: Partial<FlightPicture> = {}): FlightPic
 
 export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = {}): Picture {
   return {
-    source: { kind: "live", paused: false },
+    source: liveSource,
     members: nodes.map(({ id }, at) => ({
       id,
       name: id.replace("n", "node"),

@@ -10,6 +10,7 @@ import {
 import type { NodePicture } from "../../../../src/views/panel/protocol.ts";
 import { happenedNow, sentenceOf, sentenceText } from "../../../../src/views/panel/sentence.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { stoppedSource } from "../../../support/sources.ts";
 import { holding, node, picture } from "./pictures.ts";
 
 const say = sayIn({});
@@ -120,7 +121,7 @@ test("an event is told beside the sentence, unless that is what the sentence tel
 });
 
 test("of a cluster that has stopped it says so, but not of its past", () => {
-  const shown = picture([node("n1")], { source: { kind: "stopped" } });
+  const shown = picture([node("n1")], { source: stoppedSource });
   const past = { ...shown, clock: { ...shown.clock, position: "past" } } as const;
   assert.match(sentenceText(sentenceOf(shown, say), say), /^The cluster has stopped\./);
   assert.match(sentenceText(sentenceOf(past, say), say), /^No leader\./);

@@ -17,6 +17,7 @@ import {
   zoomedTo,
   zoomReleased,
 } from "../../../../src/views/panel/tape-model.ts";
+import { liveSource, stoppedSource } from "../../../support/sources.ts";
 import { flight } from "./pictures.ts";
 
 const whole = { from: 0, to: 60_000 };
@@ -76,7 +77,7 @@ test("the lanes cannot be dragged out of the run", () => {
 });
 
 test("while a run goes on its end is a round time ahead, which it seldom leaves", () => {
-  const source = { kind: "live", paused: false } as const;
+  const source = liveSource;
   const ends = new Set<number>();
   for (let end = 30_000; end < 40_000; end += 100) {
     const { to } = wholeSpan(tape(end), { clock: clock(end), source });
@@ -90,7 +91,7 @@ test("while a run goes on its end is a round time ahead, which it seldom leaves"
 });
 
 test("a run that is over ends where it ended", () => {
-  const span = wholeSpan(tape(12_345), { clock: clock(12_345), source: { kind: "stopped" } });
+  const span = wholeSpan(tape(12_345), { clock: clock(12_345), source: stoppedSource });
   assert.deepEqual(span, { from: 0, to: 12_345 });
 });
 

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
 import { Bookmarks } from "../../../../src/views/presenter/bookmarks.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { pausedSource } from "../../../support/sources.ts";
 import { explorationOf, runOf } from "../../run/history/runs.ts";
 
 // Tests bookmarks: the moments of a run that its user has marked.
@@ -52,7 +53,7 @@ test("the panel is told of the bookmarks, and of each change", () => {
   const session = new PanelSession({
     exploration,
     members: simulator.members,
-    source: () => ({ kind: "live", paused: true }),
+    source: () => pausedSource,
     bookmarks: [{ seq: 40, text: "<b>as text</b>" }],
   });
   const first = session.nextUpdate();
@@ -87,7 +88,7 @@ test("a bookmark stays when the run forgets its moment, but the tape shows it no
   const session = new PanelSession({
     exploration,
     members: simulator.members,
-    source: () => ({ kind: "live", paused: true }),
+    source: () => pausedSource,
     bookmarks: [{ seq: 3, text: "long ago" }],
   });
   const first = session.nextUpdate();

@@ -6,6 +6,7 @@ import type { EventLine } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { explorationOf } from "../../run/history/runs.ts";
 import { findingOf } from "../../../support/findings.ts";
+import { stoppedSource } from "../../../support/sources.ts";
 import { events, exploration, pictureAt, simulator } from "./picture-at.ts";
 
 test("the list of events has about 60 lines before a moment, and 40 after one of the past", () => {
@@ -34,7 +35,7 @@ test("what a check found stands in the list where it was shown", () => {
   assert(at);
   own.note(findingOf("election-safety", "Two leaders.", at));
   const { members } = simulator;
-  const source = () => ({ kind: "stopped" }) as const;
+  const source = () => stoppedSource;
   const session = new PanelSession({ exploration: own, members, source });
   const update = session.nextUpdate();
   assert(update?.kind === "opened");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { Exploration, runningRetention } from "../../../../src/run/history/index.ts";
 import { charactersOf, paperTiming, slice } from "../../../../src/raft/index.ts";
 import { Watch } from "../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
@@ -11,7 +11,7 @@ import { longTest } from "../../../support/long-test.ts";
 // The watchers of a running cluster forget its past, and must still find a new fault.
 
 /** Three watched nodes with a planted bug: they vote for a candidate whose log is too short. */
-function watched(snapshotEntries: number, exploration = Exploration.ofRunning()) {
+function watched(snapshotEntries: number, exploration = new Exploration(runningRetention)) {
   const simulator = new Simulator({
     seed: 1,
     size: 3,

@@ -2,20 +2,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite } from "../../../../src/rules/index.ts";
 import { momentWorthSeeing } from "../../../../src/run/history/index.ts";
-import type { Picture, RecordingPicture } from "../../../../src/views/panel/index.ts";
+import type { Picture, VerdictPicture } from "../../../../src/views/panel/index.ts";
 import { FollowSession } from "../../../../src/views/presenter/follow-session.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { decodePanelUpdate } from "../../../../src/views/panel/decode-update.ts";
 import { observedRun } from "../../../support/observed-run.ts";
+import { recordedSource } from "../../../support/sources.ts";
 import { explorationOf } from "../../run/history/runs.ts";
 
 // Tests what the panel shows of a recorded program.
 
 const events = observedRun();
 
-function sessionOf(outcome: RecordingPicture["outcome"], count = events.length) {
+function sessionOf(outcome: VerdictPicture["outcome"], count = events.length) {
   const exploration = explorationOf(events.slice(0, count));
-  const source = { kind: "recording", test: "TestBackup3B", outcome } as const;
+  const source = recordedSource("TestBackup3B", { outcome });
   const session = new PanelSession({ exploration, members: [], source: () => source });
   return { exploration, session };
 }

@@ -7,6 +7,7 @@ import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { explorationOf, runOf } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { stoppedSource } from "../../../support/sources.ts";
 
 // Tests the explanations of the effects of a message and of the causes of an event, in the words of
 // users.
@@ -19,7 +20,7 @@ function sessionOf(): Session {
     ...member,
     name: member.id.replace("n", "server"),
   }));
-  return new PanelSession({ exploration, members, source: () => ({ kind: "stopped" }) });
+  return new PanelSession({ exploration, members, source: () => stoppedSource });
 }
 
 function pictureAt(session: Session, seq: number): MomentPicture | Picture {

@@ -22,13 +22,14 @@ import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { entryText } from "../../../../src/views/presenter/entry-text.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { guidedSource, liveSource, pausedSource, stoppedSource } from "../../../support/sources.ts";
 
 // Tests the session of a panel that looks at a run: the updates that it gets, and the moment that
 // it shows.
 
 type Session = InstanceType<typeof PanelSession>;
 
-const live: Source = { kind: "live", paused: false };
+const live: Source = liveSource;
 
 function sessionOf(
   exploration: Exploration,
@@ -336,14 +337,14 @@ test("a live clock runs unless the cluster is paused; one that has stopped does 
   const run = runOf(1);
   const runs = (source: Source) => opened(sessionAfter(run, source).nextUpdate()).clock.runs;
   assert.equal(runs(live), true);
-  assert.equal(runs({ kind: "live", paused: true }), false);
-  assert.equal(runs({ kind: "stopped" }), false);
-  assert.equal(runs({ kind: "simulated", seed: 1 }), false);
+  assert.equal(runs(pausedSource), false);
+  assert.equal(runs(stoppedSource), false);
+  assert.equal(runs(guidedSource(1)), false);
 });
 
 test("a past that has been played to its end is live, or stands there if nothing can follow", () => {
   const run = runOf(1);
-  for (const source of [live, { kind: "stopped" }] as const) {
+  for (const source of [live, stoppedSource] as const) {
     const session = sessionAfter(run, source);
     assert.equal(session.playOrPause(), false);
     session.seek(run.events.length - 20);
@@ -352,12 +353,12 @@ test("a past that has been played to its end is live, or stands there if nothing
     session.tick(60_000);
     assert(!session.isPlaying);
     assert.equal(session.seq, run.events.length);
-    assert.equal(session.isPast, source.kind === "stopped");
+    assert.equal(session.isPast, source === stoppedSource);
   }
 });
 
 test("a past is played up to a moment and stands still there", () => {
-  const session = sessionAfter(runOf(1), { kind: "simulated", seed: 1 });
+  const session = sessionAfter(runOf(1), guidedSource(1));
   session.seek(50);
   session.playTo(120, 2);
   session.tick(1);
@@ -427,7 +428,7 @@ test("from a calm cluster that is paused, a step back goes back by a heartbeat a
   const exploration = new Exploration();
   calm.subscribe((event) => exploration.take(event));
   calm.runUntil(10_000);
-  const paused: Source = { kind: "live", paused: true };
+  const paused: Source = pausedSource;
   const session = sessionOf(exploration, calm.members, () => paused);
   const { clock, events } = opened(session.nextUpdate());
   assert(clock.seq - (events.at(-1)?.seq ?? 0) > 2000, "the list leaves heartbeats out");
@@ -578,7 +579,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
 test("the stop of a tour is told when it changes", () => {
   const { events, simulator } = runOf(1);
   let stop: TourPicture | null = null;
-  const source: Source = { kind: "simulated", seed: 1 };
+  const source: Source = guidedSource(1);
   const session = sessionOf(
     explorationOf(events),
     simulator.members,

@@ -7,6 +7,7 @@ import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { runOf } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { guidedSource, liveSource, pausedSource } from "../../../support/sources.ts";
 
 // Tests the time that the page draws when the host and the page are each delayed now and then.
 // The page draws the nodes as of the last update, so its time must not be later: a node may have
@@ -79,7 +80,7 @@ test("a past that is played is never drawn beyond what the nodes are known to ha
     const { events, simulator } = runOf(seed, 100);
     const exploration = new Exploration();
     for (const event of events) exploration.take(event);
-    const source: Source = { kind: "simulated", seed };
+    const source: Source = guidedSource(seed);
     const chance = new Chance(seed);
     const speed = chance.pick([0.05, 0.3, 1, 4]) ?? 1;
     const { members } = simulator;
@@ -106,7 +107,7 @@ test("live, no time is drawn up to which the host does not know what happened, a
     const session = new PanelSession({
       exploration,
       members: simulator.members,
-      source: () => ({ kind: "live", paused: cluster.paused }),
+      source: () => (cluster.paused ? pausedSource : liveSource),
       now: () => cluster.time,
     });
     const window = new Window(session, chance);

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Selection } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { liveSource } from "../../../support/sources.ts";
 import { explorationOf, runOf } from "../../run/history/runs.ts";
 
 export const { events, simulator } = runOf(6, 100);
@@ -11,7 +12,7 @@ export function pictureAt(seq: number, selection: Selection | null = null) {
   const session = new PanelSession({
     exploration,
     members: simulator.members,
-    source: () => ({ kind: "live", paused: false }),
+    source: () => liveSource,
   });
   session.request({ kind: "select", selection });
   session.seek(seq);

@@ -1,26 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder, runIn } from "../../../../src/sources/files/index.ts";
-import type { SavedRunPicture } from "../../../../src/views/panel/index.ts";
 import { ledgerModel } from "../../../../src/views/panel/ledger-model.ts";
 import { roleText } from "../../../../src/views/panel/node-look.ts";
 import { sentenceOf, sentenceText } from "../../../../src/views/panel/sentence.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { playedLogsSource } from "../../../support/sources.ts";
 import { explorationOf } from "../../run/history/runs.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
 const say = sayIn({});
-const source: SavedRunPicture = {
-  kind: "run",
-  name: "output.log",
-  of: { kind: "logs" },
-  date: null,
-  without: [],
-  problem: null,
-};
+const source = playedLogsSource("output.log");
 
 /** Everything that the panel says about the cluster and its nodes, moment by moment. */
 function textsOf(...lines: readonly string[]): readonly string[] {

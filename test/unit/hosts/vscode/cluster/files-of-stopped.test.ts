@@ -1,39 +1,39 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { emptyView } from "../../../../../src/trace/index.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { registerCommands } = await import("../../../../../src/hosts/vscode/commands.ts");
+const { clusterCommands } = await import("../../../../../src/hosts/vscode/cluster/commands.ts");
+
+/** The stand-ins in `parts` have only what these commands use. */
+function run(id: keyof typeof clusterCommands, raw: unknown, parts: object): Promise<unknown> {
+  return Promise.resolve(Reflect.apply(clusterCommands[id], undefined, [raw, parts, false]));
+}
 
 test("the files of a cluster that was stopped are opened by the same commands", async () => {
-  const registered = new Map<string, (raw: unknown) => unknown>();
-  Object.assign(vscode.commands, {
-    registerCommand: (id: string, command: (raw: unknown) => unknown) =>
-      void registered.set(id, command),
-  });
-  const open = (raw: unknown, of: unknown) => ({ raw, isOfLatest: of === latest });
+  Object.assign(vscode.commands, { executeCommand: () => Promise.resolve() });
+  Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
+  const members = [{ id: "n2", name: "node2", address: "" }];
   const latest = {
-    bundle: { clusterCommands: { openNodeAccount: open, openReplicatedLog: open } },
+    cluster: { members, known: members },
+    watch: { view: emptyView },
+    files: {
+      settled: () => Promise.resolve(),
+      filesOf: (node: string) => ({ account: `account of ${node}`, log: `log of ${node}` }),
+    },
   };
   const lab = { state: { kind: "idle" }, running: undefined, latest };
-  // The stand-ins have only what these commands use.
-  Reflect.apply(registerCommands, undefined, [{ lab, panel: { isVisible: false } }]);
-  for (const id of ["raftLab.openNodeAccount", "raftLab.openReplicatedLog"]) {
-    const answer = await registered.get(id)?.("node2");
-    assert.deepEqual(answer, { raw: "node2", isOfLatest: true }, id);
-  }
+  const parts = { lab, panel: { isVisible: false } };
+  assert.deepEqual(await run("raftLab.openNodeAccount", "node2", parts), { file: "account of n2" });
+  assert.deepEqual(await run("raftLab.openReplicatedLog", "node2", parts), { file: "log of n2" });
 });
 
 test("if the panel shows another run, its buttons open no file of a cluster that ran earlier", async () => {
-  const registered = new Map<string, (raw: unknown) => unknown>();
-  Object.assign(vscode.commands, {
-    registerCommand: (id: string, command: (raw: unknown) => unknown) =>
-      void registered.set(id, command),
-  });
   Object.assign(vscode.window, { showWarningMessage: () => Promise.resolve() });
   const lab = { state: { kind: "idle" }, running: undefined, latest: undefined };
-  Reflect.apply(registerCommands, undefined, [{ lab, panel: { isVisible: true } }]);
-  const answer = await registered.get("raftLab.openNodeAccount")?.({ selected: true });
+  const parts = { lab, panel: { isVisible: true } };
+  const answer = await run("raftLab.openNodeAccount", { selected: true }, parts);
   assert.deepEqual(answer, { refused: "No cluster is running. Start one first." });
 });

@@ -3,7 +3,6 @@ import { mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
 import { until } from "../../../../support/until.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -14,8 +13,7 @@ const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
 const { settingDefaults } = await import("../../../../../src/hosts/vscode/ui/manifest.ts");
 const { startSimulation } =
   await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
-const bundle: ClusterBundle =
-  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
+const { startCluster } = await import("../../../../../src/hosts/vscode/cluster/start-command.ts");
 
 const isWindows = process.platform === "win32";
 
@@ -54,10 +52,10 @@ test(
       extension: { globalState: { get: nothing, update: nothing } },
     };
     Object.assign(vscode.window.tabGroups, { close: nothing });
-    await Reflect.apply(bundle.startCluster, undefined, [{ size: 1 }, bundle, parts]);
+    await Reflect.apply(startCluster, undefined, [{ size: 1 }, parts]);
     const { running } = lab;
     assert(running !== undefined);
-    await startSimulation({ size: 1, seed: 7 }, bundle, { lab, panel: { show: nothing } });
+    await startSimulation({ size: 1, seed: 7 }, { lab, panel: { show: nothing } });
 
     await rename(join(root, "raft-lab"), join(root, "renamed"));
     // The node writes its vote when it stands for election, and finds its folder gone.
@@ -72,7 +70,7 @@ test(
     assert.deepEqual(calls.shown.at(-1)?.choices, ["Start Raft Cluster"]);
 
     calls.press(0);
-    await Reflect.apply(bundle.startCluster, undefined, [undefined, bundle, parts]);
+    await Reflect.apply(startCluster, undefined, [undefined, parts]);
     assert.deepEqual(calls.shown.at(-1)?.choices.slice(0, 2), [
       "Continue with 1 node",
       "Start anew with 1 node",

@@ -3,11 +3,12 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { markInThread } from "../../../../../src/hosts/vscode/marking/node/mark-in-thread.ts";
+import { markInThread } from "../../../../../src/hosts/vscode/marking/mark-in-thread.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import { sourceThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const module = join(root, "src/hosts/vscode/marking/node/mark-worker.ts");
+const thread = sourceThread("marking");
 const never = new AbortController().signal;
 
 /** The folder of a class of three students, each with the same files of raftos. */
@@ -23,7 +24,7 @@ async function classOf3(t: TestContext): Promise<string> {
 longTest("a class is marked in a thread, which says how far it is", async (t) => {
   const folder = await classOf3(t);
   const told: string[] = [];
-  const marking = await markInThread(module, { folder }, never, (done, all) => {
+  const marking = await markInThread(thread, folder, never, (done, all) => {
     told.push(`${done} of ${all}`);
   });
   assert(marking?.kind === "marked");
@@ -38,15 +39,15 @@ longTest("a class is marked in a thread, which says how far it is", async (t) =>
 longTest("whoever cancels gets nothing, and the thread ends", async (t) => {
   const folder = await classOf3(t);
   const cancelling = new AbortController();
-  const marking = markInThread(module, { folder }, cancelling.signal, () => cancelling.abort());
+  const marking = markInThread(thread, folder, cancelling.signal, () => cancelling.abort());
   assert.equal(await marking, undefined);
-  assert.equal(await markInThread(module, { folder }, cancelling.signal, () => {}), undefined);
+  assert.equal(await markInThread(thread, folder, cancelling.signal, () => {}), undefined);
 });
 
 longTest("what goes wrong in the thread is told to who waits for it", async () => {
   const folder = join(tmpdir(), "raft-lab-there-is-no-such-folder");
   await assert.rejects(
-    markInThread(module, { folder }, never, () => {}),
+    markInThread(thread, folder, never, () => {}),
     /ENOENT/,
   );
 });

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reportInThread } from "../../../../../src/hosts/vscode/report/node/report-in-thread.ts";
+import { reportInThread } from "../../../../../src/hosts/vscode/report/report-in-thread.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import { sourceThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const module = join(root, "src/hosts/vscode/report/node/report-worker.ts");
 const source = join(root, "test/fixtures/runs/version-2.rafttrace");
 
 longTest("a report that is cancelled leaves nothing", async () => {
@@ -16,13 +16,13 @@ longTest("a report that is cancelled leaves nothing", async () => {
     const out = join(folder, "lab.html");
     const request = { source, folder: null, out, replaces: false, strings: {} };
     const writing = reportInThread({
-      module,
+      thread: sourceThread("report"),
       request,
       signal: cancelling.signal,
       progress: () => {},
     });
     cancelling.abort();
-    assert.equal(await writing, undefined);
+    await assert.rejects(writing, { name: "AbortError" });
     assert.deepEqual(await readdir(folder), []);
   } finally {
     await rm(folder, { recursive: true, force: true });

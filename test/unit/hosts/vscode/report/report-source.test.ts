@@ -12,7 +12,7 @@ const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/r
 
 const lastRun = { settled: () => Promise.resolve(), keepForgotten: () => Promise.resolve() };
 const panelFrom = (seq: number) => ({
-  explored: { source: () => null, exploration: { start: { seq } } },
+  run: { description: { about: null }, exploration: { start: { seq } } },
 });
 
 test("who wants a report before anything has run is offered to start a cluster", async () => {
@@ -22,7 +22,7 @@ test("who wants a report before anything has run is offered to start a cluster",
   calls.press(0);
   // The stand-ins have only what the question needs.
   const extension = { globalState: { get: () => undefined }, globalStorageUri: {} };
-  const parts = { extension, lastRun, panel: { explored: undefined } };
+  const parts = { extension, lastRun, panel: { run: undefined } };
   assert.equal(await Reflect.apply(chooseSubject, undefined, [parts]), undefined);
   assert.deepEqual(
     calls.shown.map(({ choices }) => choices),

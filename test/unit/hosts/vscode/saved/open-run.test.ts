@@ -3,35 +3,29 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { decodePanelUpdate } from "../../../../../src/views/panel/decode-update.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
-import { standInForVscode } from "../vscode-stand-in.ts";
-
-standInForVscode();
-const { exploredOf } = await import("../../../../../src/hosts/vscode/saved/open-run.ts");
-const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
+import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
+import { watchedSource } from "../../../../support/sources.ts";
 
 const fixtures = join(import.meta.dirname, "../../../../fixtures");
 
 /** The panel just after a run was opened. */
 async function shown(file: string, name: string) {
-  const run = await openRun(join(fixtures, file));
-  assert(run.kind === "run");
-  const explored = exploredOf(run, name);
-  const session = new PanelSession(explored);
+  const opened = await openRun(join(fixtures, file), { name });
+  assert(opened.kind === "run");
+  const { run } = opened;
+  const session = new PanelSession(sessionOptionsOf(run));
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
   assert.deepEqual(decodePanelUpdate(update), update);
-  return { explored, session, picture: update.picture };
+  return { run, session, picture: update.picture };
 }
 
 test("the panel names a saved run, what it is of, and what its scenario found", async () => {
-  const { explored, session, picture } = await shown("runs/version-2.rafttrace", "my run");
+  const { run, session, picture } = await shown("runs/version-2.rafttrace", "my run");
   assert.deepEqual(picture.source, {
-    kind: "run",
-    name: "my run",
-    of: { kind: "scenario", title: "Messages come twice" },
-    date: 1_797_705_401_466,
-    without: [],
-    problem: null,
+    ...watchedSource,
+    about: { kind: "scenario", name: "Messages come twice" },
+    file: { name: "my run", date: 1_797_705_401_466, problem: null },
   });
   // The other nodes had left before the first saved moment.
   assert.deepEqual(
@@ -42,7 +36,7 @@ test("the panel names a saved run, what it is of, and what its scenario found", 
   assert.equal(picture.clock.position, "live");
   // The run is at its end, so playing starts from the beginning, slowly enough to follow.
   assert(session.playOrPause());
-  assert.equal(session.seq, explored.exploration.start.seq);
+  assert.equal(session.seq, run.exploration.start.seq);
   assert(session.speed < 1);
 });
 
@@ -50,8 +44,7 @@ test("a trace of the first version has no names, and is shown all the same", asy
   const file = "../released/e9fd98e/traces/live.rafttrace";
   const { picture, session } = await shown(file, "live.rafttrace");
   const { source } = picture;
-  assert(source.kind === "run");
-  assert.deepEqual([source.of, source.date], [null, null]);
+  assert.deepEqual([source.about, source.file?.date], [null, null]);
   assert.deepEqual(
     picture.members.map(({ name }) => name),
     ["node1", "node2", "node3"],

@@ -3,19 +3,16 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { Exploration } from "../../../../../src/run/history/index.ts";
-import { openScenario } from "../../../../../src/hosts/vscode/scenarios/node/open-scenario.ts";
-import { runScenario, parseScenario } from "../../../../../src/sources/scenario/index.ts";
+import { openScenario, play } from "../../../../../src/hosts/vscode/scenarios/open-scenario.ts";
+import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { standInForVscode } from "../vscode-stand-in.ts";
+import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
-
-standInForVscode();
-const { exploredOf, play } =
-  await import("../../../../../src/hosts/vscode/scenarios/show-scenario.ts");
-const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
+import { watchedSource } from "../../../../support/sources.ts";
+import { sourceThread } from "../thread.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
-const module = join(root, "src/hosts/vscode/scenarios/node/scenario-worker.ts");
+const thread = sourceThread("scenario");
 const { signal } = new AbortController();
 const lesson = readFileSync(join(root, "scenarios/without-majority-commits.raft"), "utf8");
 
@@ -23,16 +20,16 @@ const lesson = readFileSync(join(root, "scenarios/without-majority-commits.raft"
 const scenario = (steps: string) => `title  A test\nshows  It works.\nnodes  3\n${steps}\n`;
 
 async function opened(text: string, keep?: number) {
-  const run = await openScenario({ module, text, signal, ...(keep === undefined ? {} : { keep }) });
-  assert(run.kind === "run", JSON.stringify(run));
-  return run;
+  const run = await openScenario({ thread, text, signal, ...(keep === undefined ? {} : { keep }) });
+  assert(run.kind === "played", JSON.stringify(run));
+  return { ...run, exploration: run.run.exploration, members: run.run.members };
 }
 
 /** The panel just after a scenario was run. */
 async function played(text: string, keep?: number) {
   const run = await opened(text, keep);
-  const session = new PanelSession(exploredOf(run, text));
-  play(run, session);
+  const session = new PanelSession(sessionOptionsOf(run.run));
+  play(run.scenario, session);
   /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
   const arrive = (): number => {
     let millis = 0;
@@ -62,7 +59,7 @@ test("the thread hands over the trace of the scenario, event for event, and how 
 
 test("a text that is no scenario is told by its problems, and nothing is run", async () => {
   const text = scenario("run 1 s\ncrash n4");
-  const said = await openScenario({ module, text, signal });
+  const said = await openScenario({ thread, text, signal });
   assert(said.kind === "problems");
   assert.deepEqual(
     said.problems.map(({ line, column }) => [line, column]),
@@ -73,7 +70,7 @@ test("a text that is no scenario is told by its problems, and nothing is run", a
 test("a run that is cancelled ends, however long it would have taken", async () => {
   const cancelling = new AbortController();
   const text = scenario("repeat 1000\nrun 500 ms\nagree 20 commands on all within 1 s\nend");
-  const running = openScenario({ module, text, signal: cancelling.signal });
+  const running = openScenario({ thread, text, signal: cancelling.signal });
   setTimeout(() => cancelling.abort(), 300);
   await assert.rejects(running, { name: "AbortError" });
 });
@@ -87,7 +84,7 @@ longTest(
     assert(outcome.events > 2048);
     assert.deepEqual([exploration.start.seq, exploration.count], [0, 1024]);
     const { source } = sound.told();
-    assert.equal(source.kind === "scenario" && source.total, outcome.events);
+    assert.equal(source.lesson?.total, outcome.events);
 
     const broken = await played(scenario(`${long}\nexpect no leader\n${long}`), 1024);
     const [failure] = broken.run.outcome.failures;
@@ -190,14 +187,19 @@ test("the panel is told what a lesson is called, what it shows and which rule is
   const { told } = await played(lesson);
   const { source, members, findings, tape } = told();
   assert.deepEqual(source, {
-    kind: "scenario",
-    title: "A client is told that its entry is stored, and only the leader has it",
-    shows:
-      "Without the rule that a majority must hold an entry (§5.3), a crash of one node loses it.",
+    ...watchedSource,
+    about: {
+      kind: "scenario",
+      name: "A client is told that its entry is stored, and only the leader has it",
+    },
+    lesson: {
+      shows:
+        "Without the rule that a majority must hold an entry (§5.3), a crash of one node loses it.",
+      total: null,
+    },
     without: [
       { text: "An entry is committed once a majority of the nodes holds it.", section: "§5.3" },
     ],
-    total: null,
   });
   assert.deepEqual(
     members.map(({ id, name }) => `${id} ${name}`),

@@ -3,14 +3,19 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
-import type { Explored } from "../../../../../src/hosts/vscode/window/panel.ts";
+import type { Run } from "../../../../../src/run/index.ts";
 import type { RunningCluster } from "../../../../../src/hosts/vscode/window/running-cluster.ts";
-import { PanelSession, type OpenRun } from "../../../../../src/views/presenter/index.ts";
+import {
+  PanelSession,
+  sessionOptionsOf,
+  type OpenRun,
+} from "../../../../../src/views/presenter/index.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
+import { openLiveSource } from "../../../../../src/sources/live/index.ts";
+import { observedKinds } from "../../../../../src/rules/checks/index.ts";
 import { observedRun } from "../../../../support/observed-run.ts";
 import { until } from "../../../../support/until.ts";
-import { explorationOf } from "../../../run/history/runs.ts";
+import { finishedRun } from "../../../../support/finished-run.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 // From any moment of a run the user can let it go on in another way, and can come back.
@@ -24,8 +29,8 @@ const { hostSimulation } =
   await import("../../../../../src/hosts/vscode/simulation/host-simulation.ts");
 const { closeSimulation } = await import("../../../../../src/hosts/vscode/window/show-run.ts");
 const { showOtherRun } = await import("../../../../../src/hosts/vscode/timeline/show-other-run.ts");
-const bundle: ClusterBundle =
-  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
+const { runningCluster } =
+  await import("../../../../../src/hosts/vscode/window/running-cluster.ts");
 
 /** Made when it is needed, because all test files are loaded before the first test begins. */
 const soon = () => AbortSignal.timeout(20_000);
@@ -34,21 +39,22 @@ const soon = () => AbortSignal.timeout(20_000);
 function newLab(context: TestContext) {
   const lab = new Lab();
   context.after(() => lab.close());
-  let guest: Explored | undefined;
-  const sessions = new Map<Explored, PanelSession>();
+  let guest: Run | undefined;
+  const sessions = new Map<Run, PanelSession>();
   const panel = {
-    get explored() {
-      return guest ?? lab.explored;
+    get run() {
+      return guest ?? lab.run;
     },
     get session() {
-      const { explored } = panel;
-      if (explored === undefined) return undefined;
+      const { run } = panel;
+      if (run === undefined) return undefined;
       const session =
-        sessions.get(explored) ?? new PanelSession({ ...explored, runs: () => lab.runs.all });
-      sessions.set(explored, session);
+        sessions.get(run) ??
+        new PanelSession({ ...sessionOptionsOf(run), runs: () => lab.runs.all });
+      sessions.set(run, session);
       return session;
     },
-    explore: (other: Explored | undefined) => void (guest = other),
+    explore: (other: Run | undefined) => void (guest = other),
     show: () => {},
   };
   return { lab, panel, parts: { lab, panel } };
@@ -72,18 +78,18 @@ function difference(panel: ReturnType<typeof newLab>["panel"], name: string) {
   panel.session?.reset();
   const update = panel.session?.nextUpdate();
   assert(update?.kind === "opened");
-  return update.picture.runs.find((run) => run.name === name)?.difference;
+  return update.picture.runs.find((each) => each.name === name)?.difference;
 }
 
 test("a branch of a simulation goes on as the simulation did, until the user acts in it", async (context) => {
   const { lab, panel, parts } = newLab(context);
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, bundle, parts);
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, parts);
   const origin = inFront({ lab });
   await happened(origin, 500);
   await origin.perform({ kind: "pause" }, soon());
   const { count } = origin.exploration;
 
-  const branched = await goOnFromHere({ event: 40 }, bundle, parts);
+  const branched = await goOnFromHere({ event: 40 }, parts);
   assert.deepEqual(branched, { name: "Branch 1", event: 40, members: origin.cluster.members });
   const branch = inFront({ lab });
   assert(branch !== origin);
@@ -95,7 +101,7 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   assert.equal(difference(panel, "Simulation 7"), null);
 
   await showOtherRun("Simulation 7", parts);
-  await goOnFromHere({ event: 40 }, bundle, parts);
+  await goOnFromHere({ event: 40 }, parts);
   const other = inFront({ lab });
   assert.deepEqual(await other.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
   assert.match(difference(panel, "Simulation 7")?.here ?? "", /^node2 .*crash/);
@@ -118,14 +124,13 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
   context.after(() => rm(folder, { recursive: true, force: true }));
   const own = await lab.start({
-    bundle,
     signal: soon(),
-    open: async (listener, signal) => {
+    open: async (signal) => {
       const fileFailed = (_node: string, _file: string, error: unknown) =>
         assert.fail(String(error));
       const options = { folder, size: 3, startAnew: false, preset: "paper", fileFailed } as const;
-      const cluster = await bundle.openCluster({ ...options, listener, signal });
-      return { cluster, files: cluster };
+      const source = await openLiveSource({ ...options, signal });
+      return runningCluster(source, source.control);
     },
   });
   await hasLeader(own);
@@ -134,7 +139,7 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
   const { term } = stored.answer;
   const event = own.exploration.count;
 
-  await goOnFromHere({ event, seed: 3 }, bundle, parts);
+  await goOnFromHere({ event, seed: 3 }, parts);
   const branch = inFront({ lab });
   assert(branch !== own && branch.files === null);
   await branch.perform({ kind: "resume" }, soon());
@@ -155,11 +160,11 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
 
 test("a branch that is cancelled while its run is read does not begin", async (context) => {
   const { lab, parts } = newLab(context);
-  await startSimulation({ size: 1, seed: 7 }, bundle, parts);
+  await startSimulation({ size: 1, seed: 7 }, parts);
   const { recipe } = inFront({ lab }).cluster;
   assert(recipe !== undefined);
   const signal = AbortSignal.abort();
-  await assert.rejects(hostSimulation({ recipe, bundle, first: [], signal }, lab), {
+  await assert.rejects(hostSimulation({ recipe, first: [], signal }, lab), {
     name: "AbortError",
   });
 });
@@ -171,9 +176,9 @@ test("a run goes on from its own events only, and where there is none that is sa
   Object.assign(vscode.window, {
     showWarningMessage: (text: string) => (refused.push(text), Promise.resolve(undefined)),
   });
-  await goOnFromHere(undefined, bundle, parts);
-  await startSimulation({ size: 1, seed: 1 }, bundle, parts);
-  await goOnFromHere({ event: 1e9 }, bundle, parts);
+  await goOnFromHere(undefined, parts);
+  await startSimulation({ size: 1, seed: 1 }, parts);
+  await goOnFromHere({ event: 1e9 }, parts);
   assert.equal(refused.length, 2);
   assert.match(refused[0] ?? "", /no run to go on from/);
   assert.match(refused[1] ?? "", /from the events 0 to \d+/);
@@ -182,7 +187,7 @@ test("a run goes on from its own events only, and where there is none that is sa
 
 test("two branches differ from each other where the second of their acts came", async (context) => {
   const { lab, panel, parts } = newLab(context);
-  await startSimulation({ size: 3, seed: 9, speed: 100 }, bundle, parts);
+  await startSimulation({ size: 3, seed: 9, speed: 100 }, parts);
   const origin = inFront({ lab });
   await hasLeader(origin);
   await origin.perform({ kind: "pause" }, soon());
@@ -190,7 +195,7 @@ test("two branches differ from each other where the second of their acts came", 
   const acts = [];
   for (const node of ["n1", "n2"]) {
     await showOtherRun("Simulation 9", parts);
-    await goOnFromHere({ event }, bundle, parts);
+    await goOnFromHere({ event }, parts);
     const branch = inFront({ lab });
     acts.push(branch.exploration.count);
     assert.deepEqual(await branch.perform({ kind: "crash", node }, soon()), { kind: "done" });
@@ -207,10 +212,9 @@ test("two branches differ from each other where the second of their acts came", 
 
 test("a recording cannot go on, because we cannot run its nodes", async (context) => {
   const { lab, panel, parts } = newLab(context);
-  const source = { kind: "recording", test: "TestBackup3B", outcome: "failed" } as const;
-  const exploration = explorationOf(observedRun());
-  panel.explore({ exploration, members: [], source: () => source, bundle });
-  const answer = await goOnFromHere({ event: 30 }, bundle, parts);
+  const about = { kind: "recording", test: "TestBackup3B" } as const;
+  panel.explore(await finishedRun({ about, recorded: observedKinds }, observedRun()));
+  const answer = await goOnFromHere({ event: 30 }, parts);
   assert(answer !== undefined && "refused" in answer);
   assert.match(answer.refused, /^You cannot go on from a recording/);
   assert.equal(lab.running, undefined);

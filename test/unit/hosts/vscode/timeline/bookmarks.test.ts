@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PanelSession } from "../../../../../src/views/presenter/index.ts";
+import { pausedSource } from "../../../../support/sources.ts";
 import { explorationOf, runOf } from "../../../run/history/runs.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -16,7 +17,7 @@ function panelOf(hasRun = true) {
   const session = new PanelSession({
     exploration: explorationOf(events),
     members: simulator.members,
-    source: () => ({ kind: "live", paused: true }),
+    source: () => pausedSource,
   });
   const nothing = () => {};
   const panel = {

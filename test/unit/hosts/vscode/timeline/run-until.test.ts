@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
+import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -13,8 +13,6 @@ const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
 const { runUntil } = await import("../../../../../src/hosts/vscode/timeline/run-until.ts");
 const { startSimulation } =
   await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
-const bundle: ClusterBundle =
-  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
 
 /** A simulated cluster that runs fast, and a panel that shows it. */
 async function simulated(context: TestContext) {
@@ -22,14 +20,17 @@ async function simulated(context: TestContext) {
   const lab = new Lab();
   context.after(() => lab.close());
   const nothing = () => {};
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, bundle, {
-    lab,
-    panel: { show: nothing },
-  });
-  const { explored, running } = lab;
-  assert(explored !== undefined && running !== undefined);
-  const session = new bundle.PanelSession(explored);
-  const panel = { session, explored, isOpen: true, show: nothing, refresh: nothing };
+  await startSimulation(
+    { size: 3, seed: 7, speed: 100 },
+    {
+      lab,
+      panel: { show: nothing },
+    },
+  );
+  const { run, running } = lab;
+  assert(run !== undefined && running !== undefined);
+  const session = new PanelSession(sessionOptionsOf(run));
+  const panel = { session, run, isOpen: true, show: nothing, refresh: nothing };
   // The stand-ins have only what the command uses.
   const until = (raw?: unknown): Promise<unknown> =>
     Promise.resolve(Reflect.apply(runUntil, undefined, [raw, { panel, lab }]));

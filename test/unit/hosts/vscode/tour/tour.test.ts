@@ -1,26 +1,23 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
+import { tourRun } from "../../../../support/tour-run.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { openTour } = await import("../../../../../src/hosts/vscode/tour/open-tour.ts");
 const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
 const { playOrPause } = await import("../../../../../src/hosts/vscode/timeline/panel-commands.ts");
 const { Tour } = await import("../../../../../src/hosts/vscode/tour/tour.ts");
 
-const { exploration, members, seed, stops } = await openTour((text, ...values) =>
-  text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)])),
-);
+const { run, stops } = await tourRun();
+const { exploration } = run;
 
 /** A tour at its first stop, with its own session. */
 function started() {
   let ends = 0;
-  const session = new PanelSession({
-    exploration,
-    members,
-    source: () => ({ kind: "simulated", seed }),
-    tour: () => tour.picture(),
-  });
+  const session: InstanceType<typeof PanelSession> = new PanelSession(
+    sessionOptionsOf(run, () => tour.picture()),
+  );
   const tour = new Tour({
     stops,
     timeAt: (seq) => exploration.timeAt(seq),
@@ -37,8 +34,8 @@ function started() {
   };
   /** Presses the space bar. The stand-ins have only what its command uses. */
   const space = () => {
-    const panel = { session, refresh: () => undefined };
-    Reflect.apply(playOrPause, undefined, [undefined, { panel, tours: { tour } }]);
+    const panel = { session, guide: tour, refresh: () => undefined };
+    Reflect.apply(playOrPause, undefined, [undefined, { panel }]);
   };
   return { session, tour, arrive, space, ends: () => ends };
 }

@@ -11,10 +11,10 @@ import {
 import { Walkthrough } from "../../../../../src/hosts/vscode/tour/walkthrough.ts";
 import { emptyLog } from "../../../../../src/raft/index.ts";
 import type { NodeHappening } from "../../../../../src/trace/index.ts";
+import { tourRun } from "../../../../support/tour-run.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { openTour } = await import("../../../../../src/hosts/vscode/tour/open-tour.ts");
 
 const root = join(import.meta.dirname, "../../../../..");
 
@@ -127,7 +127,7 @@ test("whoever asks again hears of all that was done, and of nothing else", () =>
 
 test("a whole run completes the steps of a cluster", async () => {
   const { told, walkthrough } = begun();
-  const { exploration } = await openTour((text) => text);
+  const { exploration } = (await tourRun()).run;
   for (const event of exploration.events(0, exploration.count)) walkthrough.take(event);
   walkthrough.see(["raft-log"]);
   walkthrough.tourEnded();

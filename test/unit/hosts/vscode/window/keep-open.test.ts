@@ -1,45 +1,50 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Explored } from "../../../../../src/hosts/vscode/window/panel.ts";
-import { Exploration } from "../../../../../src/run/history/index.ts";
+import type { Run } from "../../../../../src/run/index.ts";
 import { keepOpen } from "../../../../../src/hosts/vscode/window/keep-open.ts";
 import { OpenRuns } from "../../../../../src/hosts/vscode/window/open-runs.ts";
-import { PanelSession } from "../../../../../src/views/presenter/index.ts";
+import { observedKinds } from "../../../../../src/rules/checks/index.ts";
+import { finishedRun } from "../../../../support/finished-run.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { closeRun } = await import("../../../../../src/hosts/vscode/scenarios/scenario-commands.ts");
+const { savedCommands } = await import("../../../../../src/hosts/vscode/saved/commands.ts");
 
-function recorded(name: string): Explored {
-  const source = { kind: "recording", test: name, outcome: "passed" } as const;
-  const bundle = { PanelSession };
-  return { exploration: new Exploration(), members: [], bundle, source: () => source };
+function recorded(name: string): Promise<Run> {
+  return finishedRun({ about: { kind: "recording", test: name }, recorded: observedKinds });
 }
 
 /** A panel that shows the last of these recorded tests. */
-function opened(...tests: readonly string[]) {
+async function opened(...tests: readonly string[]) {
   const runs = new OpenRuns();
-  const all = tests.map(recorded);
-  for (const [at, explored] of all.entries()) keepOpen(tests[at] ?? "", explored, runs);
-  const panel = { guest: all.at(-1), explore: (other?: Explored) => void (panel.guest = other) };
+  const all = await Promise.all(tests.map(recorded));
+  for (const [at, run] of all.entries()) keepOpen(tests[at] ?? "", run, runs);
+  const panel = { guest: all.at(-1), explore: (other?: Run) => void (panel.guest = other) };
   const close = (lab: object = {}) => {
-    Reflect.apply(closeRun, undefined, [undefined, { lab: { runs, ...lab }, panel }]);
-    return runs.all.find(({ explored }) => explored === panel.guest)?.name;
+    Reflect.apply(savedCommands["raftLab.closeRun"], undefined, [
+      undefined,
+      { lab: { runs, ...lab }, panel },
+    ]);
+    return runs.all.find(({ run }) => run === panel.guest)?.name;
   };
   return { names: runs.all.map(({ name }) => name), close };
 }
 
-test("a recorded test stays open when another one is shown, and both have their own names", () => {
-  assert.deepEqual(opened("TestA", "TestB", "TestA").names, ["TestA", "TestB", "TestA (2)"]);
+test("a recorded test stays open when another one is shown, and both have their own names", async () => {
+  assert.deepEqual((await opened("TestA", "TestB", "TestA")).names, [
+    "TestA",
+    "TestB",
+    "TestA (2)",
+  ]);
 });
 
-test("only the newest runs stay open, because each needs memory", () => {
-  assert.deepEqual(opened("A", "B", "C", "D", "E").names, ["B", "C", "D", "E"]);
+test("only the newest runs stay open, because each needs memory", async () => {
+  assert.deepEqual((await opened("A", "B", "C", "D", "E")).names, ["B", "C", "D", "E"]);
 });
 
-test("when a run is closed, the panel returns to the cluster, or else to the run before", () => {
-  const { close } = opened("A", "B");
+test("when a run is closed, the panel returns to the cluster, or else to the run before", async () => {
+  const { close } = await opened("A", "B");
   assert.equal(close(), "A");
   assert.equal(close(), undefined);
-  assert.equal(opened("A", "B").close({ explored: recorded("") }), undefined);
+  assert.equal((await opened("A", "B")).close({ run: await recorded("") }), undefined);
 });

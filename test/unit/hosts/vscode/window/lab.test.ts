@@ -3,8 +3,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import type { ClusterBundle } from "../../../../../src/hosts/vscode/window/cluster-bundle.ts";
 import { leaderIn } from "../../../../../src/trace/index.ts";
+import { openLiveSource, type LiveCluster } from "../../../../../src/sources/live/index.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
@@ -13,8 +13,8 @@ const { writeOutput } = await import("../../../../../src/hosts/vscode/window/out
 const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
 const { startSimulation } =
   await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
-const bundle: ClusterBundle =
-  await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
+const { runningCluster } =
+  await import("../../../../../src/hosts/vscode/window/running-cluster.ts");
 
 const panel = { show: () => {} };
 const never = new AbortController().signal;
@@ -29,24 +29,24 @@ async function newLab(context: TestContext) {
     await lab.close();
     await rm(folder, { recursive: true, force: true });
   });
+  const opened: LiveCluster[] = [];
   const start = (signal: AbortSignal = never) =>
     lab.start({
-      bundle,
       signal,
-      open: async (listener, closing) => {
-        const cluster = await bundle.openCluster({
+      open: async (closing) => {
+        const source = await openLiveSource({
           folder,
           size: 3,
           startAnew: false,
           preset: "paper",
-          listener,
           signal: closing,
           fileFailed: (_node, _file, error) => assert.fail(String(error)),
         });
-        return { cluster, files: cluster };
+        opened.push(source.control);
+        return runningCluster(source, source.control);
       },
     });
-  return { lab, start };
+  return { lab, start, opened };
 }
 
 test("events are told from the first on, in order, with the cluster they belong to", async (context) => {
@@ -166,7 +166,7 @@ test("closing takes less than half a second", async (context) => {
 test("a simulated cluster stands in front of the lab's own, which runs on", async (context) => {
   const { lab, start } = await newLab(context);
   const own = await start();
-  await startSimulation({ size: 3, seed: 7, speed: 100 }, bundle, { lab, panel });
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, { lab, panel });
   const front = lab.running;
   assert(front !== undefined && front !== own);
   assert.equal(await front.watch.until((view) => leaderIn(view) !== undefined, soon()), true);
@@ -182,7 +182,7 @@ test("a simulated cluster stands in front of the lab's own, which runs on", asyn
 test("the cluster that the user started can be stopped behind a simulated one", async (context) => {
   const { lab, start } = await newLab(context);
   await start();
-  await startSimulation({ size: 1, seed: 7 }, bundle, { lab, panel });
+  await startSimulation({ size: 1, seed: 7 }, { lab, panel });
   const front = lab.running;
   await lab.stopStarted();
   assert.equal(lab.started.kind, "idle");
@@ -190,8 +190,9 @@ test("the cluster that the user started can be stopped behind a simulated one", 
 });
 
 test("a cluster that could not be stopped in order does not keep VS Code from ending", async (context) => {
-  const { lab, start } = await newLab(context);
-  const { cluster } = await start();
+  const { lab, start, opened } = await newLab(context);
+  await start();
+  const [cluster = assert.fail()] = opened;
   await cluster.close();
   const failed = Promise.reject(new Error("another program keeps a file open"));
   context.mock.method(cluster, "close", () => failed);
@@ -201,12 +202,12 @@ test("a cluster that could not be stopped in order does not keep VS Code from en
 
 test("a simulated cluster that has ended can still be looked at, until it is closed", async (context) => {
   const { lab } = await newLab(context);
-  await startSimulation({ size: 1, seed: 7 }, bundle, { lab, panel });
-  const explored = lab.explored;
+  await startSimulation({ size: 1, seed: 7 }, { lab, panel });
+  const run = lab.run;
   await lab.stop();
   assert.equal(lab.running, undefined);
-  assert.equal(lab.explored, explored);
-  assert.equal(explored?.source().kind, "stopped");
+  assert.equal(lab.run, run);
+  assert.equal(run?.isGoingOn, false);
   lab.closeFront();
-  assert.equal(lab.explored, undefined);
+  assert.equal(lab.run, undefined);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Action } from "../../../../../src/cluster/index.ts";
+import { ClientSessions, type Action } from "../../../../../src/cluster/index.ts";
 import { Exploration } from "../../../../../src/run/history/index.ts";
 import { commandIds, type CommandId } from "../../../../../src/hosts/vscode/ui/manifest.ts";
 import { OpenRuns } from "../../../../../src/hosts/vscode/window/open-runs.ts";
@@ -14,13 +14,13 @@ import {
 } from "../../../../../src/trace/index.ts";
 import { Bookmarks } from "../../../../../src/views/presenter/bookmarks.ts";
 import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import type { AllCommands } from "../../../../../src/hosts/vscode/commands.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const bundle = await import("../../../../../src/hosts/vscode/cluster/cluster-entry.ts");
-const { registerCommands } = await import("../../../../../src/hosts/vscode/commands.ts");
+const { allCommands, runCommand } = await import("../../../../../src/hosts/vscode/commands.ts");
 
 /** Three nodes: n1 is down, the others are up. */
 const { members, view, exploration } = threeNodes();
@@ -44,36 +44,43 @@ function threeNodes(): {
   return { members: cluster.members, view: now, exploration: whole };
 }
 
-type Shows = "past" | "simulated" | "scenario" | "run" | "recording";
+type Shows = "past" | "tour" | "scenario" | "run" | "recording";
+
+const descriptions = {
+  tour: { about: { kind: "simulation" } },
+  scenario: { about: { kind: "scenario" } },
+  run: { about: null, file: {} },
+  recording: { about: { kind: "recording" } },
+};
+
+const answers: Partial<Record<Action["kind"], object>> = {
+  read: { kind: "read", index: 1, value: "1" },
+  submit: { kind: "committed", index: 1, term: 1 },
+};
 
 /** The extension with a running cluster, and a panel that shows something else. */
 function extension(shows: Shows, isVisible = true) {
   const calls = vscodeCalls(vscode);
-  const registered = new Map<string, (...given: readonly unknown[]) => unknown>();
   /** The actions on the running cluster, and the questions about its present state. */
   const done: string[] = [];
   const does = (what: string, answer?: unknown) => () => (done.push(what), Promise.resolve(answer));
   const running = {
-    cluster: { members },
+    cluster: { members, known: members },
     exploration,
-    watch: { view, until: () => Promise.resolve(true) },
-    bundle: {
-      ...bundle,
-      submit: does("submit", { kind: "committed", node: "n2", index: 1, term: 1 }),
-      clusterCommands: {
-        ...bundle.clusterCommands,
-        checkCluster: does("check"),
-        openNodeAccount: does("open"),
-        openReplicatedLog: does("open"),
-      },
+    watch: { view, findings: [], until: () => Promise.resolve(true), onLeader: () => () => {} },
+    files: {
+      compareFiles: does("check", []),
+      settled: does("open"),
+      filesOf: () => ({ account: "", log: "" }),
     },
+    sessions: new ClientSessions(
+      () => "client",
+      () => 0,
+    ),
     words: { say: inEnglish, nameOf: (id: string) => id.replace("n", "node") },
     perform: ({ kind }: Action) => {
-      const answer = { kind: "read", index: 1, value: "1" };
-      return does(
-        kind,
-        kind === "read" ? { kind: "answered", node: "n2", answer } : { kind: "done" },
-      )();
+      const answer = answers[kind];
+      return does(kind, answer ? { kind: "answered", node: "n2", answer } : { kind: "done" })();
     },
   };
   const nothing = () => {};
@@ -92,11 +99,14 @@ function extension(shows: Shows, isVisible = true) {
     textOf: () => "",
     commandAt: nothing,
   };
-  const seen = { exploration: new bundle.Exploration(), members };
-  const guest = shows === "past" ? undefined : { ...seen, source: () => ({ kind: shows }) };
+  const guest =
+    shows === "past"
+      ? undefined
+      : { exploration: new Exploration(), members, description: descriptions[shows] };
   const panel = {
     isVisible,
     guest,
+    guide: shows === "tour" ? { play: () => false } : undefined,
     session,
     isOpen: true,
     hasFocus: true,
@@ -115,19 +125,18 @@ function extension(shows: Shows, isVisible = true) {
     runs: new OpenRuns(),
   };
   Object.assign(vscode.commands, {
-    registerCommand: (id: string, command: () => unknown) => void registered.set(id, command),
-    executeCommand: (id: string, ...given: readonly unknown[]) =>
-      Promise.resolve(registered.get(id)?.(...given)),
+    executeCommand: (id: string, ...given: readonly unknown[]) => {
+      const ours = commandIds.find((each) => each === id);
+      return ours === undefined ? Promise.resolve() : run(ours, ...given);
+    },
   });
+  Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
   Object.assign(vscode.env, { clipboard: { writeText: nothing } });
   const parts = {
     lab,
     panel,
-    channel: { error: (error: unknown) => assert.fail(String(error)), show: nothing },
-    language: { restart: nothing },
+    channel: { info: nothing, show: nothing },
     lastRun: { settled: nothing, keepForgotten: nothing },
-    studentLabs: { load: () => Promise.resolve(recordings) },
-    tours: { start: nothing, go: nothing, end: nothing },
     extension: { extension: { id: "" }, extensionUri: {}, globalState: { get: nothing } },
   };
   const recordings = {
@@ -137,8 +146,14 @@ function extension(shows: Shows, isVisible = true) {
     explainRun: nothing,
   };
   // The stand-ins have only what commands use.
-  Reflect.apply(registerCommands, undefined, [parts]);
-  const run = async (id: CommandId, ...given: readonly unknown[]) => registered.get(id)?.(...given);
+  const state = {
+    language: { restart: nothing },
+    guide: { start: nothing, go: nothing, end: nothing },
+    recordings: () => recordings,
+  };
+  const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
+  const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>
+    Reflect.apply(runCommand, undefined, [all[id], given, parts]);
   const isLive = () => panel.guest === undefined && !session.isPast;
   return { run, done, calls, isLive };
 }
@@ -259,6 +274,8 @@ test("what is asked for while the panel shows the past is done to nothing that i
     // A command for files would take such an argument for a file.
     for (const given of meaning.kind === "apart" ? [[]] : ways) {
       const { run, done, calls, isLive } = extension("past");
+      // Without an argument, these commands ask for a node.
+      if (meaning.kind === "opens") calls.press(0);
       await run(id, ...given);
       const where = `${id} ${JSON.stringify(given)}`;
       switch (meaning.kind) {
@@ -309,7 +326,7 @@ test("what was asked for in the past is done when the user says so, or when it i
 });
 
 test("while the panel shows a tour, a scenario, a saved run or a recorded test, a command can do nothing to the cluster but stop it", async () => {
-  for (const shows of ["simulated", "scenario", "run", "recording"] as const) {
+  for (const shows of ["tour", "scenario", "run", "recording"] as const) {
     for (const id of commandIds) {
       const { run, done, calls, isLive } = extension(shows);
       const { kind } = meanings[id];
@@ -321,7 +338,7 @@ test("while the panel shows a tour, a scenario, a saved run or a recorded test, 
       assert.deepEqual(done, [], id);
       // If the panel plays a run, `setSpeed` sets the speed of the playing, not that of the
       // cluster.
-      if (kind === "apart" || (id === "raftLab.setSpeed" && shows !== "simulated")) continue;
+      if (kind === "apart" || (id === "raftLab.setSpeed" && shows !== "tour")) continue;
       assert.equal(isLive(), false, id);
       assert.match(calls.shown[0]?.text ?? "", /not your cluster\. (?:End|Close) the/, id);
     }
@@ -355,7 +372,7 @@ test("a program that says what it means, and the tree, are not kept waiting", as
     // These calls come from a button above the tree, where no node has the focus.
     ["raftLab.pauseCluster", undefined, "pause"],
   ];
-  for (const shows of ["past", "simulated"] as const) {
+  for (const shows of ["past", "tour"] as const) {
     for (const [id, given, what] of calls) {
       const { run, done, isLive } = extension(shows);
       await run(id, given);

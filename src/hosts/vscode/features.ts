@@ -1,0 +1,74 @@
+/** Entry of the bundle with all that the first command, the panel or the node output needs. */
+import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
+import { isLabLog } from "./logs/taught-forms.ts";
+import { FollowView } from "./node-output/follow-view.ts";
+import { Recordings } from "./recording/recordings.ts";
+import { FailedLines } from "./scenarios/failed-lines.ts";
+import { TourGuide } from "./tour/tour-guide.ts";
+import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
+import type { CommandId } from "./ui/manifest.ts";
+import { announce } from "./window/announce.ts";
+import type { Contexts } from "./window/contexts.ts";
+import { LastRun } from "./window/last-run.ts";
+import { writeOutput } from "./window/output.ts";
+import { ClusterPanel } from "./window/panel.ts";
+import type { Parts } from "./window/parts.ts";
+
+/** What exists from the activation on. */
+export interface Activated
+  extends Omit<Parts, "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
+  readonly contexts: Contexts;
+  readonly walkthrough: WalkthroughContexts;
+}
+
+/** Makes the rest of the window and the state of each feature, and connects them. */
+export class Features {
+  readonly panel: ClusterPanel;
+  readonly nodeOutput: FollowView;
+  readonly isLabLog = isLabLog;
+  readonly #parts: Parts;
+  readonly #commands: AllCommands;
+  #recordings: Recordings | undefined;
+
+  constructor({ contexts, walkthrough, language, detection, ...window }: Activated) {
+    const { extension, lab, channel } = window;
+    const panel = new ClusterPanel(extension, lab, channel);
+    const failedLines = new FailedLines();
+    this.panel = panel;
+    this.nodeOutput = new FollowView(extension, lab, panel, channel);
+    this.#parts = { ...window, panel, lastRun: new LastRun(window) };
+    this.#commands = allCommands({
+      language,
+      detection,
+      failedLines,
+      guide: new TourGuide(panel, () => walkthrough.tourEnded()),
+      recordings: () => this.#openRecordings(),
+    });
+    contexts.follow(panel);
+    writeOutput(channel, lab);
+    extension.subscriptions.push(panel, this.nodeOutput, failedLines, announce(lab));
+  }
+
+  run(id: CommandId, given: readonly unknown[]): Promise<unknown> {
+    return runCommand(this.#commands[id], given, this.#parts);
+  }
+
+  findStudentLabs(): Promise<void> {
+    return this.#recordings === undefined ? this.#openRecordings().refresh() : Promise.resolve();
+  }
+
+  /** Stops the tests that run. The last run is complete only when its cluster has been closed. */
+  async close(clusterClosed: Promise<unknown>): Promise<void> {
+    await Promise.all([clusterClosed, this.#recordings?.close()]);
+    await this.#parts.lastRun.close();
+  }
+
+  /** Made on first use, because they add the Test Explorer to the window. */
+  #openRecordings(): Recordings {
+    if (this.#recordings === undefined) {
+      this.#recordings = new Recordings(this.#parts);
+      this.#parts.extension.subscriptions.push(this.#recordings);
+    }
+    return this.#recordings;
+  }
+}

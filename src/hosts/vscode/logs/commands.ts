@@ -1,0 +1,22 @@
+import type { Commands } from "../window/command.ts";
+import type { LanguageClient } from "./language-client.ts";
+import { checkLogs, goToSameEntry, treatAsRaftLog } from "./log-commands.ts";
+import type { LogDetection } from "./log-detection.ts";
+import { playLogs } from "./play-logs.ts";
+import { teachForm } from "./teach-form.ts";
+
+export interface LogState {
+  readonly language: LanguageClient;
+  readonly detection: LogDetection;
+}
+
+export function logCommands({ language, detection }: LogState) {
+  return {
+    "raftLab.checkLogs": (raw) => checkLogs(raw, language),
+    "raftLab.goToSameEntry": () => goToSameEntry(language),
+    "raftLab.treatAsRaftLog": (raw) => treatAsRaftLog(raw, detection),
+    "raftLab.restartLanguageServer": () => language.restart(),
+    "raftLab.playLogs": playLogs,
+    "raftLab.teachForm": teachForm,
+  } satisfies Commands;
+}

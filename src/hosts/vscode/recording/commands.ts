@@ -1,0 +1,11 @@
+import type { Commands } from "../window/command.ts";
+import type { Recordings } from "./recordings.ts";
+
+export function recordingCommands(recordings: () => Recordings) {
+  return {
+    "raftLab.recordTest": (raw) => recordings().record(raw),
+    "raftLab.goToCode": (raw) => recordings().goToCode(raw),
+    "raftLab.showFinding": (raw) => recordings().showFinding(raw),
+    "raftLab.explainRun": () => recordings().explainRun(),
+  } satisfies Commands;
+}

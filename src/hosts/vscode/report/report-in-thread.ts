@@ -1,0 +1,18 @@
+import { runInThread, type Thread } from "../../../platform/node/index.ts";
+import type { ReportOutcome, ReportRequest } from "../../../teaching/report/index.ts";
+
+export interface ReportOptions {
+  readonly thread: Thread;
+  readonly request: ReportRequest;
+  readonly signal: AbortSignal;
+  readonly progress: (share: number) => void;
+}
+
+/** A cancelled report has this time to remove what it has half written. */
+const patienceMillis = 1000;
+
+/** Writes a report in a thread of its own. Rejects if it was cancelled. */
+export function reportInThread(options: ReportOptions): Promise<ReportOutcome> {
+  const { thread, request, signal, progress } = options;
+  return runInThread(thread, request, { signal, hear: progress, patienceMillis });
+}

@@ -1,0 +1,29 @@
+import type { Thread } from "../../../platform/node/index.ts";
+import { Run } from "../../../run/index.ts";
+import { inThread } from "../../../run/node/index.ts";
+import type { PlayedScenario, Scenario, ScenarioTask } from "../../../sources/scenario/index.ts";
+import type { PanelSession } from "../../../views/presenter/index.ts";
+
+export interface ScenarioOptions {
+  readonly thread: Thread;
+  readonly text: string;
+  /** About how many events are kept. The panel can travel through these. */
+  readonly keep?: number;
+  readonly signal: AbortSignal;
+}
+
+/** Runs a scenario in a thread of its own. Rejects if it is aborted. */
+export async function openScenario(
+  options: ScenarioOptions,
+): Promise<PlayedScenario & { readonly run: Run }> {
+  const { thread, text, keep = 100_000, signal } = options;
+  const source = inThread<never, PlayedScenario>(thread, { text, keep } satisfies ScenarioTask);
+  const run = new Run(source, { retention: { keep } });
+  return { ...(await run.start(signal)), run };
+}
+
+/** Plays the run from the moment at which all nodes have started, up to the first thing that goes wrong. */
+export function play({ size }: Scenario, session: PanelSession): void {
+  session.seek(size);
+  session.playOrPause();
+}

@@ -1,0 +1,10 @@
+import type { Commands } from "../window/command.ts";
+import { closeSimulation } from "../window/show-run.ts";
+import { goOnFromHere } from "./go-on.ts";
+import { startSimulation } from "./start-simulation.ts";
+
+export const simulationCommands = {
+  "raftLab.startSimulation": startSimulation,
+  "raftLab.goOnFromHere": goOnFromHere,
+  "raftLab.closeSimulation": (_raw, parts) => closeSimulation(parts),
+} satisfies Commands;

@@ -1,0 +1,27 @@
+import { l10n, type Disposable } from "vscode";
+import { eventText, inNames, levelOf } from "../../../views/presenter/index.ts";
+import { notify, offerOutput } from "../ui/notifications.ts";
+import { Announcer } from "./announcer.ts";
+import type { Lab } from "./lab.ts";
+
+/** Notifies the user of problems that the nodes report, and of what the checks find. */
+export function announce(lab: Lab): Disposable {
+  const announcer = new Announcer((severity, text, more) => {
+    const whole = more === 0 ? text : l10n.t("{0} (And {1} more.)", text, more);
+    notify(severity, whole, [offerOutput()]);
+  });
+  lab.onDidHappen(({ running, what }) => {
+    if (what.kind !== "noticed" && what.kind !== "failed") return;
+    // If an action made the node fail, the command for this action tells the user.
+    if (what.kind === "failed" && what.action !== null) return;
+    const level = levelOf(what);
+    if (level === "warning" || level === "error") {
+      announcer.tell(level, eventText(what, running.words));
+    }
+  });
+  lab.onDidFind(({ running, what }) => {
+    const told = inNames(what.text, running.words);
+    announcer.tell("error", l10n.t("A property of Raft is violated: {0}", told));
+  });
+  return { dispose: () => announcer.clear() };
+}

@@ -1,0 +1,11 @@
+/** Entry of the bundle for all threads. A thread runs one job, and sets up only the code of that job. */
+import { serveJobs, type JobLoader } from "../../platform/node/index.ts";
+import type { JobName } from "./ui/thread.ts";
+
+void serveJobs({
+  drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,
+  marking: async () => (await import("./marking/mark-job.ts")).markJob,
+  recording: async () => (await import("./recording/recording-job.ts")).recordingJob,
+  report: async () => (await import("./report/report-job.ts")).reportJob,
+  scenario: async () => (await import("./scenarios/scenario-job.ts")).scenarioJob,
+} satisfies Record<JobName, JobLoader>);

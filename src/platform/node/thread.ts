@@ -1,0 +1,128 @@
+import { on } from "node:events";
+import { setImmediate } from "node:timers/promises";
+import { parentPort, Worker, workerData, type MessagePort } from "node:worker_threads";
+
+/** Work for a thread of its own. Its task, its words and its result are plain data. */
+export type Job<Task, Word, Result> = (task: Task, link: Link<Word>) => Promise<Result>;
+
+/** A job's end of the channel to the thread that started it. */
+export interface Link<Word> {
+  /** Aborts when the job must stop. */
+  readonly signal: AbortSignal;
+  say(word: Word): void;
+  /** A job that says much waits for this now and then. Undefined if the listener has kept up. */
+  rest(): Promise<void> | undefined;
+}
+
+/** Where a job is: the path of a module that calls `serveJobs`, and the job's name there. */
+export interface Thread {
+  readonly module: string;
+  readonly job: string;
+}
+
+export interface ThreadOptions<Word> {
+  readonly signal: AbortSignal;
+  /** Gets the words of the job, in order. Other work can run between two words. */
+  readonly hear?: (word: Word) => void;
+  /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
+  readonly patienceMillis?: number;
+}
+
+type Said<Word, Result> =
+  | { readonly kind: "word"; readonly word: Word }
+  | { readonly kind: "result"; readonly result: Result };
+
+/** The listener confirms each word with a message, because a browser page has no shared memory. */
+type Answer = "heard" | "stop";
+
+/** Runs a job in a new thread. Rejects with the job's error, or with the signal's reason if it was stopped. */
+export async function runInThread<Word, Result>(
+  { module, job }: Thread,
+  task: unknown,
+  { signal, hear, patienceMillis = 0 }: ThreadOptions<Word>,
+): Promise<Result> {
+  signal.throwIfAborted();
+  const worker = new Worker(module, { workerData: { job, task } });
+  let patience: NodeJS.Timeout | undefined;
+  const stop = (): void => {
+    worker.postMessage("stop" satisfies Answer);
+    patience = setTimeout(() => void worker.terminate(), patienceMillis);
+  };
+  signal.addEventListener("abort", stop, { once: true });
+  try {
+    for await (const [message] of on(worker, "message", { close: ["exit"] })) {
+      if (patienceMillis === 0) signal.throwIfAborted();
+      const said: Said<Word, Result> = message;
+      if (said.kind === "result") return said.result;
+      hear?.(said.word);
+      worker.postMessage("heard" satisfies Answer);
+      await setImmediate();
+    }
+    throw new Error(`the thread of the job "${job}" ended too early`);
+  } catch (error) {
+    throw signal.aborted ? signal.reason : error;
+  } finally {
+    signal.removeEventListener("abort", stop);
+    clearTimeout(patience);
+    await worker.terminate();
+  }
+}
+
+/** Loads one job. Its task and its words are not checked here: both ends of the channel are our own code. */
+export type JobLoader = () => Promise<(task: never, link: Link<unknown>) => Promise<unknown>>;
+
+/** Does the job for which `runInThread` has started this thread. If the job fails, so does the thread. */
+export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Promise<void> {
+  if (parentPort === null) throw new Error("jobs are served only in a thread");
+  const { job, task }: { readonly job: string; readonly task: never } = workerData;
+  const load = jobs[job];
+  if (load === undefined) throw new Error(`there is no job "${job}"`);
+  const link = new PortLink(parentPort);
+  let result: unknown;
+  try {
+    result = await (await load())(task, link);
+  } finally {
+    await link.rest();
+  }
+  parentPort.postMessage({ kind: "result", result } satisfies Said<never, unknown>);
+}
+
+/** The listener unpacks all messages that wait for it at once. So only this many words are under way. */
+const mostUnheard = 4;
+
+class PortLink implements Link<unknown> {
+  readonly #port: MessagePort;
+  readonly #stopping = new AbortController();
+  readonly #unsent: unknown[] = [];
+  readonly #resting: (() => void)[] = [];
+  #unheard = 0;
+
+  readonly signal = this.#stopping.signal;
+
+  constructor(port: MessagePort) {
+    this.#port = port;
+    port.on("message", (answer: Answer) => {
+      if (answer === "stop") return this.#stopping.abort();
+      this.#unheard--;
+      this.#send();
+    });
+  }
+
+  say(word: unknown): void {
+    this.#unsent.push(word);
+    this.#send();
+  }
+
+  rest(): Promise<void> | undefined {
+    if (this.#unsent.length === 0) return undefined;
+    return new Promise((resolve) => this.#resting.push(resolve));
+  }
+
+  #send(): void {
+    for (; this.#unheard < mostUnheard && this.#unsent.length > 0; this.#unheard++) {
+      const word = this.#unsent.shift();
+      this.#port.postMessage({ kind: "word", word } satisfies Said<unknown, never>);
+    }
+    if (this.#unsent.length === 0) for (const resolve of this.#resting.splice(0)) resolve();
+  }
+}

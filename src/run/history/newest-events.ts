@@ -1,0 +1,37 @@
+import type { Member } from "../../cluster/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { excerptOf, type Excerpt } from "./excerpt.ts";
+import { Exploration } from "./exploration.ts";
+
+/**
+ * Holds about the newest `keep` events, for a source that learns only at the end which of them are worth
+ * showing. A short run costs only an array.
+ */
+export class NewestEvents {
+  readonly #keep: number;
+  #first: TraceEvent[] = [];
+  #later: Exploration | undefined;
+
+  constructor(keep: number) {
+    this.#keep = keep;
+  }
+
+  take(event: TraceEvent): void {
+    if (this.#later === undefined && this.#first.length < this.#keep) {
+      this.#first.push(event);
+      return;
+    }
+    if (this.#later === undefined) {
+      this.#later = new Exploration({ keep: this.#keep });
+      for (const each of this.#first) this.#later.take(each);
+      this.#first = [];
+    }
+    this.#later.take(event);
+  }
+
+  /** The events that are held. `members` are those before event 0. */
+  excerpt(members: readonly Member[]): Pick<Excerpt, "events" | "members"> & Partial<Excerpt> {
+    if (this.#later === undefined) return { members, events: this.#first };
+    return excerptOf(this.#later, this.#later.start.seq, members);
+  }
+}

@@ -1,0 +1,129 @@
+import { runInThread, type Job, type Link, type Thread } from "../../platform/node/index.ts";
+import { unreachable } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import {
+  Packer,
+  Unpacker,
+  type Beginning,
+  type Description,
+  type Pack,
+  type RunInput,
+  type RunSource,
+} from "../index.ts";
+
+/** A call of `RunInput` on its way out of the thread, or news that the source has for its caller. */
+type SourceWord<News> =
+  | { readonly kind: "begin"; readonly beginning: Beginning }
+  | { readonly kind: "events"; readonly pack: Pack }
+  | { readonly kind: "note"; readonly finding: Finding<TraceEvent | number> }
+  | { readonly kind: "describe"; readonly change: Partial<Description> }
+  | { readonly kind: "news"; readonly news: News };
+
+export interface InThreadOptions<News> {
+  /** Gets what the source tells its caller, such as the output of a test. */
+  readonly hear?: (news: News) => void;
+  /** How long the source may take to clean up when it is stopped. */
+  readonly patienceMillis?: number;
+}
+
+/**
+ * A source that works in a thread of its own, because it makes more events than the editor could wait for.
+ * The job must come from `sourceJob`. Such a source judges its events itself, and has no control.
+ */
+export function inThread<News, Result>(
+  thread: Thread,
+  task: unknown,
+  { hear: hearNews, patienceMillis = 0 }: InThreadOptions<News> = {},
+): RunSource<Result> {
+  return {
+    description: { about: null, recorded: "everything" },
+    bringsFindings: true,
+    feed(into, signal) {
+      const unpacker = new Unpacker();
+      const hear = (word: SourceWord<News>): void => {
+        switch (word.kind) {
+          case "begin":
+            return into.begin(word.beginning);
+          case "events":
+            for (const event of unpacker.unpack(word.pack)) into.take(event);
+            return undefined;
+          case "note":
+            return into.note(word.finding);
+          case "describe":
+            return into.describe(word.change);
+          case "news":
+            return hearNews?.(word.news);
+          default:
+            return unreachable(word);
+        }
+      };
+      return runInThread(thread, task, { signal, hear, patienceMillis });
+    },
+  };
+}
+
+/** The other end of `inThread`: a job that makes the source from the task, and sends what it feeds. */
+export function sourceJob<Task, News, Result>(
+  make: (task: Task, tell: (news: News) => void) => RunSource<Result>,
+): Job<Task, SourceWord<News>, Result> {
+  return async (task, link) => {
+    const input = new SendingInput(link);
+    const source = make(task, (news) => link.say({ kind: "news", news }));
+    input.describe(source.description);
+    if (source.members !== undefined) input.begin({ members: source.members });
+    try {
+      return await source.feed(input, link.signal);
+    } finally {
+      input.sendEvents();
+    }
+  };
+}
+
+/** Events are sent when they have this weight together, or after this time. */
+const packWeight = 64;
+const packMillis = 50;
+
+/** Sends events in packs. Everything else is sent after the events that came before it. */
+class SendingInput<News> implements RunInput {
+  readonly #link: Link<SourceWord<News>>;
+  readonly #packer = new Packer();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(link: Link<SourceWord<News>>) {
+    this.#link = link;
+  }
+
+  begin(beginning: Beginning): void {
+    this.#say({ kind: "begin", beginning });
+  }
+
+  take(event: TraceEvent): void {
+    this.#packer.add(event);
+    if (this.#packer.weight >= packWeight) this.sendEvents();
+    else this.#timer ??= setTimeout(() => this.sendEvents(), packMillis);
+  }
+
+  note(finding: Finding<TraceEvent | number>): void {
+    this.#say({ kind: "note", finding });
+  }
+
+  describe(change: Partial<Description>): void {
+    this.#say({ kind: "describe", change });
+  }
+
+  rest(): Promise<void> | undefined {
+    return this.#link.rest();
+  }
+
+  sendEvents(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#packer.weight > 0) this.#link.say({ kind: "events", pack: this.#packer.take() });
+  }
+
+  #say(word: SourceWord<News>): void {
+    this.sendEvents();
+    this.#link.say(word);
+  }
+}

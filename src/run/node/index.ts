@@ -1,0 +1,1 @@
+export { inThread, sourceJob } from "./in-thread.ts";

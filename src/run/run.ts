@@ -1,0 +1,146 @@
+import type { Action, Member } from "../cluster/index.ts";
+import { Pace } from "../platform/index.ts";
+import { invariant } from "../raft/index.ts";
+import type { Finding } from "../rules/index.ts";
+import type { ActionId, TraceEvent } from "../trace/index.ts";
+import { Exploration, type ExplorationOptions } from "./history/index.ts";
+import type { Outcome } from "./outcomes.ts";
+import type { Beginning, Control, Description, RunInput, RunSource } from "./source.ts";
+import { Watch } from "./watch.ts";
+
+export interface RunOptions {
+  /** How much of its past the run keeps. */
+  readonly retention?: Omit<ExplorationOptions, "from" | "landed">;
+  /** The run that this one branches from, and the moment at which it does. */
+  readonly continues?: { readonly run: Run; readonly seq: number };
+}
+
+/** Hears of each event and each finding, when the run has taken it. */
+export interface RunListener {
+  readonly onEvent?: (event: TraceEvent) => void;
+  readonly onFinding?: (finding: Finding) => void;
+}
+
+/** One run, from whichever source: its past, its findings, and the way to act on it. */
+export class Run<Result = unknown> {
+  /** Missing if the user can only watch. */
+  readonly control: Control | undefined;
+  readonly #bringsFindings: boolean;
+  readonly #retention: RunOptions["retention"];
+  /** A branch may still answer actions of the run before it. With this in their ids, new ones differ. */
+  readonly #firstEvent: number;
+  /** Dropped at the start, because a source may hold whole files. */
+  #source: RunSource<Result> | undefined;
+  #description: Description;
+  #members: readonly Member[];
+  #exploration: Exploration;
+  #watch: Watch;
+  #listener: RunListener = {};
+  #signal: AbortSignal | undefined;
+  #actions = 0;
+
+  constructor(source: RunSource<Result>, { retention, continues }: RunOptions = {}) {
+    this.control = source.control;
+    this.#source = source;
+    this.#bringsFindings = source.bringsFindings === true;
+    this.#retention = retention;
+    this.#description = source.description;
+    this.#members = continues?.run.members ?? source.members ?? [];
+    this.#exploration =
+      continues?.run.exploration.fork(continues.seq) ?? new Exploration(retention);
+    this.#firstEvent = this.#exploration.count;
+    this.#watch = this.#newWatch();
+  }
+
+  get description(): Description {
+    return this.#description;
+  }
+
+  /** The members of the cluster before the first event. */
+  get members(): readonly Member[] {
+    return this.#members;
+  }
+
+  /** The events and findings so far, and every moment of the past. It stays the same from the first event on. */
+  get exploration(): Exploration {
+    return this.#exploration;
+  }
+
+  /** The present state, for code that waits for something. */
+  get watch(): Watch {
+    return this.#watch;
+  }
+
+  /** False when the source has ended, or was told to end. */
+  get isGoingOn(): boolean {
+    return !this.#watch.isEnded && this.#signal?.aborted !== true;
+  }
+
+  /** Lets the source make the run. Settles when the run has ended, as `RunSource.feed` does. */
+  async start(signal: AbortSignal, listener: RunListener = {}): Promise<Result> {
+    const source = this.#source;
+    invariant(source !== undefined, "a run starts once");
+    this.#source = undefined;
+    this.#signal = signal;
+    this.#listener = listener;
+    try {
+      return await source.feed(this.#input(), signal);
+    } finally {
+      this.#listener = {};
+      this.#watch.end();
+    }
+  }
+
+  /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
+  perform(action: Action, signal: AbortSignal): Promise<Outcome> {
+    invariant(this.control !== undefined, "only a run with a control takes actions");
+    const id: ActionId = `action ${this.#firstEvent}.${++this.#actions}`;
+    const outcome = this.#watch.outcomes.of(id, signal);
+    this.control.act(id, action);
+    return outcome;
+  }
+
+  #input(): RunInput {
+    const pace = new Pace();
+    return {
+      begin: (beginning) => this.#begin(beginning),
+      take: (event) => {
+        this.#exploration.take(event);
+        this.#watch.take(event, this.#exploration.view);
+        this.#listener.onEvent?.(event);
+      },
+      note: (finding) => this.#note(finding),
+      describe: (change) => void (this.#description = { ...this.#description, ...change }),
+      rest: () => (pace.isOver ? pace.rest() : undefined),
+    };
+  }
+
+  #begin({ members, from, landed }: Beginning): void {
+    invariant(this.#exploration.count === 0, "a source begins before its first event");
+    this.#members = members;
+    if (from === undefined && landed === undefined) return;
+    const beginning = { ...(from && { from }), ...(landed && { landed }) };
+    this.#exploration = new Exploration({ ...this.#retention, ...beginning });
+    this.#watch = this.#newWatch();
+  }
+
+  #newWatch(): Watch {
+    const from = this.#exploration.moment(this.#exploration.count);
+    const recorded = this.#bringsFindings ? null : this.#description.recorded;
+    return new Watch((finding) => this.#found(finding), from, recorded);
+  }
+
+  /** Leaves out events that are named by number and no longer kept. */
+  #note(finding: Finding<TraceEvent | number>): void {
+    const eventAt = (place: TraceEvent | number) =>
+      typeof place === "number" ? this.#exploration.eventBefore(place + 1) : place;
+    const at = eventAt(finding.at);
+    const because = finding.because.flatMap((place) => eventAt(place) ?? []);
+    if (at !== undefined) this.#found({ ...finding, at, because });
+  }
+
+  #found(finding: Finding): void {
+    this.#exploration.note(finding);
+    this.#listener.onFinding?.(finding);
+  }
+}

@@ -1,0 +1,112 @@
+import type { Cluster, Member } from "../cluster/index.ts";
+import type { Millis } from "../raft/index.ts";
+import type { Finding } from "../rules/index.ts";
+import type { Recorded } from "../rules/checks/index.ts";
+import type { About, TraceEvent } from "../trace/index.ts";
+import type { Excerpt } from "./history/index.ts";
+
+/**
+ * Makes the events of one run: a live cluster, a simulation, a scenario, a recorded test, logs or a saved
+ * file. A source keeps no past and knows no view. `Result` is what only its caller needs.
+ */
+export interface RunSource<Result = void> {
+  readonly description: Description;
+  /** The members before event 0. A source that learns them later calls `begin`. */
+  readonly members?: readonly Member[];
+  /** Missing if the user can only watch. */
+  readonly control?: Control;
+  /** True if the source judges its events itself. Otherwise the checks run over them. */
+  readonly bringsFindings?: boolean;
+  /**
+   * Resolves when the run has ended. `signal` ends a run that would go on for ever; any other source then
+   * rejects, or resolves with what it has.
+   */
+  feed(into: RunInput, signal: AbortSignal): Promise<Result>;
+}
+
+/** Acts on the nodes of a run, and reads their clock. */
+export interface Control extends Pick<Cluster, "act"> {
+  /** The cluster's time up to which the run has got all events. */
+  readTime(): Millis;
+}
+
+/** What a source says about its run. It is plain data. */
+export interface Description {
+  /** Null if the source does not know, as in a saved run of version 1. */
+  readonly about: About | null;
+  /** The kinds of events that the source has without gaps. */
+  readonly recorded: Recorded;
+  /** When the run began, in milliseconds since 1970. Missing if the date tells the user nothing. */
+  readonly date?: number | null;
+  /** The ids of the rules of the paper that the nodes leave out. */
+  readonly ignoring?: readonly string[];
+  /** How much of the cluster's time passes in a second when the run is played. By default, as it went. */
+  readonly speed?: number;
+  readonly bookmarks?: readonly Bookmark[];
+  /** The file from which the run is read. `problem` says why the rest of the file could not be read. */
+  readonly file?: { readonly name: string; readonly problem: string | null };
+  /** What the user can learn from the run. `total` counts all its events if only some are kept. */
+  readonly lesson?: { readonly shows: string; readonly total: number | null };
+  /** The result of a test, once it is known. `complaint` is the tester's reason for a failure. */
+  readonly verdict?: { readonly outcome: "passed" | "failed" | null; readonly complaint?: string };
+}
+
+/** A user's text about a moment of a run. */
+export interface Bookmark {
+  /** The number of events before that moment. */
+  readonly seq: number;
+  readonly text: string;
+}
+
+/** Takes what a source makes. */
+export interface RunInput {
+  /** Names the first members, and the first moment if that is not event 0. Call it before the first event. */
+  begin(beginning: Beginning): void;
+  take(event: TraceEvent): void;
+  /** Adds a finding about events that were taken before. A source may name an event by its `seq`. */
+  note(finding: Finding<TraceEvent | number>): void;
+  /** Replaces parts of the description. */
+  describe(change: Partial<Description>): void;
+  /**
+   * A fast source waits for this between events, so that it blocks nothing and does not run far ahead.
+   * Undefined if it need not wait yet.
+   */
+  rest(): Promise<void> | undefined;
+}
+
+export type Beginning = Pick<Excerpt, "members"> & Partial<Pick<Excerpt, "from" | "landed">>;
+
+/** Does long work of a source in steps. A step may take a few milliseconds at most. */
+export async function inSteps<T>(
+  steps: Generator<void, T>,
+  into: Pick<RunInput, "rest">,
+  signal: AbortSignal,
+): Promise<T> {
+  for (;;) {
+    signal.throwIfAborted();
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    const rest = into.rest();
+    if (rest !== undefined) await rest;
+  }
+}
+
+/** Feeds events that the source has already. */
+export function takeAll(
+  events: Iterable<TraceEvent>,
+  into: Pick<RunInput, "rest" | "take">,
+  signal: AbortSignal,
+): Promise<void> {
+  function* steps(): Generator<void, void> {
+    for (const event of events) yield into.take(event);
+  }
+  return inSteps(steps(), into, signal);
+}
+
+/** Resolves when the signal aborts. A cluster runs until then. */
+export function stopped(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    if (signal.aborted) resolve();
+    else signal.addEventListener("abort", () => resolve(), { once: true });
+  });
+}

@@ -1,0 +1,35 @@
+import { observedKinds } from "../../rules/checks/index.ts";
+import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
+import type { LineForm } from "./dialects/line-form.ts";
+import { runIn, type LoggedRun } from "./dialects/run.ts";
+import { LabFolder } from "./lab-folder.ts";
+
+export interface LogsTask {
+  /** The name of the log, or of the folder with the logs. */
+  readonly name: string;
+  readonly logs: readonly { readonly name: string; readonly text: string }[];
+  /** The forms of line that the user has taught. */
+  readonly forms: readonly LineForm[];
+}
+
+/** The run that the logs of another program describe. The result has the line of each event. */
+export function logsSource({ name, logs, forms }: LogsTask): RunSource<LoggedRun> {
+  return {
+    description: {
+      about: { kind: "logs", name },
+      recorded: observedKinds,
+      file: { name, problem: null },
+    },
+    bringsFindings: true,
+    async feed(into, signal) {
+      const folder = new LabFolder();
+      folder.forms = forms;
+      for (const log of logs)
+        await inSteps(folder.setInSteps(log.name, log.text, "labLog"), into, signal);
+      const logged = await inSteps(runIn(folder), into, signal);
+      await takeAll(logged.events, into, signal);
+      for (const finding of logged.findings) into.note(finding);
+      return logged;
+    },
+  };
+}

@@ -1,0 +1,199 @@
+import { observedKinds } from "../../rules/checks/index.ts";
+import { exportedFinding, type ExportedFinding, type Finding } from "../../rules/index.ts";
+import { NewestEvents } from "../../run/history/index.ts";
+import { takeAll, type RunInput, type RunSource } from "../../run/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { Builds } from "./builds.ts";
+import { recordTests } from "./record-tests.ts";
+import { isWrong, type RecordedTests, type RecordOptions } from "./recording.ts";
+
+export interface RecordingTask extends Pick<RecordOptions, "folder" | "go" | "isRace" | "run"> {
+  /** Null to run the tests once. */
+  readonly repeat: Repeat | null;
+  /** About how many events of a repeated run are held until it is known whether the run has failed. */
+  readonly keep: number;
+}
+
+/** The tests run again until they fail, until they ran `times` times, or until `millis` have passed. */
+export interface Repeat {
+  readonly times: number;
+  readonly millis: number;
+  /** How many runs go on at the same time. */
+  readonly atOnce: number;
+}
+
+export type RecordingNews =
+  | { readonly kind: "output"; readonly text: string }
+  /** The number of repeated runs that have passed. Their events and their output are dropped. */
+  | { readonly kind: "passed"; readonly runs: number };
+
+/** The result of the tests. Its findings lack their events: these may be long, and the run has them. */
+export interface ToldTests extends Omit<RecordedTests, "findings"> {
+  readonly findings: readonly ExportedFinding[];
+  /** The number of the run that failed, counted from 1. If no run failed, the number of runs. */
+  readonly run: number;
+}
+
+type Tell = (news: RecordingNews) => void;
+
+/** The tests of a student's Raft in Go, recorded once or until they fail. Undefined if they were stopped. */
+export function recordingSource(task: RecordingTask, tell: Tell): RunSource<ToldTests | undefined> {
+  return {
+    description: recordingDescription(),
+    bringsFindings: true,
+    async feed(into, signal) {
+      const { repeat, keep, ...tests } = task;
+      if (repeat !== null)
+        return await untilFailure({ ...tests, signal }, { ...repeat, keep }, tell, into);
+      const onOutput = (text: string) => tell({ kind: "output", text });
+      const result = await oneRunSource({ ...tests, onOutput }).feed(into, signal);
+      return signal.aborted ? undefined : told(result, 1);
+    },
+  };
+}
+
+/** One run of the tests. `builds` lets tests that run again and again start sooner. */
+export function oneRunSource(
+  options: Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "signal">,
+  builds?: Builds,
+): RunSource<RecordedTests> {
+  return {
+    description: recordingDescription(),
+    bringsFindings: true,
+    async feed(into, signal) {
+      const input = new DescribingInput(into);
+      const listeners = {
+        onEvent: (event: TraceEvent) => input.take(event),
+        onFinding: (finding: Finding) => into.note(finding),
+        rest: () => into.rest(),
+      };
+      const result = await recordTests({ ...options, ...listeners, signal }, builds);
+      input.end(result);
+      return result;
+    },
+  };
+}
+
+function recordingDescription(): RunSource["description"] {
+  return {
+    about: { kind: "recording", test: "" },
+    recorded: observedKinds,
+    date: Date.now(),
+    verdict: { outcome: null },
+  };
+}
+
+/** Passes events on, and keeps the name of the test and the tester's complaint in the description. */
+class DescribingInput {
+  readonly #into: RunInput;
+  #complaint: { readonly complaint?: string } = {};
+
+  constructor(into: RunInput) {
+    this.#into = into;
+  }
+
+  take(event: TraceEvent): void {
+    if (event.kind === "testBegan") {
+      this.#into.describe({ about: { kind: "recording", test: event.name } });
+      this.#complain("");
+    } else if (event.kind === "testEnded") this.#complain(event.text);
+    this.#into.take(event);
+  }
+
+  end({ exitCode }: RecordedTests): void {
+    if (exitCode === null) return;
+    const outcome = exitCode === 0 ? "passed" : "failed";
+    this.#into.describe({ verdict: { outcome, ...this.#complaint } });
+  }
+
+  #complain(text: string): void {
+    // The other lines are about Go's routines, or repeat the first.
+    const [complaint = ""] = text.split("\n", 1);
+    this.#complaint = complaint === "" ? {} : { complaint };
+    this.#into.describe({ verdict: { outcome: null, ...this.#complaint } });
+  }
+}
+
+function told({ findings, ...result }: RecordedTests, run: number): ToldTests {
+  return { ...result, findings: findings.map(exportedFinding), run };
+}
+
+/** One of the repeated runs, after its end. */
+interface Round {
+  readonly run: number;
+  readonly result: RecordedTests;
+  readonly output: string;
+  readonly events: NewestEvents;
+  /** The name of the last test that began. Its first event may no longer be held. */
+  readonly test: string;
+}
+
+/** Repeats the tests. Only a failed run is fed, so the events of each run are held until it ends. */
+async function untilFailure(
+  options: RecordOptions & { readonly signal: AbortSignal },
+  { times, millis, atOnce, keep }: Repeat & Pick<RecordingTask, "keep">,
+  tell: Tell,
+  into: RunInput,
+): Promise<ToldTests | undefined> {
+  const failing = new AbortController();
+  const signal = AbortSignal.any([options.signal, failing.signal]);
+  const end = performance.now() + millis;
+  let [begun, passed] = [0, 0];
+  const ended: { last?: Round } = {};
+  const builds = new Builds();
+  const runOnAndOn = async (): Promise<void> => {
+    while (!signal.aborted && begun < times && performance.now() < end) {
+      const round = await recordRound(++begun, { ...options, signal }, keep, builds);
+      // Another run has failed, or the user has stopped the recording.
+      if (round === undefined) return;
+      ended.last = round;
+      if (isWrong(round.result)) return failing.abort();
+      tell({ kind: "passed", runs: ++passed });
+    }
+  };
+  try {
+    await Promise.all(Array.from({ length: atOnce }, runOnAndOn));
+  } finally {
+    await builds.close();
+  }
+  if (ended.last === undefined || options.signal.aborted) return undefined;
+  const { run, result, output } = ended.last;
+  if (!isWrong(result)) return told(result, passed);
+  tell({ kind: "output", text: output });
+  await feedRound(ended.last, into, options.signal);
+  return told(result, run);
+}
+
+/** Undefined if the run was stopped. */
+async function recordRound(
+  run: number,
+  options: RecordOptions & { readonly signal: AbortSignal },
+  keep: number,
+  builds: Builds,
+): Promise<Round | undefined> {
+  const events = new NewestEvents(keep);
+  let output = "";
+  const listeners = {
+    onOutput: (text: string) => void (output += text),
+    onEvent: (event: TraceEvent) => events.take(event),
+  };
+  try {
+    const result = await recordTests({ ...options, ...listeners }, builds);
+    const test = result.tests.at(-1)?.name ?? "";
+    return options.signal.aborted ? undefined : { run, result, output, events, test };
+  } catch (error) {
+    if (options.signal.aborted) return undefined;
+    throw error;
+  }
+}
+
+async function feedRound(round: Round, into: RunInput, signal: AbortSignal): Promise<void> {
+  const { events, ...beginning } = round.events.excerpt([]);
+  into.describe({ about: { kind: "recording", test: round.test } });
+  into.begin(beginning);
+  const input = new DescribingInput(into);
+  await takeAll(events, { take: (event) => input.take(event), rest: () => into.rest() }, signal);
+  const first = events[0]?.seq ?? 0;
+  for (const finding of round.result.findings) if (finding.at.seq >= first) into.note(finding);
+  input.end(round.result);
+}

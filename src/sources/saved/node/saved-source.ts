@@ -1,0 +1,238 @@
+import { StringDecoder } from "node:string_decoder";
+import type { Member } from "../../../cluster/index.ts";
+import { InvariantViolation, type NodeId, type Timing } from "../../../raft/index.ts";
+import { Checker, checks, observedKinds, type Verdict } from "../../../rules/checks/index.ts";
+import { cite, importedFinding, type Finding } from "../../../rules/index.ts";
+import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
+import {
+  lineLimit,
+  TraceDecoder,
+  type TraceAbout,
+  type TraceEvent,
+  type TraceFinding,
+  type TraceProblem,
+  type TraceRemark,
+} from "../../../trace/index.ts";
+import { scenarioSpeed } from "../../scenario/index.ts";
+import { scenario, user } from "../save-run.ts";
+
+/** A saved run: a file, or bytes in memory. */
+export interface RunFile {
+  readonly name: string;
+  readonly size: number;
+  /** Fills the buffer from this position on. Answers the number of bytes; 0 at the end. */
+  readonly read: (into: Buffer, position: number) => Promise<number>;
+}
+
+/** What else the file has said, or the reason why it holds no run. */
+export type ReadRun =
+  | {
+      readonly kind: "run";
+      /** What the run is about. Traces of version 1 and of seeds do not say it. */
+      readonly about: TraceAbout | null;
+      /** The verdict of each check, by the id of the check. */
+      readonly verdicts: ReadonlyMap<string, Verdict>;
+      /** Why the run ends before the end of the file; null if the whole file could be read. */
+      readonly problem: RunProblem | null;
+    }
+  | { readonly kind: "refused"; readonly problem: RunProblem };
+
+export interface RunProblem {
+  /**
+   * `torn`: the last line is incomplete, as it is after a crash. `newer`: a later version of Raft Lab has
+   * written the file. `foreign`: it is no trace.
+   */
+  readonly kind: "damaged" | "torn" | "newer" | "foreign" | "empty";
+  readonly line: number;
+  /** A whole sentence, which names the line. */
+  readonly text: string;
+}
+
+/** The run in a `.rafttrace`, up to its end or to the first damaged line. */
+export function savedSource(file: RunFile, progress: (share: number) => void): RunSource<ReadRun> {
+  return {
+    description: { about: null, recorded: "everything" },
+    // Only the file tells which events the checks can rely on, so they run here.
+    bringsFindings: true,
+    feed: (into, signal) => new Reading(into, signal).read(file, progress),
+  };
+}
+
+const chunkBytes = 256 * 1024;
+
+class Reading {
+  readonly #decoder = new TraceDecoder();
+  readonly #into: RunInput;
+  readonly #signal: AbortSignal;
+  /** Exists from the beginning of the run on. */
+  #checker: Checker | undefined;
+  /** The number of events up to the line that is read. */
+  #count = 0;
+  /** The rules that nodes leave out, and their timing. */
+  readonly #ignoring = new Set<string>();
+  #timing: Timing | null = null;
+  readonly #bookmarks: Bookmark[] = [];
+  #lines = 0;
+  #problem: RunProblem | undefined;
+
+  constructor(into: RunInput, signal: AbortSignal) {
+    this.#into = into;
+    this.#signal = signal;
+  }
+
+  async read({ name, size, read }: RunFile, progress: (share: number) => void): Promise<ReadRun> {
+    const chunk = Buffer.alloc(chunkBytes);
+    const characters = new StringDecoder("utf8");
+    let [bytes, rest] = [0, ""];
+    while (this.#problem === undefined) {
+      this.#signal.throwIfAborted();
+      const bytesRead = await read(chunk, bytes);
+      if (bytesRead === 0) break;
+      bytes += bytesRead;
+      rest = await this.#takeLines(rest + characters.write(chunk.subarray(0, bytesRead)));
+      progress(Math.min(bytes / size, 1));
+    }
+    if (this.#problem === undefined) this.#takeLast(rest + characters.end());
+    return this.#end(name);
+  }
+
+  /** Takes all whole lines, and answers the text after the last newline. */
+  async #takeLines(text: string): Promise<string> {
+    let start = 0;
+    for (;;) {
+      const end = text.indexOf("\n", start);
+      if (end === -1) break;
+      this.#take(text.slice(start, end));
+      if (this.#problem !== undefined) return "";
+      start = end + 1;
+      const resting = this.#into.rest();
+      if (resting === undefined) continue;
+      await resting;
+      this.#signal.throwIfAborted();
+    }
+    const rest = text.slice(start);
+    // The decoder refuses such a long line, so we do not read the rest of it.
+    if (rest.length > lineLimit) this.#take(rest);
+    return rest;
+  }
+
+  /**
+   * Takes the text after the last newline. A writer ends every line with a newline, so this may be only half
+   * a line.
+   */
+  #takeLast(line: string): void {
+    this.#take(line);
+    const problem = this.#problem;
+    if (problem?.kind !== "damaged" || this.#checker === undefined) return;
+    const text = `Line ${problem.line} is incomplete, as after a crash. The run ends before it.`;
+    this.#problem = { ...problem, kind: "torn", text };
+  }
+
+  #take(line: string): void {
+    this.#lines++;
+    const event = this.#decoder.take(line);
+    const [problem] = this.#decoder.problems;
+    if (problem !== undefined) this.#problem = this.#told(problem);
+    else if (event !== undefined) this.#follow(event);
+    else {
+      this.#note(this.#decoder.remark);
+      this.#find(this.#decoder.finding);
+    }
+  }
+
+  /** Notes a finding that was made while another program was recorded, or its logs were read. */
+  #find(finding: TraceFinding | undefined): void {
+    if (finding === undefined || this.#checker === undefined) return;
+    this.#into.note(importedFinding(finding, this.#count - 1, finding.because));
+  }
+
+  /**
+   * Adds a bookmark or the failure of a scenario. Findings of the checks are not in the file: the checks
+   * run again and find them again.
+   */
+  #note(remark: TraceRemark | undefined): void {
+    if (remark === undefined) return;
+    const hasBegun = this.#checker !== undefined;
+    const seq = hasBegun ? this.#count : (this.#decoder.from?.seq ?? 0);
+    const { by, text, details } = remark;
+    if (by === user) this.#bookmarks.push({ seq, text });
+    else if (by === scenario && hasBegun) {
+      const cited = cite("scenario", "scenario");
+      this.#into.note({ ...cited, certainty: "proved", text, details, at: seq - 1, because: [] });
+    }
+  }
+
+  #follow(event: TraceEvent): void {
+    const checker = (this.#checker ??= this.#begin(event));
+    if (event.kind === "started") this.#seeNode(event);
+    try {
+      this.#into.take(event);
+      this.#count = event.seq + 1;
+      checker.take(event);
+    } catch (error) {
+      // Every line was valid by itself, but together they describe something impossible.
+      if (!(error instanceof InvariantViolation)) throw error;
+      this.#problem = this.#told({ kind: "damaged", line: this.#lines, text: error.message });
+    }
+  }
+
+  #seeNode(node: { readonly ignoring?: readonly string[]; readonly timing: Timing }): void {
+    for (const rule of node.ignoring ?? []) this.#ignoring.add(rule);
+    this.#timing = node.timing;
+  }
+
+  #begin(first?: TraceEvent): Checker {
+    const { about, from, landed } = this.#decoder;
+    // Version 1 has no record of the members. The first node names them when it starts.
+    const isNamed = first?.seq === 0 && first.kind === "started";
+    const members = about?.members ?? (isNamed ? first.members.map(named) : []);
+    const kind = about?.run?.kind;
+    const isObserved = kind === "recording" || kind === "logs" || first?.kind === "testBegan";
+    const recorded = isObserved ? observedKinds : "everything";
+    this.#into.describe({ about: about?.run ?? null, date: about?.date ?? null, recorded });
+    this.#into.begin({ members, landed, ...(from && { from }) });
+    for (const state of from?.states.values() ?? []) this.#seeNode(state);
+    // The file of an observed run has the findings of its source, which knew more than the trace tells. So
+    // our checks add no findings to it: they only say whether they hold.
+    const note = isObserved ? () => {} : (finding: Finding) => this.#into.note(finding);
+    return new Checker(checks, note, recorded, from);
+  }
+
+  #end(name: string): ReadRun {
+    this.#decoder.end();
+    const [first] = this.#decoder.problems;
+    const problem = this.#problem ?? (first && this.#told(first)) ?? null;
+    if (this.#decoder.from !== undefined) this.#checker ??= this.#begin();
+    if (this.#checker === undefined) {
+      const text = "The file holds no event.";
+      return { kind: "refused", problem: problem ?? { kind: "empty", line: this.#lines, text } };
+    }
+    const about = this.#decoder.about ?? null;
+    const timing = about?.run?.kind === "scenario" ? this.#timing : null;
+    this.#into.describe({
+      file: { name, problem: problem?.text ?? null },
+      ignoring: [...this.#ignoring],
+      bookmarks: this.#bookmarks,
+      ...(timing && { speed: scenarioSpeed(timing) }),
+    });
+    return { kind: "run", about, verdicts: this.#checker.verdicts, problem };
+  }
+
+  #told({ kind, line, text }: TraceProblem): RunProblem {
+    return { kind, line, text: sentences[kind](line, text, this.#checker !== undefined) };
+  }
+}
+
+function named(id: NodeId): Member {
+  return { id, name: id.replace(/^n(?=\d+$)/, "node"), address: "" };
+}
+
+const sentences = {
+  damaged: (line: number, reason: string, hasBegun: boolean) =>
+    hasBegun
+      ? `Line ${line} is damaged (${reason}). The run ends before it.`
+      : `Line ${line} is damaged (${reason}). Nothing of the run can be shown without it.`,
+  newer: (line: number, reason: string) => `Line ${line} begins ${reason}.`,
+  foreign: (line: number) => `Line ${line} does not begin a run that Raft Lab has saved.`,
+  empty: () => "The file is empty.",
+};

@@ -1,0 +1,93 @@
+import { cite, type Finding } from "../../rules/index.ts";
+import { NewestEvents } from "../../run/history/index.ts";
+import { takeAll, type RunSource } from "../../run/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { firstMembers } from "./first-members.ts";
+import { parseScenario } from "./parse.ts";
+import { runScenario, type Outcome } from "./run.ts";
+import type { Problem, Scenario } from "./scenario.ts";
+
+export interface ScenarioTask {
+  readonly text: string;
+  /** About how many events the run can keep. A scenario may have two million. */
+  readonly keep: number;
+}
+
+/** The mistakes in the text of a scenario, or how its run went. */
+export type PlayedScenario =
+  | { readonly kind: "problems"; readonly problems: readonly Problem[] }
+  | { readonly kind: "played"; readonly scenario: Scenario; readonly outcome: Outcome };
+
+/** The run of a scenario. It computes the whole run before it feeds the first event, so give it a thread. */
+export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedScenario> {
+  return {
+    description: { about: null, recorded: "everything" },
+    bringsFindings: true,
+    async feed(into, signal) {
+      const parsed = parseScenario(text);
+      if (parsed.kind === "problems") return parsed;
+      const { scenario } = parsed;
+      const { outcome, events, ...beginning } = partWorthShowing(scenario, keep);
+      into.describe({
+        about: { kind: "scenario", name: scenario.title },
+        ignoring: scenario.ignoring,
+        speed: scenarioSpeed(scenario.timing),
+        lesson: {
+          shows: scenario.shows,
+          total: events.length === outcome.events ? null : outcome.events,
+        },
+      });
+      into.begin(beginning);
+      await takeAll(events, into, signal);
+      const end = (events.at(-1)?.seq ?? -1) + 1;
+      for (const finding of findingsOf(outcome, text)) if (seqOf(finding) < end) into.note(finding);
+      return { kind: "played", scenario, outcome };
+    },
+  };
+}
+
+/** Slow enough to follow the messages: a leader sends heartbeats about every second. */
+export function scenarioSpeed({ heartbeatMillis }: Scenario["timing"]): number {
+  return heartbeatMillis / 1000;
+}
+
+/**
+ * Runs the scenario. If something went wrong, answers the part in which that first happened and a while
+ * after it; otherwise the beginning.
+ */
+function partWorthShowing(scenario: Scenario, keep: number) {
+  const first: TraceEvent[] = [];
+  const newest = new NewestEvents(keep);
+  let firstWrong = Infinity;
+  const outcome = runScenario(
+    scenario,
+    (event) => {
+      if (event.seq < keep) first.push(event);
+      if (event.seq < Math.max(keep, firstWrong + keep / 2)) newest.take(event);
+    },
+    (events) => void (firstWrong = Math.min(firstWrong, events)),
+  );
+  const members = firstMembers(scenario);
+  const part = firstWrong < Infinity ? newest.excerpt(members) : { members, events: first };
+  return { outcome, ...part };
+}
+
+/** The failed lines and the findings of the checks, in the order of their events. */
+function findingsOf(outcome: Outcome, text: string): readonly Finding<TraceEvent | number>[] {
+  const lines = text.split("\n");
+  const failures = outcome.failures.map(({ line, text: details, events }): Finding<number> => ({
+    ...cite("scenario", "scenario"),
+    certainty: "proved",
+    text: `Line ${line}: “${lines[line - 1]?.trim() ?? ""}”.`,
+    details,
+    at: events - 1,
+    because: [],
+  }));
+  return [...failures, ...outcome.findings, ...outcome.expected].toSorted(
+    (one, other) => seqOf(one) - seqOf(other),
+  );
+}
+
+function seqOf({ at }: Finding<TraceEvent | number>): number {
+  return typeof at === "number" ? at : at.seq;
+}

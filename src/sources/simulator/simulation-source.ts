@@ -1,0 +1,48 @@
+import type { Action, Listener } from "../../cluster/index.ts";
+import { stopped, type RunSource } from "../../run/index.ts";
+import type { Recipe } from "./recipe.ts";
+import { SimulatedCluster, type RealTime } from "./simulated-cluster.ts";
+
+export interface SimulationSource extends RunSource {
+  readonly control: SimulatedCluster;
+  /** Resolves when the run has reached the end of its recipe. Never, if it is stopped before. */
+  readonly begun: Promise<void>;
+}
+
+/** A simulated cluster in real time. The actions `first` are carried out before anything else happens. */
+export function simulationSource(recipe: Recipe, first: readonly Action[]): SimulationSource {
+  const { seed, ignoring = [] } = recipe.options;
+  let listener: Listener | undefined;
+  const cluster = new SimulatedCluster({
+    recipe,
+    realTime,
+    listener: (event) => listener?.(event),
+  });
+  let hasBegun: (() => void) | undefined;
+  return {
+    description: {
+      about: { kind: "simulation", recipe: { seed } },
+      recorded: "everything",
+      date: Date.now(),
+      ignoring,
+    },
+    members: cluster.members,
+    control: cluster,
+    begun: new Promise((resolve) => (hasBegun = resolve)),
+    async feed(into, signal) {
+      listener = (event) => into.take(event);
+      first.forEach((action, at) => cluster.act(`first ${at}`, action));
+      cluster.start(hasBegun);
+      await stopped(signal);
+      cluster.close();
+    },
+  };
+}
+
+const realTime: RealTime = {
+  now: () => performance.now(),
+  after: (millis, act) => {
+    const timer = setTimeout(act, millis);
+    return () => clearTimeout(timer);
+  },
+};

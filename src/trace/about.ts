@@ -1,0 +1,22 @@
+import * as v from "valibot";
+
+/** The kinds of runs. A source says which one it makes, a saved run stores it, and titles name it. */
+export const aboutSchema = v.variant("kind", [
+  v.strictObject({ kind: v.literal("live") }),
+  /** Today the recipe is `{ seed }`. The format allows more. */
+  v.strictObject({ kind: v.literal("simulation"), recipe: v.unknown() }),
+  v.strictObject({ kind: v.literal("scenario"), name: v.string() }),
+  /** A recorded test of a student's program. */
+  v.strictObject({ kind: v.literal("recording"), test: v.string() }),
+  /** A run that was read from the logs of another program. `name` is their file or folder. */
+  v.strictObject({ kind: v.literal("logs"), name: v.string() }),
+]);
+
+export type About = Readonly<v.InferOutput<typeof aboutSchema>>;
+
+/** The seed of a simulation; null for other runs, and if a saved run does not have it. */
+export function seedOf(about: About | null): number | null {
+  const recipe = about?.kind === "simulation" ? about.recipe : null;
+  const isObject = typeof recipe === "object" && recipe !== null;
+  return isObject && "seed" in recipe && typeof recipe.seed === "number" ? recipe.seed : null;
+}

@@ -1,0 +1,37 @@
+import { rules } from "../../raft/index.ts";
+import type { Run } from "../../run/index.ts";
+import type { Source, TourPicture } from "../panel/index.ts";
+import type { SessionOptions } from "./panel-session.ts";
+
+/** What a session of the panel needs to show a run. `tour` is given if the guided tour plays the run. */
+export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): SessionOptions {
+  const { exploration, members, control } = run;
+  const { speed, bookmarks } = run.description;
+  return {
+    exploration,
+    members,
+    source: () => sourceOf(run, tour !== undefined),
+    ...(control && { now: () => control.readTime() }),
+    ...(tour && { tour }),
+    ...(speed !== undefined && { speed }),
+    ...(bookmarks && { bookmarks }),
+  };
+}
+
+function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boolean): Source {
+  const { about, recorded, date = null, ignoring = [], file, lesson, verdict } = description;
+  const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
+  return {
+    about,
+    state: !isGoingOn ? "ended" : watch.view.paused ? "paused" : "running",
+    hasControl: control !== undefined,
+    isGuided,
+    isObserved: recorded !== "everything",
+    without: rules
+      .filter(({ id }) => ignoring.includes(id))
+      .map(({ says, section }) => ({ text: says, section })),
+    ...(file && { file: { ...file, date } }),
+    ...(lesson && { lesson }),
+    ...(verdict && { verdict: { ...verdict, outcome } }),
+  };
+}

@@ -1,0 +1,16 @@
+import { Run, takeAll, type Description } from "../../src/run/index.ts";
+import type { TraceEvent } from "../../src/trace/index.ts";
+
+/** A run of these events that is over, without findings. */
+export async function finishedRun(
+  description: Description,
+  events: readonly TraceEvent[] = [],
+): Promise<Run> {
+  const run = new Run({
+    description,
+    bringsFindings: true,
+    feed: (into, signal) => takeAll(events, into, signal),
+  });
+  await run.start(new AbortController().signal);
+  return run;
+}

@@ -1,0 +1,8 @@
+import { join } from "node:path";
+import type { JobName } from "../../../../src/hosts/vscode/ui/thread.ts";
+import type { Thread } from "../../../../src/platform/node/index.ts";
+
+/** A job of the extension's worker, run from its sources. */
+export function sourceThread(job: JobName): Thread {
+  return { module: join(import.meta.dirname, "../../../../src/hosts/vscode/worker.ts"), job };
+}

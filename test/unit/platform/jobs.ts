@@ -1,0 +1,38 @@
+// The jobs of thread.test.ts.
+import { serveJobs, type Link } from "../../../src/platform/node/index.ts";
+import { stopped } from "../../../src/run/index.ts";
+
+/** Says numbers as fast as it may. `ahead[0]` counts those that it has said. */
+async function count([length, ahead]: [number, Int32Array], link: Link<number>): Promise<string> {
+  for (let number = 0; number < length; number++) {
+    link.say(number);
+    Atomics.add(ahead, 0, 1);
+    await link.rest();
+  }
+  return "counted";
+}
+
+async function cleanUp(_: null, link: Link<string>): Promise<never> {
+  link.say("working");
+  await stopped(link.signal);
+  link.say("cleaned up");
+  throw new Error("stopped");
+}
+
+function spin(_: null, link: Link<string>): Promise<never> {
+  link.say("working");
+  for (;;);
+}
+
+async function fail(_: null, link: Link<number>): Promise<never> {
+  for (let number = 0; number < 20; number++) link.say(number);
+  return Promise.reject(new Error("the job has failed"));
+}
+
+void serveJobs({
+  count: () => Promise.resolve(count),
+  cleanUp: () => Promise.resolve(cleanUp),
+  spin: () => Promise.resolve(spin),
+  fail: () => Promise.resolve(fail),
+  exit: () => Promise.resolve(() => process.exit()),
+});

@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { runInThread } from "../../../src/platform/node/index.ts";
+
+/** Runs a job of jobs.ts. `hear` gets each word, and can stop the job. */
+function run(job: string, task: unknown, hear = (_stop: () => void) => {}, patienceMillis = 0) {
+  const stopping = new AbortController();
+  const heard: unknown[] = [];
+  const result = runInThread({ module: join(import.meta.dirname, "jobs.ts"), job }, task, {
+    signal: stopping.signal,
+    patienceMillis,
+    hear: (word) => {
+      heard.push(word);
+      hear(() => stopping.abort());
+    },
+  });
+  return { heard, result };
+}
+
+const numbers = (length: number) => Array.from({ length }, (_, number) => number);
+
+test("the words of a job come in order and before its result, and it never runs far ahead", async () => {
+  const said = new Int32Array(new SharedArrayBuffer(4));
+  let mostAhead = 0;
+  const { heard, result } = run("count", [300, said], () => {
+    mostAhead = Math.max(mostAhead, Atomics.load(said, 0) - heard.length);
+  });
+  assert.equal(await result, "counted");
+  assert.deepEqual(heard, numbers(300));
+  assert(mostAhead <= 5, `${mostAhead} words ahead`);
+});
+
+test("a job that fails is heard to its end, and then rejects with its error", async () => {
+  const { heard, result } = run("fail", null);
+  await assert.rejects(result, /the job has failed/);
+  assert.deepEqual(heard, numbers(20));
+});
+
+test("a thread that ends without a result is an error", async () => {
+  await assert.rejects(run("exit", null).result, /ended too early/);
+});
+
+test("a stopped job can clean up if it is given time", async () => {
+  const { heard, result } = run("cleanUp", null, (stop) => stop(), 60_000);
+  await assert.rejects(result, { name: "AbortError" });
+  assert.deepEqual(heard, ["working", "cleaned up"]);
+});
+
+test("a job that never waits is stopped all the same", async () => {
+  await assert.rejects(run("spin", null, (stop) => stop(), 10).result, { name: "AbortError" });
+});

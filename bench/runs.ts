@@ -2,7 +2,7 @@ import { mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { Exploration } from "../src/run/history/index.ts";
+import { History } from "../src/run/history/index.ts";
 import { paperTiming } from "../src/raft/index.ts";
 import { openRun, saveRun } from "../src/sources/saved/index.ts";
 import { Chance, fairWeather, Simulator } from "../src/sources/simulator/index.ts";
@@ -43,10 +43,10 @@ export async function measureRuns(): Promise<RunFigures> {
       if (round > 0) openings.push(performance.now() - begin);
       if (round > 0) processor.push((user + system) / 1000);
       held.disable();
-      if (opened.kind !== "run" || opened.exploration.count !== run.count) {
+      if (opened.kind !== "run" || opened.history.count !== run.count) {
         throw new Error("the run was not read back");
       }
-      if (round > 0) seekings.push(...seekIn(opened.exploration, round));
+      if (round > 0) seekings.push(...seekIn(opened.history, round));
       if (round > 0) held.enable();
     }
     held.disable();
@@ -67,29 +67,29 @@ function p99Of(values: readonly number[]): number {
   return sorted[Math.floor(values.length * 0.99)] ?? 0;
 }
 
-function longRun(): Exploration {
-  const exploration = new Exploration();
+function longRun(): History {
+  const history = new History();
   const simulator = new Simulator({
     seed: 7,
     size: 5,
     timing: paperTiming,
     weather: fairWeather,
   });
-  simulator.subscribe((event) => exploration.take(event));
-  for (let turn = 0; exploration.count < eventCount; turn++) {
+  simulator.subscribe((event) => history.take(event));
+  for (let turn = 0; history.count < eventCount; turn++) {
     simulator.runUntil(simulator.now + 100);
     const command = `{"x${turn % 50}": ${turn}}`;
     simulator.act(`s${turn}`, { kind: "submit", node: null, command });
   }
-  return exploration;
+  return history;
 }
 
-function seekIn(exploration: Exploration, seed: number): readonly number[] {
+function seekIn(history: History, seed: number): readonly number[] {
   const chance = new Chance(seed);
   return Array.from({ length: seeks }, () => {
-    const seq = chance.below(exploration.count + 1);
+    const seq = chance.below(history.count + 1);
     const begin = performance.now();
-    exploration.moment(seq);
+    history.moment(seq);
     return performance.now() - begin;
   });
 }

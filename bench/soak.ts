@@ -29,7 +29,7 @@ const mostGrowth = 10;
 
 const size = 5;
 const preset = "raftos";
-/** The number of clients that submit commands without a pause until the exploration is full. */
+/** The number of clients that submit commands without a pause until the history is full. */
 const hurriedClients = 4;
 /** The number of clients after that. */
 const clients = 16;
@@ -85,19 +85,19 @@ isOver = true;
 clearInterval(crashing);
 await Promise.all(steady);
 const findings = watched.watch.findings;
-const events = watched.exploration.count;
+const events = watched.history.count;
 await watched.close();
 tell();
 
 /**
- * Submits commands until the exploration is full. From then on it drops the oldest events, and the
+ * Submits commands until the history is full. From then on it drops the oldest events, and the
  * run gets no longer.
  */
 async function fill(): Promise<void> {
   const end = performance.now() + fillMillis;
-  const isFull = () => watched.exploration.start.seq > 0 || performance.now() > end;
+  const isFull = () => watched.history.start.seq > 0 || performance.now() > end;
   await Promise.all(Array.from({ length: hurriedClients }, () => work(0, isFull)));
-  if (watched.exploration.start.seq === 0) broken.push("nothing of the past was forgotten");
+  if (watched.history.start.seq === 0) broken.push("nothing of the past was forgotten");
 }
 
 async function work(pause: number, isDone = () => isOver): Promise<void> {
@@ -125,7 +125,7 @@ async function takeSamples(): Promise<readonly Sample[]> {
   const taken: Sample[] = [];
   const everyMillis = (minutes * 60_000) / sampleCount;
   while (taken.length < sampleCount) {
-    const before = watched.exploration.count;
+    const before = watched.history.count;
     const delays = monitorEventLoopDelay({ resolution: resolutionMillis });
     delays.enable();
     const endSlices = measureSlices();
@@ -140,7 +140,7 @@ async function takeSamples(): Promise<readonly Sample[]> {
       delay: Math.max(delays.percentile(99) / 1e6 - resolutionMillis, 0),
       longestDelay: Math.max(delays.max / 1e6 - resolutionMillis, 0),
       longestSlice,
-      events: watched.exploration.count - before,
+      events: watched.history.count - before,
     };
     taken.push(sample);
     if (taken.length % 10 === 0) console.log(lineOf(sample));

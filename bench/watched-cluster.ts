@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ClientSessions, type Action } from "../src/cluster/index.ts";
-import { runningRetention, type Exploration } from "../src/run/history/index.ts";
+import { runningRetention, type History } from "../src/run/history/index.ts";
 import { Run, submit, type Submitted, type Watch } from "../src/run/index.ts";
 import { openLiveSource, type LiveSource, type OpenOptions } from "../src/sources/live/index.ts";
 import { aboutOf, RunKeeper } from "../src/sources/saved/index.ts";
@@ -17,11 +17,11 @@ const patienceMillis = 30_000;
 
 /**
  * A live cluster with everything that the extension keeps about it while its panel is open: the
- * checks, the exploration, the panel's session with its updates, and the file of the last run.
+ * checks, the history, the panel's session with its updates, and the file of the last run.
  */
 export class WatchedCluster {
   readonly watch: Watch;
-  readonly exploration: Exploration;
+  readonly history: History;
   /** Holds the files of the nodes and of the last run. */
   readonly folder: string;
   readonly #run: Run;
@@ -37,11 +37,11 @@ export class WatchedCluster {
   private constructor(folder: string, source: LiveSource, failed: (error: unknown) => void) {
     const cluster = source.control;
     const run = new Run(source, { retention: runningRetention });
-    const { exploration } = run;
+    const { history } = run;
     this.folder = folder;
     this.#run = run;
     this.watch = run.watch;
-    this.exploration = exploration;
+    this.history = history;
     this.#sessions = new ClientSessions(
       () => crypto.randomUUID(),
       () => cluster.logTime,
@@ -58,7 +58,7 @@ export class WatchedCluster {
     });
     this.#keeper = new RunKeeper({
       cluster,
-      exploration,
+      history,
       path: join(folder, "runs", "last.rafttrace"),
       previousPath: join(folder, "runs", "previous.rafttrace"),
       about: aboutOf(run),

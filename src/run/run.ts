@@ -3,14 +3,14 @@ import { Pace } from "../platform/index.ts";
 import { invariant } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import type { ActionId, TraceEvent } from "../trace/index.ts";
-import { Exploration, type ExplorationOptions } from "./history/index.ts";
+import { History, type HistoryOptions } from "./history/index.ts";
 import type { Outcome } from "./outcomes.ts";
 import type { Beginning, Control, Description, RunInput, RunSource } from "./source.ts";
 import { Watch } from "./watch.ts";
 
 export interface RunOptions {
   /** How much of its past the run keeps. */
-  readonly retention?: Omit<ExplorationOptions, "from" | "landed">;
+  readonly retention?: Omit<HistoryOptions, "from" | "landed">;
   /** The run that this one branches from, and the moment at which it does. */
   readonly continues?: { readonly run: Run; readonly seq: number };
 }
@@ -33,7 +33,7 @@ export class Run<Result = unknown> {
   #source: RunSource<Result> | undefined;
   #description: Description;
   #members: readonly Member[];
-  #exploration: Exploration;
+  #history: History;
   #watch: Watch;
   #listener: RunListener = {};
   #signal: AbortSignal | undefined;
@@ -46,9 +46,8 @@ export class Run<Result = unknown> {
     this.#retention = retention;
     this.#description = source.description;
     this.#members = continues?.run.members ?? source.members ?? [];
-    this.#exploration =
-      continues?.run.exploration.fork(continues.seq) ?? new Exploration(retention);
-    this.#firstEvent = this.#exploration.count;
+    this.#history = continues?.run.history.fork(continues.seq) ?? new History(retention);
+    this.#firstEvent = this.#history.count;
     this.#watch = this.#newWatch();
   }
 
@@ -62,8 +61,8 @@ export class Run<Result = unknown> {
   }
 
   /** The events and findings so far, and every moment of the past. It stays the same from the first event on. */
-  get exploration(): Exploration {
-    return this.#exploration;
+  get history(): History {
+    return this.#history;
   }
 
   /** The present state, for code that waits for something. */
@@ -105,8 +104,8 @@ export class Run<Result = unknown> {
     return {
       begin: (beginning) => this.#begin(beginning),
       take: (event) => {
-        this.#exploration.take(event);
-        this.#watch.take(event, this.#exploration.view);
+        this.#history.take(event);
+        this.#watch.take(event, this.#history.view);
         this.#listener.onEvent?.(event);
       },
       note: (finding) => this.#note(finding),
@@ -116,16 +115,16 @@ export class Run<Result = unknown> {
   }
 
   #begin({ members, from, landed }: Beginning): void {
-    invariant(this.#exploration.count === 0, "a source begins before its first event");
+    invariant(this.#history.count === 0, "a source begins before its first event");
     this.#members = members;
     if (from === undefined && landed === undefined) return;
     const beginning = { ...(from && { from }), ...(landed && { landed }) };
-    this.#exploration = new Exploration({ ...this.#retention, ...beginning });
+    this.#history = new History({ ...this.#retention, ...beginning });
     this.#watch = this.#newWatch();
   }
 
   #newWatch(): Watch {
-    const from = this.#exploration.moment(this.#exploration.count);
+    const from = this.#history.moment(this.#history.count);
     const recorded = this.#bringsFindings ? null : this.#description.recorded;
     return new Watch((finding) => this.#found(finding), from, recorded);
   }
@@ -133,14 +132,14 @@ export class Run<Result = unknown> {
   /** Leaves out events that are named by number and no longer kept. */
   #note(finding: Finding<TraceEvent | number>): void {
     const eventAt = (place: TraceEvent | number) =>
-      typeof place === "number" ? this.#exploration.eventBefore(place + 1) : place;
+      typeof place === "number" ? this.#history.eventBefore(place + 1) : place;
     const at = eventAt(finding.at);
     const because = finding.because.flatMap((place) => eventAt(place) ?? []);
     if (at !== undefined) this.#found({ ...finding, at, because });
   }
 
   #found(finding: Finding): void {
-    this.#exploration.note(finding);
+    this.#history.note(finding);
     this.#listener.onFinding?.(finding);
   }
 }

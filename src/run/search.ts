@@ -1,5 +1,5 @@
 import { Pace } from "../platform/index.ts";
-import { Awaited, type Condition, type Exploration } from "./history/index.ts";
+import { Awaited, type Condition, type History } from "./history/index.ts";
 
 /** This many events are searched at a time. That takes a millisecond or two. */
 const sliceLength = 8192;
@@ -8,21 +8,19 @@ const sliceLength = 8192;
 export async function search(
   condition: Condition,
   seq: number,
-  exploration: Exploration,
+  history: History,
   signal: AbortSignal,
 ): Promise<number | "cancelled" | undefined> {
-  const awaited = new Awaited(condition, exploration.moment(seq));
-  const found = new Set(exploration.findings.map(({ at }) => at.seq));
+  const awaited = new Awaited(condition, history.moment(seq));
+  const found = new Set(history.findings.map(({ at }) => at.seq));
   const pace = new Pace();
   // The run may go on during a rest, so the next slice begins where this one has really ended.
-  for (let from = seq; from < exploration.count;) {
-    const to = Math.min(from + sliceLength, exploration.count);
-    const event = exploration
-      .events(from, to)
-      .find((each) => awaited.take(each, found.has(each.seq)));
+  for (let from = seq; from < history.count;) {
+    const to = Math.min(from + sliceLength, history.count);
+    const event = history.events(from, to).find((each) => awaited.take(each, found.has(each.seq)));
     if (event !== undefined) return event.seq + 1;
     from = to;
-    if (from < exploration.count) await pace.rest();
+    if (from < history.count) await pace.rest();
     if (signal.aborted) return "cancelled";
   }
   return undefined;

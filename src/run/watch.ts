@@ -58,7 +58,7 @@ export class Watch {
     return this.#logFileBegins.get(node) ?? 0;
   }
 
-  /** `view` is the cluster after the event. If an Exploration takes the events, too, it knows this view. */
+  /** `view` is the cluster after the event. If a History takes the events, too, it knows this view. */
   take(event: TraceEvent, view = viewAfter(this.#view, event)): void {
     this.#eventCount++;
     if (event.kind === "noticed" && event.notice.kind === "logFileBegins") {

@@ -70,7 +70,7 @@ test("record saves the run that breaks a rule, and the file can be opened", asyn
   const opened = await openRun(path);
   assert(opened.kind === "run");
   assert.equal(opened.problem, null);
-  const members = opened.exploration.knownMembers(opened.members);
+  const members = opened.history.knownMembers(opened.members);
   assert.deepEqual(
     members.map(({ name }) => name),
     ["node 0", "node 1", "node 2"],

@@ -70,13 +70,13 @@ async function readRun(file: string): Promise<object> {
   const openRun = await checkout.load("openRun", "sources/");
   const opened = await openRun(file);
   if (opened.kind !== "run") throw new Error(opened.problem.text);
-  const { about, exploration, bookmarks, problem } = opened;
-  const { start, count, findings } = exploration;
-  const events = exploration.events(start.seq, count);
+  const { about, history, bookmarks, problem } = opened;
+  const { start, count, findings } = history;
+  const events = history.events(start.seq, count);
   const kinds: Record<string, number> = {};
   for (const { kind } of events) kinds[kind] = (kinds[kind] ?? 0) + 1;
   const nodesAt = (seq: number) =>
-    [...exploration.moment(seq).states]
+    [...history.moment(seq).states]
       .map(
         ([id, node]) =>
           `${id} ${node.role.kind} in ${node.currentTerm}, commit ${node.commitIndex}`,
@@ -96,7 +96,7 @@ async function readRun(file: string): Promise<object> {
         : [],
     ),
     nodesAtFirst: nodesAt(start.seq),
-    messagesAtFirst: [...exploration.moment(start.seq).inFlight].length,
+    messagesAtFirst: [...history.moment(start.seq).inFlight].length,
     nodesAtEnd: nodesAt(count),
   };
 }

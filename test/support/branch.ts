@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { Checker, checks } from "../../src/rules/checks/index.ts";
-import { Exploration } from "../../src/run/history/index.ts";
+import { History } from "../../src/run/history/index.ts";
 import { drawClimate, runSeed } from "../../tools/hunt/index.ts";
 import type { Member } from "../../src/cluster/index.ts";
 import {
@@ -23,8 +23,8 @@ export interface Branches {
 export interface Source {
   /** All events of the run. */
   readonly events: readonly TraceEvent[];
-  /** The exploration of the run. Branches start from it, and it may have forgotten the beginning. */
-  readonly exploration: Exploration;
+  /** The history of the run. Branches start from it, and it may have forgotten the beginning. */
+  readonly history: History;
   /** The members of the cluster at its start. */
   readonly members: readonly Member[];
   readonly options: Omit<SimulatorOptions, "size" | "seed">;
@@ -35,15 +35,15 @@ export interface Source {
  * together with its past.
  */
 export function branchSeed(seed: number, moments: number): Branches {
-  const exploration = new Exploration();
+  const history = new History();
   const events: TraceEvent[] = [];
   runSeed(seed, (event) => {
     events.push(event);
-    exploration.take(event);
+    history.take(event);
   });
   const { options } = drawClimate(seed, "mixed");
   const members = new Simulator(options).members;
-  return branchRun({ events, exploration, members, options }, seed, moments);
+  return branchRun({ events, history, members, options }, seed, moments);
 }
 
 /** Does the same with any other run. */
@@ -52,7 +52,7 @@ export function branchRun(source: Source, seed: number, moments: number): Branch
   const failures: string[] = [];
   let events = 0;
   for (let i = 0; i < moments; i++) {
-    const { start, count } = source.exploration;
+    const { start, count } = source.history;
     const at = start.seq + chance.below(count - start.seq + 1);
     const branch = new Branch(source, at, chance);
     const failure = branch.run();
@@ -74,19 +74,15 @@ class Branch {
   #hasCommitted = false;
   #failure: string | undefined;
 
-  constructor(
-    { events, exploration, members: first, options }: Source,
-    at: number,
-    chance: Chance,
-  ) {
+  constructor({ events, history, members: first, options }: Source, at: number, chance: Chance) {
     this.#chance = chance;
     this.#at = at;
     const before = events.slice(0, at);
-    const members = exploration.membersAt(at, first);
+    const members = history.membersAt(at, first);
     const newcomers = before.flatMap((event) => {
-      return event.kind === "nodeAdded" ? (exploration.newcomer(event.member) ?? []) : [];
+      return event.kind === "nodeAdded" ? (history.newcomer(event.member) ?? []) : [];
     });
-    const past = pastOf(exploration, at, { members, known: [...first, ...newcomers] });
+    const past = pastOf(history, at, { members, known: [...first, ...newcomers] });
     this.#simulator = new Simulator(recipeFrom(past, { ...options, seed: chance.seed() }).options);
     this.#next = at;
     for (const event of before) this.#judge(event);

@@ -12,18 +12,18 @@ export function sampleAccounts(size: number, isPast = false): FollowUpdate {
   cluster.elect();
   cluster.submit(2, 900);
   const first = cluster.leader ?? "n1";
-  const crash = cluster.exploration.count + 1;
+  const crash = cluster.history.count + 1;
   cluster.act({ kind: "crash", node: first });
   cluster.run(60_000, () => cluster.leader !== undefined && cluster.leader !== first);
   cluster.run(1500);
   cluster.submit(2, 900);
   cluster.act({ kind: "restart", node: first });
   cluster.run(4000);
-  const { exploration } = cluster;
+  const { history } = cluster;
   const { members } = cluster.simulator;
-  const session = new FollowSession({ exploration, members, hasFiles: true });
+  const session = new FollowSession({ history, members, hasFiles: true });
   session.read(() => false);
-  const update = session.nextUpdate({ seq: isPast ? crash : exploration.count, isPast });
+  const update = session.nextUpdate({ seq: isPast ? crash : history.count, isPast });
   if (update === undefined) throw new Error("a page that knows nothing is told everything");
   return update;
 }

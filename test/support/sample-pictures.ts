@@ -4,7 +4,7 @@
  */
 import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
-import { Exploration } from "../../src/run/history/index.ts";
+import { History } from "../../src/run/history/index.ts";
 import { LabFolder, runIn } from "../../src/sources/files/index.ts";
 import {
   isLive,
@@ -37,7 +37,7 @@ const weather = { ...fairWeather, delay: { min: 300, max: 600 }, disk: { min: 5,
 
 /** A run with one panel that shows it. */
 export class SampleRun {
-  readonly exploration = new Exploration();
+  readonly history = new History();
   readonly session: InstanceType<typeof PanelSession>;
   source: Source = liveSource;
   /** The runs that the panel can show in turn. */
@@ -45,7 +45,7 @@ export class SampleRun {
 
   constructor(members: readonly Member[]) {
     this.session = new PanelSession({
-      exploration: this.exploration,
+      history: this.history,
       members,
       source: () => this.source,
       runs: () => this.runs,
@@ -76,15 +76,15 @@ export class SampleCluster extends SampleRun {
     const simulator = new Simulator({ seed, size, timing, weather: { ...weather, delay } });
     super(simulator.members);
     this.simulator = simulator;
-    const checker = new Checker(checks, (finding) => this.exploration.note(finding));
+    const checker = new Checker(checks, (finding) => this.history.note(finding));
     this.simulator.subscribe((event) => {
-      this.exploration.take(event);
+      this.history.take(event);
       checker.take(event);
     });
   }
 
   get leader(): NodeId | undefined {
-    return leaderIn(this.exploration.moment(this.exploration.count).view)?.id;
+    return leaderIn(this.history.moment(this.history.count).view)?.id;
   }
 
   act(action: Action): void {
@@ -227,12 +227,12 @@ function disturbed(): SampleCluster {
 /** A run with a violation. The finding is invented, because our core has no real one. */
 function violation(): SampleCluster {
   const cluster = healthy(5, 31);
-  const events = cluster.exploration.events(0, cluster.exploration.count);
+  const events = cluster.history.events(0, cluster.history.count);
   const [first, second] = events.filter(({ kind }) => kind === "committed");
   const at = events.at(-40);
   if (first === undefined || second === undefined || at === undefined)
     throw new Error("too few events");
-  cluster.exploration.note(
+  cluster.history.note(
     findingOf(
       "leader-completeness",
       "n4 leads term 2 without entry 3 of term 1, which n2 had committed.",
@@ -308,12 +308,12 @@ function tour(): SampleCluster {
 function branch(): SampleCluster {
   const [origin, cluster] = [healthy(5), new SampleCluster(5, 7)];
   cluster.elect();
-  const seq = cluster.exploration.count;
+  const seq = cluster.history.count;
   succession(cluster, 3);
   cluster.source = { ...liveSource, about: { kind: "simulation", recipe: { seed: 7 } } };
-  const of = { id: 1, name: "Your Cluster", exploration: origin.exploration, origin: null };
-  const { exploration } = cluster;
-  cluster.runs = [of, { id: 2, name: "Branch 1", exploration, origin: { of, seq } }];
+  const of = { id: 1, name: "Your Cluster", history: origin.history, origin: null };
+  const { history } = cluster;
+  cluster.runs = [of, { id: 2, name: "Branch 1", history, origin: { of, seq } }];
   return cluster;
 }
 
@@ -336,20 +336,18 @@ function recorded(outcome: "failed" | null): SampleRun {
   const events = observedRun().filter(({ kind }) => outcome !== null || kind !== "testEnded");
   for (const event of events) {
     // If the verdicts are left out, the events after them get lower numbers.
-    run.exploration.take({ ...event, seq: run.exploration.count });
+    run.history.take({ ...event, seq: run.history.count });
   }
   const complaint = "config.go:600: one(102) failed to reach agreement";
   run.source = recordedSource("TestBackup3B", { outcome, ...(outcome !== null && { complaint }) });
-  const grants = run.exploration
-    .events(0, run.exploration.count)
-    .filter(({ kind }) => kind === "voted");
+  const grants = run.history.events(0, run.history.count).filter(({ kind }) => kind === "voted");
   const [first, last] = [grants.at(-3), grants.at(-1)];
   if (first === undefined || last === undefined) throw new Error("nobody has voted");
   const finding = {
     ...findingOf("one-vote-per-term", "n4 votes for n0 and for n2 in term 2.", last, [first]),
     method: "RequestVote",
   };
-  if (outcome !== null) run.exploration.note(finding);
+  if (outcome !== null) run.history.note(finding);
   return run;
 }
 
@@ -366,7 +364,7 @@ function played(): SampleRun {
   const steps = runIn(folder);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
-  for (const event of step.value.events) run.exploration.take(event);
+  for (const event of step.value.events) run.history.take(event);
   run.source = playedLogsSource("output.log");
   return run;
 }
@@ -432,7 +430,7 @@ export function openSample(name: string, selection: unknown): Sample {
   if (make === undefined) throw new Error(`there is no sample ${name}`);
   const cluster = make();
   if (look !== "live" && isLive(cluster.source)) cluster.pause();
-  if (look === "past") cluster.session.seek(Math.round(cluster.exploration.count * 0.7));
+  if (look === "past") cluster.session.seek(Math.round(cluster.history.count * 0.7));
   if (selection !== null) cluster.session.request({ kind: "select", selection });
   const update = cluster.update();
   const isTour = base === "tour" && update.kind === "opened";

@@ -198,7 +198,7 @@ function unkept(take: RunInput["take"]): RunInput {
 /** Saves the run. Returns the reason if it cannot be saved. */
 async function save(run: Run, path: string): Promise<string | undefined> {
   try {
-    await saveRun(run.exploration, path, aboutOf(run));
+    await saveRun(run.history, path, aboutOf(run));
     return undefined;
   } catch (error) {
     return errorName(error);

@@ -2,7 +2,7 @@ export { ballotsOf, type Ballot } from "./ballots.ts";
 export type { Coming } from "./coming.ts";
 export type { Commit } from "./commits.ts";
 export { Awaited, holdsAlready, newestTerm, type Condition } from "./condition.ts";
-export { Exploration, type ExplorationOptions } from "./exploration.ts";
+export { History, type HistoryOptions } from "./history.ts";
 export type { Journey, JourneyEnd } from "./journeys.ts";
 export type { Missing } from "./missing.ts";
 export type { LostFlight, Moment, Refusals } from "../../trace/index.ts";

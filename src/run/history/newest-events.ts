@@ -1,7 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { excerptOf, type Excerpt } from "./excerpt.ts";
-import { Exploration } from "./exploration.ts";
+import { History } from "./history.ts";
 
 /**
  * Holds about the newest `keep` events, for a source that learns only at the end which of them are worth
@@ -10,7 +10,7 @@ import { Exploration } from "./exploration.ts";
 export class NewestEvents {
   readonly #keep: number;
   #first: TraceEvent[] = [];
-  #later: Exploration | undefined;
+  #later: History | undefined;
 
   constructor(keep: number) {
     this.#keep = keep;
@@ -22,7 +22,7 @@ export class NewestEvents {
       return;
     }
     if (this.#later === undefined) {
-      this.#later = new Exploration({ keep: this.#keep });
+      this.#later = new History({ keep: this.#keep });
       for (const each of this.#first) this.#later.take(each);
       this.#first = [];
     }

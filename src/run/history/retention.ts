@@ -2,7 +2,7 @@ import type { LogIndex } from "../../raft/index.ts";
 import { rememberedLandings, type TraceEvent } from "../../trace/index.ts";
 import { placeOf } from "./growing.ts";
 
-/** How much of its past an exploration keeps. The limit that is reached first decides. */
+/** How much of its past a history keeps. The limit that is reached first decides. */
 export interface Retention {
   /** This many of the newest events are kept. Older ones are forgotten, many at a time. */
   readonly keep: number;

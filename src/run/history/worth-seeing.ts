@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Exploration } from "./exploration.ts";
+import type { History } from "./history.ts";
 
 /** The events that happen when the tester shuts down its cluster. */
 const clearing: ReadonlySet<TraceEvent["kind"]> = new Set([
@@ -16,11 +16,11 @@ const mostCleared = 1000;
  * The moment of a recording to show first: the first certain finding, else the last moment before the
  * tester shut down the cluster.
  */
-export function momentWorthSeeing(exploration: Exploration): number {
-  const { count, findings, start } = exploration;
+export function momentWorthSeeing(history: History): number {
+  const { count, findings, start } = history;
   const wrong = findings.find(({ at, certainty }) => certainty === "proved" && at.seq >= start.seq);
   if (wrong !== undefined) return wrong.at.seq + 1;
-  const last = exploration
+  const last = history
     .events(count - mostCleared, count)
     .findLast(({ kind }) => !clearing.has(kind));
   return last === undefined ? count : last.seq + 1;

@@ -1,5 +1,5 @@
 import { exportedFinding, type Finding } from "../../rules/index.ts";
-import { excerptOf, type Exploration } from "../../run/history/index.ts";
+import { excerptOf, type History } from "../../run/history/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import { writeAtomically } from "../../platform/node/index.ts";
 import {
@@ -49,18 +49,18 @@ const pieceLength = 64 * 1024;
 const longestPause = 64;
 
 /**
- * Writes the run of an exploration to a file, and replaces what the file had before. The run may go on in
+ * Writes the run of a history to a file, and replaces what the file had before. The run may go on in
  * the meantime, but later events are not saved.
  */
 export async function saveRun(
-  exploration: Exploration,
+  history: History,
   path: string,
   about: RunAbout,
   { bookmarks, progress = () => {}, signal }: SaveRunOptions = {},
 ): Promise<void> {
   signal?.throwIfAborted();
-  const { seq } = exploration.start;
-  const written = writtenRun(exploration, seq, about, new TraceEncoder(), bookmarks);
+  const { seq } = history.start;
+  const written = writtenRun(history, seq, about, new TraceEncoder(), bookmarks);
   await writeAtomically(path, watched(written, progress, signal));
 }
 
@@ -84,17 +84,17 @@ export interface WrittenPiece {
 
 /** The text of a run from the moment `seq` to now. */
 export function writtenRun(
-  exploration: Exploration,
+  history: History,
   seq: number,
   { members, date, run }: RunAbout,
   encoder: TraceEncoder,
   bookmarks: readonly Bookmark[] = [],
 ): Iterable<WrittenPiece> {
-  const excerpt = excerptOf(exploration, seq, members);
+  const excerpt = excerptOf(history, seq, members);
   const { from, landed, events } = excerpt;
   const about = { members: excerpt.members, date, run };
   const notes = [
-    ...notesOf(exploration),
+    ...notesOf(history),
     ...bookmarks.map(({ text, seq: at }) => remarked(at, { by: user, text, details: "" })),
   ];
   return inPieces(encoder.beginning(about, from, landed), events, encoder, notes);
@@ -105,13 +105,13 @@ export function writtenRun(
  * notes, because they stand between the events.
  */
 export function writtenBeginning(
-  exploration: Exploration,
+  history: History,
   seq: number,
   { members: first, date, run }: RunAbout,
   encoder: TraceEncoder,
 ): Iterable<WrittenPiece> | undefined {
-  if (notesOf(exploration).length > 0) return undefined;
-  const { members, from, landed } = excerptOf(exploration, seq, first);
+  if (notesOf(history).length > 0) return undefined;
+  const { members, from, landed } = excerptOf(history, seq, first);
   return inPieces(encoder.beginning({ members, date, run }, from, landed), [], encoder);
 }
 
@@ -125,7 +125,7 @@ function remarked(seq: number, remark: TraceRemark): Note {
   return { seq, lines: (encoder) => encoder.remark(remark) };
 }
 
-function notesOf({ findings, isObserved }: Exploration): readonly Note[] {
+function notesOf({ findings, isObserved }: History): readonly Note[] {
   return findings.flatMap((finding) => noteOf(finding, isObserved));
 }
 

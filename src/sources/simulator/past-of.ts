@@ -21,7 +21,7 @@ import {
 import { Disk } from "./disk.ts";
 import { walOf, type NodePast, type Past, type Settings } from "./past.ts";
 
-/** A run whose moments and events can be read. An `Exploration` is one. */
+/** A run whose moments and events can be read. A `History` is one. */
 export interface Run {
   /** The first moment that is still known. */
   readonly start: { readonly seq: number };

@@ -1,4 +1,4 @@
-import { Exploration } from "../../run/history/index.ts";
+import { History } from "../../run/history/index.ts";
 import type { StoredLog } from "../../sources/files/index.ts";
 import {
   append,
@@ -16,7 +16,7 @@ import type { TraceEvent } from "../../trace/index.ts";
  * run. In this run each node starts with its log and learns what is committed; nothing else happens. The
  * times mean nothing.
  */
-export function explorationOf(logs: readonly StoredLog[]): Exploration {
+export function historyOf(logs: readonly StoredLog[]): History {
   const members = logs.map(({ node }) => node);
   // A log may begin after a snapshot. Its missing entries are taken from a node that has started before. So
   // the nodes whose logs begin earliest start first.
@@ -37,11 +37,11 @@ export function explorationOf(logs: readonly StoredLog[]): Exploration {
   const committed = logs.flatMap(({ node, committed: index, log }) => {
     return index > log.start ? [{ kind: "committed", node, index } as const] : [];
   });
-  const exploration = new Exploration();
+  const history = new History();
   for (const [seq, happening] of [...started, ...committed].entries()) {
-    exploration.take({ seq, time: 0, ...happening } satisfies TraceEvent);
+    history.take({ seq, time: 0, ...happening } satisfies TraceEvent);
   }
-  return exploration;
+  return history;
 }
 
 /**

@@ -16,16 +16,16 @@ const pieceSize = 1024;
 const patience = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
-export function firstWrite({ exploration, from, to }: Story): Write | undefined {
+export function firstWrite({ history, from, to }: Story): Write | undefined {
   let asked: Requested | undefined;
   for (let at = from; at < to; at += pieceSize) {
-    for (const event of exploration.events(at, Math.min(at + pieceSize, to))) {
+    for (const event of history.events(at, Math.min(at + pieceSize, to))) {
       if (event.kind === "requested") asked = event;
       if (event.kind !== "appended" || event.node !== asked?.node) continue;
       const place = event.entries.findIndex(({ kind }) => kind === "command");
       const index = event.first + place;
-      if (place < 0 || exploration.commitOf(index) === undefined) continue;
-      const events = exploration.events(asked.seq, Math.min(to, asked.seq + patience));
+      if (place < 0 || history.commitOf(index) === undefined) continue;
+      const events = history.events(asked.seq, Math.min(to, asked.seq + patience));
       return { index, events: aboutEntry(index, asked, events) };
     }
   }

@@ -32,8 +32,8 @@ const mostCharacters = 600;
 
 /** Makes the files that our nodes would write, from the state of each node at the end of the story. */
 export function filesOfRun(story: Story, members: readonly Member[]): readonly NodeFiles[] {
-  const { exploration, to, applied, installed } = story;
-  const moment = exploration.moment(to);
+  const { history, to, applied, installed } = story;
+  const moment = history.moment(to);
   const addresses = new Map(members.map(({ id, address }) => [id, address]));
   return members.flatMap(({ id, name }) => {
     const node = moment.view.nodes.get(id);
@@ -44,7 +44,7 @@ export function filesOfRun(story: Story, members: readonly Member[]): readonly N
     const lines = slice(log, logStart + 1, savedIndex)
       .map(logLine)
       .join("");
-    const values = exploration.stateMachine(id, moment, { upTo: applied.get(id) ?? 0 });
+    const values = history.stateMachine(id, moment, { upTo: applied.get(id) ?? 0 });
     const texts = {
       ".log": lines,
       ...(values.size > 0 && { ".state_machine": objectText(values) }),

@@ -5,7 +5,7 @@ import {
   type PictureKind,
   type PictureRequest,
 } from "../../views/pictures/index.ts";
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import { invariant, unreachable, type Millis } from "../../raft/index.ts";
 import { PanelSession, type Words } from "../../views/presenter/index.ts";
 import { stoppedSource } from "../../views/panel/index.ts";
@@ -68,9 +68,9 @@ export class Figures {
 
   /** What the panel shows at one moment of the run. */
   #opened(seq: number): PictureRequest["opened"] {
-    const { exploration, members, words } = this.#options;
+    const { history, members, words } = this.#options;
     const session = new PanelSession({
-      exploration,
+      history,
       members,
       say: words.say,
       source: () => stoppedSource,
@@ -84,7 +84,7 @@ export class Figures {
 }
 
 export interface FiguresOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   readonly words: Words;

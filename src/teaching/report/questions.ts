@@ -19,8 +19,8 @@ export function questionsOf(story: Story, words: Words): readonly string[] {
   ].slice(0, mostQuestions);
 }
 
-function aboutFindings({ exploration, from, to }: Story, { say }: Words): readonly string[] {
-  const isFound = exploration.findings.some(({ at }) => at.seq >= from && at.seq < to);
+function aboutFindings({ history, from, to }: Story, { say }: Words): readonly string[] {
+  const isFound = history.findings.some(({ at }) => at.seq >= from && at.seq < to);
   return isFound ? [say("What has to change so that no rule is broken any more?")] : [];
 }
 
@@ -66,8 +66,8 @@ function aboutSuccession(story: Story, { say, nameOf }: Words): readonly string[
     ),
   );
   const { node, seq } = fall;
-  const { exploration, to } = story;
-  const [then, now] = [exploration.moment(seq), exploration.moment(to)];
+  const { history, to } = story;
+  const [then, now] = [history.moment(seq), history.moment(to)];
   const [before1, after] = [then.view.nodes.get(node), now.view.nodes.get(node)];
   const isBack = after?.life.kind === "running";
   if (isBack && before1 !== undefined && lastIndex(after.log) > lastIndex(before1.log)) {
@@ -83,9 +83,9 @@ function aboutSuccession(story: Story, { say, nameOf }: Words): readonly string[
   return questions;
 }
 
-function aboutPartition({ parted, exploration }: Story, { say, nameOf }: Words): readonly string[] {
+function aboutPartition({ parted, history }: Story, { say, nameOf }: Words): readonly string[] {
   if (parted === null) return [];
-  const { view } = exploration.moment(parted);
+  const { view } = history.moment(parted);
   const leaders = [...view.nodes.values()].filter(({ life, role }) => {
     return life.kind === "running" && role === "leader";
   });
@@ -101,8 +101,8 @@ function aboutPartition({ parted, exploration }: Story, { say, nameOf }: Words):
   ];
 }
 
-function aboutEntries({ exploration, to }: Story, { say }: Words): readonly string[] {
-  const moment = exploration.moment(to);
+function aboutEntries({ history, to }: Story, { say }: Words): readonly string[] {
+  const moment = history.moment(to);
   if (isObserved(moment)) return [];
   const last = Math.max(0, ...[...moment.view.nodes.values()].map(({ log }) => lastIndex(log)));
   const commit = clusterCommit(moment);
@@ -110,8 +110,8 @@ function aboutEntries({ exploration, to }: Story, { say }: Words): readonly stri
   return last === 0 ? [] : [say("How did the leader know that it could commit entry {0}?", last)];
 }
 
-function aboutMajority({ exploration, to }: Story, { say }: Words): readonly string[] {
-  const { size } = exploration.moment(to).view.nodes;
+function aboutMajority({ history, to }: Story, { say }: Words): readonly string[] {
+  const { size } = history.moment(to).view.nodes;
   if (size < 3) return [say("What happens to this cluster if one node crashes?")];
   return [
     say(

@@ -1,10 +1,10 @@
-import type { LabFolder, FolderView, Problem, Severity } from "../../sources/files/index.ts";
+import type { FolderView, LabFolder, Problem, Severity } from "../../sources/files/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
 import { lastIndex, majorityOf } from "../../raft/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
 import { logsCaption } from "./captions.ts";
 import { accountsIn, leadersInLogs, leadersTable } from "./file-accounts.ts";
-import { explorationOf } from "./file-story.ts";
+import { historyOf } from "./file-story.ts";
 import type { Block, Report, Section, Table } from "./model.ts";
 import { comparisonsOf, type NodeFiles } from "./node-files.ts";
 import { Figures } from "./pictures.ts";
@@ -108,18 +108,18 @@ function entriesBlocks(
 ): readonly Block[] {
   const logs = lab.logs();
   if (logs.length === 0) return [];
-  const exploration = explorationOf(logs);
+  const history = historyOf(logs);
   // A row of the picture has room only for a short name. If all nodes have the same host, the port is enough.
   const hosts = new Set(logs.map(({ node }) => node.replace(/:\d{1,5}$/, "")));
   const shortName = (node: string) =>
     hosts.size === 1 ? node.slice(node.lastIndexOf(":") + 1) : node;
   const members = logs.map(({ node }) => ({ id: node, name: shortName(node), address: "" }));
-  const figures = new Figures({ exploration, members, words, draw });
-  const seq = exploration.count;
-  const caption = logsCaption(exploration.moment(seq), "partly", words);
+  const figures = new Figures({ history, members, words, draw });
+  const seq = history.count;
+  const caption = logsCaption(history.moment(seq), "partly", words);
   return [
     figures.draw({ kind: "logs", seq, caption }),
-    ...entriesTable({ exploration, to: seq, elections: [] }, "partly", words),
+    ...entriesTable({ history, to: seq, elections: [] }, "partly", words),
   ];
 }
 

@@ -1,6 +1,6 @@
 import type { Verdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import { namesOf, type Words } from "../../views/presenter/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
@@ -25,7 +25,7 @@ import { RunAccounts } from "./told-accounts.ts";
 
 /** A run, and the other data that its report needs. */
 export interface RunToReport {
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   readonly about: Pick<TraceAbout, "date" | "run"> | null;
@@ -46,14 +46,14 @@ export interface ReportOptions {
 
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, { title, name, say, draw }: ReportOptions): Report {
-  const { exploration, members: first, about } = run;
-  const words = { say, nameOf: namesOf(first, exploration) };
-  const story = storyOf(exploration);
-  const members = exploration.membersAt(story.to, first);
-  const figures = new Figures({ exploration, members: first, words, draw });
+  const { history, members: first, about } = run;
+  const words = { say, nameOf: namesOf(first, history) };
+  const story = storyOf(history);
+  const members = history.membersAt(story.to, first);
+  const figures = new Figures({ history, members: first, words, draw });
   const accounts = new RunAccounts(story, first, words);
   const telling: Telling = { story, members, accounts, figures, words };
-  const files = exploration.isObserved ? [] : (run.files ?? filesOfRun(story, members));
+  const files = history.isObserved ? [] : (run.files ?? filesOfRun(story, members));
   const sections = [
     clusterSection(telling, about?.run ?? null),
     firstElectionSection(telling),
@@ -84,14 +84,14 @@ function leftOutSection({ problem }: RunToReport, { story, accounts, words }: Te
   const { shown, all } = accounts.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
-  const { start } = story.exploration;
+  const { start } = story.history;
   if (start.seq > 0 && story.from === start.seq) {
     const time = timeText(start.time, 10);
     texts.push(
       say("The report begins at {0}. It does not show the earlier part of the run.", time),
     );
   }
-  const { length } = story.exploration.tape.chapters;
+  const { length } = story.history.tape.chapters;
   if (length > 1)
     texts.push(say("The recording holds {0} tests. This report is about one of them.", length));
   if (shown < all) {

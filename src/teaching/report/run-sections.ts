@@ -1,10 +1,10 @@
 import type { Member } from "../../cluster/index.ts";
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import {
   eventText,
-  linksText,
   isOfLinks,
   isSameWork,
+  linksText,
   stepTexts,
   type Words,
 } from "../../views/presenter/index.ts";
@@ -49,7 +49,7 @@ export function clusterSection(
   run: TraceAbout["run"],
 ): Section {
   const { say } = words;
-  const { timing } = story.exploration.moment(story.to);
+  const { timing } = story.history.moment(story.to);
   const texts = [sourceText(run, story, words)];
   if (timing !== null) {
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
@@ -62,8 +62,8 @@ export function clusterSection(
       ),
     );
   }
-  const { exploration, from, to } = story;
-  const lasted = exploration.timeAt(to) - exploration.timeAt(from + 1);
+  const { history, from, to } = story;
+  const lasted = history.timeAt(to) - history.timeAt(from + 1);
   texts.push(say("The run lasts {0}.", timeText(lasted, 100)));
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
@@ -99,19 +99,19 @@ export function firstElectionSection({ story, accounts, figures, words }: Tellin
     return { heading, blocks: [{ kind: "paragraph", text }, ...blocks] };
   }
   if (leadsAlready(story, first)) {
-    const { from, exploration } = story;
+    const { from, history } = story;
     const text = say(
       "The beginning of the run was not kept, and so the first election is not known.",
     );
-    const caption = clusterCaption(exploration.moment(from), words);
+    const caption = clusterCaption(history.moment(from), words);
     return {
       heading: say("The first leader"),
       blocks: [paragraph(text), figures.draw({ kind: "cluster", seq: from, caption })],
     };
   }
   const settled = settledAt(story, first);
-  const moment = story.exploration.moment(settled);
-  const span = spanOf(story.exploration, first.candidates[0] ?? first.leader, settled);
+  const moment = story.history.moment(settled);
+  const span = spanOf(story.history, first.candidates[0] ?? first.leader, settled);
   return {
     heading,
     blocks: [
@@ -136,7 +136,7 @@ export function successionSection(telling: Telling): Section {
   const told = successionToTell(story);
   if (told === undefined) return withoutSuccession(telling);
   const { before, next, fall } = told;
-  const { exploration } = story;
+  const { history } = story;
   const settled = settledAt(story, next);
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const start =
@@ -156,7 +156,7 @@ export function successionSection(telling: Telling): Section {
       : terms === 2
         ? say("In the term between them no node wins.")
         : say("In the {0} terms between them no node wins.", terms - 1);
-  const span = spanOf(exploration, start, settled);
+  const span = spanOf(history, start, settled);
   const reasons = whyTexts(telling, before.leader.seq, next.leader.seq);
   return {
     heading,
@@ -179,7 +179,7 @@ export function successionSection(telling: Telling): Section {
       figures.draw({
         kind: "cluster",
         seq: settled,
-        caption: clusterCaption(exploration.moment(settled), words),
+        caption: clusterCaption(history.moment(settled), words),
       }),
     ],
   };
@@ -193,13 +193,13 @@ function withoutSuccession({ story, accounts, figures, words }: Telling): Sectio
     const isLed = wonElections(story).length > 0;
     return { heading: say("After the election"), blocks: isLed ? [paragraph(text)] : [] };
   }
-  const { exploration, to } = story;
+  const { history, to } = story;
   const text = say(
     "{0}, the leader, goes down at {1}. No other node becomes the leader after that.",
     nameOf(fall.node),
     timeText(fall.time, 10),
   );
-  const caption = clusterCaption(exploration.moment(to), words);
+  const caption = clusterCaption(history.moment(to), words);
   return {
     heading: say("The crash of {0}", nameOf(fall.node)),
     blocks: [
@@ -221,7 +221,7 @@ function whyTexts({ story, words }: Telling, from: number, to: number): readonly
   const shown =
     deeds.length <= mostReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - mostReasons)];
   return shown.flatMap(({ seq }) => {
-    const [why] = stepTexts(story.exploration.explain(seq), words);
+    const [why] = stepTexts(story.history.explain(seq), words);
     if (why === undefined) return [];
     return [
       why.section === "" ? why.text : words.say("{0} (Raft paper {1})", why.text, why.section),
@@ -234,7 +234,7 @@ const mostIncidents = 16;
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
 export function historySection({ story, figures, words }: Telling): Section {
   const { say } = words;
-  const { parted, exploration } = story;
+  const { parted, history } = story;
   const groups = inGroups(story.incidents);
   const rows = groups.slice(0, mostIncidents).map((group) => {
     const [first] = group;
@@ -259,7 +259,7 @@ export function historySection({ story, figures, words }: Telling): Section {
             figures.draw({
               kind: "cluster",
               seq: parted,
-              caption: clusterCaption(exploration.moment(parted), words),
+              caption: clusterCaption(history.moment(parted), words),
             }),
           ]),
     ],
@@ -284,9 +284,9 @@ function inGroups(events: readonly TraceEvent[]): readonly Group[] {
 
 export function entriesSection({ story, accounts, figures, words }: Telling): Section {
   const { say } = words;
-  const { exploration, to } = story;
-  const moment = exploration.moment(to);
-  const known = exploration.isObserved ? "notAtAll" : "wholly";
+  const { history, to } = story;
+  const moment = history.moment(to);
+  const known = history.isObserved ? "notAtAll" : "wholly";
   const caption = logsCaption(moment, known, words);
   const write = firstWrite(story);
   return {
@@ -317,8 +317,8 @@ export function filesSection(files: readonly NodeFiles[], words: Words): Section
   };
 }
 
-function spanOf(exploration: Exploration, { time }: Pick<Deed, "time">, until: number): Span {
-  const to = exploration.timeAt(until);
+function spanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
+  const to = history.timeAt(until);
   const margin = (to - time) / 20;
   return { from: Math.max(time - margin, to - longestSpan), to: to + margin };
 }

@@ -1,4 +1,4 @@
-import type { Chapter, Exploration } from "../../run/history/index.ts";
+import type { Chapter, History } from "../../run/history/index.ts";
 import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
 import { leaderIn, type Failure, type MessageId, type TraceEvent } from "../../trace/index.ts";
 import { partsOf } from "./reach.ts";
@@ -32,7 +32,7 @@ export interface Fall extends Deed {
  * fields are the events that decide what its sections say.
  */
 export interface Story {
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly from: number;
   readonly to: number;
   /** If the run is a recording of tests, the one test that the report is about; undefined for other runs. */
@@ -56,21 +56,21 @@ export interface Story {
 const pieceSize = 4096;
 
 /** Reads the run once. If it is a recording of several tests, the story is about one of them. */
-export function storyOf(exploration: Exploration): Story {
-  const test = testToTell(exploration);
-  const from = Math.max(test?.seq ?? 0, exploration.start.seq);
-  const to = test?.end?.seq ?? exploration.count;
-  const reader = new Reader(exploration, from);
+export function storyOf(history: History): Story {
+  const test = testToTell(history);
+  const from = Math.max(test?.seq ?? 0, history.start.seq);
+  const to = test?.end?.seq ?? history.count;
+  const reader = new Reader(history, from);
   for (let at = from; at < to; at += pieceSize) {
-    for (const event of exploration.events(at, Math.min(at + pieceSize, to))) reader.take(event);
+    for (const event of history.events(at, Math.min(at + pieceSize, to))) reader.take(event);
   }
-  return { exploration, from, to, test, ...reader.told(to) };
+  return { history, from, to, test, ...reader.told(to) };
 }
 
 /**
  * Chooses the test with the first certain finding, or else the first test that failed, or else the last test.
  */
-function testToTell({ tape, findings, start }: Exploration): Chapter | undefined {
+function testToTell({ tape, findings, start }: History): Chapter | undefined {
   const kept = tape.chapters.filter(({ end }) => end === null || end.seq > start.seq);
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
@@ -94,14 +94,14 @@ class Reader {
   readonly #incidents: TraceEvent[] = [];
   readonly #installed = new Map<NodeId, LogIndex>();
   readonly #applied = new Map<NodeId, LogIndex>();
-  readonly #exploration: Exploration;
+  readonly #history: History;
   /** True when the network was in several parts and is whole again. */
   #isWhole = false;
   #parted: number | null = null;
 
-  constructor(exploration: Exploration, from: number) {
-    this.#exploration = exploration;
-    const { view, time } = exploration.moment(from);
+  constructor(history: History, from: number) {
+    this.#history = history;
+    const { view, time } = history.moment(from);
     for (const { id, role, lastApplied } of view.nodes.values()) {
       this.#roles.set(id, role);
       this.#applied.set(id, lastApplied);
@@ -112,7 +112,7 @@ class Reader {
   }
 
   /** `to` is the moment at which the story ends. */
-  told(to: number): Omit<Story, "exploration" | "from" | "to" | "test"> {
+  told(to: number): Omit<Story, "history" | "from" | "to" | "test"> {
     this.#look(to);
     const elections = [...this.#elections]
       .map(([term, { candidates, votes, leader }]) => ({ term, candidates, votes, leader }))
@@ -186,14 +186,14 @@ class Reader {
   /** Remembers the last moment of the first partition, because that moment shows the most. */
   #look(seq: number): void {
     if (this.#isWhole) return;
-    const isParted = partsOf(this.#exploration.moment(seq).view).length > 1;
+    const isParted = partsOf(this.#history.moment(seq).view).length > 1;
     if (isParted) this.#parted = seq;
     else if (this.#parted !== null) this.#isWhole = true;
   }
 
   /** Counts a vote when it arrives at the candidate. */
   #hear(id: MessageId): void {
-    const message = this.#exploration.journey(id)?.message;
+    const message = this.#history.journey(id)?.message;
     if (message?.kind !== "RequestVoteReply" || !message.voteGranted) return;
     const { from: voter, to: candidate, term } = message;
     this.#election(term).grants.push({ voter, candidate });
@@ -294,13 +294,13 @@ export function fallWithoutHeir(story: Story): Fall | undefined {
  * The first moment at which all other running nodes know the new leader. If a fault or another election comes
  * before that, it is the moment at which the leader was elected.
  */
-export function settledAt({ exploration, to }: Story, { leader }: Won): number {
-  const { view } = exploration.moment(leader.seq);
+export function settledAt({ history, to }: Story, { leader }: Won): number {
+  const { view } = history.moment(leader.seq);
   const others = [...view.nodes.values()].filter(
     ({ id, life }) => id !== leader.node && life.kind === "running",
   );
   const waiting = new Set(others.map(({ id }) => id));
-  for (const event of exploration.events(leader.seq, Math.min(leader.seq + pieceSize, to))) {
+  for (const event of history.events(leader.seq, Math.min(leader.seq + pieceSize, to))) {
     if (event.kind === "leaderKnown" && event.leaderId === leader.node) waiting.delete(event.node);
     if (waiting.size === 0) return event.seq + 1;
     const ends =

@@ -35,16 +35,16 @@ function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   return [...texts, then];
 }
 
-function entryTexts({ exploration, to }: Story, { say }: Words): readonly string[] {
-  const moment = exploration.moment(to);
+function entryTexts({ history, to }: Story, { say }: Words): readonly string[] {
+  const moment = history.moment(to);
   if (isObserved(moment)) return [];
   const count = clusterCommit(moment);
   if (count === 0) return [say("No entry is committed.")];
   return [count === 1 ? say("One entry is committed.") : say("{0} entries are committed.", count)];
 }
 
-function ruleTexts({ exploration, from, to }: Story, { say }: Words): readonly string[] {
-  const found = exploration.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+function ruleTexts({ history, from, to }: Story, { say }: Words): readonly string[] {
+  const found = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
   const count = new Set(found.map(({ code }) => code)).size;
   if (count === 0) return [say("No broken rule of Raft was found.")];
   return [

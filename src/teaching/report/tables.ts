@@ -16,7 +16,7 @@ const mostMembers = 25;
 /** The members of the cluster, with the role and the term of each at the end of the run. */
 export function membersTable(story: Story, members: readonly Member[], words: Words): Table {
   const { say } = words;
-  const { view } = story.exploration.moment(story.to);
+  const { view } = story.history.moment(story.to);
   const rows = members.slice(0, mostMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
@@ -99,13 +99,13 @@ function electionRow({ term, candidates, votes, leader }: Election, words: Words
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
 export function entriesTable(
-  story: Pick<Story, "exploration" | "to" | "elections">,
+  story: Pick<Story, "history" | "to" | "elections">,
   known: KnownCommits,
   words: Words,
 ): readonly Block[] {
   const { say } = words;
-  const { exploration, to } = story;
-  const moment = exploration.moment(to);
+  const { history, to } = story;
+  const moment = history.moment(to);
   const nodes = [...moment.view.nodes.values()];
   const first = Math.min(...nodes.map(({ log }) => log.start)) + 1;
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
@@ -115,13 +115,13 @@ export function entriesTable(
   const { shown, hidden } = indicesToTell(first, last);
   const committed = (index: LogIndex): string => {
     if (index > commit) return known === "wholly" ? say("no") : "";
-    const found = exploration.commitOf(index);
+    const found = history.commitOf(index);
     return known === "partly" || found === undefined
       ? say("yes")
-      : timeText(exploration.timeAt(found.seq), 10);
+      : timeText(history.timeAt(found.seq), 10);
   };
   const rows = shown.flatMap((index) => {
-    const { entry, copies } = exploration.standingOf(index, moment);
+    const { entry, copies } = history.standingOf(index, moment);
     if (entry === null) return [];
     const by = leaders.get(entry.term);
     const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
@@ -150,7 +150,7 @@ export function entriesTable(
     rows,
   };
   const hasNoOp = shown.some((index) => {
-    return exploration.standingOf(index, moment).entry?.kind === "noOp";
+    return history.standingOf(index, moment).entry?.kind === "noOp";
   });
   return [
     withoutEmptyColumns(table),
@@ -201,12 +201,12 @@ const mostFindings = 12;
 
 /** Lists the rules that the run breaks, and why each of them matters. */
 export function findingsBlocks(
-  { exploration, from, to }: Story,
+  { history, from, to }: Story,
   verdicts: ReadonlyMap<string, Verdict>,
   words: Words,
 ): readonly Block[] {
   const { say } = words;
-  const inTest = exploration.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+  const inTest = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
   const judged = [...verdicts.values()];
   const holding = judged.filter(({ kind }) => kind === "holds").length;
   const unknown = judged.filter(({ kind }) => kind === "notJudged").length;
@@ -236,7 +236,7 @@ export function findingsBlocks(
       { title: say("Raft paper") },
     ],
     rows: findingLines(inTest.slice(0, mostFindings), words).map((line) => {
-      const time = timeText(exploration.timeAt(line.seq), 10);
+      const time = timeText(history.timeAt(line.seq), 10);
       return [
         time,
         line.isHint === true ? say("Likely: {0}", line.text) : line.text,

@@ -21,8 +21,8 @@ export class RunAccounts {
   #shown = 0;
 
   /** `members` are the members of the cluster before the first event. */
-  constructor({ exploration, from, to }: Story, members: readonly Member[], words: Words) {
-    const reader = new FollowLines(exploration, members, Infinity);
+  constructor({ history, from, to }: Story, members: readonly Member[], words: Words) {
+    const reader = new FollowLines(history, members, Infinity);
     reader.read(() => false);
     const lines = reader.between(reader.start, reader.end);
     this.#words = words;

@@ -3,7 +3,7 @@ import {
   outlookOfEntry,
   outlookOfNode,
   type Coming,
-  type Exploration,
+  type History,
   type Moment,
 } from "../../run/history/index.ts";
 import type { OutlookPicture, ReadingAids, Selection } from "../panel/index.ts";
@@ -16,7 +16,7 @@ import type { Words } from "./words.ts";
 const litMillis = 400;
 
 export interface AidsOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly bookmarks: Bookmarks;
   readonly playhead: Playhead;
   readonly words: Words;
@@ -49,19 +49,19 @@ export class Aids {
    * travel there.
    */
   #bookmarks(): ReadingAids["bookmarks"] {
-    const { exploration, bookmarks } = this.#options;
+    const { history, bookmarks } = this.#options;
     return bookmarks.items
-      .filter(({ seq }) => seq >= exploration.start.seq)
-      .map(({ seq, text }) => ({ seq, time: exploration.timeAt(seq), text }));
+      .filter(({ seq }) => seq >= history.start.seq)
+      .map(({ seq, text }) => ({ seq, time: history.timeAt(seq), text }));
   }
 
   #rules(): ReadingAids["rules"] {
-    const { exploration, playhead } = this.#options;
+    const { history, playhead } = this.#options;
     const { seq, time, runs, speed } = playhead;
     const followed = runs
-      ? exploration.rulesBetween(exploration.seqAt(time - litMillis * speed), seq)
-      : exploration.rulesAt(seq);
-    return { followed, counts: Object.fromEntries(exploration.ruleCounts) };
+      ? history.rulesBetween(history.seqAt(time - litMillis * speed), seq)
+      : history.rulesAt(seq);
+    return { followed, counts: Object.fromEntries(history.ruleCounts) };
   }
 
   #outlookAt(moment: Moment, selection: Selection | null): OutlookPicture {
@@ -80,7 +80,7 @@ export class Aids {
       return { about: "node", coming: outlookOfNode(selection.node, moment) };
     }
     if (selection?.kind === "entry") {
-      const standing = this.#options.exploration.standingOf(selection.index, moment);
+      const standing = this.#options.history.standingOf(selection.index, moment);
       return { about: "entry", coming: outlookOfEntry(standing, moment) };
     }
     return { about: "cluster", coming: outlookOfCluster(moment) };

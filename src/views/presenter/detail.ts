@@ -1,10 +1,5 @@
 import { shortened, valueText, type Member } from "../../cluster/index.ts";
-import {
-  entryHeldBy,
-  type Exploration,
-  type Journey,
-  type Moment,
-} from "../../run/history/index.ts";
+import { entryHeldBy, type History, type Journey, type Moment } from "../../run/history/index.ts";
 import type { Detail, EntryCopy, EntryLine, Selection, Why } from "../panel/index.ts";
 import {
   lastIndex,
@@ -29,7 +24,7 @@ const shownValues = 50;
 const textLength = 200;
 
 export interface DetailOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly members: readonly Member[];
   readonly words: Words;
 }
@@ -47,7 +42,7 @@ export function detailOf(
     case "entry":
       return entryDetail(selection.index, moment, options);
     case "message": {
-      const journey = options.exploration.journey(selection.id);
+      const journey = options.history.journey(selection.id);
       if (journey === undefined || journey.sentSeq > moment.seq) return null;
       const fields = messageFields(journey.message, options.words);
       const flight = flightPicture(journey, moment.seq, options.words);
@@ -69,22 +64,22 @@ export function detailOf(
 function receiptTexts(
   { end }: Journey,
   { seq }: Moment,
-  { exploration, words }: DetailOptions,
+  { history, words }: DetailOptions,
 ): readonly Why[] {
   if (end?.how !== "received" || end.seq > seq) return [];
-  return stepTexts(exploration.explain(end.seq), words);
+  return stepTexts(history.explain(end.seq), words);
 }
 
 function nodeDetail(
   node: NodeId,
   moment: Moment,
-  { exploration, words }: DetailOptions,
+  { history, words }: DetailOptions,
 ): Detail | null {
   const seen = moment.view.nodes.get(node);
   if (seen === undefined) return null;
   const first = Math.max(1, lastIndex(seen.log) - shownEntries + 1);
   const entries = slice(seen.log, first).map((entry, at) => entryLine(first + at, entry, words));
-  const values = exploration.stateMachine(node, moment, { limit: shownValues });
+  const values = history.stateMachine(node, moment, { limit: shownValues });
   const state = [...values].map(
     ([name, value]) => [shortened(name, textLength), valueText(value, textLength)] as const,
   );
@@ -94,9 +89,9 @@ function nodeDetail(
 function entryDetail(
   index: LogIndex,
   moment: Moment,
-  { exploration, members, words }: DetailOptions,
+  { history, members, words }: DetailOptions,
 ): Detail | null {
-  const standing = exploration.standingOf(index, moment);
+  const standing = history.standingOf(index, moment);
   if (standing.entry === null) return null;
   const isCommitted = standing.verdict.kind === "committed";
   const copies = members.map(({ id: node }): EntryCopy => {

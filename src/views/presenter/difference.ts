@@ -1,4 +1,4 @@
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import { isSameHappening, type TraceEvent } from "../../trace/index.ts";
 
 /** The first event that is different in two runs. */
@@ -21,7 +21,7 @@ export class DifferenceSearch {
   readonly #there: Side;
   #found: Difference | undefined;
 
-  constructor(here: Exploration, there: Exploration, from: number) {
+  constructor(here: History, there: History, from: number) {
     const start = Math.max(from, here.start.seq, there.start.seq);
     this.#here = new Side(here, start);
     this.#there = new Side(there, start);
@@ -46,13 +46,13 @@ export class DifferenceSearch {
  * left out.
  */
 class Side {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   #seq: number;
   #events: readonly TraceEvent[] = [];
   #place = 0;
 
-  constructor(exploration: Exploration, seq: number) {
-    this.#exploration = exploration;
+  constructor(history: History, seq: number) {
+    this.#history = history;
     this.#seq = seq;
   }
 
@@ -71,7 +71,7 @@ class Side {
 
   #load(): boolean {
     this.#seq += this.#events.length;
-    this.#events = this.#exploration.events(this.#seq, this.#seq + atOnce);
+    this.#events = this.#history.events(this.#seq, this.#seq + atOnce);
     this.#place = 0;
     return this.#events.length > 0;
   }

@@ -1,8 +1,8 @@
 import type { Finding } from "../../rules/index.ts";
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import type { EventLine } from "../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
-import { type Words, inNames } from "./words.ts";
+import { inNames, type Words } from "./words.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
 
@@ -15,17 +15,17 @@ const pieceSize = 512;
 
 /** The events around the moment that one panel shows, as lines. */
 export class EventList {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   readonly #words: Words;
-  readonly #messageOf = (id: MessageId) => this.#exploration.journey(id)?.message;
+  readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
   readonly #found = new Map<number, Finding>();
   #findingCount = 0;
   /** The panel has been told the lines up to this moment. */
   #toldTo = 0;
 
-  constructor(exploration: Exploration, words: Words) {
-    this.#exploration = exploration;
+  constructor(history: History, words: Words) {
+    this.#history = history;
     this.#words = words;
   }
 
@@ -51,7 +51,7 @@ export class EventList {
     this.#readFindings();
     const oldest = Math.max(0, seq - mostLookedAt);
     for (let to = seq; to > oldest; to -= pieceSize) {
-      const events = this.#exploration.events(Math.max(oldest, to - pieceSize), to);
+      const events = this.#history.events(Math.max(oldest, to - pieceSize), to);
       const found = events.findLast((event) => this.#hasLine(event));
       if (found !== undefined) return found.seq + 1;
     }
@@ -60,7 +60,7 @@ export class EventList {
 
   /** The line of the event that led to a moment, even if the list leaves out events of its kind. */
   at(seq: number): EventLine | null {
-    const event = this.#exploration.eventBefore(seq);
+    const event = this.#history.eventBefore(seq);
     if (event === undefined) return null;
     this.#readFindings();
     const [line] = this.#line(event);
@@ -73,7 +73,7 @@ export class EventList {
   #reach(seq: number, isPast: boolean): number {
     if (!isPast) return seq;
     let left = linesAfter;
-    const events = this.#exploration.events(seq, seq + mostLookedAt);
+    const events = this.#history.events(seq, seq + mostLookedAt);
     for (const event of events) {
       if (this.#hasLine(event) && --left === 0) return event.seq + 1;
     }
@@ -93,7 +93,7 @@ export class EventList {
   /** The lines of the events between two moments. If there are more than `most`, only the newest of them. */
   #lines(from: number, to: number, most = Infinity): readonly EventLine[] {
     const newestFirst: EventLine[] = [];
-    for (const event of this.#exploration.events(from, to).toReversed()) {
+    for (const event of this.#history.events(from, to).toReversed()) {
       newestFirst.push(...this.#line(event));
       if (newestFirst.length >= most) break;
     }
@@ -110,24 +110,24 @@ export class EventList {
    * links gets a line.
    */
   #goesOn(event: TraceEvent): boolean {
-    if (!this.#exploration.isObserved || !isOfLinks([event])) return false;
-    const next = this.#exploration.eventBefore(event.seq + 2);
+    if (!this.#history.isObserved || !isOfLinks([event])) return false;
+    const next = this.#history.eventBefore(event.seq + 2);
     return next !== undefined && isSameWork(event, next);
   }
 
   /** The events, up to this one, in which the tester cut or healed links in one go. */
   #linksUpTo(event: TraceEvent): readonly TraceEvent[] {
     const links = [event];
-    let before = this.#exploration.eventBefore(event.seq);
+    let before = this.#history.eventBefore(event.seq);
     while (before !== undefined && isSameWork(before, event)) {
       links.push(before);
-      before = this.#exploration.eventBefore(before.seq);
+      before = this.#history.eventBefore(before.seq);
     }
     return links;
   }
 
   #textOf(event: TraceEvent): string {
-    const links = this.#exploration.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
+    const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && isOfLinks(links)
       ? linksText(links, this.#words)
       : lineText(event, this.#messageOf, this.#words);
@@ -150,7 +150,7 @@ export class EventList {
   }
 
   #readFindings(): void {
-    const { findings } = this.#exploration;
+    const { findings } = this.#history;
     for (const finding of findings.slice(this.#findingCount)) {
       if (!this.#found.has(finding.at.seq)) this.#found.set(finding.at.seq, finding);
     }

@@ -1,6 +1,6 @@
 import { shortened, type Member } from "../../cluster/index.ts";
 import { detailsOf, type Finding } from "../../rules/index.ts";
-import type { Chapter, Exploration } from "../../run/history/index.ts";
+import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { escapeMarkdown, timeText } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
@@ -19,7 +19,7 @@ const mostMessages = 6;
 const mostLeaders = 10;
 
 export interface Explained {
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   /** The name of the test or the run. */
@@ -31,16 +31,16 @@ export interface Explained {
  * readers who have not seen the run.
  */
 export function explanationOf(explained: Explained, say: Words["say"]): string {
-  const { exploration, members, title } = explained;
-  const words = { say, nameOf: namesOf(members, exploration) };
-  const matter = matterOf(exploration);
+  const { history, members, title } = explained;
+  const words = { say, nameOf: namesOf(members, history) };
+  const matter = matterOf(history);
   const head = [`# ${inLine(title)}`, ...verdictText(matter, title, words)];
-  const leaders = leadersText(exploration, matter, words);
-  const messages = messagesText(exploration, matter, words);
+  const leaders = leadersText(history, matter, words);
+  const messages = messagesText(history, matter, words);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
   const heading = `## ${say("The last events before this moment")}`;
   const room = explanationLimit - fixed.length - heading.length - 8;
-  const events = eventsText(exploration, matter, words, room);
+  const events = eventsText(history, matter, words, room);
   const told = events === "" ? [] : [`${heading}\n\n${events}`];
   const text = [...head, ...leaders, ...told, ...messages].join("\n\n");
   return `${shortened(text, explanationLimit - 1)}\n`;
@@ -60,26 +60,26 @@ interface Matter {
  * Chooses what to explain: the first certain finding, else the newest hint, else the first failed test,
  * else the end of the run. The newest hint is the one about the tester's complaint.
  */
-function matterOf(exploration: Exploration): Matter {
-  const { start, count, findings } = exploration;
-  const { chapters } = exploration.tape;
+function matterOf(history: History): Matter {
+  const { start, count, findings } = history;
+  const { chapters } = history.tape;
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
   const test =
     finding === undefined
       ? (chapters.find(({ end }) => end?.outcome === "failed") ?? chapters.at(-1))
       : chapters.findLast(({ seq }) => seq <= finding.at.seq + 1);
-  const verdict = verdictOf(test, exploration);
+  const verdict = verdictOf(test, history);
   const end = verdict?.outcome === "failed" ? verdict.seq + 1 : count;
   return { finding, test, verdict, seq: finding === undefined ? end : finding.at.seq + 1 };
 }
 
-function verdictOf(test: Chapter | undefined, exploration: Exploration): Matter["verdict"] {
-  const { count } = exploration;
+function verdictOf(test: Chapter | undefined, history: History): Matter["verdict"] {
+  const { count } = history;
   const event =
     test === undefined
-      ? exploration.events(count - pieceSize, count).findLast(({ kind }) => kind === "testEnded")
-      : test.end && exploration.eventBefore(test.end.seq);
+      ? history.events(count - pieceSize, count).findLast(({ kind }) => kind === "testEnded")
+      : test.end && history.eventBefore(test.end.seq);
   return event?.kind === "testEnded" ? event : undefined;
 }
 
@@ -114,11 +114,11 @@ function verdictText(
 }
 
 function leadersText(
-  exploration: Exploration,
+  history: History,
   { seq, test }: Matter,
   { say, nameOf }: Words,
 ): readonly string[] {
-  const leaders = exploration.tape.marks.items.flatMap(({ event }) => {
+  const leaders = history.tape.marks.items.flatMap(({ event }) => {
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
     if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
     const time = timeText(event.time, 10);
@@ -129,17 +129,12 @@ function leadersText(
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */
-function eventsText(
-  exploration: Exploration,
-  { seq, test }: Matter,
-  words: Words,
-  room: number,
-): string {
-  const messageOf = (id: MessageId) => exploration.journey(id)?.message;
-  const first = Math.max(exploration.start.seq, test?.seq ?? 0, seq - mostLookedAt);
+function eventsText(history: History, { seq, test }: Matter, words: Words, room: number): string {
+  const messageOf = (id: MessageId) => history.journey(id)?.message;
+  const first = Math.max(history.start.seq, test?.seq ?? 0, seq - mostLookedAt);
   const lines: string[] = [];
   let left = room;
-  for (const group of inGroups(newestFirst(exploration, first, seq))) {
+  for (const group of inGroups(newestFirst(history, first, seq))) {
     const [newest] = group;
     const text = isOfLinks(group) ? linksText(group, words) : lineText(newest, messageOf, words);
     const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
@@ -151,11 +146,11 @@ function eventsText(
 }
 
 /** The events between two moments that are worth a line, newest first. The last one always is. */
-function* newestFirst(exploration: Exploration, first: number, last: number): Iterable<TraceEvent> {
-  const messageOf = (id: MessageId) => exploration.journey(id)?.message;
+function* newestFirst(history: History, first: number, last: number): Iterable<TraceEvent> {
+  const messageOf = (id: MessageId) => history.journey(id)?.message;
   for (let to = last; to > first; to -= pieceSize) {
-    for (const event of exploration.events(Math.max(first, to - pieceSize), to).toReversed()) {
-      const isTold = lookOf(event, messageOf) !== null && !isLostAtOnce(event, exploration);
+    for (const event of history.events(Math.max(first, to - pieceSize), to).toReversed()) {
+      const isTold = lookOf(event, messageOf) !== null && !isLostAtOnce(event, history);
       if (isTold || event.seq + 1 === last) yield event;
     }
   }
@@ -178,24 +173,20 @@ function* inGroups(events: Iterable<TraceEvent>): Iterable<Group> {
 }
 
 /** Whether a message was lost as soon as it was sent. Then one line for the loss is enough. */
-function isLostAtOnce(event: TraceEvent, exploration: Exploration): boolean {
+function isLostAtOnce(event: TraceEvent, history: History): boolean {
   if (event.kind !== "sent") return false;
-  const end = exploration.journey(event.id)?.end;
+  const end = history.journey(event.id)?.end;
   return end !== undefined && end !== null && end.how !== "received" && end.time === event.time;
 }
 
 /** Lists the messages that prove the finding, with the field names of the student's program. */
-function messagesText(
-  exploration: Exploration,
-  { finding }: Matter,
-  words: Words,
-): readonly string[] {
+function messagesText(history: History, { finding }: Matter, words: Words): readonly string[] {
   if (finding === undefined) return [];
   const ids = [...finding.because, finding.at].flatMap((event) =>
     event.kind === "sent" || event.kind === "received" ? [event.id] : [],
   );
   const lines = [...new Set(ids)].slice(-mostMessages).flatMap((id) => {
-    const journey = exploration.journey(id);
+    const journey = history.journey(id);
     if (journey === undefined) return [];
     const { message, original, sent } = journey;
     const fields = (original?.fields ?? messageFields(message, words)).map(

@@ -1,6 +1,6 @@
 import {
   lostShownMillis,
-  type Exploration,
+  type History,
   type Journey,
   type Moment,
 } from "../../run/history/index.ts";
@@ -18,20 +18,20 @@ const mostAtOnce = 400;
 
 /** The messages that one panel shows: first all that are on their way, then what has changed. */
 export class FlightFeed {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   readonly #words: Words;
   /** The messages that the panel shows as on their way, or as lost a short while ago. */
   #told = new Map<MessageId, "flying" | "lost">();
   #toldTo = 0;
 
-  constructor(exploration: Exploration, words: Words) {
-    this.#exploration = exploration;
+  constructor(history: History, words: Words) {
+    this.#history = history;
     this.#words = words;
   }
 
   /** How long a lost message is shown. The page uses the same time: see `lostShownIn`. */
   get #lostShown(): Millis {
-    return this.#exploration.isObserved ? lostShownMillis / 10 : lostShownMillis;
+    return this.#history.isObserved ? lostShownMillis / 10 : lostShownMillis;
   }
 
   whole(moment: Moment, time: Millis): readonly FlightPicture[] {
@@ -60,13 +60,13 @@ export class FlightFeed {
         continue;
       }
       this.#told.delete(id);
-      const journey = this.#exploration.journey(id);
+      const journey = this.#history.journey(id);
       if (was === "flying" && journey !== undefined && !isOnTime(journey)) {
         flights.push(flightPicture(journey, moment.seq, this.#words));
       }
       landed.push(id);
     }
-    const fresh = this.#exploration.sentBetween(this.#toldTo, moment.seq, mostAtOnce);
+    const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, mostAtOnce);
     for (const { id } of fresh) this.#tell(id, moment, flights);
     for (const id of moment.inFlight.keys()) {
       if (!this.#told.has(id)) this.#tell(id, moment, flights);
@@ -82,13 +82,11 @@ export class FlightFeed {
   around(time: Millis, seq: number): readonly FlightPicture[] {
     const { before, after, limit } = strandsAround;
     const around = { from: time - before, time, to: time + after, limit };
-    return this.#exploration
-      .strands(around)
-      .map((journey) => flightPicture(journey, seq, this.#words));
+    return this.#history.strands(around).map((journey) => flightPicture(journey, seq, this.#words));
   }
 
   #tell(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {
-    const journey = this.#exploration.journey(id);
+    const journey = this.#history.journey(id);
     if (journey === undefined) return;
     const picture = flightPicture(journey, seq, this.#words);
     flights.push(picture);

@@ -1,6 +1,6 @@
 import { Account, type AccountLine } from "../../run/node-output/index.ts";
 import type { Member } from "../../cluster/index.ts";
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import type { FollowedLine } from "../node-output/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { NodeView, TraceEvent } from "../../trace/index.ts";
@@ -13,7 +13,7 @@ const defaultKeep = 20_000;
 
 /** The accounts of all nodes of one run, read from its trace. All lines are in the order of time. */
 export class FollowLines {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   readonly #members: readonly Member[];
   readonly #keep: number;
   #accounts = new Map<NodeId, Account>();
@@ -24,8 +24,8 @@ export class FollowLines {
   #end = 0;
 
   /** `members` are the members of the cluster before its first event. */
-  constructor(exploration: Exploration, members: readonly Member[], keep = defaultKeep) {
-    this.#exploration = exploration;
+  constructor(history: History, members: readonly Member[], keep = defaultKeep) {
+    this.#history = history;
     this.#members = members;
     this.#keep = keep;
     this.#begin(members);
@@ -43,15 +43,15 @@ export class FollowLines {
 
   /** Reads events until all are read or `isLate` answers true. Answers true if all are read. */
   read(isLate: () => boolean): boolean {
-    const exploration = this.#exploration;
-    while (this.#read < exploration.count) {
-      if (exploration.start.seq > this.#read) this.#skipTo(exploration.start.seq);
-      const events = exploration.events(this.#read, this.#read + pieceSize);
+    const history = this.#history;
+    while (this.#read < history.count) {
+      if (history.start.seq > this.#read) this.#skipTo(history.start.seq);
+      const events = history.events(this.#read, this.#read + pieceSize);
       for (const event of events) this.#take(event);
       this.#read += events.length;
       if (isLate()) break;
     }
-    return this.#read === exploration.count;
+    return this.#read === history.count;
   }
 
   /** The lines with the numbers from `from` to `to - 1`. Lines that are no longer kept are left out. */
@@ -96,19 +96,19 @@ export class FollowLines {
   }
 
   /**
-   * Skips events that the exploration has dropped before they were read. The accounts continue from
+   * Skips events that the history has dropped before they were read. The accounts continue from
    * the state at `seq`.
    */
   #skipTo(seq: number): void {
-    const { view } = this.#exploration.moment(seq);
-    this.#begin(this.#exploration.membersAt(seq, this.#members), view.nodes);
+    const { view } = this.#history.moment(seq);
+    this.#begin(this.#history.membersAt(seq, this.#members), view.nodes);
     this.#read = seq;
   }
 
   #take(event: TraceEvent): void {
     if (event.kind === "testBegan") this.#accounts.clear();
     if (event.kind === "appeared" && !this.#accounts.has(event.node)) {
-      const members = this.#exploration.membersAt(event.seq + 1, this.#members);
+      const members = this.#history.membersAt(event.seq + 1, this.#members);
       this.#accounts.set(event.node, new Account(event.node, members));
     }
     if (event.node !== null)
@@ -116,7 +116,7 @@ export class FollowLines {
     if (event.kind !== "nodeAdded") return;
     const { member: id, name, address } = event;
     const newcomer = { id, name, address };
-    const members = this.#exploration.membersAt(event.seq + 1, this.#members);
+    const members = this.#history.membersAt(event.seq + 1, this.#members);
     for (const account of this.#accounts.values()) account.know(newcomer);
     this.#accounts.set(id, new Account(id, members));
   }

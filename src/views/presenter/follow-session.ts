@@ -1,5 +1,5 @@
 import type { Member } from "../../cluster/index.ts";
-import type { Exploration, Moment } from "../../run/history/index.ts";
+import type { History, Moment } from "../../run/history/index.ts";
 import type {
   FollowedNode,
   FollowRequest,
@@ -11,7 +11,7 @@ import { paperTiming } from "../../raft/index.ts";
 import { FollowLines } from "./follow-lines.ts";
 
 export interface FollowOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   readonly hasFiles: boolean;
@@ -47,7 +47,7 @@ export class FollowSession {
 
   constructor(options: FollowOptions) {
     this.#options = options;
-    this.#lines = new FollowLines(options.exploration, options.members);
+    this.#lines = new FollowLines(options.history, options.members);
   }
 
   /** Reads new events until all are read or `isLate` answers true. Answers true if all are read. */
@@ -116,8 +116,8 @@ export class FollowSession {
   }
 
   #surroundingsAt(seq: number): Surroundings {
-    const { exploration, hasFiles } = this.#options;
-    const moment = exploration.moment(seq);
+    const { history, hasFiles } = this.#options;
+    const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;
     const { from, to } = this.#told ?? { from: 0, to: 0 };
     return {
@@ -132,12 +132,12 @@ export class FollowSession {
 
   /** The members of the cluster at a moment, and all other nodes that have a line among these. */
   #members(seq: number, from: number, to: number): readonly Member[] {
-    const { exploration, members } = this.#options;
-    const present = exploration.membersAt(seq, members);
+    const { history, members } = this.#options;
+    const present = history.membersAt(seq, members);
     const others = new Set(this.#lines.between(from, to).map(({ node }) => node));
     for (const { id } of present) others.delete(id);
     const known = [...others].map(
-      (id) => members.find((member) => member.id === id) ?? exploration.newcomer(id),
+      (id) => members.find((member) => member.id === id) ?? history.newcomer(id),
     );
     return [...present, ...known.filter((member) => member !== undefined)];
   }

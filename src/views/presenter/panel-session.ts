@@ -1,5 +1,5 @@
 import type { Member } from "../../cluster/index.ts";
-import { entriesThatCount, type Exploration, type Moment } from "../../run/history/index.ts";
+import { entriesThatCount, type History, type Moment } from "../../run/history/index.ts";
 import {
   decodePanelRequest,
   type MomentPicture,
@@ -41,7 +41,7 @@ import { commandText, entryText } from "./entry-text.ts";
 import { stepTexts } from "./why.ts";
 
 export interface SessionOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   readonly source: () => Source;
@@ -82,7 +82,7 @@ type SmallParts = Omit<
 const defaultColumns = 40;
 
 /**
- * What one panel shows of an exploration: the moment, the selection, and what the panel has been
+ * What one panel shows of a history: the moment, the selection, and what the panel has been
  * told. This class uses neither VS Code nor the page itself.
  */
 export class PanelSession {
@@ -109,17 +109,17 @@ export class PanelSession {
   #findingCount = 0;
 
   constructor(options: SessionOptions) {
-    const { exploration, members, say = inEnglish } = options;
+    const { history, members, say = inEnglish } = options;
     this.#options = options;
-    this.#words = { say, nameOf: namesOf(members, exploration) };
+    this.#words = { say, nameOf: namesOf(members, history) };
     this.#playhead = new Playhead(options);
-    this.#flights = new FlightFeed(exploration, this.#words);
-    this.#tape = new TapeFeed(exploration, this.#words);
-    this.#events = new EventList(exploration, this.#words);
-    this.#runs = new RunList(exploration, this.#words);
+    this.#flights = new FlightFeed(history, this.#words);
+    this.#tape = new TapeFeed(history, this.#words);
+    this.#events = new EventList(history, this.#words);
+    this.#runs = new RunList(history, this.#words);
     this.bookmarks = new Bookmarks(options.bookmarks);
     this.#aids = new Aids({
-      exploration,
+      history,
       bookmarks: this.bookmarks,
       playhead: this.#playhead,
       words: this.#words,
@@ -147,12 +147,12 @@ export class PanelSession {
 
   /** True if the user can travel to a moment. The beginning of a long run is dropped. */
   isKept(seq: number): boolean {
-    const { start, count } = this.#options.exploration;
+    const { start, count } = this.#options.history;
     return seq >= start.seq && seq <= count;
   }
 
   timeAt(seq: number): Millis {
-    return this.#options.exploration.timeAt(seq);
+    return this.#options.history.timeAt(seq);
   }
 
   get selection(): Selection | null {
@@ -161,14 +161,14 @@ export class PanelSession {
 
   /** The values of Figure 2 for a node at the moment shown, as text; undefined if the node is unknown. */
   textOf(node: NodeId): string | undefined {
-    const moment = this.#options.exploration.moment(this.seq);
+    const moment = this.#options.history.moment(this.seq);
     if (this.#members(moment).every(({ id }) => id !== node)) return undefined;
     return nodeText(nodePicture(node, moment, this.#words), this.#words);
   }
 
   /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
   commandAt(index: LogIndex): string | undefined {
-    const moment = this.#options.exploration.moment(this.seq);
+    const moment = this.#options.history.moment(this.seq);
     const entry = entriesThatCount(moment)(index);
     if (entry?.kind !== "command") return entry && entryText(entry, this.#words);
     return commandText(entry.command, Infinity);
@@ -210,7 +210,7 @@ export class PanelSession {
         this.bookmarks.remove(request.seq);
         return undefined;
       case "toRule": {
-        const seq = this.#options.exploration.nextFollowing(request.rule, this.seq);
+        const seq = this.#options.history.nextFollowing(request.rule, this.seq);
         if (seq !== undefined) this.seek(seq);
         return undefined;
       }
@@ -245,9 +245,9 @@ export class PanelSession {
 
   /** Travels to the next or the previous moment that is marked on the tape. */
   jump(direction: 1 | -1): void {
-    const { exploration } = this.#options;
-    const end = direction === 1 ? exploration.count : exploration.start.seq;
-    this.seek(exploration.nextInteresting(this.seq, direction) ?? end);
+    const { history } = this.#options;
+    const end = direction === 1 ? history.count : history.start.seq;
+    this.seek(history.nextInteresting(this.seq, direction) ?? end);
   }
 
   /** Starts or stops playing the past. Answers false if the panel is live and has no past to play. */
@@ -287,9 +287,9 @@ export class PanelSession {
 
   /** The next update for the panel; undefined if nothing has changed. */
   nextUpdate(): PanelUpdate | undefined {
-    const { exploration, strings = {} } = this.#options;
+    const { history, strings = {} } = this.#options;
     this.#playhead.keepWithin();
-    const moment = exploration.moment(this.seq);
+    const moment = history.moment(this.seq);
     const before = this.#moment;
     const hasJumped = this.#jumps !== this.#playhead.jumps;
     this.#jumps = this.#playhead.jumps;
@@ -311,27 +311,27 @@ export class PanelSession {
 
   /** The members of the cluster at a moment. */
   #members({ seq }: Moment): readonly Member[] {
-    return this.#options.exploration.membersAt(seq, this.#options.members);
+    return this.#options.history.membersAt(seq, this.#options.members);
   }
 
   #momentPicture(moment: Moment): MomentPicture {
-    const { exploration } = this.#options;
+    const { history } = this.#options;
     const { isPast, time } = this.#playhead;
-    this.#findingCount = exploration.findings.length;
+    this.#findingCount = history.findings.length;
     return {
       ...this.#told.tell(this.#smallParts(moment)),
       timing: moment.timing ?? paperTiming,
       nodes: this.#members(moment).map(({ id }) => nodePicture(id, moment, this.#words)),
       flights: this.#flights.whole(moment, time),
       // In the past, the lanes also show messages that were sent later.
-      strands: this.#flights.around(time, isPast ? exploration.count : moment.seq),
+      strands: this.#flights.around(time, isPast ? history.count : moment.seq),
       events: this.#events.whole(moment.seq, isPast),
-      findings: findingLines(exploration.findings, this.#words),
+      findings: findingLines(history.findings, this.#words),
     };
   }
 
   #change(before: Moment, moment: Moment): PictureChange {
-    const { exploration } = this.#options;
+    const { history } = this.#options;
     const { isPast, time } = this.#playhead;
     const known = this.#members(before);
     const nodes = this.#members(moment)
@@ -339,15 +339,15 @@ export class PanelSession {
       .map(({ id }) => nodePicture(id, moment, this.#words));
     const events = this.#events.change(moment.seq, isPast);
     const tape = this.#tape.change();
-    const hasFindings = this.#findingCount !== exploration.findings.length;
-    this.#findingCount = exploration.findings.length;
+    const hasFindings = this.#findingCount !== history.findings.length;
+    this.#findingCount = history.findings.length;
     return {
       ...this.#told.news(this.#smallParts(moment)),
       ...this.#flights.change(moment, time),
       ...(nodes.length === 0 ? {} : { nodes }),
       ...(tape === undefined ? {} : { tape }),
       ...(events.length === 0 ? {} : { events }),
-      ...(hasFindings ? { findings: findingLines(exploration.findings, this.#words) } : {}),
+      ...(hasFindings ? { findings: findingLines(history.findings, this.#words) } : {}),
     };
   }
 
@@ -380,20 +380,20 @@ export class PanelSession {
     if (!this.isPast || this.isPlaying) return null;
     const seq = this.#events.newest(this.seq);
     if (seq === undefined) return null;
-    const { exploration } = this.#options;
-    const details = exploration.findings
+    const { history } = this.#options;
+    const details = history.findings
       .filter(({ at }) => at.seq + 1 === seq)
       .flatMap(({ details: text = "" }) =>
         text === "" ? [] : [{ text: inNames(text, this.#words), section: "" }],
       );
-    const why = [...details, ...stepTexts(exploration.explain(seq), this.#words)];
+    const why = [...details, ...stepTexts(history.explain(seq), this.#words)];
     return why.length === 0 ? null : { seq, why };
   }
 
   #detail(moment: Moment): Picture["detail"] {
-    const { exploration } = this.#options;
+    const { history } = this.#options;
     const members = this.#members(moment);
     const shown = this.#selection ?? this.#inspected;
-    return detailOf(shown, moment, { exploration, members, words: this.#words });
+    return detailOf(shown, moment, { history, members, words: this.#words });
   }
 }

@@ -1,4 +1,4 @@
-import type { Exploration, Moment } from "../../run/history/index.ts";
+import type { History, Moment } from "../../run/history/index.ts";
 import { isGoingOn, isOnlyWatched, type ClockPicture, type Source } from "../panel/index.ts";
 import type { Millis } from "../../raft/index.ts";
 
@@ -25,7 +25,7 @@ interface Play {
 const watchingSpeed = 0.1;
 
 export interface PlayheadOptions {
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly source: () => Source;
   /** The current time of a running cluster. If it is left out, the time of the last event counts. */
   readonly now?: () => Millis;
@@ -35,7 +35,7 @@ export interface PlayheadOptions {
 
 /** The place of one panel in time. */
 export class Playhead {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   readonly #source: () => Source;
   readonly #now: () => Millis;
   #speed: number | undefined;
@@ -43,8 +43,8 @@ export class Playhead {
   #jumps = 0;
   #known: Millis = 0;
 
-  constructor({ exploration, source, now = () => exploration.end, speed }: PlayheadOptions) {
-    this.#exploration = exploration;
+  constructor({ history, source, now = () => history.end, speed }: PlayheadOptions) {
+    this.#history = history;
     this.#source = source;
     this.#now = now;
     this.#speed = speed;
@@ -70,7 +70,7 @@ export class Playhead {
 
   /** The moment that the panel shows. */
   get seq(): number {
-    return this.#position.kind === "live" ? this.#exploration.count : this.#position.seq;
+    return this.#position.kind === "live" ? this.#history.count : this.#position.seq;
   }
 
   get time(): Millis {
@@ -80,7 +80,7 @@ export class Playhead {
   /** The newest time up to which we know all events. It stays the same when the cluster stops. */
   get #end(): Millis {
     if (this.#isRunning) this.#known = this.#now();
-    return Math.max(this.#exploration.end, this.#known);
+    return Math.max(this.#history.end, this.#known);
   }
 
   get #isRunning(): boolean {
@@ -89,7 +89,7 @@ export class Playhead {
 
   /** How fast this past is played, compared to real time. */
   get speed(): number {
-    return this.#speedIn(this.#exploration.moment(this.seq).view);
+    return this.#speedIn(this.#history.moment(this.seq).view);
   }
 
   #speedIn(view: Moment["view"]): number {
@@ -100,7 +100,7 @@ export class Playhead {
   clock({ view }: Moment): ClockPicture {
     const { seq, time, runs } = this;
     const end = this.isPast ? this.#end : time;
-    const at = { time, seq, count: this.#exploration.count, end };
+    const at = { time, seq, count: this.#history.count, end };
     if (this.#position.kind === "past") {
       const { play } = this.#position;
       return { position: "past", ...at, runs, speed: play?.speed ?? this.#speedIn(view) };
@@ -112,14 +112,14 @@ export class Playhead {
 
   /** Travels to a moment. If that is the last one or later, the panel goes live and stays live. */
   seek(seq: number): void {
-    if (seq >= this.#exploration.count) return this.goLive();
-    this.#stand(Math.max(seq, this.#exploration.start.seq));
+    if (seq >= this.#history.count) return this.goLive();
+    this.#stand(Math.max(seq, this.#history.start.seq));
   }
 
   seekTime(time: Millis): void {
-    const seq = this.#exploration.seqAt(time);
-    if (seq >= this.#exploration.count) return this.goLive();
-    this.#stand(seq, Math.max(time, this.#exploration.start.time));
+    const seq = this.#history.seqAt(time);
+    if (seq >= this.#history.count) return this.goLive();
+    this.#stand(seq, Math.max(time, this.#history.start.time));
   }
 
   goLive(): void {
@@ -142,7 +142,7 @@ export class Playhead {
    * to pause.
    */
   playOrPause(): boolean {
-    const { count, start } = this.#exploration;
+    const { count, start } = this.#history;
     const source = this.#source();
     if (isOnlyWatched(source) && this.seq === count) {
       // The user cannot pause the student's test, but can stop the picture to look at it.
@@ -156,7 +156,7 @@ export class Playhead {
     const position = this.#position;
     if (position.kind === "live") return false;
     const { speed } = this;
-    const next = this.#exploration.findings.find(({ at: { seq } }) => seq >= position.seq);
+    const next = this.#history.findings.find(({ at: { seq } }) => seq >= position.seq);
     const until = next === undefined ? null : next.at.seq + 1;
     this.#position = { ...position, play: position.play === null ? { speed, until } : null };
     return true;
@@ -173,9 +173,9 @@ export class Playhead {
     const position = this.#position;
     if (position.kind === "live" || position.play === null) return;
     const { play } = position;
-    const { count } = this.#exploration;
+    const { count } = this.#history;
     const time = position.time + realMillis * play.speed;
-    const seq = this.#exploration.seqAt(time);
+    const seq = this.#history.seqAt(time);
     if (play.until !== null && play.until < count && seq >= play.until) {
       this.#position = this.#at(play.until);
     } else if (seq < count) {
@@ -189,7 +189,7 @@ export class Playhead {
 
   /** If the shown moment was dropped from the run, goes to the first moment that is kept. */
   keepWithin(): void {
-    const { start } = this.#exploration;
+    const { start } = this.#history;
     const position = this.#position;
     if (position.kind === "live" || position.seq >= start.seq) return;
     this.#position = { ...position, ...start };
@@ -201,7 +201,7 @@ export class Playhead {
     this.#jumps++;
   }
 
-  #at(seq: number, time = this.#exploration.timeAt(seq)): Position {
+  #at(seq: number, time = this.#history.timeAt(seq)): Position {
     return { kind: "past", seq, time, play: null };
   }
 }

@@ -1,4 +1,4 @@
-import type { Exploration } from "../../run/history/index.ts";
+import type { History } from "../../run/history/index.ts";
 import type { RunPicture } from "../panel/index.ts";
 import { DifferenceSearch } from "./difference.ts";
 import { eventText } from "./event-text.ts";
@@ -12,32 +12,32 @@ export interface OpenRun {
   /** Different for each run. */
   readonly id: number;
   readonly name: string;
-  readonly exploration: Exploration;
+  readonly history: History;
   /** The run and the moment from which a branch continues; null if the run is not a branch. */
   readonly origin: { readonly of: OpenRun; readonly seq: number } | null;
 }
 
 /** Tells the panel which runs there are, and where each of them first differs from the shown one. */
 export class RunList {
-  readonly #shown: Exploration;
+  readonly #shown: History;
   readonly #words: Words;
-  readonly #searches = new WeakMap<Exploration, DifferenceSearch>();
+  readonly #searches = new WeakMap<History, DifferenceSearch>();
 
-  constructor(shown: Exploration, words: Words) {
+  constructor(shown: History, words: Words) {
     this.#shown = shown;
     this.#words = words;
   }
 
   /** Empty if there is no other run. */
   pictures(runs: readonly OpenRun[]): readonly RunPicture[] {
-    const shown = runs.find(({ exploration }) => exploration === this.#shown);
+    const shown = runs.find(({ history }) => history === this.#shown);
     if (shown === undefined || runs.length < 2) return [];
     return runs.map((run) => {
       const { id, name, origin } = run;
       const from = origin && {
         id: origin.of.id,
         seq: origin.seq,
-        time: origin.of.exploration.timeAt(origin.seq),
+        time: origin.of.history.timeAt(origin.seq),
       };
       return { id, name, isShown: run === shown, from, difference: this.#difference(shown, run) };
     });
@@ -45,12 +45,12 @@ export class RunList {
 
   #difference(shown: OpenRun, other: OpenRun): RunPicture["difference"] {
     if (other === shown) return null;
-    let search = this.#searches.get(other.exploration);
+    let search = this.#searches.get(other.history);
     if (search === undefined) {
       const common = commonPast(shown, other);
       if (common === undefined) return null;
-      search = new DifferenceSearch(this.#shown, other.exploration, common);
-      this.#searches.set(other.exploration, search);
+      search = new DifferenceSearch(this.#shown, other.history, common);
+      this.#searches.set(other.history, search);
     }
     const found = search.look();
     if (found === undefined) return null;

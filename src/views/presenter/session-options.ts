@@ -5,10 +5,10 @@ import type { SessionOptions } from "./panel-session.ts";
 
 /** What a session of the panel needs to show a run. `tour` is given if the guided tour plays the run. */
 export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): SessionOptions {
-  const { exploration, members, control } = run;
+  const { history, members, control } = run;
   const { speed, bookmarks } = run.description;
   return {
-    exploration,
+    history,
     members,
     source: () => sourceOf(run, tour !== undefined),
     ...(control && { now: () => control.readTime() }),

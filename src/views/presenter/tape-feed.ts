@@ -1,4 +1,4 @@
-import type { Exploration, Mark, Stretch, Tape } from "../../run/history/index.ts";
+import type { History, Mark, Stretch, Tape } from "../../run/history/index.ts";
 import type { Mark as MarkPicture, TapeChange, TapePicture } from "../panel/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
 import { eventText } from "./event-text.ts";
@@ -11,7 +11,7 @@ const mostStretches = 400;
 
 /** The tape for one panel: first all of it, then what is new at its end. */
 export class TapeFeed {
-  readonly #exploration: Exploration;
+  readonly #history: History;
   readonly #words: Words;
   readonly #pictures = new WeakMap<Mark, MarkPicture>();
   readonly #lanes = new Map<NodeId, number>();
@@ -21,13 +21,13 @@ export class TapeFeed {
   #start: Millis = 0;
   #end: Millis = 0;
 
-  constructor(exploration: Exploration, words: Words) {
-    this.#exploration = exploration;
+  constructor(history: History, words: Words) {
+    this.#history = history;
     this.#words = words;
   }
 
   whole(): TapePicture {
-    const { tape, start, end } = this.#exploration;
+    const { tape, start, end } = this.#history;
     this.#note();
     const apart = (end - start.time) / mostMarks;
     const lanes = [...tape.lanes].map(
@@ -46,7 +46,7 @@ export class TapeFeed {
 
   /** What is new since the last call; undefined if nothing is. */
   change(): TapeChange | undefined {
-    const { tape, start, end } = this.#exploration;
+    const { tape, start, end } = this.#history;
     const terms = tape.terms.since(this.#terms);
     const marks = tape.marks.since(this.#marks);
     const { chapters } = tape;
@@ -70,7 +70,7 @@ export class TapeFeed {
   }
 
   #note(): void {
-    const { tape, start, end } = this.#exploration;
+    const { tape, start, end } = this.#history;
     this.#terms = tape.terms.end;
     this.#marks = tape.marks.end;
     this.#chapters = tape.chapters;

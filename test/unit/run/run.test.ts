@@ -7,7 +7,7 @@ import { Run, stopped, takeAll, type RunSource } from "../../../src/run/index.ts
 import { parseScenario, runScenario } from "../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 import { sessionOptionsOf } from "../../../src/views/presenter/index.ts";
-import { explorationOf } from "./history/runs.ts";
+import { historyOf } from "./history/runs.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -38,7 +38,7 @@ async function rulesBrokenIn(source: Partial<RunSource>): Promise<readonly unkno
   await run.start(never, { onFinding: ({ rule }) => heard.push(rule) });
   assert.deepEqual(
     heard,
-    run.exploration.findings.map(({ rule }) => rule),
+    run.history.findings.map(({ rule }) => rule),
   );
   return heard;
 }
@@ -54,7 +54,7 @@ test("no check runs over a source that brings its own findings", async () => {
 });
 
 test("a source can begin at a later moment, and name the events of a finding by number", async () => {
-  const { events: later, ...beginning } = excerptOf(explorationOf(events), 20, []);
+  const { events: later, ...beginning } = excerptOf(historyOf(events), 20, []);
   const finding = { ...cite("scenario", "scenario"), certainty: "proved", text: "" } as const;
   const run = runOf({
     bringsFindings: true,
@@ -66,10 +66,8 @@ test("a source can begin at a later moment, and name the events of a finding by 
     },
   });
   await run.start(never);
-  assert.deepEqual([run.exploration.start.seq, run.exploration.count], [20, events.length]);
-  assert.deepEqual(run.exploration.findings, [
-    { ...finding, at: events[30], because: [events[25]] },
-  ]);
+  assert.deepEqual([run.history.start.seq, run.history.count], [20, events.length]);
+  assert.deepEqual(run.history.findings, [{ ...finding, at: events[30], because: [events[25]] }]);
 });
 
 test("an action that has not ended when its run ends is answered as stopped", async () => {

@@ -10,7 +10,7 @@ import {
   type TraceEvent,
 } from "../../../src/trace/index.ts";
 import { drawn } from "../../support/drawn.ts";
-import { explorationOf, grown, runOf } from "../run/history/runs.ts";
+import { grown, historyOf, runOf } from "../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
 
@@ -45,10 +45,10 @@ function plain(moment: Moment): Moment {
 test("a trace that begins with any moment of a stormy run is read back as it was", () => {
   for (let seed = 0; seed < drawn(40); seed++) {
     const { events } = runOf(seed, 30, true);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     for (let i = 0; i < 4; i++) {
-      const from = exploration.moment(1 + chance.below(events.length));
+      const from = history.moment(1 + chance.below(events.length));
       const rest = events.slice(from.seq, from.seq + 20);
       const decoded = read(written(from, rest));
       assert.deepEqual(decoded, { about, from: plain(from), events: rest, problems: [] });
@@ -58,17 +58,17 @@ test("a trace that begins with any moment of a stormy run is read back as it was
 
 test("so is one of a cluster whose members change", () => {
   const { events } = grown();
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   for (let seq = 1; seq <= events.length; seq += Math.ceil(events.length / drawn(200))) {
-    const from = exploration.moment(seq);
+    const from = history.moment(seq);
     assert.deepEqual(read(written(from, [])).from, plain(from), `moment ${seq}`);
   }
 });
 
 test("the logs of all nodes take little more room than one", () => {
   const { events } = runOf(3, 200);
-  const { view } = explorationOf(events).moment(events.length);
-  const entries = written(explorationOf(events).moment(events.length), []).flatMap(
+  const { view } = historyOf(events).moment(events.length);
+  const entries = written(historyOf(events).moment(events.length), []).flatMap(
     (line) => line.match(/"command":/g) ?? [],
   ).length;
   const longest = Math.max(...[...view.nodes.values()].map(({ log }) => log.length));
@@ -78,7 +78,7 @@ test("the logs of all nodes take little more room than one", () => {
 
 test("a moment without one of its lines is no moment, or one that says so", () => {
   const { events } = runOf(5, 30);
-  const lines = written(explorationOf(events).moment(events.length), []);
+  const lines = written(historyOf(events).moment(events.length), []);
   for (const [at, line] of lines.entries()) {
     if (!line.includes('"record":"log"')) continue;
     const { problems } = decodeTrace(lines.toSpliced(at, 1).join("\n"));

@@ -38,8 +38,8 @@ export async function holdMessage(raw: unknown, running: RunningCluster, parts: 
   const title = l10n.t("Hold Back Message");
   const message = await chosenMessage(raw, running, parts, title);
   if (typeof message !== "number") return message;
-  const { exploration } = running;
-  const { timing } = exploration.moment(exploration.count);
+  const { history } = running;
+  const { timing } = history.moment(history.count);
   const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
   const action = { kind: "holdMessage", message, millis } as const;
   return (await performAction(running, action, title)) ?? { message };
@@ -67,10 +67,10 @@ interface MessageItem extends QuickPickItem {
 }
 
 async function pickMessage(
-  { exploration, words }: RunningCluster,
+  { history, words }: RunningCluster,
   title: string,
 ): Promise<MessageId | Refused | undefined> {
-  const { inFlight } = exploration.moment(exploration.count);
+  const { inFlight } = history.moment(history.count);
   const items = [...inFlight].map(([id, { message }]): MessageItem => ({
     label: `${words.nameOf(message.from)} → ${words.nameOf(message.to)}`,
     description: `${message.kind}, ${l10n.t("term {0}", message.term)}, ${messageLabel(message, words)}`,

@@ -21,8 +21,8 @@ export async function chosenTrouble(
   title: string,
   running: RunningCluster,
 ): Promise<Trouble | undefined> {
-  const { exploration } = running;
-  const { timing } = exploration.moment(exploration.count);
+  const { history } = running;
+  const { timing } = history.moment(history.count);
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };

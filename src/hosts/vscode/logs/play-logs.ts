@@ -67,7 +67,7 @@ export async function playLogs(
   // The log stays in sight, because its lines and the panel follow each other.
   if (given === null && !panel.isOpen) panel.show(ViewColumn.Beside);
   panel.explore(run);
-  panel.session?.seek(momentWorthSeeing(run.exploration));
+  panel.session?.seek(momentWorthSeeing(run.history));
   const uris = new Map(logs.map((log) => [nameOf(log.uri), log.uri]));
   LinesOfRun.follow(panel, run, logged, uris);
   panel.refresh();

@@ -93,7 +93,7 @@ export class FollowView implements Disposable {
       this.#session =
         run &&
         new FollowSession({
-          exploration: run.exploration,
+          history: run.history,
           members: run.members,
           hasFiles: run === this.#lab.run,
           strings: { ...l10n.bundle },

@@ -13,9 +13,9 @@ export async function explainRun({
   if (run === undefined) {
     return refuse(l10n.t("There is no run to explain. Record a test or open a run first."));
   }
-  const { exploration, members } = run;
+  const { history, members } = run;
   const title = nameOf(run) ?? l10n.t("A Raft cluster");
-  const text = explanationOf({ exploration, members, title }, say);
+  const text = explanationOf({ history, members, title }, say);
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);
   void offerCopy(text);

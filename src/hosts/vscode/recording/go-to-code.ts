@@ -43,7 +43,7 @@ function messageMeant(raw: unknown, { session }: Pick<ClusterPanel, "session">):
 
 /** The student's method that handles a message: `RequestVote` if it calls `Raft.RequestVote`. */
 function methodOf(message: number | null, { run }: Pick<ClusterPanel, "run">): string | undefined {
-  const journey = message === null ? undefined : run?.exploration.journey(message);
+  const journey = message === null ? undefined : run?.history.journey(message);
   return journey?.original?.method.replace(/^.*\./, "");
 }
 
@@ -54,7 +54,7 @@ function methodOfFinding({
 }: Pick<ClusterPanel, "run" | "session">): string | undefined {
   const selection = session?.selection;
   if (selection?.kind !== "finding") return undefined;
-  const finding = run?.exploration.findings.find(
+  const finding = run?.history.findings.find(
     ({ at, code }) => at.seq + 1 === selection.seq && code === selection.check,
   );
   return finding?.method;

@@ -136,8 +136,7 @@ class Show {
   end(exitCode: number | null): void {
     const { panel } = this.#recorder;
     const isFollowed = panel.guest === this.#run && panel.session?.isPast === false;
-    if (isFollowed && exitCode !== null)
-      panel.session?.seek(momentWorthSeeing(this.#run.exploration));
+    if (isFollowed && exitCode !== null) panel.session?.seek(momentWorthSeeing(this.#run.history));
     this.#refreshing.ask();
   }
 

@@ -44,7 +44,7 @@ export async function sourceOf(
     // Only the cluster that the user started has files. They are as new as its run.
     const { latestStarted } = lab;
     const files = latestStarted?.run === run ? latestStarted.files : null;
-    await write(run.exploration, path, aboutOf(run), { signal });
+    await write(run.history, path, aboutOf(run), { signal });
     await files?.settled();
     return { path, folder: files?.folder ?? null, release };
   } catch (error) {
@@ -125,7 +125,7 @@ export async function chooseSubject({
 function nameOfShown({ run }: Parts["panel"]): string {
   const name = run && nameOf(run);
   if (name !== undefined) return name;
-  return run?.exploration.start.seq === 0
+  return run?.history.start.seq === 0
     ? l10n.t("From its beginning until now")
     : l10n.t("Only its newest part: the panel has forgotten the beginning");
 }

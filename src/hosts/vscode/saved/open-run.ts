@@ -81,12 +81,12 @@ async function show(
   // If the panel still shows the run somewhere, the user returns to the moment at which they left it.
   const isNew = known === undefined || !panel.isOpen;
   panel.explore(run);
-  const { exploration } = run;
-  if (isNew && exploration.isObserved) panel.session?.seek(momentWorthSeeing(exploration));
+  const { history } = run;
+  if (isNew && history.isObserved) panel.session?.seek(momentWorthSeeing(history));
   return {
     file: uri.fsPath,
-    events: exploration.count - exploration.start.seq,
-    findings: exploration.findings.map(({ code, text }) => ({ check: code, text })),
+    events: history.count - history.start.seq,
+    findings: history.findings.map(({ code, text }) => ({ check: code, text })),
     problem: run.description.file?.problem ?? null,
   };
 }

@@ -32,12 +32,12 @@ export async function saveRun(
     return refuse(l10n.t("The name of the file must end with {0}.", runExtension));
   }
   const name = workspace.asRelativePath(uri);
-  const { exploration } = run;
-  const events = exploration.count - exploration.start.seq;
+  const { history } = run;
+  const events = history.count - history.start.seq;
   const isSaved = await withProgressIfLong(l10n.t("Saving {0}", name), async (signal, tell) => {
     try {
       const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
-      await write(exploration, uri.fsPath, aboutOf(run), {
+      await write(history, uri.fsPath, aboutOf(run), {
         signal,
         progress,
         bookmarks: session?.bookmarks.items ?? [],

@@ -1,6 +1,6 @@
 import { l10n } from "vscode";
 import type { Action } from "../../../cluster/index.ts";
-import type { Exploration, Journey } from "../../../run/history/index.ts";
+import type { History, Journey } from "../../../run/history/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import {
@@ -50,8 +50,8 @@ export async function goOnFromHere(
       l10n.t("{0} branches are open; there cannot be more. Close one first.", mostBranches),
     );
   }
-  const { exploration } = run;
-  if (exploration.isObserved) {
+  const { history } = run;
+  if (history.isObserved) {
     return refuse(
       l10n.t(
         "You cannot go on from a recording: Raft Lab does not know the whole state of its nodes.",
@@ -59,7 +59,7 @@ export async function goOnFromHere(
     );
   }
   const { event, seed = drawnSeed() } = goOnArgument(raw);
-  const { start, count } = exploration;
+  const { start, count } = history;
   const seq = event ?? session.seq;
   if (seq < start.seq || seq > count) {
     const text = l10n.t("The run can go on from the events {0} to {1}.", start.seq, count);
@@ -74,7 +74,7 @@ export async function goOnFromHere(
           {
             recipe: await recipeAt(origin, seq, seed),
             continues: { run, seq },
-            first: isPausedAt(exploration, seq) ? [] : [pause],
+            first: isPausedAt(history, seq) ? [] : [pause],
             signal,
           },
           lab,
@@ -107,29 +107,24 @@ const pause: Action = { kind: "pause" };
 async function recipeAt({ running, run }: ShownRun, seq: number, seed: number): Promise<Recipe> {
   const recipe = running?.cluster.recipe;
   if (recipe !== undefined) return recipeUntil(recipe, seq);
-  const { exploration, members } = run;
+  const { history, members } = run;
   const told = new Told();
-  for (let at = exploration.start.seq; at < seq; at += atOnce) {
-    told.take(exploration.events(at, Math.min(at + atOnce, seq)));
+  for (let at = history.start.seq; at < seq; at += atOnce) {
+    told.take(history.events(at, Math.min(at + atOnce, seq)));
     await new Promise((goOn) => setTimeout(goOn, 0));
   }
-  const known = exploration.knownMembers(members);
-  const past = pastOf(
-    exploration,
-    seq,
-    { members: exploration.membersAt(seq, members), known },
-    told,
-  );
-  const timing = exploration.moment(seq).timing ?? paperTiming;
-  return recipeFrom(past, { seed, timing, weather: weatherAt(exploration, seq) });
+  const known = history.knownMembers(members);
+  const past = pastOf(history, seq, { members: history.membersAt(seq, members), known }, told);
+  const timing = history.moment(seq).timing ?? paperTiming;
+  return recipeFrom(past, { seed, timing, weather: weatherAt(history, seq) });
 }
 
 /** This many messages are enough to see how long a message takes. */
 const enoughMessages = 200;
 
 /** Messages take as long as they did in the original run, and none is lost by chance. */
-function weatherAt(exploration: Exploration, seq: number): Weather {
-  const journeys = exploration.sentBetween(exploration.start.seq, seq, enoughMessages);
+function weatherAt(history: History, seq: number): Weather {
+  const journeys = history.sentBetween(history.start.seq, seq, enoughMessages);
   const delays = journeys.flatMap(delayOf).toSorted((one, other) => one - other);
   const [min, max] = [0.1, 0.9].map((share) => delays[Math.floor(share * delays.length)]);
   if (min === undefined || max === undefined) return fairWeather;
@@ -140,8 +135,8 @@ function delayOf({ sent, end }: Journey): readonly number[] {
   return end?.how === "received" ? [end.time - sent] : [];
 }
 
-function isPausedAt(exploration: Exploration, seq: number): boolean {
-  return exploration.moment(seq).view.paused;
+function isPausedAt(history: History, seq: number): boolean {
+  return history.moment(seq).view.paused;
 }
 
 /**

@@ -34,9 +34,9 @@ export async function runUntil(
   if (session === undefined || run === undefined) {
     return refuseWithoutRun();
   }
-  const { exploration } = run;
-  const members = exploration.membersAt(session.seq, run.members);
-  const moment = exploration.moment(session.seq);
+  const { history } = run;
+  const members = history.membersAt(session.seq, run.members);
+  const moment = history.moment(session.seq);
   const given = conditionArgument(raw);
   const condition =
     given === null
@@ -55,16 +55,16 @@ export async function runUntil(
   if (stopping.signal.aborted) return undefined;
   if (!panel.isOpen) panel.show();
   const found = await withProgressIfLong(l10n.t("Searching the run: {0}", text), (signal) =>
-    search(condition, session.seq, exploration, AbortSignal.any([signal, stopping.signal])),
+    search(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
   );
   if (found === "cancelled") return undefined;
   if (found !== undefined) {
     travel(found, session, given === null);
     panel.refresh();
-    return { seq: found, time: exploration.timeAt(found) };
+    return { seq: found, time: history.timeAt(found) };
   }
   const { running } = lab;
-  if (running?.exploration !== exploration) {
+  if (running?.history !== history) {
     return refuse(l10n.t("This does not happen in the rest of the run: {0}.", text));
   }
   session.goLive();
@@ -134,8 +134,8 @@ async function wait(waiting: Waiting): Promise<Reached | Refused | undefined> {
 }
 
 function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
-  const { exploration, watch } = running;
-  const awaited = new Awaited(condition, exploration.moment(exploration.count));
+  const { history, watch } = running;
+  const awaited = new Awaited(condition, history.moment(history.count));
   const waiting = new AbortController();
   return new Promise((resolve) => {
     const end = (how: End) => {
@@ -145,7 +145,7 @@ function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
     };
     const listening = lab.onDidHappen(({ running: other, what }) => {
       if (other !== running) return;
-      const isFound = exploration.findings.at(-1)?.at === what;
+      const isFound = history.findings.at(-1)?.at === what;
       if (awaited.take(what, isFound)) {
         // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
         const paused = running.perform({ kind: "pause" }, new AbortController().signal);

@@ -29,5 +29,5 @@ export async function showOtherRun(
 function originText({ origin }: ShownRun): string {
   if (origin === null) return "";
   const { of, seq } = origin;
-  return l10n.t("from {0}, {1}", of.name, timeText(of.exploration.timeAt(seq), 100));
+  return l10n.t("from {0}, {1}", of.name, timeText(of.history.timeAt(seq), 100));
 }

@@ -29,7 +29,7 @@ export class TourGuide {
     const recorded = await run.start(new AbortController().signal);
     const tour: Tour = new Tour({
       stops: stopsOf(recorded, namesOf(run.members), say),
-      timeAt: (seq) => run.exploration.timeAt(seq),
+      timeAt: (seq) => run.history.timeAt(seq),
       session: () => (this.tour === tour ? this.#panel.session : undefined),
       ended: this.#ended,
     });

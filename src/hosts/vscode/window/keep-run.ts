@@ -16,14 +16,14 @@ export type KeptRun = Pick<RunKeeper, "close" | "keepForgotten" | "settled">;
  * cluster runs on, but the run is no longer saved.
  */
 export function keepRun(
-  { cluster, exploration }: RunningCluster,
+  { cluster, history }: RunningCluster,
   { extension, channel }: Keeping,
   before: Promise<void> = Promise.resolve(),
 ): KeptRun {
   const { last, previous } = keptRuns(extension);
   const keeper = new RunKeeper({
     cluster,
-    exploration,
+    history,
     path: last.fsPath,
     previousPath: previous.fsPath,
     about: { members: cluster.members, date: Date.now(), run: { kind: "live" } },

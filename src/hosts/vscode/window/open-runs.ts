@@ -21,8 +21,8 @@ export class OpenRuns {
     return this.#runs;
   }
 
-  add(shown: Omit<ShownRun, "exploration" | "id">): ShownRun {
-    const added = { ...shown, exploration: shown.run.exploration, id: ++this.#count };
+  add(shown: Omit<ShownRun, "history" | "id">): ShownRun {
+    const added = { ...shown, history: shown.run.history, id: ++this.#count };
     this.#runs = [...this.#runs, added];
     return added;
   }

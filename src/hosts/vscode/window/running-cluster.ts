@@ -1,6 +1,6 @@
 import { ClientSessions, type Action, type Cluster, type Member } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { runningRetention, type Exploration } from "../../../run/history/index.ts";
+import { runningRetention, type History } from "../../../run/history/index.ts";
 import {
   Run,
   type Control,
@@ -42,7 +42,7 @@ export interface RunningCluster {
   readonly files: ClusterFiles | null;
   /** Those of the run. */
   readonly watch: Watch;
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly words: Words;
   /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */
   readonly sessions: ClientSessions;
@@ -61,7 +61,7 @@ export function runningCluster(
 ): RunningCluster {
   const cluster = source.control;
   const run = new Run(source, { ...options, retention: runningRetention });
-  const { watch, exploration } = run;
+  const { watch, history } = run;
   const stopping = new AbortController();
   let ended = Promise.resolve();
   return {
@@ -69,8 +69,8 @@ export function runningCluster(
     cluster,
     files,
     watch,
-    exploration,
-    words: { say, nameOf: namesOf(cluster.known, exploration) },
+    history,
+    words: { say, nameOf: namesOf(cluster.known, history) },
     sessions: new ClientSessions(
       () => crypto.randomUUID(),
       () => cluster.logTime,

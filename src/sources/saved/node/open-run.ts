@@ -2,7 +2,7 @@ import { realpath } from "node:fs/promises";
 import { basename } from "node:path";
 import type { Member } from "../../../cluster/index.ts";
 import { openRegular } from "../../../platform/node/index.ts";
-import type { Exploration } from "../../../run/history/index.ts";
+import type { History } from "../../../run/history/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
 import { savedSource, type ReadRun, type RunFile, type RunProblem } from "./saved-source.ts";
 
@@ -13,7 +13,7 @@ export type OpenedRun =
       /** The members of the cluster before the first event. */
       readonly members: readonly Member[];
       /** The run's events, with what the checks have found. */
-      readonly exploration: Exploration;
+      readonly history: History;
       readonly bookmarks: readonly Bookmark[];
     })
   | { readonly kind: "refused"; readonly problem: RunProblem };
@@ -29,7 +29,7 @@ export interface OpenRunOptions {
 /**
  * Opens a saved run. It reads the file up to its end or to the first damaged line.
  *
- * The file may have any size. If it has more events than an Exploration keeps, the oldest are forgotten.
+ * The file may have any size. If it has more events than a History keeps, the oldest are forgotten.
  * The promise rejects if the file cannot be read at all, or if `signal` aborts.
  */
 export async function openRun(path: string, options: OpenRunOptions = {}): Promise<OpenedRun> {
@@ -61,6 +61,6 @@ async function opened(
   const run = new Run(savedSource({ ...file, name }, progress));
   const read = await run.start(signal);
   if (read.kind === "refused") return read;
-  const { members, exploration, description } = run;
-  return { ...read, run, members, exploration, bookmarks: description.bookmarks ?? [] };
+  const { members, history, description } = run;
+  return { ...read, run, members, history, bookmarks: description.bookmarks ?? [] };
 }

@@ -1,7 +1,7 @@
 import { mkdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Cluster, Unsubscribe } from "../../../cluster/index.ts";
-import type { Exploration } from "../../../run/history/index.ts";
+import type { History } from "../../../run/history/index.ts";
 import {
   isAbsence,
   openRegular,
@@ -24,8 +24,8 @@ import {
 
 export interface RunKeeperOptions {
   readonly cluster: Pick<Cluster, "subscribe">;
-  /** The exploration that gets every event of the cluster. */
-  readonly exploration: Exploration;
+  /** The history that gets every event of the cluster. */
+  readonly history: History;
   /** The file for the run. Its folder is created if it does not exist. */
   readonly path: string;
   /** If the file already has an earlier run, it is renamed to this path. */
@@ -83,7 +83,7 @@ export class RunKeeper {
     this.#unsubscribe = options.cluster.subscribe((event) => {
       if (!isRoutine(event)) this.#keepSoon();
     });
-    if (options.exploration.count > 0) this.#keepSoon();
+    if (options.history.count > 0) this.#keepSoon();
   }
 
   /** Writes everything that has happened so far. */
@@ -93,10 +93,10 @@ export class RunKeeper {
     return this.#inTurn(() => this.#write());
   }
 
-  /** Copies the work that the exploration has forgotten, see `EarlierWork`. Each write does this, too. */
+  /** Copies the work that the history has forgotten, see `EarlierWork`. Each write does this, too. */
   keepForgotten(): Promise<void> {
-    const { exploration } = this.#options;
-    return this.#inTurn(() => this.#earlier.keepBefore(exploration.start.seq, exploration.count));
+    const { history } = this.#options;
+    return this.#inTurn(() => this.#earlier.keepBefore(history.start.seq, history.count));
   }
 
   /** Resolves when nothing is being written. */
@@ -109,7 +109,7 @@ export class RunKeeper {
     this.#unsubscribe();
     if (this.#timer !== undefined) void this.keep();
     await this.settled();
-    if (this.#options.exploration.count - this.#last <= longestLastRest) await this.keep();
+    if (this.#options.history.count - this.#last <= longestLastRest) await this.keep();
     this.#isEnded = true;
   }
 
@@ -130,8 +130,8 @@ export class RunKeeper {
   }
 
   async #write(): Promise<void> {
-    const { exploration } = this.#options;
-    const { start, count } = exploration;
+    const { history } = this.#options;
+    const { start, count } = history;
     if (count === this.#last) return;
     const isFull = this.#bytes > this.#limit;
     await this.#earlier.keepBefore(isFull ? count : start.seq, count);
@@ -141,21 +141,21 @@ export class RunKeeper {
   }
 
   /**
-   * True if we can append to the file. It must have the size that we left, and the exploration must not
+   * True if we can append to the file. It must have the size that we left, and the history must not
    * have forgotten any event since.
    */
   async #canGoOn(): Promise<boolean> {
-    const { exploration, path } = this.#options;
-    if (this.#bytes === 0 || exploration.start.seq > this.#last) return false;
+    const { history, path } = this.#options;
+    if (this.#bytes === 0 || history.start.seq > this.#last) return false;
     return (await sizeOf(path)) === this.#bytes;
   }
 
   async #append(): Promise<void> {
-    const { exploration, path } = this.#options;
-    const events = exploration.events(this.#last, exploration.count);
+    const { history, path } = this.#options;
+    const events = history.events(this.#last, history.count);
     this.#earlier.follow(events);
     this.#places.add({ seq: this.#last, bytes: this.#bytes });
-    this.#last = exploration.count;
+    this.#last = history.count;
     const file = await openRegular(path, "append");
     try {
       for (const text of this.#counted(writtenEvents(events, this.#encoder))) {
@@ -172,11 +172,11 @@ export class RunKeeper {
    * encoded again.
    */
   async #dropOlderHalf(): Promise<boolean> {
-    const { exploration, path, about } = this.#options;
-    const place = this.#places.after(Math.max(this.#middle, exploration.start.seq));
+    const { history, path, about } = this.#options;
+    const place = this.#places.after(Math.max(this.#middle, history.start.seq));
     if (place === undefined) return false;
     const encoder = new TraceEncoder();
-    const beginning = writtenBeginning(exploration, place.seq, about, encoder);
+    const beginning = writtenBeginning(history, place.seq, about, encoder);
     if (beginning === undefined) return false;
     const kept = this.#bytes - place.bytes;
     this.#first = place.seq;
@@ -186,21 +186,21 @@ export class RunKeeper {
     this.#places.cut(place, this.#bytes);
     this.#bytes += kept;
     this.#makeRoom();
-    // If this took very long, the exploration may have forgotten events that are not in the file.
-    return exploration.start.seq <= this.#last;
+    // If this took very long, the history may have forgotten events that are not in the file.
+    return history.start.seq <= this.#last;
   }
 
   async #begin(): Promise<void> {
-    const { exploration, path, about } = this.#options;
+    const { history, path, about } = this.#options;
     if (this.#bytes === 0) await this.#prepareFolder();
     const isFull = this.#bytes > this.#limit;
-    this.#first = Math.max(isFull ? this.#middle : this.#first, exploration.start.seq);
-    this.#earlier.follow(exploration.events(this.#last, exploration.count));
-    this.#last = exploration.count;
+    this.#first = Math.max(isFull ? this.#middle : this.#first, history.start.seq);
+    this.#earlier.follow(history.events(this.#last, history.count));
+    this.#last = history.count;
     this.#bytes = 0;
     this.#encoder = new TraceEncoder();
     this.#places = this.#noPlaces();
-    const run = writtenRun(exploration, this.#first, about, this.#encoder);
+    const run = writtenRun(history, this.#first, about, this.#encoder);
     await writeAtomically(path, this.#counted(run));
     this.#makeRoom();
   }

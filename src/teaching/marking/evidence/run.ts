@@ -55,15 +55,15 @@ interface Leaders {
   readonly next: NodeId | null;
 }
 
-function leadersOf({ exploration }: Run): Leaders {
-  const { start, count } = exploration;
-  const { nodes } = exploration.moment(start.seq).view;
+function leadersOf({ history }: Run): Leaders {
+  const { start, count } = history;
+  const { nodes } = history.moment(start.seq).view;
   const leading = new Set<NodeId>();
   for (const { id, role } of nodes.values()) if (role === "leader") leading.add(id);
   let [first = null] = leading;
   let other: NodeId | null = null;
   let crashed: NodeId | null = null;
-  for (const event of exploration.events(start.seq, count)) {
+  for (const event of history.events(start.seq, count)) {
     if (event.kind === "testBegan") {
       // Each test has a new cluster.
       leading.clear();
@@ -100,12 +100,12 @@ function crashFound(
 }
 
 function entriesFound(
-  { exploration }: Run,
+  { history }: Run,
   { nodes: least, entries }: Wanted,
   place: { readonly file: string; readonly line: null },
 ): Found {
-  const nodes = [...exploration.moment(exploration.count).view.nodes.values()];
-  if (exploration.isObserved) {
+  const nodes = [...history.moment(history.count).view.nodes.values()];
+  if (history.isObserved) {
     return untold("A recording of a program does not tell how far each node has come.", place);
   }
   if (nodes.length < least) {

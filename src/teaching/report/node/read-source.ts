@@ -33,8 +33,8 @@ export async function readSource(
     if ((await stat(path)).isDirectory()) return await readFolder(path, options);
     const opened = await openRun(path, options);
     if (opened.kind === "refused") return { kind: "unreadable", reason: opened.problem.text };
-    const { about, members, exploration, verdicts, problem } = opened;
-    const run = { about, members, exploration, verdicts, problem: problem?.text ?? null };
+    const { about, members, history, verdicts, problem } = opened;
+    const run = { about, members, history, verdicts, problem: problem?.text ?? null };
     return { kind: "run", run };
   } catch (error) {
     options.signal?.throwIfAborted();

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import { profiles, runSeed } from "../../../../tools/hunt/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -10,9 +10,9 @@ import { longTest } from "../../../support/long-test.ts";
 // A trace may begin later than with event 0. The missing events are no reason for a finding.
 
 function checkedFrom(events: readonly TraceEvent[], seq: number): Checker {
-  const exploration = new Exploration();
-  for (const event of events.slice(0, seq)) exploration.take(event);
-  const checker = new Checker(checks, undefined, "everything", exploration.moment(seq));
+  const history = new History();
+  for (const event of events.slice(0, seq)) history.take(event);
+  const checker = new Checker(checks, undefined, "everything", history.moment(seq));
   for (const event of events.slice(seq)) checker.take(event);
   return checker;
 }

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { StateMachine } from "../../../../src/cluster/index.ts";
-import type { Exploration, Moment } from "../../../../src/run/history/index.ts";
+import type { History, Moment } from "../../../../src/run/history/index.ts";
 import { AppliedState } from "../../../../src/run/history/applied-state.ts";
 import { logOf, slice, type Log } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // Tests the state machine of a node at any moment, which is found without applying all entries
 // again.
@@ -15,12 +15,12 @@ test("a state machine holds at any moment what one would that applied the log up
   let values = 0;
   for (let seed = 1; seed <= drawn(20); seed++) {
     const { events, simulator } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     for (let look = 0; look < 20; look++) {
-      const moment = exploration.moment(chance.below(events.length + 1));
+      const moment = history.moment(chance.below(events.length + 1));
       for (const { id } of simulator.members) {
-        const found = [...exploration.stateMachine(id, moment)];
+        const found = [...history.stateMachine(id, moment)];
         assert.deepEqual(found, [...applied(id, moment)], `seed ${seed}, ${id} at ${moment.seq}`);
         values += found.length;
       }
@@ -31,16 +31,16 @@ test("a state machine holds at any moment what one would that applied the log up
 
 test("only the first names are told if that is asked for", () => {
   const { events } = runOf(5);
-  const exploration = explorationOf(events);
-  const moment = exploration.moment(events.length);
+  const history = historyOf(events);
+  const moment = history.moment(events.length);
   const [first, second] = [...applied("n1", moment)];
   assert(first && second);
-  assert.deepEqual([...exploration.stateMachine("n1", moment, { limit: 2 })], [first, second]);
+  assert.deepEqual([...history.stateMachine("n1", moment, { limit: 2 })], [first, second]);
 });
 
 test("a node that was never started holds nothing", () => {
-  const exploration: Exploration = explorationOf([]);
-  assert.equal(exploration.stateMachine("n9", exploration.moment(0)).size, 0);
+  const history: History = historyOf([]);
+  assert.equal(history.stateMachine("n9", history.moment(0)).size, 0);
 });
 
 test("logs that differ where they should not are told apart", () => {

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ballotsOf, Exploration, type Ballot } from "../../../../src/run/history/index.ts";
+import { ballotsOf, History, type Ballot } from "../../../../src/run/history/index.ts";
 import {
-  nothingSaved,
-  paperTiming,
   membersIn,
   newestConfiguration,
+  nothingSaved,
+  paperTiming,
 } from "../../../../src/raft/index.ts";
 import { Recorder, type TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // Tests what each peer has answered a candidate.
 
@@ -17,10 +17,10 @@ test("a candidate's ballots are what it has received in its term, and its own on
   const seen = { granted: 0, refused: 0, none: 0 };
   for (let seed = 1; seed <= drawn(25); seed++) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     for (const [at, event] of events.entries()) {
       if (event.kind !== "received" && event.kind !== "saved") continue;
-      const moment = exploration.moment(at + 1);
+      const moment = history.moment(at + 1);
       const state = moment.states.get(event.node);
       const ballots = ballotsOf(moment, event.node);
       assert.equal(ballots === null, state?.role.kind !== "candidate");
@@ -42,10 +42,10 @@ test("a candidate's ballots are what it has received in its term, and its own on
 });
 
 test("a refusal that comes late, of an earlier term, takes none of the newer ones back", () => {
-  const exploration = new Exploration();
+  const history = new History();
   let now = 0;
   const recorder = new Recorder(() => now);
-  recorder.subscribe((event) => exploration.take(event));
+  recorder.subscribe((event) => history.take(event));
   const members = ["n1", "n2", "n3", "n4"];
   const saved = nothingSaved;
   recorder.node("n1", {
@@ -68,12 +68,12 @@ test("a refusal that comes late, of an earlier term, takes none of the newer one
   refuse(1, "n2", 1);
   refuse(2, "n3", 1);
   recorder.node("n1", { kind: "received", id: 1 });
-  const first = exploration.moment(exploration.count);
+  const first = history.moment(history.count);
   elect();
   refuse(3, "n4", 2);
   recorder.node("n1", { kind: "received", id: 3 });
   recorder.node("n1", { kind: "received", id: 2 });
-  const second = exploration.moment(exploration.count);
+  const second = history.moment(history.count);
   const answered = { n1: "none", n2: "none", n3: "none", n4: "none" };
   assert.deepEqual(told(ballotsOf(first, "n1")), { ...answered, n2: "refused" });
   assert.deepEqual(told(ballotsOf(second, "n1")), { ...answered, n4: "refused" });
@@ -84,9 +84,9 @@ function told(ballots: ReadonlyMap<string, Ballot> | null): unknown {
 }
 
 test("who is no candidate has no ballots", () => {
-  const exploration = explorationOf(runOf(1).events);
-  assert.equal(ballotsOf(exploration.moment(0), "n1"), null);
-  assert.equal(ballotsOf(exploration.moment(1), "nobody"), null);
+  const history = historyOf(runOf(1).events);
+  assert.equal(ballotsOf(history.moment(0), "n1"), null);
+  assert.equal(ballotsOf(history.moment(1), "nobody"), null);
 });
 
 /** The answers that the trace shows for a node in a term, since the node last started. */

@@ -1,29 +1,29 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type { Message } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // A run can be explored from any of its moments on, and can go on from there in more than one way.
 
 const seeds = Array.from({ length: drawn(30) }, (_, i) => i + 1);
 
-/** Everything that an exploration shows from the moment `from` on. */
-function told(exploration: Exploration, from: number) {
-  const { count, end, tape, findings } = exploration;
+/** Everything that a history shows from the moment `from` on. */
+function told(history: History, from: number) {
+  const { count, end, tape, findings } = history;
   const moments = [from, Math.floor((from + count) / 2), count];
   return {
     count,
     end,
     findings,
     marks: tape.marks.items.filter(({ seq }) => seq > from),
-    moments: moments.map((seq) => exploration.moment(seq)),
-    explained: moments.map((seq) => exploration.explain(seq)),
-    sent: exploration.sentBetween(from, count, 50),
+    moments: moments.map((seq) => history.moment(seq)),
+    explained: moments.map((seq) => history.explain(seq)),
+    sent: history.sentBetween(from, count, 50),
   };
 }
 
@@ -42,10 +42,10 @@ test("a run that is explored from a moment on shows every later one as it was", 
   let copies = 0;
   for (const seed of seeds) {
     const { events } = runOf(seed, 40);
-    const whole = explorationOf(events);
+    const whole = historyOf(events);
     const begin = 1 + new Chance(seed).below(events.length);
     const landed = landedBefore(events, begin);
-    const part = new Exploration({ from: whole.moment(begin), landed });
+    const part = new History({ from: whole.moment(begin), landed });
     assert.equal(part.start.seq, begin);
     for (const event of events.slice(begin)) {
       part.take(event);
@@ -60,9 +60,9 @@ test("a run that is explored from a moment on shows every later one as it was", 
 
 test("its tape begins with what each node was", () => {
   const { events } = runOf(2, 60);
-  const whole = explorationOf(events);
+  const whole = historyOf(events);
   const from = whole.moment(Math.floor(events.length / 2));
-  const { tape } = new Exploration({ from });
+  const { tape } = new History({ from });
   for (const { id, life, role, currentTerm: term } of from.view.nodes.values()) {
     const what = life.kind === "running" ? role : "down";
     assert.deepEqual(tape.lanes.get(id)?.items, [{ from: from.time, what, term }]);
@@ -75,7 +75,7 @@ test("a fork that is told the same events shows the same run", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed, 50);
     const cut = new Chance(seed).below(events.length + 1);
-    const whole = new Exploration();
+    const whole = new History();
     for (const at of events) {
       whole.take(at);
       if (at.seq % 300 === 7) whole.note(findingOf("election-safety", "y", at));
@@ -98,7 +98,7 @@ test("a fork that is told the same events shows the same run", () => {
 
 test("what happens in a fork is nothing to the run that it came from", () => {
   const { events } = runOf(9, 50);
-  const run = explorationOf(events.slice(0, 1500));
+  const run = historyOf(events.slice(0, 1500));
   const before = structuredClone(told(run, 0));
   const fork = run.fork(1200);
   const { time } = fork.moment(1200);
@@ -108,12 +108,12 @@ test("what happens in a fork is nothing to the run that it came from", () => {
   assert.equal(fork.moment(fork.count).inFlight.size, 0);
   assert.deepEqual(structuredClone(told(run, 0)), before);
   for (const event of events.slice(1500)) run.take(event);
-  assert.deepEqual(told(run, 0), told(explorationOf(events), 0));
+  assert.deepEqual(told(run, 0), told(historyOf(events), 0));
 });
 
 test("a run that has forgotten its beginning can be forked all the same", () => {
   const { events } = runOf(4, 150);
-  const run = explorationOf(events, 512);
+  const run = historyOf(events, 512);
   assert(run.start.seq > 0);
   for (const seq of [0, run.start.seq, run.start.seq + 700, run.count]) {
     const fork = run.fork(seq);

@@ -4,23 +4,23 @@ import {
   Awaited,
   holdsAlready,
   type Condition,
-  type Exploration,
+  type History,
 } from "../../../../src/run/history/index.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // Conditions that a user can wait for in a run. The views before and after an event show whether a
 // condition became true.
 
-const explorations = [1, 2, 3, 4, 5].map((seed) => explorationOf(runOf(seed).events));
+const histories = [1, 2, 3, 4, 5].map((seed) => historyOf(runOf(seed).events));
 
 /** All moments at which the condition is reported, if the search goes on from there each time. */
-function moments(condition: Condition, exploration: Exploration): readonly number[] {
+function moments(condition: Condition, history: History): readonly number[] {
   const found: number[] = [];
-  let awaited = new Awaited(condition, exploration.moment(0));
-  for (const event of exploration.events(0, exploration.count)) {
+  let awaited = new Awaited(condition, history.moment(0));
+  for (const event of history.events(0, history.count)) {
     if (!awaited.take(event, false)) continue;
     found.push(event.seq + 1);
-    awaited = new Awaited(condition, exploration.moment(event.seq + 1));
+    awaited = new Awaited(condition, history.moment(event.seq + 1));
   }
   return found;
 }
@@ -38,8 +38,8 @@ const changes: readonly (readonly [Condition, (here: Seen, before: Seen) => bool
 
 type Seen = ReturnType<typeof seen>;
 
-function seen(exploration: Exploration, seq: number) {
-  const nodes = [...exploration.moment(seq).view.nodes.values()];
+function seen(history: History, seq: number) {
+  const nodes = [...history.moment(seq).view.nodes.values()];
   return {
     candidates: nodes.filter(({ role }) => role === "candidate").length,
     leaders: nodes.filter(({ role }) => role === "leader").length,
@@ -53,11 +53,11 @@ function seen(exploration: Exploration, seq: number) {
 for (const [condition, isChange] of changes) {
   test(`one can wait for: ${condition.kind}`, () => {
     let count = 0;
-    for (const exploration of explorations) {
-      for (const seq of moments(condition, exploration)) {
+    for (const history of histories) {
+      for (const seq of moments(condition, history)) {
         count++;
-        const here = seen(exploration, seq);
-        assert(isChange(here, seen(exploration, seq - 1)), `${condition.kind} at ${seq}`);
+        const here = seen(history, seq);
+        assert(isChange(here, seen(history, seq - 1)), `${condition.kind} at ${seq}`);
       }
     }
     assert(count > 3, `only ${count}`);
@@ -65,29 +65,29 @@ for (const [condition, isChange] of changes) {
 }
 
 test("a commit is the leader's, not that of a follower who hears of it later", () => {
-  const [exploration] = explorations;
-  assert(exploration);
-  const events = exploration.events(0, exploration.count);
+  const [history] = histories;
+  assert(history);
+  const events = history.events(0, history.count);
   const all = events.filter(({ kind }) => kind === "committed").length;
-  assert(moments({ kind: "commit", index: null }, exploration).length < all);
+  assert(moments({ kind: "commit", index: null }, history).length < all);
 });
 
 test("one entry may be waited for, and a finding", () => {
-  const [exploration] = explorations;
-  assert(exploration);
-  const [first] = moments({ kind: "commit", index: 5 }, exploration);
-  assert(first !== undefined && seen(exploration, first).commit >= 5);
-  assert(seen(exploration, first - 1).commit < 5);
-  const [event] = exploration.events(0, 1);
+  const [history] = histories;
+  assert(history);
+  const [first] = moments({ kind: "commit", index: 5 }, history);
+  assert(first !== undefined && seen(history, first).commit >= 5);
+  assert(seen(history, first - 1).commit < 5);
+  const [event] = history.events(0, 1);
   assert(event);
-  const awaited = new Awaited({ kind: "finding" }, exploration.moment(0));
+  const awaited = new Awaited({ kind: "finding" }, history.moment(0));
   assert.deepEqual([awaited.take(event, false), awaited.take(event, true)], [false, true]);
 });
 
 test("nobody waits for a term or an entry that has been there", () => {
-  const [exploration] = explorations;
-  assert(exploration);
-  const [begin, end] = [exploration.moment(0), exploration.moment(exploration.count)];
+  const [history] = histories;
+  assert(history);
+  const [begin, end] = [history.moment(0), history.moment(history.count)];
   for (const condition of [
     { kind: "term", term: 1 },
     { kind: "commit", index: 1 },

@@ -1,28 +1,28 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Exploration } from "../../../../src/run/history/index.ts";
+import type { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // Tests the explanations of events, each asked of the run to which the event belongs.
 
 const runs = Array.from({ length: drawn(16) }, (_, at) => {
   const { events } = runOf(at + 1, 60, at % 2 === 1);
-  return { events, exploration: explorationOf(events), where: `runOf(${at + 1})` };
+  return { events, history: historyOf(events), where: `runOf(${at + 1})` };
 });
 
-function textsOf(exploration: Exploration, { seq }: TraceEvent): readonly string[] {
-  return exploration.explain(seq + 1).map(({ text }) => text);
+function textsOf(history: History, { seq }: TraceEvent): readonly string[] {
+  return history.explain(seq + 1).map(({ text }) => text);
 }
 
 test("a refusal is explained by the step that it was decided in, however late it left the node", () => {
   let [refused, late] = [0, 0];
-  for (const { events, exploration, where } of runs) {
+  for (const { events, history, where } of runs) {
     for (const event of events) {
       if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") continue;
       const { from, to, voteGranted } = event.message;
-      const texts = textsOf(exploration, event);
+      const texts = textsOf(history, event);
       const start = voteGranted ? `${from} votes for ${to} ` : `${from} refuses ${to} its vote`;
       const at = `${where}, event ${event.seq}: ${texts.join(" ")}`;
       assert(
@@ -40,7 +40,7 @@ test("a refusal is explained by the step that it was decided in, however late it
 test("what a step changed is explained as the input that did", () => {
   const changes = ["termChanged", "roleChanged", "voted", "truncated", "committed"];
   let compared = 0;
-  for (const { events, exploration, where } of runs) {
+  for (const { events, history, where } of runs) {
     for (const event of events.filter(({ kind }) => changes.includes(kind))) {
       const input = events.findLast(
         ({ seq, node, kind }) =>
@@ -49,9 +49,9 @@ test("what a step changed is explained as the input that did", () => {
           ["received", "woke", "timedOut", "saved", "requested"].includes(kind),
       );
       assert(input !== undefined);
-      const texts = textsOf(exploration, event);
+      const texts = textsOf(history, event);
       assert(texts.length > 0, `${where}, event ${event.seq}`);
-      assert.deepEqual(texts, textsOf(exploration, input), `${where}, event ${event.seq}`);
+      assert.deepEqual(texts, textsOf(history, input), `${where}, event ${event.seq}`);
       if (++compared % 50 === 0) break;
     }
   }
@@ -61,9 +61,9 @@ test("what a step changed is explained as the input that did", () => {
 test("births, deaths, writes to the disk and what users do have no rule behind them", () => {
   const plain = new Set(["started", "crashed", "saving", "applied", "linkCut", "linkHealed"]);
   let asked = 0;
-  for (const { events, exploration } of runs) {
+  for (const { events, history } of runs) {
     for (const event of events.filter(({ kind }) => plain.has(kind)).slice(0, 60)) {
-      assert.deepEqual(textsOf(exploration, event), [], event.kind);
+      assert.deepEqual(textsOf(history, event), [], event.kind);
       asked++;
     }
   }
@@ -72,7 +72,7 @@ test("births, deaths, writes to the disk and what users do have no rule behind t
 
 test("what is asked of the past leaves every moment as it was", () => {
   const { events } = runOf(3);
-  const [asked, other] = [explorationOf(events), explorationOf(events)];
+  const [asked, other] = [historyOf(events), historyOf(events)];
   for (let seq = events.length; seq > 0; seq -= 37) {
     const explained = asked.explain(seq);
     assert.deepEqual(asked.moment(seq), other.moment(seq));
@@ -82,10 +82,10 @@ test("what is asked of the past leaves every moment as it was", () => {
 
 test("what is forgotten, or has not happened, is not explained", () => {
   const { events } = runOf(3, 400);
-  const exploration = explorationOf(events, 600);
-  assert(exploration.start.seq > 0);
-  assert.deepEqual(exploration.explain(exploration.start.seq), []);
-  assert.deepEqual(exploration.explain(events.length + 1), []);
-  const kept = events.slice(exploration.start.seq);
-  assert(kept.some((event) => textsOf(exploration, event).length > 0));
+  const history = historyOf(events, 600);
+  assert(history.start.seq > 0);
+  assert.deepEqual(history.explain(history.start.seq), []);
+  assert.deepEqual(history.explain(events.length + 1), []);
+  const kept = events.slice(history.start.seq);
+  assert(kept.some((event) => textsOf(history, event).length > 0));
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import { StateMachine } from "../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { lastIndex, paperTiming } from "../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -19,9 +19,9 @@ const options = {
 };
 
 longTest("a run of many entries keeps the newest ones, but the values of all", () => {
-  const exploration = new Exploration({ keep: 2_000 });
-  const { members, commands } = run(exploration);
-  const end = exploration.moment(exploration.count);
+  const history = new History({ keep: 2_000 });
+  const { members, commands } = run(history);
+  const end = history.moment(history.count);
   const down = end.view.nodes.get("n1");
   assert(down !== undefined && down.life.kind === "crashed" && down.lastApplied > 20_000);
 
@@ -29,12 +29,12 @@ longTest("a run of many entries keeps the newest ones, but the values of all", (
     assert(log.start > 0 && log.length < 15_000, `${id} has ${log.length} entries`);
     const machine = new StateMachine();
     for (const command of commands.slice(0, lastApplied + 1)) if (command) machine.apply(command);
-    assert.deepEqual([...exploration.stateMachine(id, end)], [...machine.values], id);
+    assert.deepEqual([...history.stateMachine(id, end)], [...machine.values], id);
   }
 
   // The crash is no longer known, so the view and the snapshot tell what is on the disk.
-  assert(!exploration.events(0, exploration.count).some(({ kind }) => kind === "crashed"));
-  const past = pastOf(exploration, exploration.count, { members, known: members });
+  assert(!history.events(0, history.count).some(({ kind }) => kind === "crashed"));
+  const past = pastOf(history, history.count, { members, known: members });
   const branch = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   const checker = new Checker(checks, undefined, "everything", end);
@@ -60,11 +60,11 @@ longTest("a run of many entries keeps the newest ones, but the values of all", (
 });
 
 /** Runs a cluster. After many entries, n1 crashes. The answer has the command at each index. */
-function run(exploration: Exploration) {
+function run(history: History) {
   const simulator = new Simulator({ ...options, seed: 1, size: 3 });
   const commands: string[] = [];
   simulator.subscribe((event) => {
-    exploration.take(event);
+    history.take(event);
     if (event.kind !== "applied") return;
     for (const [at, entry] of event.entries.entries()) {
       commands[event.first + at] = entry.kind === "command" ? entry.command : "";

@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { explorationOf, grown } from "./runs.ts";
+import { grown, historyOf } from "./runs.ts";
 
 // Tests which nodes belong to the cluster at each moment (§6).
 
 test("at each moment those belong to it who had come and not left", () => {
   const { simulator, first, events, removed } = grown();
-  const exploration = explorationOf(events, 512);
-  const idsAt = (seq: number) => exploration.membersAt(seq, first).map(({ id }) => id);
+  const history = historyOf(events, 512);
+  const idsAt = (seq: number) => history.membersAt(seq, first).map(({ id }) => id);
   const seqOf = (kind: TraceEvent["kind"], action: string) => {
     const found = events.find(
       (event) => event.kind === kind && "action" in event && event.action === action,
@@ -26,23 +26,23 @@ test("at each moment those belong to it who had come and not left", () => {
     idsAt(gone + 1),
     ["n1", "n2", "n3", "n4", "n5"].filter((id) => id !== removed),
   );
-  assert.deepEqual(exploration.membersAt(exploration.count, first), simulator.members);
-  assert.equal(exploration.newcomer("n5")?.name, "node5");
-  assert.equal(exploration.newcomer("n1"), undefined);
+  assert.deepEqual(history.membersAt(history.count, first), simulator.members);
+  assert.equal(history.newcomer("n5")?.name, "node5");
+  assert.equal(history.newcomer("n1"), undefined);
 });
 
 test("between two changes it is the same list, so that nobody is told of it anew", () => {
   const { first, events } = grown();
-  const exploration = explorationOf(events);
-  const end = exploration.count;
-  assert.equal(exploration.membersAt(end, first), exploration.membersAt(end - 1, first));
-  assert.equal(exploration.membersAt(0, first), first);
+  const history = historyOf(events);
+  const end = history.count;
+  assert.equal(history.membersAt(end, first), history.membersAt(end - 1, first));
+  assert.equal(history.membersAt(0, first), first);
 });
 
 test("the lane of a node that has left ends when it was stopped", () => {
   const { events, removed } = grown();
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   const gone = events.find((event) => event.kind === "nodeRemoved");
-  const last = exploration.tape.lanes.get(removed)?.items.at(-1);
+  const last = history.tape.lanes.get(removed)?.items.at(-1);
   assert.deepEqual([last?.what, last?.from], ["down", gone?.time]);
 });

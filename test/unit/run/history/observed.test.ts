@@ -2,22 +2,22 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   ballotsOf,
+  History,
   outlookOfCluster,
   outlookOfEntry,
   outlookOfNode,
-  Exploration,
 } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { Observer, observedRun } from "../../../support/observed-run.ts";
-import { explorationOf } from "./runs.ts";
+import { observedRun, Observer } from "../../../support/observed-run.ts";
+import { historyOf } from "./runs.ts";
 
-// The exploration of a recording of a student's program shows what was recorded, and guesses
+// The history of a recording of a student's program shows what was recorded, and guesses
 // nothing.
 
 const events = observedRun();
 
-function run(): Exploration {
-  return explorationOf(events);
+function run(): History {
+  return historyOf(events);
 }
 
 /** The moment after the last event for which `is` holds. */
@@ -28,27 +28,27 @@ function after(is: (event: TraceEvent) => boolean): number {
 }
 
 test("a recording answers every question at every moment", () => {
-  const exploration = run();
-  assert.equal(exploration.isObserved, true);
-  for (let seq = 0; seq <= exploration.count; seq++) {
-    const moment = exploration.moment(seq);
+  const history = run();
+  assert.equal(history.isObserved, true);
+  for (let seq = 0; seq <= history.count; seq++) {
+    const moment = history.moment(seq);
     assert.equal(moment.states.size, 0);
-    assert.deepEqual(exploration.explain(seq), []);
-    assert.deepEqual(exploration.rulesAt(seq), []);
+    assert.deepEqual(history.explain(seq), []);
+    assert.deepEqual(history.rulesAt(seq), []);
     outlookOfCluster(moment);
     for (const node of moment.view.nodes.keys()) {
       outlookOfNode(node, moment);
       ballotsOf(moment, node);
-      assert.equal(exploration.stateMachine(node, moment).size, 0);
+      assert.equal(history.stateMachine(node, moment).size, 0);
     }
-    for (const index of [1, 2, 3]) outlookOfEntry(exploration.standingOf(index, moment), moment);
+    for (const index of [1, 2, 3]) outlookOfEntry(history.standingOf(index, moment), moment);
   }
-  assert.equal(exploration.ruleCounts.size, 0);
+  assert.equal(history.ruleCounts.size, 0);
 });
 
 test("a candidate has the votes that arrived, and its own", () => {
-  const exploration = run();
-  const moment = exploration.moment(exploration.count);
+  const history = run();
+  const moment = history.moment(history.count);
   assert.deepEqual(Object.fromEntries(ballotsOf(moment, "n2") ?? []), {
     n0: "none",
     n1: "refused",
@@ -62,21 +62,21 @@ test("a candidate has the votes that arrived, and its own", () => {
 });
 
 test("the outlook of a recorded node follows from its view, the links and the votes alone", () => {
-  const exploration = run();
-  const end = exploration.moment(exploration.count);
+  const history = run();
+  const end = history.moment(history.count);
   assert.deepEqual(outlookOfNode("n3", end), [{ kind: "down", node: "n3" }]);
   assert.deepEqual(outlookOfNode("n1", end), []);
   assert.deepEqual(outlookOfNode("n0", end), [{ kind: "outdated", leader: "n0", term: 2 }]);
-  const cut = exploration.moment(after(({ kind }) => kind === "linkCut") + 1);
+  const cut = history.moment(after(({ kind }) => kind === "linkCut") + 1);
   assert.deepEqual(outlookOfNode("n0", cut), [
     { kind: "cutOff", leader: "n0", by: "links", stepsDown: false },
   ]);
 });
 
 test("an entry is in the recorded logs, and nothing is said about the copies that its leader counted", () => {
-  const exploration = run();
-  const moment = exploration.moment(exploration.count);
-  const first = exploration.standingOf(1, moment);
+  const history = run();
+  const moment = history.moment(history.count);
+  const first = history.standingOf(1, moment);
   assert.equal(first.isObserved, true);
   // n4 has restarted, and does not know yet that the entry is committed.
   assert.deepEqual(first.verdict, {
@@ -84,7 +84,7 @@ test("an entry is in the recorded logs, and nothing is said about the copies tha
     knownBy: ["n0", "n1", "n2", "n3"],
     how: null,
   });
-  const second = exploration.standingOf(2, moment);
+  const second = history.standingOf(2, moment);
   assert.deepEqual(
     second.copies.map(({ node, what }) => `${node} ${what.kind}`),
     ["n0 saved", "n1 saved", "n2 lacks", "n3 lacks", "n4 lacks"],
@@ -92,8 +92,8 @@ test("an entry is in the recorded logs, and nothing is said about the copies tha
 });
 
 test("each test is a chapter with its own members, and ends with its verdict", () => {
-  const exploration = run();
-  const { chapters, terms } = exploration.tape;
+  const history = run();
+  const { chapters, terms } = history.tape;
   assert.deepEqual(
     chapters.map(({ name, end }) => `${name} ${end?.outcome}`),
     ["TestInitialElection3A passed", "TestBackup3B failed"],
@@ -104,19 +104,19 @@ test("each test is a chapter with its own members, and ends with its verdict", (
   );
   const [first, second] = chapters;
   assert(first?.end != null && second !== undefined);
-  const names = (seq: number) => exploration.membersAt(seq, []).map(({ name }) => name);
+  const names = (seq: number) => history.membersAt(seq, []).map(({ name }) => name);
   assert.deepEqual(names(first.end.seq), ["node 0", "node 1", "node 2"]);
   assert.deepEqual(names(second.seq), []);
-  assert.deepEqual(names(exploration.count), ["node 0", "node 1", "node 2", "node 3", "node 4"]);
+  assert.deepEqual(names(history.count), ["node 0", "node 1", "node 2", "node 3", "node 4"]);
   // The start and the end of a chapter are both interesting events.
-  assert.equal(exploration.nextInteresting(first.end.seq, 1), second.seq);
+  assert.equal(history.nextInteresting(first.end.seq, 1), second.seq);
 });
 
 test("a recording that begins in the middle of a test has its members from the start", () => {
   const whole = run();
   const from = whole.moment(whole.count - 5);
-  const later = new Exploration({ from });
-  const names = (exploration: Exploration) => exploration.membersAt(whole.count, []);
+  const later = new History({ from });
+  const names = (history: History) => history.membersAt(whole.count, []);
   assert.deepEqual(names(later), names(whole));
   assert.deepEqual(later.membersAt(whole.count, names(whole)), names(whole));
   for (const event of whole.events(from.seq, whole.count)) later.take(event);
@@ -128,9 +128,9 @@ test("a message that was on its way when its test ended never arrives", () => {
   observer.begin("TestOne", 3);
   const id = observer.send("n0", "n1", { kind: "TimeoutNow", term: 1 });
   observer.begin("TestTwo", 3);
-  const exploration = explorationOf(observer.events);
-  assert.equal(exploration.journey(id)?.end?.how, "disconnected");
-  assert.equal(exploration.moment(exploration.count).inFlight.size, 0);
+  const history = historyOf(observer.events);
+  assert.equal(history.journey(id)?.end?.how, "disconnected");
+  assert.equal(history.moment(history.count).inFlight.size, 0);
 });
 
 test("a message keeps the student's field names while it is on its way", () => {
@@ -139,8 +139,8 @@ test("a message keeps the student's field names while it is on its way", () => {
   observer.stand("n0", 7);
   const asks = { kind: "RequestVote", term: 7, lastLogIndex: 0, lastLogTerm: 0 } as const;
   const id = observer.send("n0", "n1", asks);
-  const exploration = explorationOf(observer.events);
-  const flight = exploration.moment(exploration.count).inFlight.get(id);
+  const history = historyOf(observer.events);
+  const flight = history.moment(history.count).inFlight.get(id);
   assert.equal(flight?.original?.method, "Raft.RequestVote");
-  assert.deepEqual(exploration.journey(id)?.original, flight.original);
+  assert.deepEqual(history.journey(id)?.original, flight.original);
 });

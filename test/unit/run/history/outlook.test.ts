@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  Exploration,
+  History,
   outlookOfCluster,
   outlookOfEntry,
   outlookOfNode,
@@ -12,7 +12,7 @@ import { paperTiming, type Extensions, type NodeId } from "../../../../src/raft/
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // A moment tells what must happen next before something changes. The rest of the run shows whether
 // that was true.
@@ -20,17 +20,17 @@ import { explorationOf, runOf } from "./runs.ts";
 /** A cluster in fair weather, with functions to change it. */
 class Trial {
   readonly simulator: Simulator;
-  readonly exploration = new Exploration();
+  readonly history = new History();
   #actions = 0;
 
   constructor(size: number, extensions?: Extensions) {
     const options = { seed: 7, size, timing: paperTiming, weather: fairWeather };
     this.simulator = new Simulator({ ...options, ...(extensions && { extensions }) });
-    this.simulator.subscribe((event) => this.exploration.take(event));
+    this.simulator.subscribe((event) => this.history.take(event));
   }
 
   get moment() {
-    return this.exploration.moment(this.exploration.count);
+    return this.history.moment(this.history.count);
   }
 
   get leader(): NodeId {
@@ -66,7 +66,7 @@ class Trial {
   }
 
   entry(index: number): readonly Coming[] {
-    return outlookOfEntry(this.exploration.standingOf(index, this.moment), this.moment);
+    return outlookOfEntry(this.history.standingOf(index, this.moment), this.moment);
   }
 }
 
@@ -83,7 +83,7 @@ test("before the first election the node whose timeout ends first becomes a cand
   assert(coming?.kind === "stands");
   trial.until(() => [...trial.moment.view.nodes.values()].some(({ role }) => role === "candidate"));
   const { node, time } =
-    trial.exploration.events(0, trial.exploration.count).findLast((event) => {
+    trial.history.events(0, trial.history.count).findLast((event) => {
       return event.kind === "roleChanged" && event.role === "candidate";
     }) ?? assert.fail();
   assert.deepEqual([coming.node, coming.at, coming.term], [node, time, 1]);
@@ -199,17 +199,17 @@ test("in rough weather, too, what is foretold of a message comes about when it a
   let [seen, roles] = [0, 0];
   for (let seed = 1; seed <= drawn(20); seed++) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
-    for (let seq = 10; seq < exploration.count; seq += 7) {
-      const moment = exploration.moment(seq);
+    const history = historyOf(events);
+    for (let seq = 10; seq < history.count; seq += 7) {
+      const moment = history.moment(seq);
       for (const node of moment.states.keys()) {
         const [coming] = outlookOfNode(node, moment).filter(({ kind }) => kind === "arrives");
         if (coming?.kind !== "arrives") continue;
         const { at, term, role, commitIndex } = coming.arrival;
-        const until = exploration.seqAt(at);
+        const until = history.seqAt(at);
         // Leaves out the cases in which something unexpected happens to the node before then. Only
         // messages that were already in flight may reach it.
-        const meanwhile = exploration.events(seq, until);
+        const meanwhile = history.events(seq, until);
         const isDisturbed = meanwhile.some((event) => {
           if (event.node === null) return true;
           if (event.node !== node) return false;
@@ -218,8 +218,8 @@ test("in rough weather, too, what is foretold of a message comes about when it a
             event.kind,
           );
         });
-        if (isDisturbed || until >= exploration.count) continue;
-        const after = exploration.moment(until).states.get(node);
+        if (isDisturbed || until >= history.count) continue;
+        const after = history.moment(until).states.get(node);
         seen++;
         if (role !== coming.was.role) roles++;
         const where = `seed ${seed}, ${seq}, ${node}`;

@@ -1,4 +1,4 @@
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
 import { drawClimate } from "../../../../tools/hunt/index.ts";
 import { paperOnly, paperTiming, type Millis, type RaftState } from "../../../../src/raft/index.ts";
@@ -117,10 +117,10 @@ export function grown(): Grown {
   return { simulator, first, events, removed };
 }
 
-export function explorationOf(events: readonly TraceEvent[], keep?: number): Exploration {
-  const exploration = new Exploration(keep === undefined ? {} : { keep });
-  for (const event of events) exploration.take(event);
-  return exploration;
+export function historyOf(events: readonly TraceEvent[], keep?: number): History {
+  const history = new History(keep === undefined ? {} : { keep });
+  for (const event of events) history.take(event);
+  return history;
 }
 
 export function pick<Item>(items: readonly Item[], chance: Chance): Item {

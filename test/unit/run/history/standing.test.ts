@@ -13,7 +13,7 @@ import {
   type RaftState,
 } from "../../../../src/raft/index.ts";
 import { beginning, emptyView, linkName, type NodeView } from "../../../../src/trace/index.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // Tests why an entry is committed or not. A log is written as the terms of its entries.
 
@@ -156,18 +156,18 @@ test("in a run, every commit was its leader's doing, by an entry of its own term
   let takenAlong = 0;
   for (let seed = 1; seed <= 10; seed++) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
-    const end = exploration.moment(events.length);
+    const history = historyOf(events);
+    const end = history.moment(events.length);
     const last = Math.max(...[...end.view.nodes.values()].map((node) => node.commitIndex));
     for (let index = 1; index <= last; index++) {
-      const { verdict } = exploration.standingOf(index, end);
+      const { verdict } = history.standingOf(index, end);
       assert(verdict.kind === "committed" && verdict.how !== null, `seed ${seed}, entry ${index}`);
       const { by, term, index: top, kind } = verdict.how;
-      const commit = exploration.commitOf(index);
+      const commit = history.commitOf(index);
       assert(commit);
-      const node = exploration.moment(commit.seq).view.nodes.get(by);
+      const node = history.moment(commit.seq).view.nodes.get(by);
       assert.deepEqual([node?.role, node?.currentTerm, node?.commitIndex], ["leader", term, top]);
-      const before = exploration.moment(commit.seq - 1).view.nodes.get(by);
+      const before = history.moment(commit.seq - 1).view.nodes.get(by);
       assert(before !== undefined && before.commitIndex < index);
       if (kind === "counted") counted++;
       else takenAlong++;

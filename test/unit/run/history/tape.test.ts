@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Exploration, type Mark } from "../../../../src/run/history/index.ts";
+import { History, type Mark } from "../../../../src/run/history/index.ts";
 import { emptyLog, paperTiming, type Millis, type NodeId } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
 import { findingOf } from "../../../support/findings.ts";
-import { explorationOf, runOf } from "./runs.ts";
+import { historyOf, runOf } from "./runs.ts";
 
 // The tape, which shows a run at a glance, says the same as the moments to which it leads.
 
@@ -15,12 +15,12 @@ const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
 test("a lane tells at any time what its node was, and in which term", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     for (let look = 0; look < 40; look++) {
-      const time = chance.below(exploration.end + 1);
-      const { view } = exploration.moment(exploration.seqAt(time));
-      for (const [id, { items }] of exploration.tape.lanes) {
+      const time = chance.below(history.end + 1);
+      const { view } = history.moment(history.seqAt(time));
+      for (const [id, { items }] of history.tape.lanes) {
         const node = view.nodes.get(id);
         const stretch = items.findLast(({ from }) => from <= time);
         const what = node?.life.kind === "running" ? node.role : "down";
@@ -33,7 +33,7 @@ test("a lane tells at any time what its node was, and in which term", () => {
 test("the terms come in order, and each begins when its first node is in it", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const { items } = explorationOf(events).tape.terms;
+    const { items } = historyOf(events).tape.terms;
     const first = new Map<number, number>();
     for (const event of events) {
       if (event.kind === "termChanged" && !first.has(event.term)) first.set(event.term, event.time);
@@ -51,12 +51,12 @@ test("a mark leads to the moment at which what it says has just happened", () =>
   const kinds = new Set<string>();
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
-    for (const { kind, seq, time, event } of exploration.tape.marks.items) {
+    const history = historyOf(events);
+    for (const { kind, seq, time, event } of history.tape.marks.items) {
       kinds.add(kind);
       assert.equal(events[seq - 1], event);
       assert.equal(time, event.time);
-      const [before, after] = [exploration.moment(seq - 1).view, exploration.moment(seq).view];
+      const [before, after] = [history.moment(seq - 1).view, history.moment(seq).view];
       assert(before !== after || kind === "submit", `${kind} of seed ${seed} at ${seq}`);
     }
   }
@@ -73,7 +73,7 @@ test("a mark leads to the moment at which what it says has just happened", () =>
 });
 
 test("there is one mark at most for the commits of 100 ms, and none is far from a commit", () => {
-  const exploration = explorationOfNodes(
+  const history = historyOfNodes(
     ...[0, 10, 99, 100, 150, 200, 500].map((time, at): Happened => [
       time,
       "n1",
@@ -82,7 +82,7 @@ test("there is one mark at most for the commits of 100 ms, and none is far from 
     // Another node learns of the same commit later. That gets no mark.
     [900, "n2", { kind: "committed", index: 3 }],
   );
-  const marks = exploration.tape.marks.items;
+  const marks = history.tape.marks.items;
   assert.deepEqual(
     marks.map((mark) => mark.time),
     [0, 100, 200, 500],
@@ -90,52 +90,44 @@ test("there is one mark at most for the commits of 100 ms, and none is far from 
 });
 
 test("the first start of a node is no restart", () => {
-  const exploration = explorationOfNodes(
-    [0, "n1", started],
-    [5, "n1", crashed],
-    [9, "n1", started],
-  );
-  assert.deepEqual(kindsOf(exploration.tape.marks.items), ["crash", "restart"]);
+  const history = historyOfNodes([0, "n1", started], [5, "n1", crashed], [9, "n1", started]);
+  assert.deepEqual(kindsOf(history.tape.marks.items), ["crash", "restart"]);
 });
 
 test("a violation is marked where it was shown, and found from both sides", () => {
-  const exploration = explorationOfNodes(
-    [0, "n1", started],
-    [5, "n1", crashed],
-    [9, "n1", started],
-  );
-  const at = exploration.eventBefore(1);
+  const history = historyOfNodes([0, "n1", started], [5, "n1", crashed], [9, "n1", started]);
+  const at = history.eventBefore(1);
   assert(at);
-  exploration.note(findingOf("election-safety", "two leaders", at));
-  assert.deepEqual(kindsOf(exploration.tape.marks.items), ["crash", "restart", "violation"]);
-  assert.equal(exploration.nextInteresting(0, 1), 1);
-  assert.equal(exploration.nextInteresting(1, 1), 2);
-  assert.equal(exploration.nextInteresting(2, -1), 1);
-  assert.equal(exploration.findings.length, 1);
+  history.note(findingOf("election-safety", "two leaders", at));
+  assert.deepEqual(kindsOf(history.tape.marks.items), ["crash", "restart", "violation"]);
+  assert.equal(history.nextInteresting(0, 1), 1);
+  assert.equal(history.nextInteresting(1, 1), 2);
+  assert.equal(history.nextInteresting(2, -1), 1);
+  assert.equal(history.findings.length, 1);
 });
 
 test("what is new on the tape since the last time, put together, is the tape", () => {
   const { events } = runOf(9);
-  const exploration = new Exploration();
+  const history = new History();
   const marks: Mark[] = [];
   let end = 0;
   for (const each of events) {
-    exploration.take(each);
+    history.take(each);
     if (each.seq % 37 !== 0) continue;
-    marks.push(...exploration.tape.marks.since(end));
-    end = exploration.tape.marks.end;
+    marks.push(...history.tape.marks.since(end));
+    end = history.tape.marks.end;
   }
-  marks.push(...exploration.tape.marks.since(end));
+  marks.push(...history.tape.marks.since(end));
   assert(marks.length > 10);
-  assert.deepEqual(marks, exploration.tape.marks.items);
+  assert.deepEqual(marks, history.tape.marks.items);
 });
 
 test("a tape that has forgotten still covers all from its start", () => {
   const { events } = runOf(2, 400);
-  const exploration = explorationOf(events, 512);
-  const { start } = exploration;
+  const history = historyOf(events, 512);
+  const { start } = history;
   assert(start.seq > 0);
-  const { terms, lanes, marks } = exploration.tape;
+  const { terms, lanes, marks } = history.tape;
   const [firstTerm, secondTerm] = terms.items;
   assert(firstTerm && firstTerm.from <= start.time);
   assert(secondTerm === undefined || secondTerm.from > start.time);
@@ -152,16 +144,16 @@ function kindsOf(marks: readonly Mark[]): readonly string[] {
 
 type Happened = readonly [time: Millis, node: NodeId, happening: NodeHappening];
 
-function explorationOfNodes(...happened: readonly Happened[]): Exploration {
-  const exploration = new Exploration();
+function historyOfNodes(...happened: readonly Happened[]): History {
+  const history = new History();
   let now = 0;
   const recorder = new Recorder(() => now);
-  recorder.subscribe((event) => exploration.take(event));
+  recorder.subscribe((event) => history.take(event));
   for (const [time, node, happening] of happened) {
     now = time;
     recorder.node(node, happening);
   }
-  return exploration;
+  return history;
 }
 
 const started: NodeHappening = {

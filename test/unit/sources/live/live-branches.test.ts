@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { fairWeather } from "../../../../src/sources/simulator/index.ts";
 import { branchRun } from "../../../support/branch.ts";
@@ -16,10 +16,10 @@ longTest("a simulation goes on with a live cluster, from any moment of it", asyn
   lab.cluster.act("add", { kind: "addNode", as: "voter" });
   await lab.until("the newcomer", () => lab.cluster.members[3]);
   await lab.write('{"y": 2}');
-  const exploration = new Exploration();
+  const history = new History();
   const events = [...lab.events];
-  for (const event of events) exploration.take(event);
+  for (const event of events) history.take(event);
   const options = { timing: paperTiming, weather: fairWeather };
-  const branches = branchRun({ events, exploration, members, options }, 1, 30);
+  const branches = branchRun({ events, history, members, options }, 1, 30);
   assert.deepEqual(branches.failures, []);
 });

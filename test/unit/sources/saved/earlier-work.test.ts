@@ -3,7 +3,7 @@ import { mkdtemp, rm, utimes } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { earlierCopies, openRun, RunKeeper } from "../../../../src/sources/saved/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
@@ -20,12 +20,12 @@ async function folderOf(context: TestContext): Promise<string> {
 /** A cluster whose run is kept in the folder. It forgets its past after `keep` events. */
 function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
   const simulator = new Simulator({ seed: 5, size: 3, timing: paperTiming, weather: fairWeather });
-  const exploration = new Exploration({ keep });
-  simulator.subscribe((event) => exploration.take(event));
+  const history = new History({ keep });
+  simulator.subscribe((event) => history.take(event));
   const path = join(folder, "last.rafttrace");
   const keeper = new RunKeeper({
     cluster: simulator,
-    exploration,
+    history,
     path,
     previousPath: join(folder, "previous.rafttrace"),
     about: { members: simulator.members, date: 0, run: { kind: "live" } },
@@ -36,15 +36,15 @@ function labIn(folder: string, { keep = 512, limit = 10_000_000 } = {}) {
   return {
     path,
     keeper,
-    exploration,
+    history,
     async submit(name: string, millis = 100): Promise<void> {
       simulator.act(name, { kind: "submit", node: null, command: `{"${name}": 1}` });
       simulator.runUntil(simulator.now + millis);
       await keeper.keep();
     },
     rest(events = 1100): void {
-      const end = exploration.count + events;
-      simulator.runUntil(simulator.now + 3_600_000, () => exploration.count >= end);
+      const end = history.count + events;
+      simulator.runUntil(simulator.now + 3_600_000, () => history.count >= end);
     },
   };
 }
@@ -54,7 +54,7 @@ async function workIn(path: string): Promise<readonly string[]> {
   const opened = await openRun(path);
   assert(opened.kind === "run");
   assert.equal(opened.problem, null);
-  const events = opened.exploration.events(0, Infinity);
+  const events = opened.history.events(0, Infinity);
   return events.flatMap((event) => (event.kind === "answered" ? [event.action] : []));
 }
 
@@ -114,7 +114,7 @@ longTest("the newest eight copies stay", async (context) => {
 test("a cluster under load makes no copies", async (context) => {
   const folder = await folderOf(context);
   const lab = labIn(folder);
-  for (let at = 0; lab.exploration.start.seq < 1024; at++) await lab.submit(`x${at}`, 20);
+  for (let at = 0; lab.history.start.seq < 1024; at++) await lab.submit(`x${at}`, 20);
   await lab.keeper.close();
   assert.deepEqual(await earlierCopies(folder), []);
 });

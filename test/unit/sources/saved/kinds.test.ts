@@ -23,13 +23,13 @@ async function reopened(context: TestContext, run: Run, edit = (text: string) =>
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-kinds-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "run.rafttrace");
-  await saveRun(run.exploration, path, aboutOf(run));
+  await saveRun(run.history, path, aboutOf(run));
   const text = edit(await readFile(path, "utf8"));
   await writeFile(path, text);
   const opened = await openRun(path);
   assert(opened.kind === "run" && opened.problem === null);
-  const { description, exploration } = opened.run;
-  const findings = exploration.findings.map(({ rule }) => rule);
+  const { description, history } = opened.run;
+  const findings = history.findings.map(({ rule }) => rule);
   return {
     header: text.split("\n")[0],
     about: description.about,

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { Listener } from "../../../../src/cluster/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { openRun, RunKeeper, saveRun, type RunAbout } from "../../../../src/sources/saved/index.ts";
@@ -23,7 +23,7 @@ import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulato
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { observedRun, Observer } from "../../../support/observed-run.ts";
-import { explorationOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, runOf } from "../../run/history/runs.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // Tests that a run can be saved to a file and opened again, even if the end of the file is missing.
@@ -40,7 +40,7 @@ async function folderOf(context: TestContext): Promise<string> {
   return folder;
 }
 
-/** The exploration of a file that holds a run, and why it ends early. */
+/** The history of a file that holds a run, and why it ends early. */
 async function opened(path: string) {
   const found = await openRun(path);
   assert(found.kind === "run", found.kind === "refused" ? found.problem.text : "");
@@ -54,7 +54,7 @@ async function refusal(path: string, text: string): Promise<string> {
   return `${found.problem?.kind}: ${found.problem?.text}`;
 }
 
-function assertSame(one: Exploration, other: Exploration): void {
+function assertSame(one: History, other: History): void {
   assert.deepEqual([one.start, one.count], [other.start, other.count]);
   assert.deepEqual(one.events(0, one.count), other.events(0, other.count));
   for (const seq of [one.start.seq + 100, one.count]) {
@@ -65,11 +65,11 @@ function assertSame(one: Exploration, other: Exploration): void {
 
 test("a run that was saved is opened as it was", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = explorationOf(runOf(3, 60).events);
+  const run = historyOf(runOf(3, 60).events);
   const shares: number[] = [];
   await saveRun(run, path, about, { progress: (share) => shares.push(share) });
   const found = await opened(path);
-  assertSame(found.exploration, run);
+  assertSame(found.history, run);
   assert.deepEqual([found.about, found.problem], [about, null]);
   assert.equal(shares.at(-1), 1);
 });
@@ -83,12 +83,12 @@ longTest(
     for (let seed = 1; copies === 0; seed++) {
       const events: TraceEvent[] = [];
       runSeed(seed, (event) => events.push(event), { profile: "replays" });
-      const run = explorationOf(events, 512);
+      const run = historyOf(events, 512);
       if (run.start.seq === 0) continue;
       await saveRun(run, path, about);
-      const { exploration, verdicts } = await opened(path);
-      assertSame(exploration, run);
-      assert.deepEqual(exploration.findings, []);
+      const { history, verdicts } = await opened(path);
+      assertSame(history, run);
+      assert.deepEqual(history.findings, []);
       assert.equal(verdicts.get("committed-stays")?.kind, "notJudged");
       copies += (await readFile(path, "utf8")).split('"record":"landed"').length - 1;
     }
@@ -102,16 +102,16 @@ test("what a check finds in a run it finds again when the run is opened", async 
   const leader = events.find((event) => event.kind === "roleChanged" && event.role === "leader");
   assert(last !== undefined && leader?.kind === "roleChanged");
   const [seq, node] = [last.seq + 1, leader.node === "n1" ? "n2" : "n1"];
-  const run = explorationOf([...events, { ...leader, seq, time: last.time, node }]);
+  const run = historyOf([...events, { ...leader, seq, time: last.time, node }]);
   await saveRun(run, path, about);
-  const { findings } = (await opened(path)).exploration;
+  const { findings } = (await opened(path)).history;
   assert(findings.some(({ code, at }) => code === "election-safety" && at.seq === seq));
 });
 
 test("whoever stops saving or opening a run leaves no trace of it", async (context) => {
   const folder = await folderOf(context);
   const path = join(folder, "run.rafttrace");
-  const run = explorationOf(runOf(3, 60).events);
+  const run = historyOf(runOf(3, 60).events);
   const [saving, opening] = [new AbortController(), new AbortController()];
   const isAborted = { name: "AbortError" };
   const stopped = saveRun(run, path, about, {
@@ -145,7 +145,7 @@ test("a file that holds no run is refused with a sentence", async (context) => {
 
 test("what a scenario found fault with is saved, as bookmarks are, and what a check found is found again", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = explorationOf(runOf(3, 60).events);
+  const run = historyOf(runOf(3, 60).events);
   const at = run.eventBefore(400) ?? assert.fail();
   const failure = {
     ...cite("scenario", "scenario"),
@@ -160,18 +160,18 @@ test("what a scenario found fault with is saved, as bookmarks are, and what a ch
   const bookmarks = [0, 7, run.count].map((seq) => ({ seq, text: `event ${seq}` }));
   await saveRun(run, path, about, { bookmarks });
   const found = await opened(path);
-  assert.deepEqual([found.exploration.findings, found.bookmarks], [[failure], bookmarks]);
+  assert.deepEqual([found.history.findings, found.bookmarks], [[failure], bookmarks]);
 });
 
 test("a damaged run is shown up to the damage, and a torn one up to its last whole line", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  const run = explorationOf(runOf(3, 60).events);
+  const run = historyOf(runOf(3, 60).events);
   await saveRun(run, path, about);
   const lines = (await readFile(path, "utf8")).split("\n");
   const damaged = lines.with(502, (lines[502] ?? "").replace(":", ""));
   await writeFile(path, damaged.join("\n"));
   const found = await opened(path);
-  assert.equal(found.exploration.count, 500);
+  assert.equal(found.history.count, 500);
   assert.deepEqual(found.problem, {
     kind: "damaged",
     line: 503,
@@ -181,7 +181,7 @@ test("a damaged run is shown up to the damage, and a torn one up to its last who
   const half = lines.slice(0, 601).join("\n");
   await writeFile(path, half.slice(0, -10));
   const torn = await opened(path);
-  assert.equal(torn.exploration.count, 598);
+  assert.equal(torn.history.count, 598);
   assert.deepEqual(torn.problem, {
     kind: "torn",
     line: 601,
@@ -197,37 +197,37 @@ test("a byte order mark, Windows' ends of lines and version 1 do no harm", async
   const lines = ['\ufeff{"rafttrace":1}', ...events.map(encodeEvent), ""];
   await writeFile(path, lines.join("\r\n"));
   const found = await opened(path);
-  assertSame(found.exploration, explorationOf(events));
+  assertSame(found.history, historyOf(events));
   assert.deepEqual([found.about, found.problem], [null, null]);
   assert.deepEqual(
     found.members.map(({ id, name }) => `${id} ${name}`),
     ["n1 node1", "n2 node2", "n3 node3", "n4 node4", "n5 node5"],
   );
   const again = join(path, "../again.rafttrace");
-  await saveRun(found.exploration, again, { members: found.members, date: null, run: null });
+  await saveRun(found.history, again, { members: found.members, date: null, run: null });
   assert.deepEqual((await opened(again)).members, found.members);
 });
 
 test("a link leads to the run that it names", async (context) => {
   const folder = await folderOf(context);
   const [path, link] = [join(folder, "run.rafttrace"), join(folder, "link.rafttrace")];
-  const run = explorationOf(runOf(3, 20).events);
+  const run = historyOf(runOf(3, 20).events);
   await saveRun(run, path, about);
   await symlink(path, link);
-  assertSame((await opened(link)).exploration, run);
+  assertSame((await opened(link)).history, run);
 });
 
 test("a run that was saved as version 2 is opened for ever", async () => {
   const path = join(import.meta.dirname, "../../../fixtures/runs/version-2.rafttrace");
-  const { about: said, exploration, problem, verdicts } = await opened(path);
+  const { about: said, history, problem, verdicts } = await opened(path);
   assert.deepEqual(
-    [problem, exploration.start.seq, exploration.count, said?.run],
+    [problem, history.start.seq, history.count, said?.run],
     [null, 2560, 3081, { kind: "scenario", name: "Messages come twice" }],
   );
-  const state = exploration.moment(3081).states.get("n1");
+  const state = history.moment(3081).states.get("n1");
   assert.deepEqual([state?.commitIndex, state?.currentTerm], [80, 8]);
   assert.deepEqual(
-    exploration.findings.map(({ code, details, at }) => [code, details, at.seq]),
+    history.findings.map(({ code, details, at }) => [code, details, at.seq]),
     [["scenario", "n2 leads", 3075]],
   );
   assert([...verdicts.values()].every(({ kind }) => kind !== "broken"));
@@ -235,7 +235,7 @@ test("a run that was saved as version 2 is opened for ever", async () => {
 
 /** A keeper whose cluster has these listeners. */
 function keeperOf(
-  exploration: Exploration,
+  history: History,
   folder: string,
   { limit, listeners = new Set() }: { limit?: number; listeners?: Set<Listener> } = {},
 ): RunKeeper {
@@ -245,7 +245,7 @@ function keeperOf(
   };
   return new RunKeeper({
     cluster: { subscribe },
-    exploration,
+    history,
     path: join(folder, "run.rafttrace"),
     previousPath: join(folder, "run before.rafttrace"),
     about,
@@ -255,7 +255,7 @@ function keeperOf(
 }
 
 /** Lets something happen to a node, and tells the listeners of its cluster. */
-function happen(run: Exploration, listeners: Set<Listener>, happening: NodeHappening): void {
+function happen(run: History, listeners: Set<Listener>, happening: NodeHappening): void {
   const event = { seq: run.count, time: run.end, node: "n1", ...happening };
   run.take(event);
   for (const listener of listeners) listener(event);
@@ -265,21 +265,21 @@ test("a run that is kept can be opened at any time, and the one before it, too",
   const folder = await folderOf(context);
   const path = join(folder, "run.rafttrace");
   const { events } = runOf(3, 60);
-  const run = new Exploration();
+  const run = new History();
   const keeper = keeperOf(run, folder);
   for (const event of events) {
     run.take(event);
     if (event.seq % 400 !== 7) continue;
     await keeper.keep();
-    assertSame((await opened(path)).exploration, run);
+    assertSame((await opened(path)).history, run);
   }
   await keeper.close();
-  assertSame((await opened(path)).exploration, run);
+  assertSame((await opened(path)).history, run);
 
-  const next = explorationOf(runOf(4, 20).events);
+  const next = historyOf(runOf(4, 20).events);
   await keeperOf(next, folder).close();
-  assertSame((await opened(path)).exploration, next);
-  assertSame((await opened(join(folder, "run before.rafttrace"))).exploration, run);
+  assertSame((await opened(path)).history, next);
+  assertSame((await opened(join(folder, "run before.rafttrace"))).history, run);
 });
 
 longTest(
@@ -288,7 +288,7 @@ longTest(
     const folder = await folderOf(context);
     const path = join(folder, "run.rafttrace");
     const { events } = runOf(3, 200);
-    const [run, limit] = [new Exploration(), 200_000];
+    const [run, limit] = [new History(), 200_000];
     const keeper = keeperOf(run, folder, { limit });
     let begins = 0;
     for (const event of events) {
@@ -296,11 +296,11 @@ longTest(
       if (event.seq % 300 !== 0) continue;
       await keeper.keep();
       assert((await stat(path)).size < 2 * limit);
-      const { exploration, problem } = await opened(path);
+      const { history, problem } = await opened(path);
       assert.equal(problem, null);
-      assert.equal(exploration.count, run.count);
-      assert.deepEqual(exploration.moment(run.count).states, run.moment(run.count).states);
-      if (exploration.start.seq > begins) begins = exploration.start.seq;
+      assert.equal(history.count, run.count);
+      assert.deepEqual(history.moment(run.count).states, run.moment(run.count).states);
+      if (history.start.seq > begins) begins = history.start.seq;
       if (event.seq % 900 === 0) await appendFile(path, "typed by somebody\n");
     }
     await keeper.close();
@@ -311,7 +311,7 @@ longTest(
 test("what a killed process left behind is removed when the next run is kept", async (context) => {
   const folder = await folderOf(context);
   await writeFile(join(folder, ".run.rafttrace.0123456789abcdef.raft-lab"), "half of a run");
-  const keeper = keeperOf(explorationOf(runOf(4, 20).events), folder);
+  const keeper = keeperOf(historyOf(runOf(4, 20).events), folder);
   await keeper.close();
   assert.deepEqual(await readdir(folder), ["run.rafttrace"]);
 });
@@ -327,7 +327,7 @@ longTest(
       timing: paperTiming,
       weather: fairWeather,
     });
-    const run = new Exploration();
+    const run = new History();
     simulator.subscribe((event) => run.take(event));
     const limit = 400_000;
     const keeper = keeperOf(run, folder, { limit });
@@ -346,14 +346,14 @@ longTest(
       simulator.runUntil(simulator.now + 20);
       await keeper.keep();
       if (turn % 8 !== 0) continue;
-      const { exploration, problem, verdicts } = await opened(path);
-      const { seq } = exploration.start;
+      const { history, problem, verdicts } = await opened(path);
+      const { seq } = history.start;
       starts.add(seq);
       assert.equal(problem, null);
       assert([...verdicts.values()].every(({ kind }) => kind !== "broken"));
-      assert.deepEqual(exploration.events(seq, run.count), run.events(seq, run.count));
+      assert.deepEqual(history.events(seq, run.count), run.events(seq, run.count));
       for (const at of [seq, run.count]) {
-        const [there, here] = [exploration.moment(at), run.moment(at)];
+        const [there, here] = [history.moment(at), run.moment(at)];
         assert.deepEqual([there.states, there.inFlight], [here.states, here.inFlight]);
       }
     }
@@ -367,10 +367,10 @@ test("what happens is written within a second, and heartbeats with what comes af
   context.mock.timers.enable({ apis: ["setTimeout"] });
   const folder = await folderOf(context);
   const path = join(folder, "run.rafttrace");
-  const run = explorationOf(runOf(3, 20).events);
+  const run = historyOf(runOf(3, 20).events);
   const listeners = new Set<Listener>();
   const keeper = keeperOf(run, folder, { listeners });
-  const isWhole = async () => (await opened(path)).exploration.count === run.count;
+  const isWhole = async () => (await opened(path)).history.count === run.count;
   const isWrittenAfter = async (seconds: number): Promise<boolean> => {
     context.mock.timers.tick(seconds * 1000);
     await keeper.settled();
@@ -398,10 +398,10 @@ test("what happens is written within a second, and heartbeats with what comes af
   assert.equal(listeners.size, 0);
 });
 
-/** Keeps a run, lets it rest until the exploration has forgotten all work, and closes it after `last`. */
+/** Keeps a run, lets it rest until the history has forgotten all work, and closes it after `last`. */
 async function keptOverLongRest(context: TestContext, last: NodeHappening) {
   const folder = await folderOf(context);
-  const run = explorationOf(runOf(3, 20).events, 4096);
+  const run = historyOf(runOf(3, 20).events, 4096);
   const listeners = new Set<Listener>();
   const keeper = keeperOf(run, folder, { listeners });
   await keeper.keep();
@@ -409,7 +409,7 @@ async function keptOverLongRest(context: TestContext, last: NodeHappening) {
   for (let count = 0; count < 20_001; count++) happen(run, listeners, { kind: "woke" });
   happen(run, listeners, last);
   await keeper.close();
-  return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).exploration };
+  return { run, work, kept: (await opened(join(folder, "run.rafttrace"))).history };
 }
 
 test("a long rest before the stop does not push the work out of the kept run", async (context) => {
@@ -417,14 +417,14 @@ test("a long rest before the stop does not push the work out of the kept run", a
   assert.deepEqual([kept.start.seq, kept.count], [0, work]);
 });
 
-test("work after a long rest is kept, with the past that the exploration still has", async (context) => {
+test("work after a long rest is kept, with the past that the history still has", async (context) => {
   const { run, kept } = await keptOverLongRest(context, { kind: "leaderKnown", leaderId: null });
   assertSame(kept, run);
 });
 
 test("whichever number of a saved run is changed, the file is opened or refused", async (context) => {
   const path = join(await folderOf(context), "run.rafttrace");
-  await saveRun(explorationOf(runOf(3, 60).events, 512), path, about);
+  await saveRun(historyOf(runOf(3, 60).events, 512), path, about);
   const text = await readFile(path, "utf8");
   const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
   const chance = new Chance(7);
@@ -446,7 +446,7 @@ test("whichever number of a saved run is changed, the file is opened or refused"
 test("an opened recording has the same events, findings and field names as the saved one", async (context) => {
   const path = join(await folderOf(context), "recorded.rafttrace");
   const events = observedRun();
-  const run = explorationOf(events);
+  const run = historyOf(events);
   const [at, earlier] = [events[40], events[12]];
   assert(at !== undefined && earlier !== undefined);
   const found = {
@@ -458,9 +458,9 @@ test("an opened recording has the same events, findings and field names as the s
   const recording = { kind: "recording", test: "TestBackup3B" } as const;
   await saveRun(run, path, { members: [], date: null, run: recording });
   const read = await opened(path);
-  assertSame(read.exploration, run);
-  assert.deepEqual(read.exploration.findings, run.findings);
-  assert.deepEqual(read.exploration.tape.chapters, run.tape.chapters);
+  assertSame(read.history, run);
+  assert.deepEqual(read.history.findings, run.findings);
+  assert.deepEqual(read.history.tape.chapters, run.tape.chapters);
   assert.deepEqual([read.about?.run, read.problem], [recording, null]);
 });
 
@@ -475,7 +475,7 @@ test("a check that needs events which a recording lacks says that it cannot judg
   }
   const recording = { kind: "recording", test: "all" } as const;
   const save = () =>
-    saveRun(explorationOf(observer.events), path, { members: [], date: null, run: recording });
+    saveRun(historyOf(observer.events), path, { members: [], date: null, run: recording });
   await save();
   // Both tests have a leader in term 1. That breaks no rule, because each test has its own cluster.
   assert.deepEqual((await opened(path)).verdicts.get("election-safety"), { kind: "holds" });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { paperTiming } from "../../../../src/raft/index.ts";
 import {
   fairWeather,
@@ -33,11 +33,11 @@ longTest("a simulation goes on with a run whose beginning is no longer known", (
     snapshots: { entries: 20, keep: 3 },
   };
   const simulator = new Simulator({ ...options, seed: 1, size: 5 });
-  const exploration = new Exploration({ keep: 300 });
+  const history = new History({ keep: 300 });
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => {
     events.push(event);
-    exploration.take(event);
+    history.take(event);
   });
   for (let turn = 0; turn < 100; turn++) {
     simulator.runUntil(simulator.now + 37);
@@ -48,9 +48,9 @@ longTest("a simulation goes on with a run whose beginning is no longer known", (
     if (turn === 85) simulator.act("also down", { kind: "crash", node: "n2" });
     if (turn === 95) simulator.act("up", { kind: "restart", node: "n2" });
   }
-  assert(exploration.start.seq > 1000);
+  assert(history.start.seq > 1000);
   const { members } = simulator;
-  assert.deepEqual(branchRun({ events, exploration, members, options }, 1, 40).failures, []);
+  assert.deepEqual(branchRun({ events, history, members, options }, 1, 40).failures, []);
 });
 
 /**
@@ -63,12 +63,12 @@ function goneOn(trouble: (simulator: Simulator) => void): {
 } {
   const options = { timing: paperTiming, weather: fairWeather };
   const first = new Simulator({ ...options, seed: 1, size: 3 });
-  const exploration = new Exploration();
-  first.subscribe((event) => exploration.take(event));
+  const history = new History();
+  first.subscribe((event) => history.take(event));
   first.runUntil(1000);
   trouble(first);
   first.runUntil(1500);
-  const past = pastOf(exploration, exploration.count, first);
+  const past = pastOf(history, history.count, first);
   const simulator = new Simulator(recipeFrom(past, { ...options, seed: 2 }).options);
   const events: TraceEvent[] = [];
   simulator.subscribe((event) => events.push(event));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { presets, type Action } from "../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import {
   asFastAsItGoes,
   newRecipe,
@@ -247,12 +247,12 @@ test("in a branch, what was done after it began is not done", () => {
 
 test("a simulation goes on with another run, and remembers that in its recipe", () => {
   const first = busy(2);
-  const exploration = new Exploration();
-  for (const event of first.events) exploration.take(event);
+  const history = new History();
+  for (const event of first.events) history.take(event);
   const { members, known } = first.cluster;
   const { weather, timing } = watch.options;
-  for (let at = exploration.count - 200; at < exploration.count; at += 40) {
-    const past = pastOf(exploration, at, { members, known });
+  for (let at = history.count - 200; at < history.count; at += 40) {
+    const past = pastOf(history, at, { members, known });
     const branch = new Played(recipeFrom(past, { seed: 9, timing, weather }));
     branch.act({ kind: "resume" });
     branch.act({ kind: "submit", node: null, command: '{"y": 1}' });

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { usualTask } from "../../../../src/teaching/marking/index.ts";
@@ -53,15 +53,15 @@ longTest("the files of a run give the same marks as the run itself", async () =>
   const seen = new Set<string>();
   for (let seed = 1; seed <= seeds; seed++) {
     const cluster = new WrittenCluster();
-    const exploration = new Exploration({ keep: Infinity });
-    const take = (event: Parameters<Exploration["take"]>[0]) => {
+    const history = new History({ keep: Infinity });
+    const take = (event: Parameters<History["take"]>[0]) => {
       cluster.take(event);
-      exploration.take(event);
+      history.take(event);
     };
     runSeed(seed, take, { isFixed: true });
     const told = { about: null, members: [], verdicts: new Map(), bookmarks: [], problem: null };
     const run = await finishedRun({ about: null, recorded: "everything" });
-    const opened = { kind: "run", run, exploration, ...told } as const;
+    const opened = { kind: "run", run, history, ...told } as const;
     const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
       const task = { ...usualTask, nodes: 1, entries: 40 };
       return judgeEvidence({ folder: "", ...evidence }, task)

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { observedRun } from "../../../support/observed-run.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { blocksOf, textOf, ToldRun, usualLab } from "./told-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 const usual = usualLab();
-const { exploration } = usual;
-const events = exploration.events(0, exploration.count);
+const { history } = usual;
+const events = history.events(0, history.count);
 const leaders = events.filter((event) => event.kind === "roleChanged" && event.role === "leader");
 const crash = events.find(({ kind }) => kind === "crashed") ?? assert.fail();
 const nameOf = (id: string | null | undefined) => (id ?? "").replace(/^n/, "node");
@@ -176,9 +176,9 @@ test("questions are about this run, and none is answered", () => {
 
 test("of a run whose beginning was not kept, the first leader is known, and its crash", () => {
   const seq = crash.seq - 10;
-  const later = new Exploration({ from: exploration.moment(seq) });
-  for (const event of exploration.events(seq, exploration.count)) later.take(event);
-  const report = usual.report({ exploration: later });
+  const later = new History({ from: history.moment(seq) });
+  for (const event of history.events(seq, history.count)) later.take(event);
+  const report = usual.report({ history: later });
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   assert(report.summary.startsWith(`${first} leads when the run begins. ${first} goes down`));
   assert.match(textOf(report), /The beginning of the run was not kept/);
@@ -225,11 +225,11 @@ longTest("with 25 nodes and many entries a report stays short, and says what it 
 });
 
 test("of a student's program only what was recorded is told: one test, no files, no commits", () => {
-  const recorded = new Exploration();
+  const recorded = new History();
   for (const event of observedRun()) recorded.take(event);
   const about = { date: null, run: { kind: "recording", test: "TestBackup3B" } } as const;
   const verdicts = new Map();
-  const run = { exploration: recorded, members: [], about, verdicts };
+  const run = { history: recorded, members: [], about, verdicts };
   const report = new ToldRun(3, 1).report(run);
   const text = textOf(report);
   assert.match(text, /This is a recording of a Raft program in Go while the test \w+ runs\./);
@@ -242,8 +242,8 @@ test("where a node fails, the report names the file and not the folder of its us
   const run = new ToldRun(3, 4).elect();
   const error = "EACCES: permission denied, open '/home/anna/lab/127.0.0.1_8000.wal'";
   const failure = { kind: "disk", file: "127.0.0.1_8000.wal", error } as const;
-  const { count, end } = run.exploration;
-  run.exploration.take({
+  const { count, end } = run.history;
+  run.history.take({
     seq: count,
     time: end,
     node: "n1",
@@ -257,8 +257,8 @@ test("where a node fails, the report names the file and not the folder of its us
 });
 
 test("a report says so if the beginning of its run is forgotten", () => {
-  const later = new Exploration({ from: exploration.moment(crash.seq) });
+  const later = new History({ from: history.moment(crash.seq) });
   for (const event of events.slice(crash.seq)) later.take(event);
-  assert.match(textOf(usual.report({ exploration: later })), /The report begins at [\d.]+ s\./);
+  assert.match(textOf(usual.report({ history: later })), /The report begins at [\d.]+ s\./);
   assert.doesNotMatch(textOf(usual.report()), /The report begins at/);
 });

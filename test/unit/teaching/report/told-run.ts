@@ -1,7 +1,7 @@
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import type { Action } from "../../../../src/cluster/index.ts";
 import { commandOf } from "../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type { NodeId } from "../../../../src/raft/index.ts";
 import type { Block, Report } from "../../../../src/teaching/report/model.ts";
 import { reportOfRun, type RunToReport } from "../../../../src/teaching/report/report-of-run.ts";
@@ -13,22 +13,22 @@ const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMilli
 
 /** A simulated cluster for which a report is made. */
 export class ToldRun {
-  readonly exploration = new Exploration();
+  readonly history = new History();
   readonly simulator: Simulator;
-  readonly #checker = new Checker(checks, (finding) => this.exploration.note(finding));
+  readonly #checker = new Checker(checks, (finding) => this.history.note(finding));
   #actions = 0;
 
   constructor(size: number, seed: number) {
     const weather = { ...fairWeather, delay: { min: 100, max: 300 } };
     this.simulator = new Simulator({ seed, size, timing, weather });
     this.simulator.subscribe((event) => {
-      this.exploration.take(event);
+      this.history.take(event);
       this.#checker.take(event);
     });
   }
 
   get leader(): NodeId | undefined {
-    return leaderIn(this.exploration.moment(this.exploration.count).view)?.id;
+    return leaderIn(this.history.moment(this.history.count).view)?.id;
   }
 
   act(action: Action): this {
@@ -57,11 +57,11 @@ export class ToldRun {
    * The report without its pictures. `drawn` gets the names of the pictures that were asked for.
    */
   report(changes: Partial<RunToReport> = {}, drawn: string[] = []): Report {
-    const { exploration } = this;
+    const { history } = this;
     const { members } = this.simulator;
     const about = { date: Date.UTC(2026, 11, 19, 12), run: { kind: "live" } } as const;
     const { verdicts } = this.#checker;
-    const run = { exploration, members, about, verdicts, files: null, problem: null, ...changes };
+    const run = { history, members, about, verdicts, files: null, problem: null, ...changes };
     return reportOfRun(run, {
       say: inEnglish,
       draw: ({ kind, title, width }) => {

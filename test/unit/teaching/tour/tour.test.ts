@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
-import { ballotsOf, Exploration, type Moment } from "../../../../src/run/history/index.ts";
+import { ballotsOf, History, type Moment } from "../../../../src/run/history/index.ts";
 import { slice } from "../../../../src/raft/index.ts";
 import {
   recordTour,
@@ -23,8 +23,8 @@ function recorded(): RecordedTour {
 
 const tour = recorded();
 const { seqs, cast, members, events } = tour;
-const exploration = new Exploration();
-for (const event of events) exploration.take(event);
+const history = new History();
+for (const event of events) history.take(event);
 
 /** Fills in values as VS Code does. Checks that every place has a value and every value a place. */
 const say: Say = (text, ...values) => {
@@ -35,7 +35,7 @@ const say: Say = (text, ...values) => {
 const stops = stopsOf(tour, (id) => id, say);
 
 function at(id: StopId): Moment {
-  return exploration.moment(seqs[id]);
+  return history.moment(seqs[id]);
 }
 
 function stop(id: StopId): TourStop {
@@ -107,7 +107,7 @@ test("every stop has something to read and names a section, but for the end", ()
 });
 
 test("time between two stops is neither none nor too long to watch", () => {
-  const times = stops.map(({ seq }) => exploration.timeAt(seq));
+  const times = stops.map(({ seq }) => history.timeAt(seq));
   times.slice(1).forEach((time, i) => {
     const span = time - (times[i] ?? 0);
     assert(span >= 150 && span <= 5000, `${span} ms after ${stops[i]?.id}`);
@@ -144,7 +144,7 @@ test("at the stop that says so, the candidate has 2 of the 3 votes it needs", ()
 
 test("the leader leads as soon as it has 3 of 5 votes, while others are on their way", () => {
   assert.equal(node("leader", cast.first).role, "leader");
-  const heard = exploration
+  const heard = history
     .events(0, seqs.leader)
     .filter(({ kind, node: by }) => kind === "received" && by === cast.first);
   assert.equal(heard.length, 2);
@@ -183,8 +183,8 @@ test("it is committed when the leader knows of 3 copies; all have it and only th
     assert.equal(commitIndex >= cast.entry, id === cast.first, id);
   }
   assert.equal(node("committed", cast.first).lastApplied, cast.entry);
-  assert.equal(exploration.stateMachine(cast.first, at("committed")).get("x"), "1");
-  const turn = exploration.events(0, seqs.committed);
+  assert.equal(history.stateMachine(cast.first, at("committed")).get("x"), "1");
+  const turn = history.events(0, seqs.committed);
   assert(turn.some(({ kind, node: by }) => kind === "answered" && by === cast.first));
   says("committed", `${cast.first} knows now of 3 copies`);
   says("committed", `behind entry ${cast.entry}`);
@@ -193,7 +193,7 @@ test("it is committed when the leader knows of 3 copies; all have it and only th
 test("then all know, and all come to the same state", () => {
   for (const { id, lastApplied } of running("known")) {
     assert.equal(lastApplied, cast.entry);
-    assert.deepEqual([...exploration.stateMachine(id, at("known"))], [["x", "1"]]);
+    assert.deepEqual([...history.stateMachine(id, at("known"))], [["x", "1"]]);
   }
   says("known", `behind entry ${cast.entry}`);
 });
@@ -211,7 +211,7 @@ test("the second candidate stands in a higher term, and its request to the crash
   assert.equal(node("secondCandidate", cast.second).currentTerm, cast.secondTerm);
   const lost = events.flatMap((event) => {
     if (event.kind !== "dropped" || event.seq >= seqs.returns) return [];
-    return exploration.journey(event.id)?.message ?? [];
+    return history.journey(event.id)?.message ?? [];
   });
   assert(lost.some(({ kind, to }) => kind === "RequestVote" && to === cast.first));
   says("secondCandidate", `${cast.second} begins term ${cast.secondTerm}`);
@@ -257,7 +257,7 @@ test("at the end all logs and all states are alike, and all follow the second le
     assert.deepEqual(slice(each.log, 1), slice(log, 1));
     assert.equal(each.lastApplied, cast.secondEntry);
     assert.equal(each.leaderId, cast.second);
-    assert.deepEqual([...exploration.stateMachine(each.id, at("end"))], [["x", "2"]]);
+    assert.deepEqual([...history.stateMachine(each.id, at("end"))], [["x", "2"]]);
   }
 });
 

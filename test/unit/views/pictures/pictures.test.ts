@@ -99,10 +99,10 @@ test("a space-time diagram tells who stood, who voted and who led in which term"
 test("the time in which all wait for an election is cut short, and the diagram says so", () => {
   const cluster = new SampleCluster(5, 11, { min: 20, max: 60 });
   cluster.elect();
-  const crashed = cluster.exploration.end;
+  const crashed = cluster.history.end;
   cluster.act({ kind: "crash", node: cluster.leader ?? "n1" });
   cluster.run(30_000, () => cluster.leader !== undefined);
-  const to = cluster.exploration.end;
+  const to = cluster.history.end;
   const opened = cluster.session.opened();
   const whole = pictureOf("", { kind: "time", opened, span: { from: crashed - 50, to } });
   const texts = textsIn(whole);

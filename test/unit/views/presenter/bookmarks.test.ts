@@ -4,7 +4,7 @@ import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
 import { Bookmarks } from "../../../../src/views/presenter/bookmarks.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { pausedSource } from "../../../support/sources.ts";
-import { explorationOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, runOf } from "../../run/history/runs.ts";
 
 // Tests bookmarks: the moments of a run that its user has marked.
 
@@ -49,16 +49,16 @@ test("what is removed is answered, and only what was there", () => {
 
 test("the panel is told of the bookmarks, and of each change", () => {
   const { events, simulator } = runOf(3);
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   const session = new PanelSession({
-    exploration,
+    history,
     members: simulator.members,
     source: () => pausedSource,
     bookmarks: [{ seq: 40, text: "<b>as text</b>" }],
   });
   const first = session.nextUpdate();
   assert(first?.kind === "opened");
-  const time = exploration.timeAt(40);
+  const time = history.timeAt(40);
   assert.deepEqual(first.picture.bookmarks, [{ seq: 40, time, text: "<b>as text</b>" }]);
 
   session.bookmarks.set({ seq: 50, text: "later" });
@@ -83,10 +83,10 @@ test("the panel is told of the bookmarks, and of each change", () => {
 
 test("a bookmark stays when the run forgets its moment, but the tape shows it no longer", () => {
   const { events, simulator } = runOf(5);
-  const exploration = explorationOf(events, 600);
-  assert(exploration.start.seq > 3);
+  const history = historyOf(events, 600);
+  assert(history.start.seq > 3);
   const session = new PanelSession({
-    exploration,
+    history,
     members: simulator.members,
     source: () => pausedSource,
     bookmarks: [{ seq: 3, text: "long ago" }],

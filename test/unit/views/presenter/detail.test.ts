@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Detail, Selection } from "../../../../src/views/panel/index.ts";
-import { events, exploration, pictureAt, simulator } from "./picture-at.ts";
+import { events, history, pictureAt, simulator } from "./picture-at.ts";
 
 test("of a node the end of its log is told, and what it has applied", () => {
   const detail = detailOf(Infinity, { kind: "node", node: "n1" });
   assert(detail.kind === "node");
-  const { log } = exploration.moment(events.length).view.nodes.get("n1") ?? { log: { length: 0 } };
+  const { log } = history.moment(events.length).view.nodes.get("n1") ?? { log: { length: 0 } };
   assert.equal(detail.entries.at(-1)?.index, log.length);
   assert.equal(detail.earlier + detail.entries.length, log.length);
   assert(detail.state.some(([name]) => name === "y"));
@@ -25,10 +25,10 @@ test("of an entry every copy is told, and why it is committed", () => {
 
 test("of a message no more is told than had happened", () => {
   const sent = events.find((event) => {
-    return event.kind === "sent" && exploration.journey(event.id)?.end?.how === "received";
+    return event.kind === "sent" && history.journey(event.id)?.end?.how === "received";
   });
   assert(sent?.kind === "sent");
-  const ended = exploration.journey(sent.id)?.end;
+  const ended = history.journey(sent.id)?.end;
   assert(ended);
   const selection = { kind: "message", id: sent.id } as const;
   assert.equal(pictureAt(sent.seq, selection).detail, null);

@@ -4,10 +4,10 @@ import { book } from "../../../../src/rules/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import type { EventLine } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
-import { explorationOf } from "../../run/history/runs.ts";
+import { historyOf } from "../../run/history/runs.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { stoppedSource } from "../../../support/sources.ts";
-import { events, exploration, pictureAt, simulator } from "./picture-at.ts";
+import { events, history, pictureAt, simulator } from "./picture-at.ts";
 
 test("the list of events has about 60 lines before a moment, and 40 after one of the past", () => {
   const half = events.length >> 1;
@@ -30,13 +30,13 @@ test("the list of events leaves out what only repeats or comes all the time", ()
 });
 
 test("what a check found stands in the list where it was shown", () => {
-  const own = explorationOf(events.slice(0, 100));
+  const own = historyOf(events.slice(0, 100));
   const at = events[80];
   assert(at);
   own.note(findingOf("election-safety", "Two leaders.", at));
   const { members } = simulator;
   const source = () => stoppedSource;
-  const session = new PanelSession({ exploration: own, members, source });
+  const session = new PanelSession({ history: own, members, source });
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
   const { events: lines, findings, tape } = update.picture;
@@ -63,7 +63,7 @@ function assertInOrder(lines: readonly EventLine[]): void {
 }
 
 function eventAt(seq: number): TraceEvent {
-  const event = exploration.eventBefore(seq);
+  const event = history.eventBefore(seq);
   assert(event);
   return event;
 }

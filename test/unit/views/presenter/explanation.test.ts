@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { explanationLimit, explanationOf } from "../../../../src/views/presenter/explanation.ts";
 import { inEnglish } from "../../../../src/views/presenter/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
@@ -9,15 +9,15 @@ import { findingOf } from "../../../support/findings.ts";
 type Line = NodeHappening & { readonly node: string };
 
 /** A recorded test with some `elections`. After them n2 votes for both n1 and n0 in one term. */
-function recorded(elections = 0): Exploration {
-  const exploration = new Exploration();
+function recorded(elections = 0): History {
+  const history = new History();
   const take = (happening: Line | (ClusterHappening & { readonly node: null })): TraceEvent => {
     const event: TraceEvent = {
       ...happening,
-      seq: exploration.count,
-      time: exploration.count * 10,
+      seq: history.count,
+      time: history.count * 10,
     };
-    exploration.take(event);
+    history.take(event);
     return event;
   };
   const members = ["n0", "n1", "n2"];
@@ -48,13 +48,13 @@ function recorded(elections = 0): Exploration {
   const second = ask(2, "n0");
   const at = take({ node: "n2", kind: "voted", candidate: "n0", term });
   const text = `n2 votes for n1 and for n0 in term ${term}.`;
-  exploration.note(findingOf("one-vote-per-term", text, at, [first, second]));
+  history.note(findingOf("one-vote-per-term", text, at, [first, second]));
   take({ node: null, kind: "testEnded", outcome: "failed", text: "expected one *leader*" });
-  return exploration;
+  return history;
 }
 
-const explain = (exploration: Exploration) =>
-  explanationOf({ exploration, members: [], title: "TestReElection3A" }, inEnglish);
+const explain = (history: History) =>
+  explanationOf({ history, members: [], title: "TestReElection3A" }, inEnglish);
 
 test("an explanation names the test, its verdict, the broken rule, and the student's own fields", () => {
   const text = explain(recorded());
@@ -68,10 +68,10 @@ test("an explanation names the test, its verdict, the broken rule, and the stude
 });
 
 test("one line is enough to say that the tester cuts off a node", () => {
-  const exploration = new Exploration();
+  const history = new History();
   const members = ["n0", "n1", "n2", "n3"];
   for (const node of members) {
-    exploration.take({ seq: exploration.count, time: 0, node, kind: "appeared", members });
+    history.take({ seq: history.count, time: 0, node, kind: "appeared", members });
   }
   for (const [from, to] of [0, 1, 3].flatMap(
     (other) =>
@@ -81,9 +81,9 @@ test("one line is enough to say that the tester cuts off a node", () => {
       ] as const,
   )) {
     const link = { from: `n${from}`, to: `n${to}`, action: "tester" };
-    exploration.take({ seq: exploration.count, time: 10, node: null, kind: "linkCut", ...link });
+    history.take({ seq: history.count, time: 10, node: null, kind: "linkCut", ...link });
   }
-  const links = explain(exploration).match(/^- .*[Ll]ink.*$/gm);
+  const links = explain(history).match(/^- .*[Ll]ink.*$/gm);
   assert.deepEqual(links, ["- 0.010 s: The links of node 2 are cut"]);
 });
 
@@ -95,8 +95,8 @@ test("the explanation of a long run fits into a question, and keeps the events t
 });
 
 test("the explanation of a run without a finding or a verdict tells how the run ends", () => {
-  const exploration = new Exploration();
-  exploration.take({
+  const history = new History();
+  history.take({
     seq: 0,
     time: 0,
     node: null,
@@ -105,7 +105,7 @@ test("the explanation of a run without a finding or a verdict tells how the run 
     to: "n2",
     action: "a",
   });
-  const text = explain(exploration);
+  const text = explain(history);
   assert.match(text, /No broken rule was found in this run\./);
   assert.match(text, /The link from n1 to n2 is cut/);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Account } from "../../../../src/run/node-output/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import { FollowLines } from "../../../../src/views/presenter/follow-lines.ts";
 import { FollowPump } from "../../../../src/views/presenter/follow-pump.ts";
 import { FollowSession } from "../../../../src/views/presenter/follow-session.ts";
@@ -20,21 +20,21 @@ class Run {
     timing: paperTiming,
     weather: fairWeather,
   });
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly events: TraceEvent[] = [];
   #actions = 0;
 
   constructor(keep?: number) {
-    this.exploration = new Exploration(keep === undefined ? {} : { keep });
+    this.history = new History(keep === undefined ? {} : { keep });
     this.simulator.subscribe((event) => {
-      this.exploration.take(event);
+      this.history.take(event);
       this.events.push(event);
     });
     this.go(3000);
   }
 
   get leader(): string {
-    return leaderIn(this.exploration.moment(this.exploration.count).view)?.id ?? "n1";
+    return leaderIn(this.history.moment(this.history.count).view)?.id ?? "n1";
   }
 
   go(millis: number): this {
@@ -59,12 +59,12 @@ class Run {
   }
 
   get live(): { readonly seq: number; readonly isPast: boolean } {
-    return { seq: this.exploration.count, isPast: false };
+    return { seq: this.history.count, isPast: false };
   }
 
   session(): FollowSession {
-    const { exploration } = this;
-    return new FollowSession({ exploration, members: this.simulator.members, hasFiles: true });
+    const { history } = this;
+    return new FollowSession({ history, members: this.simulator.members, hasFiles: true });
   }
 }
 
@@ -76,7 +76,7 @@ function opened(update: FollowUpdate | undefined): Extract<FollowUpdate, { kind:
 test("the lines are those of the files, in the order of time", () => {
   const run = new Run().submit(3);
   run.crashLeader();
-  const lines = new FollowLines(run.exploration, run.simulator.members);
+  const lines = new FollowLines(run.history, run.simulator.members);
   assert(lines.read(never));
   const found = lines.between(lines.start, lines.end);
   for (const { id } of run.simulator.members) {
@@ -98,18 +98,18 @@ test("the lines are those of the files, in the order of time", () => {
 
 test("a long past is read in slices, and nothing is told twice", () => {
   const run = new Run().submit(20);
-  const lines = new FollowLines(run.exploration, run.simulator.members);
+  const lines = new FollowLines(run.history, run.simulator.members);
   let slices = 1;
   while (!lines.read(() => true)) slices++;
   assert(slices > 3, `only ${slices} slices`);
-  const whole = new FollowLines(run.exploration, run.simulator.members);
+  const whole = new FollowLines(run.history, run.simulator.members);
   whole.read(never);
   assert.deepEqual(lines.between(0, lines.end), whole.between(0, whole.end));
 });
 
 test("what is kept is bounded, and lines keep their numbers", () => {
   const run = new Run().submit(80);
-  const lines = new FollowLines(run.exploration, run.simulator.members, 100);
+  const lines = new FollowLines(run.history, run.simulator.members, 100);
   lines.read(never);
   assert(lines.end > 300);
   assert(lines.end - lines.start <= 110);
@@ -119,8 +119,8 @@ test("what is kept is bounded, and lines keep their numbers", () => {
 
 test("an account whose beginning is forgotten still knows the term and who leads", () => {
   const run = new Run(600).submit(120);
-  assert(run.exploration.start.seq > 0);
-  const lines = new FollowLines(run.exploration, run.simulator.members);
+  assert(run.history.start.seq > 0);
+  const lines = new FollowLines(run.history, run.simulator.members);
   lines.read(never);
   const leading = lines.between(0, lines.end).filter(({ node }) => node === run.leader);
   assert(leading.length > 5);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { Exploration, runningRetention } from "../../../../src/run/history/index.ts";
+import { History, runningRetention } from "../../../../src/run/history/index.ts";
 import { charactersOf, paperTiming, slice } from "../../../../src/raft/index.ts";
 import { Watch } from "../../../../src/run/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
@@ -11,7 +11,7 @@ import { longTest } from "../../../support/long-test.ts";
 // The watchers of a running cluster forget its past, and must still find a new fault.
 
 /** Three watched nodes with a planted bug: they vote for a candidate whose log is too short. */
-function watched(snapshotEntries: number, exploration = new Exploration(runningRetention)) {
+function watched(snapshotEntries: number, history = new History(runningRetention)) {
   const simulator = new Simulator({
     seed: 1,
     size: 3,
@@ -20,10 +20,10 @@ function watched(snapshotEntries: number, exploration = new Exploration(runningR
     snapshots: { entries: snapshotEntries, keep: 8 },
     ignoring: ["up-to-date-log"],
   });
-  const watch = new Watch((finding) => exploration.note(finding));
+  const watch = new Watch((finding) => history.note(finding));
   simulator.subscribe((event) => {
-    exploration.take(event);
-    watch.take(event, exploration.view);
+    history.take(event);
+    watch.take(event, history.view);
   });
   simulator.runUntil(2000);
   const act = (action: Action, millis: number): void => {
@@ -43,21 +43,21 @@ function watched(snapshotEntries: number, exploration = new Exploration(runningR
     act({ kind: "timeOut", node }, 1000);
     return watch.findings.map(({ code }) => code);
   };
-  return { exploration, watch, act, submit, provoke };
+  return { history, watch, act, submit, provoke };
 }
 
 longTest("a planted bug is caught after a million events", () => {
-  const { exploration, watch, submit, provoke } = watched(10_000);
-  while (exploration.count < 1_000_000) submit(String(exploration.count));
-  assert(exploration.start.seq > 800_000);
+  const { history, watch, submit, provoke } = watched(10_000);
+  while (history.count < 1_000_000) submit(String(history.count));
+  assert(history.start.seq > 800_000);
   assert.equal(watch.findings.length, 0);
   assert(provoke().includes("leader-completeness"));
 });
 
 longTest("long commands are forgotten early, and a planted bug is still caught", () => {
-  const { exploration, watch, submit, provoke } = watched(50);
+  const { history, watch, submit, provoke } = watched(50);
   for (let count = 0; count < 600; count++) submit(String(count).padEnd(60_000, "a"));
-  const kept = exploration.events(0, exploration.count).filter(({ kind }) => kind === "requested");
+  const kept = history.events(0, history.count).filter(({ kind }) => kind === "requested");
   assert(kept.length > 200 && kept.length < 300, `${kept.length} commands`);
   for (const { log, logStart } of watch.view.nodes.values()) {
     const replaced = charactersOf(slice(log, 1, logStart));
@@ -68,14 +68,14 @@ longTest("long commands are forgotten early, and a planted bug is still caught",
 });
 
 test("large snapshots shorten the past, but its newest events stay, also in a branch", () => {
-  const { exploration, act, submit } = watched(50, new Exploration({ keepCharacters: 2000 }));
+  const { history, act, submit } = watched(50, new History({ keepCharacters: 2000 }));
   submit("a".repeat(1000));
-  while (exploration.count < 5000) act({ kind: "compact", node: "n1" }, 500);
-  const kept = exploration.count - exploration.start.seq;
+  while (history.count < 5000) act({ kind: "compact", node: "n1" }, 500);
+  const kept = history.count - history.start.seq;
   assert(kept >= 2048 && kept <= 2560, `${kept} events`);
 
-  const branch = exploration.fork(exploration.count);
-  while (exploration.count < 6500) act({ kind: "compact", node: "n1" }, 500);
-  for (const event of exploration.events(branch.count, exploration.count)) branch.take(event);
-  assert.deepEqual(branch.start, exploration.start);
+  const branch = history.fork(history.count);
+  while (history.count < 6500) act({ kind: "compact", node: "n1" }, 500);
+  for (const event of history.events(branch.count, history.count)) branch.take(event);
+  assert.deepEqual(branch.start, history.start);
 });

@@ -8,17 +8,17 @@ import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { decodePanelUpdate } from "../../../../src/views/panel/decode-update.ts";
 import { observedRun } from "../../../support/observed-run.ts";
 import { recordedSource } from "../../../support/sources.ts";
-import { explorationOf } from "../../run/history/runs.ts";
+import { historyOf } from "../../run/history/runs.ts";
 
 // Tests what the panel shows of a recorded program.
 
 const events = observedRun();
 
 function sessionOf(outcome: VerdictPicture["outcome"], count = events.length) {
-  const exploration = explorationOf(events.slice(0, count));
+  const history = historyOf(events.slice(0, count));
   const source = recordedSource("TestBackup3B", { outcome });
-  const session = new PanelSession({ exploration, members: [], source: () => source });
-  return { exploration, session };
+  const session = new PanelSession({ history, members: [], source: () => source });
+  return { history, session };
 }
 
 function pictureOf(session: PanelSession): Picture {
@@ -30,8 +30,8 @@ function pictureOf(session: PanelSession): Picture {
 }
 
 test("the page can show every moment of a recording, and no timer is invented", () => {
-  const { exploration, session } = sessionOf("failed");
-  for (let seq = 0; seq <= exploration.count; seq++) {
+  const { history, session } = sessionOf("failed");
+  for (let seq = 0; seq <= history.count; seq++) {
     session.seek(seq);
     session.request({ kind: "select", selection: { kind: "entry", index: 1 } });
     for (const node of pictureOf(session).nodes) {
@@ -42,10 +42,10 @@ test("the page can show every moment of a recording, and no timer is invented", 
 });
 
 test("the updates during a test add up to the picture that a new panel gets", () => {
-  const { exploration, session } = sessionOf(null, 10);
+  const { history, session } = sessionOf(null, 10);
   pictureOf(session);
   for (const event of events.slice(10)) {
-    exploration.take(event);
+    history.take(event);
     const update = session.nextUpdate();
     assert(update !== undefined);
     assert(decodePanelUpdate(JSON.parse(JSON.stringify(update))) !== undefined);
@@ -63,13 +63,13 @@ test("the updates during a test add up to the picture that a new panel gets", ()
 });
 
 test("links that the tester cuts in one go are one line, and each cut can still be seen", () => {
-  const { exploration, session } = sessionOf("failed");
+  const { history, session } = sessionOf("failed");
   const lines = pictureOf(session).events.filter(({ icon }) => icon === "cut");
   assert.deepEqual(
     lines.map(({ text }) => text),
     ["The links of node 0 are cut"],
   );
-  const first = exploration.events(0, exploration.count).find(({ kind }) => kind === "linkCut");
+  const first = history.events(0, history.count).find(({ kind }) => kind === "linkCut");
   session.seek((first?.seq ?? 0) + 1);
   assert.equal(pictureOf(session).event?.text, "The link from node 0 to node 1 is cut");
 });
@@ -91,47 +91,47 @@ test("for a recorded entry, the panel tells only what the logs show", () => {
 });
 
 test("the panel follows a recording that still runs, and stops when the user wants to look", () => {
-  const { exploration, session } = sessionOf(null, 60);
+  const { history, session } = sessionOf(null, 60);
   assert.equal(session.runs, true);
   assert.equal(session.playOrPause(), true);
   assert.deepEqual([session.isPast, session.seq, session.runs], [true, 60, false]);
-  for (const event of events.slice(60, 80)) exploration.take(event);
+  for (const event of events.slice(60, 80)) history.take(event);
   assert.equal(session.seq, 60);
   session.goLive();
   assert.deepEqual([session.seq, session.runs], [80, true]);
 });
 
 test("a finished recording is played from its beginning, slowly enough to see its messages", () => {
-  const { exploration, session } = sessionOf("passed");
+  const { history, session } = sessionOf("passed");
   assert.equal(session.runs, false);
   assert.equal(session.playOrPause(), true);
   assert.deepEqual([session.seq, session.isPlaying], [0, true]);
   session.tick(1000);
-  assert.equal(session.seq, exploration.seqAt(100));
+  assert.equal(session.seq, history.seqAt(100));
 });
 
 test("a recording opens at its first certain finding, else before the tester shuts down the cluster", () => {
-  const { exploration } = sessionOf("failed");
-  const rest = momentWorthSeeing(exploration);
-  assert.equal(exploration.eventBefore(rest)?.kind, "sent");
+  const { history } = sessionOf("failed");
+  const rest = momentWorthSeeing(history);
+  assert.equal(history.eventBefore(rest)?.kind, "sent");
   for (const node of ["n0", "n1"]) {
     const crashed = { kind: "crashed", unsaved: 0, action: null } as const;
-    exploration.take({ seq: exploration.count, time: exploration.end, node, ...crashed });
+    history.take({ seq: history.count, time: history.end, node, ...crashed });
   }
-  assert.equal(momentWorthSeeing(exploration), rest);
-  const [at, later] = [exploration.eventBefore(70), exploration.eventBefore(90)];
+  assert.equal(momentWorthSeeing(history), rest);
+  const [at, later] = [history.eventBefore(70), history.eventBefore(90)];
   assert(at !== undefined && later !== undefined);
   const finding = { ...cite("observed", "log-matching"), text: "n1 differs", because: [] };
-  exploration.note({ ...finding, at, certainty: "likely" });
-  assert.equal(momentWorthSeeing(exploration), rest, "a hint may be wrong");
-  exploration.note({ ...finding, at: later, certainty: "proved" });
-  assert.equal(momentWorthSeeing(exploration), 90);
+  history.note({ ...finding, at, certainty: "likely" });
+  assert.equal(momentWorthSeeing(history), rest, "a hint may be wrong");
+  history.note({ ...finding, at: later, certainty: "proved" });
+  assert.equal(momentWorthSeeing(history), 90);
 });
 
 test("the accounts of recorded nodes can be followed, too", () => {
-  const { exploration } = sessionOf("failed");
-  const session = new FollowSession({ exploration, members: [], hasFiles: false });
+  const { history } = sessionOf("failed");
+  const session = new FollowSession({ history, members: [], hasFiles: false });
   session.read(() => false);
-  const update = session.nextUpdate({ seq: exploration.count, isPast: false });
+  const update = session.nextUpdate({ seq: history.count, isPast: false });
   assert.match(JSON.stringify(update), /LEADER IS NOW NODE 0/);
 });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Exploration, Journey } from "../../../../src/run/history/index.ts";
+import type { History, Journey } from "../../../../src/run/history/index.ts";
 import type { MomentPicture, PanelUpdate, Picture } from "../../../../src/views/panel/index.ts";
 import type { Simulator } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { explorationOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, runOf } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { stoppedSource } from "../../../support/sources.ts";
@@ -20,7 +20,7 @@ function sessionOf(): Session {
     ...member,
     name: member.id.replace("n", "server"),
   }));
-  return new PanelSession({ exploration, members, source: () => stoppedSource });
+  return new PanelSession({ history, members, source: () => stoppedSource });
 }
 
 function pictureAt(session: Session, seq: number): MomentPicture | Picture {
@@ -34,7 +34,7 @@ function pictureAt(session: Session, seq: number): MomentPicture | Picture {
 /** A refused vote, and the request for it. */
 interface Refusal {
   readonly events: readonly TraceEvent[];
-  readonly exploration: Exploration;
+  readonly history: History;
   readonly simulator: Simulator;
   /** The line that tells the refusal. */
   readonly line: number;
@@ -46,22 +46,22 @@ interface Refusal {
 function refusal(): Refusal {
   for (let seed = 1; seed <= 100; seed++) {
     const { events, simulator } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     for (const event of events) {
       if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") continue;
       const { from, to, voteGranted } = event.message;
       const asked = events.findLast((each) => each.seq < event.seq && each.kind === "received");
-      const request = asked?.kind === "received" ? exploration.journey(asked.id) : undefined;
+      const request = asked?.kind === "received" ? history.journey(asked.id) : undefined;
       const isAnswer = request?.message.from === to && request.message.to === from;
       if (voteGranted || !isAnswer || request.message.kind !== "RequestVote") continue;
       const start = `${from} refuses ${to} its vote: `.replaceAll("n", "server");
-      return { events, exploration, simulator, line: event.seq + 1, request, start };
+      return { events, history, simulator, line: event.seq + 1, request, start };
     }
   }
   return assert.fail("no vote was refused");
 }
 
-const { events, exploration, simulator, line, request, start } = refusal();
+const { events, history, simulator, line, request, start } = refusal();
 
 test("a message says what its receiver made of it once it has arrived, and not before", () => {
   const arrived = request.end?.seq ?? 0;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import type { Member } from "../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type {
   MomentPicture,
   PanelUpdate,
@@ -17,7 +17,7 @@ import { Chance, fairWeather, Simulator } from "../../../../src/sources/simulato
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { inEnglish } from "../../../../src/views/presenter/words.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, grown, runOf, type Run } from "../../run/history/runs.ts";
+import { grown, historyOf, runOf, type Run } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { entryText } from "../../../../src/views/presenter/entry-text.ts";
 import { findingOf } from "../../../support/findings.ts";
@@ -32,17 +32,17 @@ type Session = InstanceType<typeof PanelSession>;
 const live: Source = liveSource;
 
 function sessionOf(
-  exploration: Exploration,
+  history: History,
   members: readonly Member[],
   source: () => Source = () => live,
   tour: () => TourPicture | null = () => null,
 ): Session {
-  return new PanelSession({ exploration, members, source, tour });
+  return new PanelSession({ history, members, source, tour });
 }
 
 /** A session on a whole run. */
 function sessionAfter({ events, simulator }: Run, source: Source = live): Session {
-  return sessionOf(explorationOf(events), simulator.members, () => source);
+  return sessionOf(historyOf(events), simulator.members, () => source);
 }
 
 function opened(update: PanelUpdate | undefined): Picture {
@@ -88,16 +88,16 @@ test("changes put into the picture before give the picture after, live", () => {
   for (let seed = 1; seed <= drawn(20); seed++) {
     const { events, simulator } = runOf(seed);
     const chance = new Chance(seed);
-    const exploration = new Exploration();
-    const checker = new Checker(checks, (finding) => exploration.note(finding));
-    const session = sessionOf(exploration, simulator.members);
+    const history = new History();
+    const checker = new Checker(checks, (finding) => history.note(finding));
+    const session = sessionOf(history, simulator.members);
     let picture = opened(session.nextUpdate());
     for (const event of events) {
-      exploration.take(event);
+      history.take(event);
       checker.take(event);
       if (!chance.happens(0.02)) continue;
       picture = updated(picture, session);
-      const fresh = sessionOf(exploration, simulator.members);
+      const fresh = sessionOf(history, simulator.members);
       assertSame(picture, opened(fresh.nextUpdate()), `seed ${seed} at ${event.seq}`);
     }
   }
@@ -133,13 +133,13 @@ test("where logs conflict, each node's row has the command of its own entry", ()
   let conflicts = 0;
   for (let seed = 1; seed <= drawn(30); seed++) {
     const { events, simulator } = runOf(seed);
-    const exploration = explorationOf(events);
-    const session = sessionOf(exploration, simulator.members);
-    for (let seq = 50; seq < exploration.count; seq += 97) {
+    const history = historyOf(events);
+    const session = sessionOf(history, simulator.members);
+    for (let seq = 50; seq < history.count; seq += 97) {
       session.seek(seq);
       const update = session.nextUpdate();
       const { ledger } = update?.kind === "opened" ? update.picture : movedTo(update);
-      const { nodes } = exploration.moment(session.seq).view;
+      const { nodes } = history.moment(session.seq).view;
       conflicts += ledger.others.length;
       for (const [id, terms] of Object.entries(ledger.rows)) {
         for (const at of terms.keys()) {
@@ -166,7 +166,7 @@ test("what is copied of a node that is down does not tell what was in its memory
   calm.subscribe((event) => events.push(event));
   calm.runUntil(3000, () => false);
   const told = (): string =>
-    sessionOf(explorationOf(events), calm.members).textOf("n1") ?? assert.fail();
+    sessionOf(historyOf(events), calm.members).textOf("n1") ?? assert.fail();
   assert.match(told(), /^node1: leader\n[^]*log\[\] {8}1 entry, [^]*commitIndex {2}1\n/);
   calm.act("a", { kind: "crash", node: "n1" });
   calm.runUntil(3100, () => false);
@@ -175,12 +175,12 @@ test("what is copied of a node that is down does not tell what was in its memory
 
 test("§6: members that come and go are told as they do, live", () => {
   const { events, first, removed } = grown();
-  const exploration = new Exploration();
-  const session = sessionOf(exploration, first);
+  const history = new History();
+  const session = sessionOf(history, first);
   let picture = opened(session.nextUpdate());
   const told = new Set<string>();
   for (const event of events) {
-    exploration.take(event);
+    history.take(event);
     const update = session.nextUpdate();
     if (update === undefined) continue;
     assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
@@ -200,14 +200,14 @@ test("§6: members that come and go are told as they do, live", () => {
   const voters = left.filter((id) => id !== "n5");
   const { configuration } = picture.nodes[0] ?? assert.fail();
   assert.deepEqual(configuration, { voters, outgoing: [], learners: ["n5"] });
-  const fresh = sessionOf(exploration, first);
+  const fresh = sessionOf(history, first);
   assertSame(picture, opened(fresh.nextUpdate()), "at the end");
   assert.equal(session.textOf(removed), undefined);
 });
 
 test("§6: who travels to before a node was added does not see it, nor one after it has left", () => {
   const { events, first, removed } = grown();
-  const session = sessionOf(explorationOf(events), first);
+  const session = sessionOf(historyOf(events), first);
   const end = opened(session.nextUpdate()).members;
   session.seek(10);
   const before = movedTo(session.nextUpdate());
@@ -224,12 +224,12 @@ test("§6: who travels to before a node was added does not see it, nor one after
 
 test("every update is one that the panel can read", () => {
   const { events, simulator } = runOf(3, 100);
-  const exploration = new Exploration();
-  const session = sessionOf(exploration, simulator.members);
+  const history = new History();
+  const session = sessionOf(history, simulator.members);
   session.request({ kind: "select", selection: { kind: "node", node: "n1" } });
   let read = 0;
   for (const event of events) {
-    exploration.take(event);
+    history.take(event);
     if (event.seq % 50 !== 0) continue;
     if (event.seq % 200 === 0) {
       session.request({ kind: "select", selection: { kind: "entry", index: 3 } });
@@ -244,9 +244,9 @@ test("every update is one that the panel can read", () => {
 
 test("a node that the page tells of unasked is not selected, so no key means it", () => {
   const { events, simulator } = runOf(3, 100);
-  const exploration = new Exploration();
-  const session = sessionOf(exploration, simulator.members);
-  for (const event of events) exploration.take(event);
+  const history = new History();
+  const session = sessionOf(history, simulator.members);
+  for (const event of events) history.take(event);
   session.request({ kind: "inspect", node: "n1" });
   const update = session.nextUpdate();
   assert(update?.kind === "opened" && update.picture.detail?.kind === "node");
@@ -286,11 +286,11 @@ test("a panel that was hidden, or has loaded anew, is told everything", () => {
 
 test("a message that came and went between two updates is told, with its end", () => {
   const { events, simulator } = runOf(3, 300);
-  const exploration = new Exploration();
-  const session = sessionOf(exploration, simulator.members);
+  const history = new History();
+  const session = sessionOf(history, simulator.members);
   const told = new Map<number, number | null>();
   for (const event of events) {
-    exploration.take(event);
+    history.take(event);
     if (event.seq % 60 !== 0) continue;
     const update = session.nextUpdate();
     const flights =
@@ -315,15 +315,15 @@ test("a message that came and went between two updates is told, with its end", (
 test("while one stands in the past the clock stands, and what is new makes the tape longer", () => {
   const { events, simulator } = runOf(4);
   const half = events.length >> 1;
-  const exploration = explorationOf(events.slice(0, half));
-  const session = sessionOf(exploration, simulator.members);
+  const history = historyOf(events.slice(0, half));
+  const session = sessionOf(history, simulator.members);
   opened(session.nextUpdate());
   session.seek(100);
   const update = session.nextUpdate();
   const { clock } = movedTo(update);
   assert(!("tape" in movedTo(update)) && update?.kind === "moved" && update.tape === undefined);
   assert.deepEqual([clock.position, clock.seq, clock.runs], ["past", 100, false]);
-  for (const event of events.slice(half)) exploration.take(event);
+  for (const event of events.slice(half)) history.take(event);
   session.tick(1000);
   const change = changeOf(session);
   assert.deepEqual(new Set(Object.keys(change)), new Set(["clock", "tape", "rules"]));
@@ -369,26 +369,26 @@ test("a past is played up to a moment and stands still there", () => {
 
 test("what is stood on may be forgotten; then the panel stands at the first moment there is", () => {
   const { events, simulator } = runOf(5, 300);
-  const exploration = explorationOf(events.slice(0, 600), 512);
-  const session = sessionOf(exploration, simulator.members);
+  const history = historyOf(events.slice(0, 600), 512);
+  const session = sessionOf(history, simulator.members);
   session.seek(10);
   assert.equal(opened(session.nextUpdate()).clock.seq, 10);
-  for (const event of events.slice(600)) exploration.take(event);
+  for (const event of events.slice(600)) history.take(event);
   const { clock } = movedTo(session.nextUpdate());
-  assert(exploration.start.seq > 10);
-  assert.deepEqual([clock.seq, clock.time], [exploration.start.seq, exploration.start.time]);
+  assert(history.start.seq > 10);
+  assert.deepEqual([clock.seq, clock.time], [history.start.seq, history.start.time]);
 });
 
 test("a run that forgets its beginning says how much, and its tape begins where it is known", () => {
   const { events, simulator } = runOf(5, 300);
-  const exploration = explorationOf(events.slice(0, 600), 512);
-  const session = sessionOf(exploration, simulator.members);
+  const history = historyOf(events.slice(0, 600), 512);
+  const session = sessionOf(history, simulator.members);
   const before = opened(session.nextUpdate());
   assert.equal(before.tape.forgotten, 0);
-  for (const event of events.slice(600)) exploration.take(event);
-  const { seq, time } = exploration.start;
+  for (const event of events.slice(600)) history.take(event);
+  const { seq, time } = history.start;
   assert(seq > 0);
-  const fresh = sessionOf(exploration, simulator.members);
+  const fresh = sessionOf(history, simulator.members);
   for (const { tape } of [updated(before, session), opened(fresh.nextUpdate())]) {
     assert.deepEqual([tape.forgotten, tape.start], [seq, time]);
     for (const known of [tape.terms, ...Object.values(tape.lanes)]) {
@@ -399,7 +399,7 @@ test("a run that forgets its beginning says how much, and its tape begins where 
 
 test("a step goes over one event, whatever it is, and says which", () => {
   const { events, simulator } = runOf(6);
-  const session = sessionOf(explorationOf(events), simulator.members);
+  const session = sessionOf(historyOf(events), simulator.members);
   let picture = opened(session.nextUpdate());
   assert.equal(picture.event, null, "live there are lines enough");
   const told = new Set<string>();
@@ -425,11 +425,11 @@ test("a step goes over one event, whatever it is, and says which", () => {
 
 test("from a calm cluster that is paused, a step back goes back by a heartbeat at most", () => {
   const calm = new Simulator({ seed: 3, size: 5, timing: paperTiming, weather: fairWeather });
-  const exploration = new Exploration();
-  calm.subscribe((event) => exploration.take(event));
+  const history = new History();
+  calm.subscribe((event) => history.take(event));
   calm.runUntil(10_000);
   const paused: Source = pausedSource;
-  const session = sessionOf(exploration, calm.members, () => paused);
+  const session = sessionOf(history, calm.members, () => paused);
   const { clock, events } = opened(session.nextUpdate());
   assert(clock.seq - (events.at(-1)?.seq ?? 0) > 2000, "the list leaves heartbeats out");
   session.step(-1);
@@ -442,9 +442,9 @@ test("from a calm cluster that is paused, a step back goes back by a heartbeat a
 test("the timing is told once it is known", () => {
   const timing = { electionTimeoutMillis: { min: 1000, max: 2000 }, heartbeatMillis: 300 };
   const slow = new Simulator({ seed: 3, size: 3, timing, weather: fairWeather });
-  const exploration = new Exploration();
-  slow.subscribe((event) => exploration.take(event));
-  const session = sessionOf(exploration, slow.members);
+  const history = new History();
+  slow.subscribe((event) => history.take(event));
+  const session = sessionOf(history, slow.members);
   const before = opened(session.nextUpdate());
   assert.deepEqual(
     before.nodes.map(({ life }) => life),
@@ -458,13 +458,13 @@ test("the timing is told once it is known", () => {
 
 test("what a check finds is told when it is found", () => {
   const run = runOf(2);
-  const exploration = explorationOf(run.events);
-  const session = sessionOf(exploration, run.simulator.members);
+  const history = historyOf(run.events);
+  const session = sessionOf(history, run.simulator.members);
   opened(session.nextUpdate());
-  const at = exploration.eventBefore(30);
-  const proof = exploration.eventBefore(20);
+  const at = history.eventBefore(30);
+  const proof = history.eventBefore(20);
   assert(at && proof);
-  exploration.note(findingOf("election-safety", "Two leaders.", at, [proof]));
+  history.note(findingOf("election-safety", "Two leaders.", at, [proof]));
   const { findings, tape } = changeOf(session);
   assert.deepEqual(
     findings?.map(({ text, seq, because }) => [text, seq, because[0]?.seq]),
@@ -562,13 +562,13 @@ test("a command is handed back to whoever may run it", () => {
 
 test("the command of an entry is there to be copied, whole and as it stood at the moment", () => {
   const simulator = new Simulator({ seed: 3, size: 3, timing: paperTiming, weather: fairWeather });
-  const exploration = new Exploration();
-  simulator.subscribe((event) => exploration.take(event));
+  const history = new History();
+  simulator.subscribe((event) => history.take(event));
   simulator.runUntil(1000);
   const long = "y".repeat(5000);
   simulator.act("a", { kind: "submit", node: null, command: `{"x": "${long}"}` });
   simulator.runUntil(2000);
-  const session = sessionOf(exploration, simulator.members);
+  const session = sessionOf(history, simulator.members);
   assert.equal(session.commandAt(1), "no-op");
   assert.equal(session.commandAt(2), `x="${long}"`);
   assert.equal(session.commandAt(3), undefined);
@@ -581,7 +581,7 @@ test("the stop of a tour is told when it changes", () => {
   let stop: TourPicture | null = null;
   const source: Source = guidedSource(1);
   const session = sessionOf(
-    explorationOf(events),
+    historyOf(events),
     simulator.members,
     () => source,
     () => stop,

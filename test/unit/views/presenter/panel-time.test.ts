@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Exploration } from "../../../../src/run/history/index.ts";
+import { History } from "../../../../src/run/history/index.ts";
 import type { ClockPicture, PanelUpdate, Source } from "../../../../src/views/panel/index.ts";
 import { DisplayClock } from "../../../../src/views/panel/clock.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
@@ -78,13 +78,13 @@ function clockIn(update: PanelUpdate | undefined): ClockPicture | undefined {
 test("a past that is played is never drawn beyond what the nodes are known to have done, and never goes back", () => {
   for (let seed = 1; seed <= drawn(12); seed++) {
     const { events, simulator } = runOf(seed, 100);
-    const exploration = new Exploration();
-    for (const event of events) exploration.take(event);
+    const history = new History();
+    for (const event of events) history.take(event);
     const source: Source = guidedSource(seed);
     const chance = new Chance(seed);
     const speed = chance.pick([0.05, 0.3, 1, 4]) ?? 1;
     const { members } = simulator;
-    const session = new PanelSession({ exploration, members, source: () => source, speed });
+    const session = new PanelSession({ history, members, source: () => source, speed });
     const window = new Window(session, chance);
     session.seek(40);
     session.playOrPause();
@@ -101,11 +101,11 @@ test("a past that is played is never drawn beyond what the nodes are known to ha
 test("live, no time is drawn up to which the host does not know what happened, and none again", () => {
   for (let seed = 1; seed <= drawn(12); seed++) {
     const { events, simulator } = runOf(seed, 100);
-    const exploration = new Exploration();
+    const history = new History();
     const chance = new Chance(seed);
     const cluster = { time: 0, paused: false };
     const session = new PanelSession({
-      exploration,
+      history,
       members: simulator.members,
       source: () => (cluster.paused ? pausedSource : liveSource),
       now: () => cluster.time,
@@ -119,7 +119,7 @@ test("live, no time is drawn up to which the host does not know what happened, a
       if (!cluster.paused) cluster.time += Math.min(window.now - before, 500);
       for (; (events[taken]?.time ?? Infinity) <= cluster.time; taken++) {
         const event = events[taken];
-        if (event !== undefined) exploration.take(event);
+        if (event !== undefined) history.take(event);
       }
       if (chance.happens(0.02)) cluster.paused = !cluster.paused;
       if (chance.happens(0.7)) window.look();

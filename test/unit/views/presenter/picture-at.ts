@@ -2,15 +2,15 @@ import assert from "node:assert/strict";
 import type { Selection } from "../../../../src/views/panel/index.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { liveSource } from "../../../support/sources.ts";
-import { explorationOf, runOf } from "../../run/history/runs.ts";
+import { historyOf, runOf } from "../../run/history/runs.ts";
 
 export const { events, simulator } = runOf(6, 100);
-export const exploration = explorationOf(events);
+export const history = historyOf(events);
 
 /** What a new panel shows of this run after `seq` events. */
 export function pictureAt(seq: number, selection: Selection | null = null) {
   const session = new PanelSession({
-    exploration,
+    history,
     members: simulator.members,
     source: () => liveSource,
   });

@@ -8,7 +8,7 @@ import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { playedLogsSource } from "../../../support/sources.ts";
-import { explorationOf } from "../../run/history/runs.ts";
+import { historyOf } from "../../run/history/runs.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
@@ -17,9 +17,9 @@ const source = playedLogsSource("output.log");
 
 /** Everything that the panel says about the cluster and its nodes, moment by moment. */
 function textsOf(...lines: readonly string[]): readonly string[] {
-  const exploration = explorationOf(eventsOf(lines));
-  const session = new PanelSession({ exploration, members: [], source: () => source });
-  return Array.from({ length: exploration.count }, (_, at) => {
+  const history = historyOf(eventsOf(lines));
+  const session = new PanelSession({ history, members: [], source: () => source });
+  return Array.from({ length: history.count }, (_, at) => {
     session.seek(at + 1);
     session.reset();
     const update = session.nextUpdate();

@@ -12,7 +12,7 @@ const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/r
 
 const lastRun = { settled: () => Promise.resolve(), keepForgotten: () => Promise.resolve() };
 const panelFrom = (seq: number) => ({
-  run: { description: { about: null }, exploration: { start: { seq } } },
+  run: { description: { about: null }, history: { start: { seq } } },
 });
 
 test("who wants a report before anything has run is offered to start a cluster", async () => {

@@ -36,7 +36,7 @@ test("the panel names a saved run, what it is of, and what its scenario found", 
   assert.equal(picture.clock.position, "live");
   // The run is at its end, so playing starts from the beginning, slowly enough to follow.
   assert(session.playOrPause());
-  assert.equal(session.seq, run.exploration.start.seq);
+  assert.equal(session.seq, run.history.start.seq);
   assert(session.speed < 1);
 });
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { Exploration } from "../../../../../src/run/history/index.ts";
+import { History } from "../../../../../src/run/history/index.ts";
 import { openScenario, play } from "../../../../../src/hosts/vscode/scenarios/open-scenario.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
@@ -22,7 +22,7 @@ const scenario = (steps: string) => `title  A test\nshows  It works.\nnodes  3\n
 async function opened(text: string, keep?: number) {
   const run = await openScenario({ thread, text, signal, ...(keep === undefined ? {} : { keep }) });
   assert(run.kind === "played", JSON.stringify(run));
-  return { ...run, exploration: run.run.exploration, members: run.run.members };
+  return { ...run, history: run.run.history, members: run.run.members };
 }
 
 /** The panel just after a scenario was run. */
@@ -46,7 +46,7 @@ async function played(text: string, keep?: number) {
 }
 
 test("the thread hands over the trace of the scenario, event for event, and how it went", async () => {
-  const { exploration, outcome } = await opened(lesson);
+  const { history, outcome } = await opened(lesson);
   const parsed = parseScenario(lesson);
   assert(parsed.kind === "scenario");
   const events: TraceEvent[] = [];
@@ -54,7 +54,7 @@ test("the thread hands over the trace of the scenario, event for event, and how 
     runScenario(parsed.scenario, (event) => events.push(event)),
     outcome,
   );
-  assert.deepEqual(exploration.events(0, exploration.count), events);
+  assert.deepEqual(history.events(0, history.count), events);
 });
 
 test("a text that is no scenario is told by its problems, and nothing is run", async () => {
@@ -80,18 +80,18 @@ longTest(
   async () => {
     const long = "repeat 80\nrun 500 ms\nend";
     const sound = await played(scenario(long), 1024);
-    const { exploration, outcome } = sound.run;
+    const { history, outcome } = sound.run;
     assert(outcome.events > 2048);
-    assert.deepEqual([exploration.start.seq, exploration.count], [0, 1024]);
+    assert.deepEqual([history.start.seq, history.count], [0, 1024]);
     const { source } = sound.told();
     assert.equal(source.lesson?.total, outcome.events);
 
     const broken = await played(scenario(`${long}\nexpect no leader\n${long}`), 1024);
     const [failure] = broken.run.outcome.failures;
     assert(failure !== undefined && failure.events > 1024);
-    assert(broken.run.exploration.start.seq > 0);
-    assert(broken.run.exploration.start.seq < failure.events);
-    assert.equal(broken.run.exploration.count, failure.events + 512);
+    assert(broken.run.history.start.seq > 0);
+    assert(broken.run.history.start.seq < failure.events);
+    assert.equal(broken.run.history.count, failure.events + 512);
     assert.deepEqual(
       broken.told().findings.map(({ seq }) => seq),
       [failure.events],
@@ -105,18 +105,18 @@ longTest(
     const text = scenario(
       "expect leader within 5 s\nadd voter\nrepeat 80\nrun 500 ms\nend\nexpect no leader\nrun 5 s",
     );
-    const { exploration, members, outcome } = await opened(text, 1024);
+    const { history, members, outcome } = await opened(text, 1024);
     const [failure] = outcome.failures;
     assert(failure !== undefined && failure.events > 2048);
     const parsed = parseScenario(text);
     assert(parsed.kind === "scenario");
-    const whole = new Exploration();
+    const whole = new History();
     runScenario(parsed.scenario, (event) => whole.take(event));
-    const { start, count } = exploration;
+    const { start, count } = history;
     assert(start.seq > 1024 && count > failure.events);
-    assert.deepEqual(exploration.events(start.seq, count), whole.events(start.seq, count));
+    assert.deepEqual(history.events(start.seq, count), whole.events(start.seq, count));
     for (const seq of [start.seq, count]) {
-      assert.deepEqual(exploration.moment(seq), whole.moment(seq));
+      assert.deepEqual(history.moment(seq), whole.moment(seq));
     }
     assert.deepEqual(
       members.map(({ id }) => id),
@@ -127,10 +127,10 @@ longTest(
 
 longTest("what is missed only at the end of a long run is shown with its end", async () => {
   const long = "breaks  election-safety\nrepeat 80\nrun 500 ms\nend";
-  const { exploration, outcome } = await opened(scenario(long), 1024);
+  const { history, outcome } = await opened(scenario(long), 1024);
   assert.equal(outcome.failures[0]?.events, outcome.events);
-  assert.equal(exploration.count, outcome.events);
-  assert(exploration.start.seq > 0);
+  assert.equal(history.count, outcome.events);
+  assert(history.start.seq > 0);
 });
 
 test("a lesson is played from where all nodes are up, slowly, to each thing that breaks", async () => {
@@ -148,19 +148,19 @@ test("a lesson is played from where all nodes are up, slowly, to each thing that
   }
   session.playOrPause();
   arrive();
-  assert.equal(session.seq, run.exploration.count);
+  assert.equal(session.seq, run.history.count);
 });
 
 test("a scenario that is at its end begins anew, whether it was played to there or not", async () => {
   const { run, session, arrive } = await played(scenario("run 500 ms"));
   arrive();
-  assert.equal(session.seq, run.exploration.count);
+  assert.equal(session.seq, run.history.count);
   for (const toEnd of [() => {}, () => session.goLive()]) {
     toEnd();
     assert(session.playOrPause());
     assert.equal(session.seq, 0);
     assert(arrive() > 1000);
-    assert.equal(session.seq, run.exploration.count);
+    assert.equal(session.seq, run.history.count);
   }
 });
 
@@ -168,7 +168,7 @@ test("a scenario is played as fast as one says, also if it is under way or was p
   const { run, session, arrive, told } = await played(scenario("run 500 ms"));
   const takes = (speed: number) => {
     assert.equal(told().clock.speed, speed);
-    const late = arrive() - run.exploration.end / speed;
+    const late = arrive() - run.history.end / speed;
     assert(late >= 0 && late <= 33, `${late} ms too late at ${speed}`);
   };
   takes(0.05);

@@ -69,8 +69,8 @@ function inFront({ lab }: Pick<ReturnType<typeof newLab>, "lab">): RunningCluste
 const hasLeader = (running: RunningCluster) =>
   running.watch.until((view) => leaderIn(view) !== undefined, soon());
 
-function happened({ exploration }: RunningCluster, count: number): Promise<boolean> {
-  return until(`event ${count}`, () => (exploration.count >= count ? true : undefined));
+function happened({ history }: RunningCluster, count: number): Promise<boolean> {
+  return until(`event ${count}`, () => (history.count >= count ? true : undefined));
 }
 
 /** The place at which the run that is shown begins to differ from the run called `name`. */
@@ -87,7 +87,7 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   const origin = inFront({ lab });
   await happened(origin, 500);
   await origin.perform({ kind: "pause" }, soon());
-  const { count } = origin.exploration;
+  const { count } = origin.history;
 
   const branched = await goOnFromHere({ event: 40 }, parts);
   assert.deepEqual(branched, { name: "Branch 1", event: 40, members: origin.cluster.members });
@@ -105,7 +105,7 @@ test("a branch of a simulation goes on as the simulation did, until the user act
   const other = inFront({ lab });
   assert.deepEqual(await other.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
   assert.match(difference(panel, "Simulation 7")?.here ?? "", /^node2 .*crash/);
-  assert.equal(origin.exploration.count, count, "the run that it came from stands still");
+  assert.equal(origin.history.count, count, "the run that it came from stands still");
   assert.equal(origin.watch.view.nodes.get("n2")?.life.kind, "running");
   assert.deepEqual(branch.watch.findings, []);
 
@@ -137,7 +137,7 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
   const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
   assert(stored.kind === "answered" && stored.answer.kind === "committed");
   const { term } = stored.answer;
-  const event = own.exploration.count;
+  const event = own.history.count;
 
   await goOnFromHere({ event, seed: 3 }, parts);
   const branch = inFront({ lab });
@@ -191,13 +191,13 @@ test("two branches differ from each other where the second of their acts came", 
   const origin = inFront({ lab });
   await hasLeader(origin);
   await origin.perform({ kind: "pause" }, soon());
-  const event = Math.floor(origin.exploration.count / 2);
+  const event = Math.floor(origin.history.count / 2);
   const acts = [];
   for (const node of ["n1", "n2"]) {
     await showOtherRun("Simulation 9", parts);
     await goOnFromHere({ event }, parts);
     const branch = inFront({ lab });
-    acts.push(branch.exploration.count);
+    acts.push(branch.history.count);
     assert.deepEqual(await branch.perform({ kind: "crash", node }, soon()), { kind: "done" });
   }
   const found = difference(panel, "Branch 1");

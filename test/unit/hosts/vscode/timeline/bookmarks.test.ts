@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PanelSession } from "../../../../../src/views/presenter/index.ts";
 import { pausedSource } from "../../../../support/sources.ts";
-import { explorationOf, runOf } from "../../../run/history/runs.ts";
+import { historyOf, runOf } from "../../../run/history/runs.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -15,7 +15,7 @@ const commands = await import("../../../../../src/hosts/vscode/timeline/bookmark
 function panelOf(hasRun = true) {
   const { events, simulator } = runOf(2);
   const session = new PanelSession({
-    exploration: explorationOf(events),
+    history: historyOf(events),
     members: simulator.members,
     source: () => pausedSource,
   });

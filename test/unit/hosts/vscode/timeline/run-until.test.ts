@@ -56,12 +56,12 @@ async function simulated(context: TestContext) {
 test("a cluster goes on until it happens, and pauses itself there", async (context) => {
   const { running, session, reached } = await simulated(context);
   const seq = await reached({ until: "leader" });
-  const event = running.exploration.eventBefore(seq);
+  const event = running.history.eventBefore(seq);
   assert(event?.kind === "roleChanged" && event.role === "leader");
   assert.equal(running.watch.view.paused, true);
   assert.equal(session.isPast, false);
   // The cluster stopped at the right place: the step came to its end, and nothing else happened.
-  const since = running.exploration.events(seq, running.exploration.count);
+  const since = running.history.events(seq, running.history.count);
   assert.deepEqual(new Set(since.map(({ node }) => node)), new Set([event.node, null]));
 });
 

@@ -10,7 +10,7 @@ const { playOrPause } = await import("../../../../../src/hosts/vscode/timeline/p
 const { Tour } = await import("../../../../../src/hosts/vscode/tour/tour.ts");
 
 const { run, stops } = await tourRun();
-const { exploration } = run;
+const { history } = run;
 
 /** A tour at its first stop, with its own session. */
 function started() {
@@ -20,7 +20,7 @@ function started() {
   );
   const tour = new Tour({
     stops,
-    timeAt: (seq) => exploration.timeAt(seq),
+    timeAt: (seq) => history.timeAt(seq),
     session: () => session,
     ended: () => ends++,
   });
@@ -190,7 +190,7 @@ test("the panel is told of the tour, and that the run is simulated", () => {
 test("a tour whose panel is gone does nothing", () => {
   const tour = new Tour({
     stops,
-    timeAt: (seq) => exploration.timeAt(seq),
+    timeAt: (seq) => history.timeAt(seq),
     session: () => undefined,
     ended: () => assert.fail(),
   });

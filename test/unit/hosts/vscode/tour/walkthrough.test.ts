@@ -127,8 +127,8 @@ test("whoever asks again hears of all that was done, and of nothing else", () =>
 
 test("a whole run completes the steps of a cluster", async () => {
   const { told, walkthrough } = begun();
-  const { exploration } = (await tourRun()).run;
-  for (const event of exploration.events(0, exploration.count)) walkthrough.take(event);
+  const { history } = (await tourRun()).run;
+  for (const event of history.events(0, history.count)) walkthrough.take(event);
   walkthrough.see(["raft-log"]);
   walkthrough.tourEnded();
   walkthrough.foundProblem();

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { Exploration } from "../../../../../src/run/history/index.ts";
+import { History } from "../../../../../src/run/history/index.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
 import { runOf } from "../../../run/history/runs.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -29,8 +29,8 @@ async function storage(context: TestContext) {
   };
   // The stand-ins have only what is used here.
   const cluster = { members: [], subscribe: () => () => {} };
-  const keep = (exploration: Exploration): ReturnType<typeof keepRun> =>
-    Reflect.apply(keepRun, undefined, [{ cluster, exploration }, parts]);
+  const keep = (history: History): ReturnType<typeof keepRun> =>
+    Reflect.apply(keepRun, undefined, [{ cluster, history }, parts]);
   return { folder, told, keep };
 }
 
@@ -38,7 +38,7 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   const { folder, told, keep } = await storage(context);
   const lengths: number[] = [];
   for (const seed of [3, 4]) {
-    const run = new Exploration();
+    const run = new History();
     const kept = keep(run);
     for (const event of runOf(seed, 20).events) run.take(event);
     await kept.close();
@@ -48,7 +48,7 @@ test("the run of a cluster is kept in the storage of the extension, with the one
   for (const [at, name] of ["last.rafttrace", "previous.rafttrace"].entries()) {
     const opened = await openRun(join(folder, "runs", name));
     assert(opened.kind === "run");
-    assert.equal(opened.exploration.count, lengths[at]);
+    assert.equal(opened.history.count, lengths[at]);
   }
   assert.deepEqual(told, []);
 });
@@ -56,7 +56,7 @@ test("the run of a cluster is kept in the storage of the extension, with the one
 test("where nothing can be written that is told once, and the run goes on", async (context) => {
   const { folder, told, keep } = await storage(context);
   await writeFile(join(folder, "runs"), "a file has the name of the folder");
-  const run = new Exploration();
+  const run = new History();
   const kept = keep(run);
   for (const event of runOf(3, 20).events) run.take(event);
   await kept.close();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ClientSessions, type Action } from "../../../../../src/cluster/index.ts";
-import { Exploration } from "../../../../../src/run/history/index.ts";
+import { History } from "../../../../../src/run/history/index.ts";
 import { commandIds, type CommandId } from "../../../../../src/hosts/vscode/ui/manifest.ts";
 import { OpenRuns } from "../../../../../src/hosts/vscode/window/open-runs.ts";
 import { paperTiming, unreachable } from "../../../../../src/raft/index.ts";
@@ -23,17 +23,17 @@ const vscode = await import("vscode");
 const { allCommands, runCommand } = await import("../../../../../src/hosts/vscode/commands.ts");
 
 /** Three nodes: n1 is down, the others are up. */
-const { members, view, exploration } = threeNodes();
+const { members, view, history } = threeNodes();
 const follower = ["n2", "n3"].find((id) => id !== leaderIn(view)?.id) ?? assert.fail();
 
 function threeNodes(): {
   members: Simulator["members"];
   view: ClusterView;
-  exploration: Exploration;
+  history: History;
 } {
   const cluster = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: fairWeather });
   let now: ClusterView = emptyView;
-  const whole = new Exploration();
+  const whole = new History();
   cluster.subscribe((event) => {
     now = viewAfter(now, event);
     whole.take(event);
@@ -41,7 +41,7 @@ function threeNodes(): {
   cluster.runUntil(1000);
   cluster.act("a1", { kind: "crash", node: "n1" });
   cluster.runUntil(3000);
-  return { members: cluster.members, view: now, exploration: whole };
+  return { members: cluster.members, view: now, history: whole };
 }
 
 type Shows = "past" | "tour" | "scenario" | "run" | "recording";
@@ -66,7 +66,7 @@ function extension(shows: Shows, isVisible = true) {
   const does = (what: string, answer?: unknown) => () => (done.push(what), Promise.resolve(answer));
   const running = {
     cluster: { members, known: members },
-    exploration,
+    history,
     watch: { view, findings: [], until: () => Promise.resolve(true), onLeader: () => () => {} },
     files: {
       compareFiles: does("check", []),
@@ -102,7 +102,7 @@ function extension(shows: Shows, isVisible = true) {
   const guest =
     shows === "past"
       ? undefined
-      : { exploration: new Exploration(), members, description: descriptions[shows] };
+      : { history: new History(), members, description: descriptions[shows] };
   const panel = {
     isVisible,
     guest,

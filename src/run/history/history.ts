@@ -29,7 +29,7 @@ import { clusterCommit, standingOf, type Standing } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Tape, type Cut } from "./tape.ts";
 
-export interface ExplorationOptions extends Partial<Retention> {
+export interface HistoryOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */
   readonly from?: Moment;
   /** Messages that had already arrived or were lost at `from`, but which the network copied later. */
@@ -59,7 +59,7 @@ interface Chunk extends Totals {
  * begins with the full state of the cluster, so any moment can be rebuilt from one chunk. When a run
  * becomes too long, its oldest chunks are forgotten.
  */
-export class Exploration {
+export class History {
   readonly #retention: Retention;
   /** The sum of `charactersIn` over all events so far. */
   #characters = 0;
@@ -84,7 +84,7 @@ export class Exploration {
   /** The id of the message that the network copied last. */
   #copied: MessageId = 0;
 
-  constructor(options: ExplorationOptions = {}) {
+  constructor(options: HistoryOptions = {}) {
     const { from = beginning, landed, ...retention } = options;
     this.#retention = { ...usualRetention, ...retention };
     this.#tape = new Tape(from);
@@ -97,14 +97,14 @@ export class Exploration {
   }
 
   /**
-   * Makes another exploration with the same events up to `seq`, which then continues on its own. Both
+   * Makes another history with the same events up to `seq`, which then continues on its own. Both
    * share the old events, so a branch of a long run needs little memory.
    */
-  fork(seq: number): Exploration {
+  fork(seq: number): History {
     const wanted = this.#within(seq);
     const chunk = this.#chunkOf(wanted);
     const { from, cut } = chunk;
-    const fork = new Exploration({ ...this.#retention, from });
+    const fork = new History({ ...this.#retention, from });
     fork.#characters = chunk.characters;
     fork.#tape = this.#tape.upTo(cut);
     fork.#journeys = this.#journeys.upTo(from.seq);
@@ -341,7 +341,7 @@ export class Exploration {
 
   get #firstChunk(): Chunk {
     const [first] = this.#chunks;
-    invariant(first !== undefined, "an exploration always has a chunk");
+    invariant(first !== undefined, "a history always has a chunk");
     return first;
   }
 

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterCommit, Exploration, type Moment } from "../../../../src/run/history/index.ts";
+import { clusterCommit, History, type Moment } from "../../../../src/run/history/index.ts";
 import { Scene } from "../../../../src/run/history/scene.ts";
 import { InvariantViolation } from "../../../../src/raft/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { explorationOf, pick, runOf } from "./runs.ts";
+import { historyOf, pick, runOf } from "./runs.ts";
 
 // Travelling in time: any moment shows the cluster as it was then, whichever way leads there.
 
@@ -16,36 +16,36 @@ const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
 test("any moment is what the simulator was then, in whichever order one looks", () => {
   for (const seed of seeds) {
     const { events, stops } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     for (let look = 0; look < 60; look++) {
       const { seq, states } = pick(stops, chance);
-      assert.deepEqual(exploration.moment(seq).states, states, `${repeat(seed)}, at ${seq}`);
+      assert.deepEqual(history.moment(seq).states, states, `${repeat(seed)}, at ${seq}`);
     }
   }
 });
 
 test("a moment that is looked at while time goes on is the same as later", () => {
   const { events } = runOf(3, 300);
-  const exploration = explorationOf([]);
+  const history = historyOf([]);
   const seen = new Map<number, Moment>();
   for (const [at, event] of events.entries()) {
-    exploration.take(event);
-    if (at % 97 === 0) seen.set(at + 1, exploration.moment(at + 1));
-    if (at % 211 === 0) exploration.moment(at >> 1);
+    history.take(event);
+    if (at % 97 === 0) seen.set(at + 1, history.moment(at + 1));
+    if (at % 211 === 0) history.moment(at >> 1);
   }
   assert(seen.size > 20);
-  for (const [seq, moment] of seen) assert.deepEqual(exploration.moment(seq), moment);
+  for (const [seq, moment] of seen) assert.deepEqual(history.moment(seq), moment);
 });
 
 test("a moment tells the view, and the messages in flight with when they were sent", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     for (let look = 0; look < 10; look++) {
       const seq = chance.below(events.length + 1);
-      const moment = exploration.moment(seq);
+      const moment = history.moment(seq);
       const past = events.slice(0, seq);
       assert.deepEqual(moment.view, past.reduce(viewAfter, emptyView), repeat(seed));
       const flying = [...moment.inFlight].map(([id, { sent, arrival }]) => ({ id, sent, arrival }));
@@ -58,9 +58,9 @@ test("lost messages are told for 700 ms, with when and why", () => {
   let told = 0;
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     for (let seq = 0; seq <= events.length; seq += 101) {
-      const { time, lost } = exploration.moment(seq);
+      const { time, lost } = history.moment(seq);
       const expected = events
         .slice(0, seq)
         .flatMap((event) => (event.kind === "dropped" && event.time >= time - 700 ? [event] : []));
@@ -80,10 +80,10 @@ test("old events are let go of in whole chunks, and the rest stays true", () => 
   for (const seed of seeds) {
     const { events, stops } = runOf(seed, 120);
     const keep = 1500;
-    const exploration = explorationOf([]);
-    const bounded = explorationOf([], keep);
+    const history = historyOf([]);
+    const bounded = historyOf([], keep);
     for (const event of events) {
-      exploration.take(event);
+      history.take(event);
       bounded.take(event);
       assert(bounded.count - bounded.start.seq <= keep + 1024);
     }
@@ -98,7 +98,7 @@ test("old events are let go of in whole chunks, and the rest stays true", () => 
         assert.equal(moment.seq, bounded.start.seq);
       } else {
         assert.deepEqual(moment.states, states, repeat(seed));
-        assert.deepEqual(moment, exploration.moment(seq), repeat(seed));
+        assert.deepEqual(moment, history.moment(seq), repeat(seed));
         travelled++;
       }
     }
@@ -108,9 +108,9 @@ test("old events are let go of in whole chunks, and the rest stays true", () => 
 
 test("of a run that commits many entries, fewer events are kept", () => {
   const { events } = runOf(7, 400);
-  const all = explorationOf(events);
+  const all = historyOf(events);
   const committed = clusterCommit(all.moment(all.count));
-  const bounded = new Exploration({ keepEntries: committed >> 1 });
+  const bounded = new History({ keepEntries: committed >> 1 });
   for (const event of events) bounded.take(event);
   const kept = committed - clusterCommit(bounded.moment(bounded.start.seq));
   assert(bounded.start.seq > 0);
@@ -118,9 +118,9 @@ test("of a run that commits many entries, fewer events are kept", () => {
   assert.deepEqual(bounded.moment(bounded.count), all.moment(all.count));
 });
 
-test("an exploration that forgets keeps no message longer than it is needed", () => {
+test("a history that forgets keeps no message longer than it is needed", () => {
   const { events } = runOf(7, 400);
-  const bounded = explorationOf(events, 512);
+  const bounded = historyOf(events, 512);
   const flying = bounded.moment(bounded.start.seq).inFlight;
   const known = new Set<number>();
   for (const event of events) {
@@ -141,17 +141,17 @@ test("an exploration that forgets keeps no message longer than it is needed", ()
 test("a time leads to the moment after all that happened until then", () => {
   for (const seed of seeds.slice(0, 5)) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
+    const history = historyOf(events);
     const chance = new Chance(seed);
     const last = events.at(-1)?.time ?? 0;
     for (let look = 0; look < 100; look++) {
       const time = chance.below(last + 20) - 5;
       const expected = events.filter((event) => event.time <= time).length;
-      assert.equal(exploration.seqAt(time), expected, `${repeat(seed)}, time ${time}`);
+      assert.equal(history.seqAt(time), expected, `${repeat(seed)}, time ${time}`);
     }
     for (const event of events) {
-      assert(exploration.seqAt(event.time) > event.seq);
-      assert.equal(exploration.timeAt(event.seq + 1), event.time);
+      assert(history.seqAt(event.time) > event.seq);
+      assert.equal(history.timeAt(event.seq + 1), event.time);
     }
   }
 });
@@ -159,7 +159,7 @@ test("a time leads to the moment after all that happened until then", () => {
 test("the events between two moments are those, whatever chunk they are in", () => {
   const { events } = runOf(5, 300);
   assert(events.length > 1500);
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   for (const [from, to] of [
     [0, 0],
     [0, 3],
@@ -170,44 +170,44 @@ test("the events between two moments are those, whatever chunk they are in", () 
     [-5, 2],
   ]) {
     assert(from !== undefined && to !== undefined);
-    assert.deepEqual(exploration.events(from, to), events.slice(Math.max(from, 0), to));
+    assert.deepEqual(history.events(from, to), events.slice(Math.max(from, 0), to));
   }
-  assert.deepEqual(exploration.events(events.length - 2, Infinity), events.slice(-2));
+  assert.deepEqual(history.events(events.length - 2, Infinity), events.slice(-2));
 });
 
 test("what is interesting comes in order, forth and back", () => {
   const { events } = runOf(11);
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   const forth: number[] = [];
-  for (let seq = interesting(exploration, 0, 1); seq !== undefined;) {
+  for (let seq = interesting(history, 0, 1); seq !== undefined;) {
     forth.push(seq);
-    seq = interesting(exploration, seq, 1);
+    seq = interesting(history, seq, 1);
   }
   const back: number[] = [];
-  for (let seq = interesting(exploration, events.length + 1, -1); seq !== undefined;) {
+  for (let seq = interesting(history, events.length + 1, -1); seq !== undefined;) {
     back.push(seq);
-    seq = interesting(exploration, seq, -1);
+    seq = interesting(history, seq, -1);
   }
   assert(forth.length > 10);
   assert.deepEqual(back.toReversed(), forth);
-  assert.deepEqual(new Set(forth), new Set(exploration.tape.marks.items.map(({ seq }) => seq)));
+  assert.deepEqual(new Set(forth), new Set(history.tape.marks.items.map(({ seq }) => seq)));
 });
 
 test("strands are the messages nearest to a time, and not more than asked for", () => {
   const { events } = runOf(13);
-  const exploration = explorationOf(events);
+  const history = historyOf(events);
   const time = events[events.length >> 1]?.time ?? 0;
-  const all = exploration.strands({ from: 0, time, to: Infinity, limit: Infinity });
+  const all = history.strands({ from: 0, time, to: Infinity, limit: Infinity });
   assert.equal(
     all.length,
     events.filter(({ kind }) => kind === "sent" || kind === "duplicated").length,
   );
-  const few = exploration.strands({ from: 0, time, to: Infinity, limit: 50 });
+  const few = history.strands({ from: 0, time, to: Infinity, limit: 50 });
   assert.equal(few.length, 50);
   const farthest = Math.max(...few.map(({ sent }) => Math.abs(sent - time)));
   const nearer = all.filter(({ sent }) => Math.abs(sent - time) < farthest);
   assert(nearer.every((journey) => few.includes(journey)));
-  const around = exploration.strands({ from: time - 50, time, to: time + 50, limit: Infinity });
+  const around = history.strands({ from: time - 50, time, to: time + 50, limit: Infinity });
   const crossing = all.filter(
     ({ sent, end }) => sent <= time + 50 && (end === null || end.time >= time - 50),
   );
@@ -217,14 +217,14 @@ test("strands are the messages nearest to a time, and not more than asked for", 
 test("what follows from any moment on is the same as from the beginning", () => {
   for (const seed of seeds.slice(0, 10)) {
     const { events } = runOf(seed);
-    const exploration = explorationOf(events);
-    const messageOf = (id: number) => exploration.journey(id)?.message;
+    const history = historyOf(events);
+    const messageOf = (id: number) => history.journey(id)?.message;
     for (let from = 10; from + 80 < events.length; from += 80) {
-      const scene = new Scene(exploration.moment(from), messageOf);
+      const scene = new Scene(history.moment(from), messageOf);
       for (const event of events.slice(from, from + 80)) {
         scene.take(event);
         if (event.seq % 16 !== 0) continue;
-        const whole = exploration.moment(event.seq + 1);
+        const whole = history.moment(event.seq + 1);
         assert.deepEqual(scene.moment(), whole, `${repeat(seed)}, from ${from} to ${event.seq}`);
       }
     }
@@ -233,7 +233,7 @@ test("what follows from any moment on is the same as from the beginning", () => 
 
 test("how an entry was committed is known for the part of the trace that is kept", () => {
   const { events } = runOf(5, 300);
-  const [whole, bounded] = [explorationOf(events), explorationOf(events, 512)];
+  const [whole, bounded] = [historyOf(events), historyOf(events, 512)];
   const last = events.findLast((event) => event.kind === "committed");
   assert(last?.kind === "committed");
   let known = 0;
@@ -253,12 +253,12 @@ test("how an entry was committed is known for the part of the trace that is kept
 test("a trace with a gap is not taken", () => {
   const [first, , third] = runOf(1, 2).events;
   assert(first && third);
-  const exploration = explorationOf([first]);
-  assert.throws(() => exploration.take(third), InvariantViolation);
+  const history = historyOf([first]);
+  assert.throws(() => history.take(third), InvariantViolation);
 });
 
-function interesting(exploration: Exploration, seq: number, direction: 1 | -1) {
-  return exploration.nextInteresting(seq, direction);
+function interesting(history: History, seq: number, direction: 1 | -1) {
+  return history.nextInteresting(seq, direction);
 }
 
 /** The messages in flight, found in the simplest way. */

@@ -14,8 +14,7 @@ export function writeFinding(channel: ErrorOutput, finding: Finding, words: Word
   const told = inNames(text, words);
   const head = l10n.t("Finding ({0}): {1} The events that prove it:", code, told);
   const consequence = l10n.t("What it leads to ({0}): {1}", section, detailsOf(finding));
-  channel.error(`${head}${proof}
-    ${consequence}`);
+  channel.error(`${head}${proof}\n    ${consequence}`);
 }
 
 /** The part of the output that takes errors. */

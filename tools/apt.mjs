@@ -7,6 +7,12 @@ export function mayInstall() {
   return process.getuid?.() === 0 && spawnSync("apt-get", ["--version"]).status === 0;
 }
 
+/** @param {string} name of a package */
+export function isInstalled(name) {
+  const asked = ["--show", "--showformat=${db:Status-Status}", name];
+  return spawnSync("dpkg-query", asked, { encoding: "utf8" }).stdout === "installed";
+}
+
 /** @param {readonly string[]} packages */
 export async function install(packages) {
   const env = { ...cleanEnvironment(), DEBIAN_FRONTEND: "noninteractive" };

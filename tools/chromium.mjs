@@ -1,8 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { chromium } from "playwright-core";
-import { install, mayInstall } from "./apt.mjs";
+import { install, isInstalled, mayInstall } from "./apt.mjs";
 
 /** Chromium without tabs and toolbars. The full browser loads them for each page, even without a window. */
 const headlessShell = "chromium-headless-shell";
@@ -13,8 +12,8 @@ const names = [
   "google-chrome",
   "google-chrome-stable",
 ];
-/** The spacing that fontconfig reports for a font in which all letters have the same width. */
-const fixedWidth = "100";
+/** Fonts for text and for code. Debian's Chromium does not bring a font whose letters have one width. */
+const fonts = "fonts-dejavu-core";
 
 const applications = [
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
@@ -48,12 +47,14 @@ export async function launchChromium(options = {}) {
  *
  * @returns {Promise<string>} the path of its executable
  */
-async function prepareChromium() {
-  const missing = [
-    ...(findChromium() === undefined ? [headlessShell] : []),
-    ...(hasFonts() ? [] : ["fonts-dejavu-core"]),
-  ];
-  if (missing.length > 0 && mayInstall()) await install(missing);
+export async function prepareChromium() {
+  if (mayInstall()) {
+    const missing = [
+      ...(findChromium() === undefined ? [headlessShell] : []),
+      ...(isInstalled(fonts) ? [] : [fonts]),
+    ];
+    if (missing.length > 0) await install(missing);
+  }
 
   const found = findChromium();
   if (found !== undefined) return found;
@@ -74,14 +75,4 @@ function findChromium() {
   return [...folders.flatMap((folder) => names.map((name) => join(folder, name))), ...applications]
     .filter((path) => path.startsWith("/"))
     .find((path) => existsSync(path));
-}
-
-/**
- * Whether there are fonts for text and for code. Only Linux may lack them. If the font for code is
- * missing, Linux offers another font, whose letters may differ in width, so the width is checked.
- */
-function hasFonts() {
-  if (process.platform !== "linux") return true;
-  const asked = spawnSync("fc-match", ["--format=%{spacing}", "monospace"], { encoding: "utf8" });
-  return asked.stdout === fixedWidth;
 }

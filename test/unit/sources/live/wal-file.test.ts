@@ -15,6 +15,7 @@ import {
 } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
+import timers from "node:timers/promises";
 import { logOf, nothingSaved, type Persistent } from "../../../../src/raft/index.ts";
 import { TornWrite, WalFile, type OpenedWal } from "../../../../src/sources/live/wal/wal-file.ts";
 import {
@@ -331,6 +332,8 @@ test("a replacement that fails leaves the old file and nothing else", async (t) 
   assert.deepEqual(await readdir(folder), ["cluster.json"]);
   assert.equal(await readFile(path, "utf8"), "old");
 
+  // Windows refuses this rename as if another program held the file, so it is tried for a minute.
+  t.mock.method(timers, "setTimeout", async () => {});
   await mkdir(join(folder, "taken", "inside"), { recursive: true });
   await assert.rejects(writeAtomically(join(folder, "taken"), "new"));
   assert.deepEqual((await readdir(folder)).toSorted(), ["cluster.json", "taken"]);

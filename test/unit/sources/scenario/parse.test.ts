@@ -5,6 +5,7 @@ import { usualLimits } from "../../../../src/raft/index.ts";
 import { parseInSteps, parseScenario } from "../../../../src/sources/scenario/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { processorMillis } from "../../../support/processor-time.ts";
 import { problemsIn, text } from "./texts.ts";
 
 function stepsOf(steps: string): readonly object[] {
@@ -524,11 +525,12 @@ test("whatever the text is, it is read or told to be wrong, each problem within 
 });
 
 test("a text of very many lines and very deep blocks is read in no time", () => {
-  const start = performance.now();
-  parseScenario(text("repeat 2\n".repeat(20_000)));
-  parseScenario(text(`run ${"1".repeat(200_000)} ms`));
-  parseScenario(text(`crash ${"n1 ".repeat(50_000)}`));
-  assert(performance.now() - start < 3000);
+  const millis = processorMillis(() => {
+    parseScenario(text("repeat 2\n".repeat(20_000)));
+    parseScenario(text(`run ${"1".repeat(200_000)} ms`));
+    parseScenario(text(`crash ${"n1 ".repeat(50_000)}`));
+  });
+  assert(millis < 3000, `it took ${millis} ms`);
 });
 
 test("a text that is far too long is refused at once", () => {

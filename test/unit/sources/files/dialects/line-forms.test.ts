@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { LineForm, Meaning } from "../../../../../src/sources/files/dialects/line-form.ts";
 import { readTemplate } from "../../../../../src/sources/files/dialects/line-template.ts";
 import { readStatement } from "../../../../../src/sources/files/dialects/read-line.ts";
+import { processorMillis } from "../../../../support/processor-time.ts";
 import { inShort } from "./log-text.ts";
 
 function form(text: string, says: Meaning): LineForm {
@@ -99,9 +100,10 @@ test("no template hangs, whatever stands in it and in the line", () => {
   const lines = ["a", "1", "a1", "a ", "a.", "1a ", "1:", "a-1_", "当a"].map((text) =>
     text.repeat(50_000),
   );
-  const begin = performance.now();
-  for (const line of lines) readStatement(line, 0, line.length, forms);
-  const each = (performance.now() - begin) / lines.length;
+  const millis = processorMillis(() => {
+    for (const line of lines) readStatement(line, 0, line.length, forms);
+  });
+  const each = millis / lines.length;
   assert(each < 100, `a line took ${each} ms`);
 });
 

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { membersOf, reformat } from "../../../src/cluster/python-json.ts";
 import { codePoint } from "../../support/code-point.ts";
+import { longTest } from "../../support/long-test.ts";
 
 test("every JSON value keeps its meaning", () => {
   fc.assert(
@@ -57,7 +58,7 @@ test("no text at all makes it throw, and it reads exactly what JSON.parse reads"
   );
 });
 
-test("white space after a command changes nothing, whatever form the command has", () => {
+longTest("white space after a command changes nothing, whatever form the command has", () => {
   const text = fc.constantFrom(
     '""',
     '"x"',

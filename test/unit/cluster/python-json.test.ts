@@ -9,6 +9,7 @@ import {
   reformat,
   stringText,
 } from "../../../src/cluster/python-json.ts";
+import { longTest } from "../../support/long-test.ts";
 
 /** Text, and what `json.dumps(json.loads(text))` answered in Python 3.11. */
 const fromPython: readonly (readonly [text: string, answer: string])[] = [
@@ -231,7 +232,7 @@ test("millions of brackets and quotes are refused without running out of stack",
   }
 });
 
-test("text past the length limit is refused, and up to it is read", () => {
+longTest("text past the length limit is refused, and up to it is read", () => {
   const longest = `"${"x".repeat(lengthLimit - 2)}"`;
   assert.equal(reformat(longest), longest);
   assert.equal(reformat(`${longest} `), undefined);

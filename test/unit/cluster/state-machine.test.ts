@@ -3,6 +3,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import { StateMachine } from "../../../src/cluster/state-machine.ts";
 import { drawn } from "../../support/drawn.ts";
+import { longTest } from "../../support/long-test.ts";
 
 test("it is written as raftos writes its file", () => {
   assert.equal(after('{"data_id": 1}', '{"data_id": 3}'), '{"data_id": 3}');
@@ -90,7 +91,7 @@ function after(...commands: readonly string[]): string {
   return machine.text();
 }
 
-test("a state is restored from its snapshot, however long, and not from what is none", () => {
+longTest("a state is restored from its snapshot, however long, and not from what is none", () => {
   const machine = new StateMachine();
   const count = drawn(60_000);
   for (let i = 0; i < count; i++) machine.apply(`{"key${i}": ["${"x".repeat(80)}", {"y": "}"}]}`);

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { rules, type Rule } from "../../../src/raft/index.ts";
 import { rulesFoundIn } from "../../../src/rules/index.ts";
 import { runSeed } from "../../../tools/hunt/index.ts";
+import { longTest } from "../../support/long-test.ts";
 
 /**
  * Without one of these rules, a few seeds are enough to break a property. In addition, every rule
@@ -28,7 +29,7 @@ test("each rule keeps a rule of the book that there is a check for, or the clust
 });
 
 for (const { id, keeps, says } of rules.filter((rule) => shownBySeeds.has(rule.id))) {
-  test(`without it ${keeps} breaks: ${says}`, () => {
+  longTest(`without it ${keeps} breaks: ${says}`, () => {
     assert(seedsWithout({ id, keeps }) !== null, `nothing broke without ${id}`);
   });
 }

@@ -45,7 +45,7 @@ longTest("in the middle of a run nothing is told but that logs differ", () => {
   assert(codes.size > 0, "no run was looked at while its logs differed");
 });
 
-test("an entry that is shown as committed stays", () => {
+longTest("an entry that is shown as committed stays", () => {
   let committed = 0;
   for (const run of runs) {
     for (const { file, line, kind, stayed } of run.middles.flatMap((files) =>
@@ -59,7 +59,7 @@ test("an entry that is shown as committed stays", () => {
   assert(committed > 1000, `only ${committed} entries were shown as committed`);
 });
 
-test("a file that is cut off is told of, and nothing else is blamed for it", () => {
+longTest("a file that is cut off is told of, and nothing else is blamed for it", () => {
   const codes = new Set<string>();
   for (const { seed, torn } of runs) {
     for (const { file, files } of torn) {

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
 import { measureFigure16, nameOf, type Figure16 } from "../../../tools/paper/figure-16.ts";
 import { judge } from "../../../tools/paper/judge.ts";
 import { measure, type Measured } from "../../../tools/paper/measure.ts";
@@ -21,7 +20,7 @@ longTest("with timeouts that are all the same, what the paper says does not hold
   assert(found.includes("median155"), `only ${found.join(", ")}`);
 });
 
-test("a time without leader that is too short to be true does not hold either", () => {
+longTest("a time without leader that is too short to be true does not hold either", () => {
   const figure = measureFigure16({ trials: 20, seed: 1 }, assumed);
   const tooEarly = { trials: 2, times: [149 / 2, 171] };
   assert(broken(withLine(figure, 150, 300, tooEarly)).includes("shortest"));

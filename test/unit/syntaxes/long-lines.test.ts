@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { longTest } from "../../support/long-test.ts";
 import { grammarOf, type Tokenizer } from "./tokens.ts";
 
 // Tests the cost of long lines. VS Code colours lines of up to 20,000 characters by default.
@@ -80,7 +80,7 @@ for (const [language, lines] of [
 ] as const) {
   const grammar = await grammarOf(language);
   for (const [name, line] of Object.entries(lines)) {
-    test(`${language}: ${name}, and ten times as long, costs about ten times as much`, () => {
+    longTest(`${language}: ${name}, and ten times as long, costs about ten times as much`, () => {
       let times = Infinity;
       // A rule that is too slow is slow each time. A delay by another program is not, so we measure
       // again.

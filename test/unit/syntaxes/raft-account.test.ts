@@ -4,6 +4,7 @@ import type { Member } from "../../../src/cluster/index.ts";
 import { logOf, paperTiming, type Entry, type Message } from "../../../src/raft/index.ts";
 import { Account } from "../../../src/run/node-output/index.ts";
 import type { Failure, NodeHappening, Notice } from "../../../src/trace/index.ts";
+import { longTest } from "../../support/long-test.ts";
 import { grammarOf } from "./tokens.ts";
 
 const grammar = await grammarOf("raft-account");
@@ -178,7 +179,7 @@ test("every sentence that our nodes can say has its colours", () => {
   }
 });
 
-test("a line that is torn at any character leaves the next as it is", () => {
+longTest("a line that is torn at any character leaves the next as it is", () => {
   const [expected] = grammar.lines(`${head}LEADER => None`);
   const [expectedPrinted] = grammar.lines("LEADER => None");
   const whole = [

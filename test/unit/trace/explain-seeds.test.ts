@@ -138,18 +138,21 @@ longTest(
   },
 );
 
-test("a vote is said to be given if it is, and a request to get no answer if it gets none", () => {
-  const counts = { given: 0, silent: 0 };
-  for (const seen of steps().votes) {
-    const { replies } = stepOf(seen);
-    const says = (what: string) => seen.explanations.some(({ text }) => text.includes(what));
-    assert.equal(says(` votes for ${seen.message.from} `), isVoteGiven(replies), seen.where);
-    assert.equal(says(" does not answer "), replies.length === 0, seen.where);
-    if (isVoteGiven(replies)) counts.given++;
-    if (replies.length === 0) counts.silent++;
-  }
-  assert(counts.given > 50 && counts.silent > 0, JSON.stringify(counts));
-});
+longTest(
+  "a vote is said to be given if it is, and a request to get no answer if it gets none",
+  () => {
+    const counts = { given: 0, silent: 0 };
+    for (const seen of steps().votes) {
+      const { replies } = stepOf(seen);
+      const says = (what: string) => seen.explanations.some(({ text }) => text.includes(what));
+      assert.equal(says(` votes for ${seen.message.from} `), isVoteGiven(replies), seen.where);
+      assert.equal(says(" does not answer "), replies.length === 0, seen.where);
+      if (isVoteGiven(replies)) counts.given++;
+      if (replies.length === 0) counts.silent++;
+    }
+    assert(counts.given > 50 && counts.silent > 0, JSON.stringify(counts));
+  },
+);
 
 test("a vote is refused for the reasons that are told: without them all, and no fewer, it is given", () => {
   let refused = 0;

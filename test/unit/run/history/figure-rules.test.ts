@@ -4,6 +4,7 @@ import type { History } from "../../../../src/run/history/index.ts";
 import type { RuleId } from "../../../../src/raft/index.ts";
 import { figureRules, type FigureRule, type TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests which rules of Figure 2 were followed at a moment, and when a rule is followed next.
@@ -80,7 +81,7 @@ const same: Partial<Readonly<Record<RuleId, readonly FigureRule[]>>> = {
   "conflicts-are-replaced": ["remove-conflicts"],
 };
 
-test("explanations and the figure name the same rules", () => {
+longTest("explanations and the figure name the same rules", () => {
   const compared = new Set<RuleId>();
   for (const [history, event, seq] of moments()) {
     if (event.kind !== "received") continue;

@@ -5,6 +5,7 @@ import { emptyLog, paperTiming, type Millis, type NodeId } from "../../../../src
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
 import { findingOf } from "../../../support/findings.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // The tape, which shows a run at a glance, says the same as the moments to which it leads.
@@ -12,7 +13,7 @@ import { historyOf, runOf } from "./runs.ts";
 const seeds = Array.from({ length: 15 }, (_, i) => i + 1);
 const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
 
-test("a lane tells at any time what its node was, and in which term", () => {
+longTest("a lane tells at any time what its node was, and in which term", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
     const history = historyOf(events);

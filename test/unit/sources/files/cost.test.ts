@@ -94,7 +94,7 @@ const cases: readonly Case[] = [
 ];
 
 for (const [name, size, files] of cases) {
-  test(`ten times as much costs about ten times as much: ${name}`, () => {
+  longTest(`ten times as much costs about ten times as much: ${name}`, () => {
     const [small, large] = [files(size), files(10 * size)];
     costOf(small);
     const before = costOf(small);

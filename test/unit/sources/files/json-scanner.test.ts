@@ -5,6 +5,7 @@ import { reformat } from "../../../../src/cluster/index.ts";
 import { JsonScanner, type Scan } from "../../../../src/sources/files/json-scanner.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 function scan(text: string): Scan {
   return new JsonScanner(() => {}).scan(text, 0, text.length);
@@ -80,7 +81,7 @@ test("a text that is cut anywhere is cut, and not wrong", () => {
   assert.equal(scan(text).kind, "value");
 });
 
-test("brackets may nest as deep as the text is long", () => {
+longTest("brackets may nest as deep as the text is long", () => {
   for (const [open, close] of [
     ["[", "]"],
     ['{"a":', "}"],

@@ -337,28 +337,31 @@ test("a file that is edited while the cluster runs is kept and told, even as the
   assert.match(await readFile(log, "utf8"), /\{"x": 3\}\}\n$/);
 });
 
-test("comparing while entries are written finds nothing, and comes to an end", async (context) => {
-  const lab = await Lab.open(context, await folderOf(context), { size: 3 });
-  await lab.write('{"x": 0}');
-  let count = 0;
-  const submit = (): void =>
-    lab.cluster.act(`busy-${count}`, {
-      kind: "submit",
-      node: null,
-      command: `{"x": ${++count}}`,
+longTest(
+  "comparing while entries are written finds nothing, and comes to an end",
+  async (context) => {
+    const lab = await Lab.open(context, await folderOf(context), { size: 3 });
+    await lab.write('{"x": 0}');
+    let count = 0;
+    const submit = (): void =>
+      lab.cluster.act(`busy-${count}`, {
+        kind: "submit",
+        node: null,
+        command: `{"x": ${++count}}`,
+      });
+    const stop = lab.cluster.subscribe((event) => {
+      if (event.kind === "answered" && event.action.startsWith("busy")) submit();
     });
-  const stop = lab.cluster.subscribe((event) => {
-    if (event.kind === "answered" && event.action.startsWith("busy")) submit();
-  });
-  for (let i = 0; i < 64; i++) submit();
-  // On a busy machine the first answers may need more than three rounds.
-  const isBusy = (): boolean => count > 64;
-  for (let round = 0; round < 3 || (!isBusy() && round < 300); round++) {
-    assert.deepEqual(await lab.cluster.compareFiles(), []);
-  }
-  stop();
-  assert(isBusy(), "nothing was written meanwhile");
-});
+    for (let i = 0; i < 64; i++) submit();
+    // On a busy machine the first answers may need more than three rounds.
+    const isBusy = (): boolean => count > 64;
+    for (let round = 0; round < 3 || (!isBusy() && round < 300); round++) {
+      assert.deepEqual(await lab.cluster.compareFiles(), []);
+    }
+    stop();
+    assert(isBusy(), "nothing was written meanwhile");
+  },
+);
 
 test("wals without a cluster.json are not taken for raftos's files", async (context) => {
   const folder = await folderOf(context);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { inspectFolder, openCluster } from "../../../../src/sources/live/index.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import {
   preset,
@@ -15,39 +16,42 @@ import {
   load,
 } from "./members-lab.ts";
 
-test("§6: a cluster grows from 3 to 5 and shrinks to 3 without its leader, under load, and loses nothing", async (context) => {
-  const folder = await folderOf(context);
-  const lab = await Lab.open(context, folder, { size: 3, preset });
-  await lab.write('{"x": 1}');
-  const stop = load(lab);
-  await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
-  await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
-  assert.deepEqual(idsOf(lab), ["n1", "n2", "n3", "n4", "n5"]);
-  const first = await lab.leader();
-  await change(lab, { kind: "removeNode", node: first }, "nodeRemoved");
-  const second = await lab.leader();
-  assert.notEqual(second, first);
-  await change(lab, { kind: "removeNode", node: second }, "nodeRemoved");
-  await lab.leader();
-  const acknowledged = await stop();
-  await lab.agreed();
+longTest(
+  "§6: a cluster grows from 3 to 5 and shrinks to 3 without its leader, under load, and loses nothing",
+  async (context) => {
+    const folder = await folderOf(context);
+    const lab = await Lab.open(context, folder, { size: 3, preset });
+    await lab.write('{"x": 1}');
+    const stop = load(lab);
+    await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
+    await change(lab, { kind: "addNode", as: "voter" }, "nodeAdded");
+    assert.deepEqual(idsOf(lab), ["n1", "n2", "n3", "n4", "n5"]);
+    const first = await lab.leader();
+    await change(lab, { kind: "removeNode", node: first }, "nodeRemoved");
+    const second = await lab.leader();
+    assert.notEqual(second, first);
+    await change(lab, { kind: "removeNode", node: second }, "nodeRemoved");
+    await lab.leader();
+    const acknowledged = await stop();
+    await lab.agreed();
 
-  const left = ["n1", "n2", "n3", "n4", "n5"].filter((id) => id !== first && id !== second);
-  assert.deepEqual(idsOf(lab), left);
-  assert.deepEqual(configurationsOf(lab), Array(3).fill(left.join(" ")));
-  const lines = assertSame(await lab.files("log")).split("\n");
-  assert(acknowledged.size > 5, `only ${acknowledged.size} entries were acknowledged`);
-  for (const [name, index] of acknowledged) {
-    assert.match(lines[index - 1] ?? "", new RegExp(`"${name}": `));
-  }
-  assertSame(await lab.files("stateMachine"));
-  assert.deepEqual(await lab.cluster.compareFiles(), []);
-  assertNothingFound(lab);
-  // The files of a node that has left stay where they are.
-  const account = await readFile(lab.cluster.filesOf(first).account, "utf8");
-  assert.match(account, new RegExp(`LEADER IS NOW NODE ${first.slice(1)}\\n`));
-  assert.match(account, /is asked to take in node5\n/);
-});
+    const left = ["n1", "n2", "n3", "n4", "n5"].filter((id) => id !== first && id !== second);
+    assert.deepEqual(idsOf(lab), left);
+    assert.deepEqual(configurationsOf(lab), Array(3).fill(left.join(" ")));
+    const lines = assertSame(await lab.files("log")).split("\n");
+    assert(acknowledged.size > 5, `only ${acknowledged.size} entries were acknowledged`);
+    for (const [name, index] of acknowledged) {
+      assert.match(lines[index - 1] ?? "", new RegExp(`"${name}": `));
+    }
+    assertSame(await lab.files("stateMachine"));
+    assert.deepEqual(await lab.cluster.compareFiles(), []);
+    assertNothingFound(lab);
+    // The files of a node that has left stay where they are.
+    const account = await readFile(lab.cluster.filesOf(first).account, "utf8");
+    assert.match(account, new RegExp(`LEADER IS NOW NODE ${first.slice(1)}\\n`));
+    assert.match(account, /is asked to take in node5\n/);
+  },
+);
 
 test("a cluster that is started again has the members it had, and the founders it began with", async (context) => {
   const folder = await folderOf(context);

@@ -10,6 +10,7 @@ import {
   holdsAcknowledged,
   type Expectation,
 } from "../../../released/expectation.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { folderOf, Lab } from "./lab.ts";
 
 // Tests that this version opens the data of every released version, and that nothing is missing.
@@ -23,7 +24,7 @@ assert(folders.length > 0);
 // The tests run at the same time, because they mostly wait for a leader.
 suite("opened by this version", { concurrency: true }, () => {
   for (const name of folders) {
-    test(`${name.replace("\\", "/")} holds all that was acknowledged`, async (context) => {
+    longTest(`${name.replace("\\", "/")} holds all that was acknowledged`, async (context) => {
       const stored = join(released, name);
       const expected = await expectationIn(stored);
       const folder = join(await folderOf(context), "raft-lab");

@@ -363,40 +363,43 @@ longTest(
   },
 );
 
-test("what happens is written within a second, and heartbeats with what comes after them", async (context) => {
-  context.mock.timers.enable({ apis: ["setTimeout"] });
-  const folder = await folderOf(context);
-  const path = join(folder, "run.rafttrace");
-  const run = historyOf(runOf(3, 20).events);
-  const listeners = new Set<Listener>();
-  const keeper = keeperOf(run, folder, { listeners });
-  const isWhole = async () => (await opened(path)).history.count === run.count;
-  const isWrittenAfter = async (seconds: number): Promise<boolean> => {
-    context.mock.timers.tick(seconds * 1000);
-    await keeper.settled();
-    return await isWhole();
-  };
-  const take = (happening: NodeHappening): void => happen(run, listeners, happening);
-  assert.equal(await isWrittenAfter(1), true);
-  take({ kind: "woke" });
-  assert.equal(await isWrittenAfter(60), false);
-  take({ kind: "leaderKnown", leaderId: null });
-  assert.equal(await isWrittenAfter(1), true);
-  for (let count = 0; count < 20_001; count++) take({ kind: "woke" });
-  assert.equal(await isWrittenAfter(1), false);
-  take({ kind: "leaderKnown", leaderId: null });
-  assert.equal(await isWrittenAfter(1), true);
-  // A later event does not delay the write.
-  take({ kind: "leaderKnown", leaderId: null });
-  assert.equal(await isWrittenAfter(0.5), false);
-  take({ kind: "leaderKnown", leaderId: null });
-  assert.equal(await isWrittenAfter(0.5), true);
-  take({ kind: "woke" });
-  assert.equal(await isWrittenAfter(1), false);
-  await keeper.close();
-  assert.equal(await isWhole(), true);
-  assert.equal(listeners.size, 0);
-});
+longTest(
+  "what happens is written within a second, and heartbeats with what comes after them",
+  async (context) => {
+    context.mock.timers.enable({ apis: ["setTimeout"] });
+    const folder = await folderOf(context);
+    const path = join(folder, "run.rafttrace");
+    const run = historyOf(runOf(3, 20).events);
+    const listeners = new Set<Listener>();
+    const keeper = keeperOf(run, folder, { listeners });
+    const isWhole = async () => (await opened(path)).history.count === run.count;
+    const isWrittenAfter = async (seconds: number): Promise<boolean> => {
+      context.mock.timers.tick(seconds * 1000);
+      await keeper.settled();
+      return await isWhole();
+    };
+    const take = (happening: NodeHappening): void => happen(run, listeners, happening);
+    assert.equal(await isWrittenAfter(1), true);
+    take({ kind: "woke" });
+    assert.equal(await isWrittenAfter(60), false);
+    take({ kind: "leaderKnown", leaderId: null });
+    assert.equal(await isWrittenAfter(1), true);
+    for (let count = 0; count < 20_001; count++) take({ kind: "woke" });
+    assert.equal(await isWrittenAfter(1), false);
+    take({ kind: "leaderKnown", leaderId: null });
+    assert.equal(await isWrittenAfter(1), true);
+    // A later event does not delay the write.
+    take({ kind: "leaderKnown", leaderId: null });
+    assert.equal(await isWrittenAfter(0.5), false);
+    take({ kind: "leaderKnown", leaderId: null });
+    assert.equal(await isWrittenAfter(0.5), true);
+    take({ kind: "woke" });
+    assert.equal(await isWrittenAfter(1), false);
+    await keeper.close();
+    assert.equal(await isWhole(), true);
+    assert.equal(listeners.size, 0);
+  },
+);
 
 /** Keeps a run, lets it rest until the history has forgotten all work, and closes it after `last`. */
 async function keptOverLongRest(context: TestContext, last: NodeHappening) {

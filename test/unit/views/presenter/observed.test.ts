@@ -6,6 +6,7 @@ import type { Picture, VerdictPicture } from "../../../../src/views/panel/index.
 import { FollowSession } from "../../../../src/views/presenter/follow-session.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { decodePanelUpdate } from "../../../../src/views/panel/decode-update.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { observedRun } from "../../../support/observed-run.ts";
 import { recordedSource } from "../../../support/sources.ts";
 import { historyOf } from "../../run/history/runs.ts";
@@ -29,7 +30,7 @@ function pictureOf(session: PanelSession): Picture {
   return update.picture;
 }
 
-test("the page can show every moment of a recording, and no timer is invented", () => {
+longTest("the page can show every moment of a recording, and no timer is invented", () => {
   const { history, session } = sessionOf("failed");
   for (let seq = 0; seq <= history.count; seq++) {
     session.seek(seq);

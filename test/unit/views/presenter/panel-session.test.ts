@@ -84,7 +84,7 @@ function assertSame(found: Picture, expected: Picture, where: string): void {
   assert.deepEqual(essence(found, lines), essence(expected, lines), where);
 }
 
-test("changes put into the picture before give the picture after, live", () => {
+longTest("changes put into the picture before give the picture after, live", () => {
   for (let seed = 1; seed <= drawn(20); seed++) {
     const { events, simulator } = runOf(seed);
     const chance = new Chance(seed);
@@ -173,7 +173,7 @@ test("what is copied of a node that is down does not tell what was in its memory
   assert.match(told(), /^node1: down\n[^]*commitIndex {2}lost\nlastApplied {2}lost$/);
 });
 
-test("§6: members that come and go are told as they do, live", () => {
+longTest("§6: members that come and go are told as they do, live", () => {
   const { events, first, removed } = grown();
   const history = new History();
   const session = sessionOf(history, first);

@@ -3,7 +3,7 @@
  * keys alone. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
@@ -211,13 +211,15 @@ suite(`a journey in VS Code ${version}`, () => {
   });
 
   test("a conflict planted in a log is underlined, listed, and leads to the other node's log", async () => {
-    const logs = ["127.0.0.1_8000.log", "127.0.0.1_8001.log", "127.0.0.1_8002.log"];
     await workbench.palette("Raft Lab: Stop Raft Cluster");
     await until("the cluster to stop", async () => {
       const panel = await workbench.panel();
       return (await panel.locator(".chip", { hasText: "Stopped" }).count()) > 0 ? true : undefined;
     });
     const folder = join(workbench.workspace, "raft-lab");
+    // The nodes have the first ports that were free.
+    const logs = (await readdir(folder)).filter((file) => /^127\.0\.0\.1_\d+\.log$/.test(file));
+    assert.equal(logs.length, 3);
     // The conflict needs a log with the entry. A node that was down the whole time does not have it.
     const contents = await Promise.all(logs.map((log) => readFile(join(folder, log), "utf8")));
     const name = logs[contents.findLastIndex((content) => content.includes('{"x": 1}'))] ?? "";
@@ -247,13 +249,9 @@ suite(`a journey in VS Code ${version}`, () => {
     const related = page.locator(
       ".markers-panel .monaco-list-row .marker-source, .markers-panel .related-info-resource",
     );
-    await related
-      .filter({ hasText: /127\.0\.0\.1_800[02]\.log/ })
-      .first()
-      .dblclick();
-    await page
-      .locator(".tab.active", { hasText: /127\.0\.0\.1_800[02]\.log/ })
-      .waitFor({ timeout: 40_000 });
+    const another = new RegExp(logs.filter((log) => log !== name).join("|"));
+    await related.filter({ hasText: another }).first().dblclick();
+    await page.locator(".tab.active", { hasText: another }).waitFor({ timeout: 40_000 });
   });
 
   test("the files of a cluster that was stopped are opened by their commands, at their end", async () => {

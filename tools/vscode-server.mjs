@@ -80,6 +80,20 @@ const quietSettings = {
 };
 
 /**
+ * Built-in extensions that start with every window, and that no test needs. They take seconds of processor
+ * time. VS Code 1.100 does not know the variable that leaves them out, and starts them all the same.
+ */
+const notForTests = [
+  "GitHub.copilot-chat",
+  "vscode.debug-auto-launch",
+  "vscode.emmet",
+  "vscode.git",
+  "vscode.git-base",
+  "vscode.github",
+  "vscode.merge-conflict",
+];
+
+/**
  * Fetches a server and its Node, if they are not there yet.
  *
  * @param {VersionName} version
@@ -187,10 +201,11 @@ export async function startServer(options) {
   parameters.push("--server-base-path", path);
   if (development && releases[version].takesDriver) parameters.push("--enable-smoke-test-driver");
   const guard = join(import.meta.dirname, "guard.mjs");
+  const skipped = development ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: notForTests.join(",") } : {};
   const child = spawn(process.execPath, [guard, node, main, ...parameters], {
     detached: true,
     // Without a gallery of extensions, the server connects to nothing outside this machine.
-    env: { ...cleanEnvironment(), EXTENSIONS_GALLERY: "{}", ...environment },
+    env: { ...cleanEnvironment(), EXTENSIONS_GALLERY: "{}", ...skipped, ...environment },
     stdio: ["pipe", "pipe", "pipe"],
   });
   /** @type {Promise<void>} */

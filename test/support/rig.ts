@@ -17,6 +17,7 @@ export type WindowRequest =
   | { readonly kind: "resize"; readonly width: number; readonly height: number }
   | { readonly kind: "press"; readonly key: string }
   | { readonly kind: "type"; readonly text: string }
+  | { readonly kind: "openPalette"; readonly text: string }
   | { readonly kind: "nameFile"; readonly path: string }
   | { readonly kind: "click"; readonly selector: string; readonly button?: "right" }
   | { readonly kind: "hover"; readonly selector: string }
@@ -49,6 +50,11 @@ export async function press(key: string): Promise<void> {
 /** Types into the element that has the focus. */
 export async function type(text: string): Promise<void> {
   await ask({ kind: "type", text });
+}
+
+/** Opens the palette of commands, and enters a text there. */
+export async function openPalette(text: string): Promise<void> {
+  await ask({ kind: "openPalette", text });
 }
 
 /** Enters a path in VS Code's file dialog. */

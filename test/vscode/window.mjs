@@ -78,6 +78,14 @@ async function perform(request, page, pictures) {
     case "type":
       await page.keyboard.type(request.text);
       return [];
+    case "openPalette":
+      await page.keyboard.press("F1");
+      // A webview passes the key on by a message. Letters that are typed before the palette is there
+      // would be keys of the panel.
+      await page
+        .locator(".quick-input-widget input:focus")
+        .fill(`>${request.text}`, { timeout: patienceMillis });
+      return [];
     case "nameFile": {
       const field = page.locator(".quick-input-widget input:focus");
       // The dialog writes a name into the field once it has read the folder.

@@ -31,7 +31,6 @@ suite(`branches in VS Code ${version}`, () => {
   let panel: Frame;
   before(async () => {
     workbench = await Workbench.open({ version, settings: { "raftLab.timing": "watch" } });
-    await workbench.theme("dark");
     await workbench.startCluster(3);
     panel = await workbench.panel();
   });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { suite, test } from "mocha";
 import * as vscode from "vscode";
-import { hasWindow, press, resize, screenshot, texts, type } from "../../support/rig.ts";
+import { hasWindow, openPalette, press, resize, screenshot, texts } from "../../support/rig.ts";
 
 suite("activation", () => {
   test("the extension becomes active and has its command", async () => {
@@ -32,8 +32,7 @@ suite("activation", () => {
 
   test("the palette offers to start a cluster", async function () {
     if (!hasWindow) this.skip();
-    await press("F1");
-    await type("Raft Lab: Start");
+    await openPalette("Raft Lab: Start");
     const offered = await texts(".quick-input-list .monaco-list-row");
     await screenshot("palette");
     await press("Escape");

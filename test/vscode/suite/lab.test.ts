@@ -13,8 +13,8 @@ import type {
 } from "../../../src/hosts/vscode/ui/api.ts";
 import type { NodeId } from "../../../src/raft/index.ts";
 import { emptyView, leaderIn, viewAfter, type TraceEvent } from "../../../src/trace/index.ts";
-import { hasWindow, press, resize, screenshot, texts, type } from "../../support/rig.ts";
-import { themeNames, wear } from "../../support/themes.ts";
+import { hasWindow, openPalette, press, screenshot, texts } from "../../support/rig.ts";
+import { picturesInThemes } from "../../support/themes.ts";
 import { unexplainedTerms } from "../../support/unexplained-terms.ts";
 import { until } from "../../support/until.ts";
 
@@ -447,27 +447,10 @@ async function pictures(leader: string, term: number): Promise<void> {
     status.join(" | "),
   );
   await screenshot("tree");
-  await press("F1");
-  await type("Raft Lab: ");
+  await openPalette("Raft Lab: ");
   await texts(".quick-input-list .monaco-list-row");
   await screenshot("palette-running");
   await press("Escape");
-}
-
-async function picturesInThemes(name: string): Promise<void> {
-  if (!hasWindow) return;
-  const settings = vscode.workspace.getConfiguration("workbench");
-  for (const theme of themeNames) {
-    await wear(theme);
-    await screenshot(`${name}-${theme}`);
-  }
-  await settings.update("colorTheme", undefined, vscode.ConfigurationTarget.Global);
-  for (const width of [400, 1600]) {
-    await resize(width, 800);
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    await screenshot(`${name}-${width}`);
-  }
-  await resize(1280, 800);
 }
 
 async function pictureOfAccount(name: string): Promise<void> {
@@ -488,6 +471,6 @@ async function pictureOfAccount(name: string): Promise<void> {
   assert.equal(vscode.window.activeTextEditor?.document.languageId, "raft-log");
   await vscode.commands.executeCommand("notifications.clearAll");
   await screenshot("readme");
-  await picturesInThemes("all");
+  await picturesInThemes("all", [400, 1600]);
   await vscode.commands.executeCommand("workbench.action.closeAllEditors");
 }

@@ -7,11 +7,11 @@ import {
   click,
   hasWindow,
   hover,
+  openPalette,
   press,
   rightClick,
   screenshot,
   texts,
-  type,
 } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -97,8 +97,7 @@ suite("while the panel shows the past", function () {
     assert.deepEqual(await texts(".quick-input-title"), ["Submit Entry to the Leader"]);
     await press("Escape");
     await goToPast();
-    await press("F1");
-    await type("Raft Lab: Crash Node");
+    await openPalette("Raft Lab: Crash Node");
     // "Crash Node in the Middle of a Write" is in the list, too.
     await click('.quick-input-list :text-is("Raft Lab: Crash Node")');
     await live();

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
+import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { Played, RaftLabApi, Started } from "../../../src/hosts/vscode/ui/api.ts";
-import { click, hasWindow, press, resize, screenshot, texts, type } from "../../support/rig.ts";
-import { wear } from "../../support/themes.ts";
+import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
+import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
 
 const lesson = "without-majority-commits.raft";
@@ -36,12 +36,6 @@ suite("scenarios", () => {
     await vscode.commands.executeCommand("notifications.clearAll");
   });
 
-  suiteTeardown(() =>
-    vscode.workspace
-      .getConfiguration("workbench")
-      .update("colorTheme", undefined, vscode.ConfigurationTarget.Global),
-  );
-
   test("a lesson is opened and played by its button, up to where the rule is missed", async function () {
     if (!hasWindow) this.skip();
     this.timeout(120_000);
@@ -61,13 +55,7 @@ suite("scenarios", () => {
         ? true
         : undefined,
     );
-    for (const theme of ["light", "high-contrast", "dark"] as const) {
-      await wear(theme);
-      await screenshot(`scenario-${theme}`);
-    }
-    await resize(460, 900);
-    await screenshot("scenario-narrow");
-    await resize(1280, 800);
+    await picturesInThemes("scenario", [460]);
     await click(".scenario .codicon-close");
     // The panel then shows the last cluster of this window, if there was one.
     await until("the scenario to be gone", async () =>

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { join, sep } from "node:path";
-import { suite, suiteTeardown, teardown, test } from "mocha";
+import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type {
   NodeChanged,
@@ -10,8 +10,16 @@ import type {
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../src/trace/index.ts";
-import { click, hasWindow, press, screenshot, texts, type } from "../../support/rig.ts";
-import { wear } from "../../support/themes.ts";
+import {
+  click,
+  hasWindow,
+  openPalette,
+  press,
+  screenshot,
+  texts,
+  type,
+} from "../../support/rig.ts";
+import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
 
 /** The stops of the tour; the last one is the end page. */
@@ -29,8 +37,7 @@ async function run<T extends object>(command: string, argument?: unknown): Promi
 }
 
 async function palette(title: string): Promise<void> {
-  await press("F1");
-  await type(title);
+  await openPalette(title);
   await texts(`.quick-input-list .monaco-list-row:has-text("${title}")`);
   await press("Enter");
 }
@@ -53,13 +60,6 @@ async function openStep(name: string): Promise<void> {
 /** Waits until VS Code has marked a step as done. */
 async function isDone(name: string): Promise<void> {
   await texts(`[data-done-step-id$="raftLab.start.${name}"][aria-checked="true"]`);
-}
-
-async function inThemes(name: string): Promise<void> {
-  for (const theme of ["light", "high-contrast", "dark"] as const) {
-    await wear(theme);
-    await screenshot(`${name}-${theme}`);
-  }
 }
 
 async function titleOfStop(): Promise<string> {
@@ -109,11 +109,6 @@ suite("getting started", () => {
     await vscode.commands.executeCommand("workbench.action.closeAllEditors");
     await vscode.commands.executeCommand("notifications.clearAll");
   });
-  suiteTeardown(() =>
-    vscode.workspace
-      .getConfiguration("workbench")
-      .update("colorTheme", undefined, vscode.ConfigurationTarget.Global),
-  );
 
   test("the tour is played from the walkthrough to its end page, by clicks and keys", async function () {
     if (!hasWindow) this.skip();
@@ -128,7 +123,7 @@ suite("getting started", () => {
     await new Promise((resolve) => setTimeout(resolve, 1200));
     await screenshot("tour-on-the-way");
     await arrived(2);
-    await inThemes("tour-election");
+    await picturesInThemes("tour-election");
     const elected = await titleOfStop();
     // Back goes to the previous stop at once. When the user returns, the stop has the same words.
     await click(".tour .buttons .button:not(.tour-next)");
@@ -149,11 +144,11 @@ suite("getting started", () => {
     }
     assert.equal(await titleOfStop(), endTitle);
     assert(!(await texts(".tour-next")).join("").includes("Next"));
-    await inThemes("tour-end");
+    await picturesInThemes("tour-end");
 
     await openWalkthrough();
     await isDone("tour");
-    await inThemes("walkthrough-tour");
+    await picturesInThemes("walkthrough-tour");
   });
 
   test("each of the other steps is done by doing it", async function () {

@@ -1,66 +1,55 @@
 /**
- * `npm run check`: runs lint with types, format and unit tests, three steps at a time. Prints one line
- * for each step when it ends, and its whole output only if it failed.
+ * `npm run check`: runs types, lint, format and unit tests. Prints one line for each step when it ends, and
+ * its output only if it failed.
  */
-import { join } from "node:path";
-import { cleanEnvironment, npmCommand, root, runQuietly } from "./npm.mjs";
+import { availableParallelism } from "node:os";
+import { checkSteps } from "../test/runner/check-steps.mjs";
+import { cleanEnvironment, compileCache, npmCommand, runQuietly } from "./npm.mjs";
 
-// The longest steps come first. The tests of the runtime wait for disks, sockets and clocks most of
-// the time, so three steps at a time suit two cores. Most of these tests share a process, because
-// each process costs half a second.
-const steps = [
-  "unit:runtime:a-k",
-  "unit:runtime:l",
-  "unit:core",
-  "unit:editor",
-  "lint",
-  "unit:runtime:m-z",
-  "format",
-];
+/** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
 
-// The Node processes load mostly the same files, so they share a cache of the compiled files.
-// RAFT_LAB_TESTS: tests with many random seeds or cases run only a sixth of them
-// (test/support/drawn.ts).
-const env = {
-  ...cleanEnvironment(),
-  NODE_COMPILE_CACHE: join(root, "node_modules", ".cache", "node"),
-  RAFT_LAB_TESTS: "quick",
-};
+// test/support/drawn.ts reads RAFT_LAB_TESTS.
+const env = { ...cleanEnvironment(), ...compileCache, RAFT_LAB_TESTS: "quick" };
 
 console.log(
-  "check: without the tests that take longest and those of whole commands, and with a sixth of the seeds and random cases; npm run unit has all",
+  "check: leaves out the longest tests and those of whole commands, and runs a sixth of the seeds and random cases; npm run unit has all",
 );
-const [program, ...first] = npmCommand();
 const start = performance.now();
-const failed = (await Promise.all([runSteps(), runSteps(), runSteps()])).flat();
+/** @type {string[]} */
+const failed = [];
+const computing = checkSteps.filter(({ isWaiting }) => !isWaiting);
+await Promise.all([
+  ...checkSteps.filter(({ isWaiting }) => isWaiting).map(run),
+  ...Array.from({ length: availableParallelism() }, async () => {
+    for (let step = computing.shift(); step !== undefined; step = computing.shift())
+      await run(step);
+  }),
+]);
 console.log(
   `check: ${failed.length === 0 ? "passed" : `failed: ${failed.join(", ")}`}, ${since(start)}`,
 );
 if (failed.length > 0) process.exitCode = 1;
 
-/**
- * Runs the steps that have not begun yet, one after the other.
- *
- * @returns {Promise<string[]>} the steps that failed
- */
-async function runSteps() {
-  const failures = [];
-  for (let step = steps.shift(); step !== undefined; step = steps.shift()) {
-    const begin = performance.now();
-    try {
-      const printed = await runQuietly(program, [...first, "run", "--silent", step], { env });
-      const [passed, skipped] = ["pass", "skipped"].map(
-        (what) => new RegExp(`^ℹ ${what} (\\d+)$`, "m").exec(printed)?.[1],
-      );
-      const counts = passed === undefined ? "" : ` (${passed} tests, ${skipped} left out)`;
-      console.log(`${step}: passed${counts}, ${since(begin)}`);
-    } catch (error) {
-      failures.push(step);
-      console.error(error instanceof Error ? error.message : error);
-      console.log(`${step}: failed, ${since(begin)}`);
-    }
+/** @param {Step} step */
+async function run({ name, command: [word, ...parameters] }) {
+  const begin = performance.now();
+  const [program, ...first] = word === "npm" ? npmCommand() : [process.execPath];
+  try {
+    const printed = await runQuietly(program, [...first, ...parameters], { env });
+    const [passed, skipped] = ["pass", "skipped"].map(
+      (what) => new RegExp(`^ℹ ${what} (\\d+)$`, "m").exec(printed)?.[1],
+    );
+    const counts = passed === undefined ? "" : ` (${passed} tests, ${skipped} left out)`;
+    console.log(`${name}: passed${counts}, ${since(begin)}`);
+  } catch (error) {
+    failed.push(name);
+    // The first line repeats the command with all its files. Tests that passed would hide the others.
+    const [, ...lines] = (error instanceof Error ? error.message : String(error)).split("\n");
+    console.error(
+      lines.length === 0 ? error : lines.filter((line) => !/^ *[✔﹣]/.test(line)).join("\n"),
+    );
+    console.log(`${name}: failed, ${since(begin)}`);
   }
-  return failures;
 }
 
 /** @param {number} begin */

@@ -1,7 +1,9 @@
 import { existsSync } from "node:fs";
+import { getPriority } from "node:os";
 import { delimiter, join } from "node:path";
 import { chromium } from "playwright-core";
 import { install, isInstalled, mayInstall } from "./apt.mjs";
+import { setSessionPriority } from "./priority.mjs";
 
 /** Chromium without tabs and toolbars. The full browser loads them for each page, even without a window. */
 const headlessShell = "chromium-headless-shell";
@@ -26,7 +28,7 @@ const applications = [
  * @param {import("playwright-core").LaunchOptions} [options]
  */
 export async function launchChromium(options = {}) {
-  return chromium.launch({
+  const browser = await chromium.launch({
     executablePath: await prepareChromium(),
     // Chromium's sandbox does not work for root.
     chromiumSandbox: process.getuid?.() !== 0,
@@ -40,6 +42,21 @@ export async function launchChromium(options = {}) {
     ],
     ...options,
   });
+  if (process.platform === "linux" && getPriority() > 0) await passOnPriority(browser);
+  return browser;
+}
+
+/**
+ * Playwright starts the browser in a session of its own, where it would not keep our low priority.
+ *
+ * @param {import("playwright-core").Browser} browser
+ */
+async function passOnPriority(browser) {
+  const connection = await browser.newBrowserCDPSession();
+  const { processInfo } = await connection.send("SystemInfo.getProcessInfo");
+  await connection.detach();
+  const main = processInfo.find(({ type }) => type === "browser");
+  if (main !== undefined) setSessionPriority(main.id, getPriority());
 }
 
 /**

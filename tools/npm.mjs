@@ -5,6 +5,9 @@ import { delimiter, dirname, join } from "node:path";
 /** The folder of the project. */
 export const root = dirname(import.meta.dirname);
 
+/** Most Node processes of the tests load the same files. With these variables they compile each only once. */
+export const compileCache = { NODE_COMPILE_CACHE: join(root, "node_modules", ".cache", "node") };
+
 /**
  * Settings that a user may have made for every npm. All other variables that a parent npm hands
  * down are about the parent itself.

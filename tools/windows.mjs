@@ -15,7 +15,7 @@ import { testsInTap } from "./tap.mjs";
 import { openWindows } from "./wine.mjs";
 
 /** A process that takes longer is ended. */
-const patienceMillis = 120_000;
+const patienceMillis = 240_000;
 
 /** Test files that would show nothing new on Windows, and why. */
 const elsewhere = new Map([
@@ -71,7 +71,7 @@ const start = performance.now();
 const opened = await openWindows();
 if (typeof opened === "string") {
   console.error(`The tests cannot run on Windows here: ${opened}.`);
-  await report({ passed: [], failed: [], obstacle: opened });
+  await report({ passed: [], failed: [], skipped: [], obstacle: opened });
   process.exitCode = 1;
 } else {
   for (const signal of ["SIGINT", "SIGTERM"]) {
@@ -126,25 +126,14 @@ async function testsIn(folder) {
 async function runAll(windows, runs) {
   /** @type {TestResult[]} */
   const tests = [];
-  /** @type {(readonly string[])[]} */
-  const failed = [];
   const worker = async () => {
     for (let files = runs.shift(); files !== undefined; files = runs.shift()) {
-      const found = await runFiles(windows, files, patienceMillis);
-      if (found.some(isFailure)) failed.push(files);
-      else tests.push(...found);
+      tests.push(...(await runFiles(windows, files)));
     }
   };
   // These tests mostly wait for disks, sockets and clocks, so there is one more process than
   // processors.
   await Promise.all(Array.from({ length: availableParallelism() + 1 }, worker));
-
-  // On a busy computer Wine may be too slow for a test that waits for a socket or an election. So
-  // failed files run once more, alone, and then the second result counts.
-  for (const files of failed) {
-    console.log(`Once more, with nothing beside it: ${files.join(", ")}`);
-    tests.push(...(await runFiles(windows, files, 2 * patienceMillis)));
-  }
   await conclude(windows.version, tests);
 }
 
@@ -153,10 +142,9 @@ async function runAll(windows, runs) {
  *
  * @param {import("./wine.mjs").Windows} windows
  * @param {readonly string[]} files
- * @param {number} patience in milliseconds
  * @returns {Promise<readonly TestResult[]>}
  */
-async function runFiles(windows, files, patience) {
+async function runFiles(windows, files) {
   const begin = performance.now();
   const [first = ""] = files;
   const name = files.length === 1 ? first : `${first} and ${files.length - 1} more`;
@@ -167,7 +155,7 @@ async function runFiles(windows, files, patience) {
     parameters: [...flags, ...files],
     environment: { RAFT_LAB_TESTS: "quick" },
     output,
-    patienceMillis: patience,
+    patienceMillis,
   });
   const tap = await readFile(output, "utf8");
   const tests = [...testsInTap(tap)];
@@ -214,7 +202,11 @@ async function conclude(version, tests) {
     `Node ${version} for Windows under Wine: ${passed.length} passed, ${failed.length} failed ` +
       `(${secondsSince(start)} s)`,
   );
-  await report({ passed: namesOf(passed), failed: namesOf(failed) });
+  await report({
+    passed: namesOf(passed),
+    failed: namesOf(failed),
+    skipped: namesOf([...skipped, ...known]),
+  });
   if (failed.length > 0) process.exitCode = 1;
 }
 
@@ -226,7 +218,7 @@ function namesOf(tests) {
 /**
  * Writes the result to a file, which `npm test` reads.
  *
- * @param {{ passed: readonly string[], failed: readonly string[], obstacle?: string }} outcome
+ * @param {Record<"passed" | "failed" | "skipped", readonly string[]> & { obstacle?: string }} outcome
  */
 async function report(outcome) {
   const folder = join(root, "out", "results");

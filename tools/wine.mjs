@@ -31,42 +31,58 @@ const release = {
  */
 
 /**
- * Installs Wine if this process is allowed to, fetches Node for Windows, and starts Wine in a new
- * folder.
+ * Starts Wine in a new folder.
  *
  * @returns {Promise<Windows | string>} or the reason why this machine cannot run Wine
  */
 export async function openWindows() {
+  const obstacle = await whyNoWine();
+  if (obstacle !== undefined) return obstacle;
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-wine-"));
+  const windows = new WineFolder(folder, await nodeForWindows());
+  try {
+    await timed("Starting Wine", () => windows.begin());
+    return windows;
+  } catch (error) {
+    await windows.end();
+    return `Wine cannot start: ${firstLineOf(error)}`;
+  }
+}
+
+/**
+ * Installs Wine if this process is allowed to, and fetches Node for Windows.
+ *
+ * @returns {Promise<string | undefined>} the reason why one of them is missing
+ */
+export async function whyNoWine() {
   if (process.platform !== "linux" || process.arch !== "x64") {
     return `Wine is used on Linux for x64 only, and this is ${process.platform} for ${process.arch}`;
   }
   let doing = "be installed";
-  /** @type {WineFolder | undefined} */
-  let windows;
   try {
     if (!hasWine()) {
       if (!mayInstall()) return "there is no Wine (on Debian: sudo apt-get install wine wine64)";
       await install(["wine", "wine64"]);
     }
     doing = "get Node for Windows";
-    const node = await keptFolder(
-      `${release.name}-${release.version}`,
-      `Fetching Node ${release.version} for Windows`,
-      async (folder) => {
-        await unpack(release, folder);
-        await forgetArchive(release);
-      },
-    );
-    doing = "start";
-    const folder = await mkdtemp(join(tmpdir(), "raft-lab-wine-"));
-    const opened = new WineFolder(folder, join(node, "bin", "node.exe"));
-    windows = opened;
-    await timed("Starting Wine", () => opened.begin());
-    return opened;
+    await nodeForWindows();
+    return undefined;
   } catch (error) {
-    await windows?.end();
     return `Wine cannot ${doing}: ${firstLineOf(error)}`;
   }
+}
+
+/** Fetches Node for Windows if it is not there yet, and answers its path. */
+async function nodeForWindows() {
+  const home = await keptFolder(
+    `${release.name}-${release.version}`,
+    `Fetching Node ${release.version} for Windows`,
+    async (folder) => {
+      await unpack(release, folder);
+      await forgetArchive(release);
+    },
+  );
+  return join(home, "bin", "node.exe");
 }
 
 /** @param {unknown} error */

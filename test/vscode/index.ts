@@ -1,6 +1,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import Mocha from "mocha";
+import { retriesOf, secondTries } from "../runner/second-tries.mjs";
 import type { SuiteResults } from "../support/results.ts";
 
 /**
@@ -14,9 +15,6 @@ export async function run(): Promise<void> {
     ui: "tdd",
     // Ends a test that hangs. The time is long, because tests are slow on a busy machine.
     timeout: 120_000,
-    // On a busy machine, VS Code itself sometimes loses a click or closes a menu. So a test that fails runs
-    // once more, and the summary says so.
-    retries: 1,
     // This reporter prints nothing. The results are printed below.
     reporter: Mocha.reporters.Base,
     ...(grep === undefined ? {} : { grep: new RegExp(grep) }),
@@ -36,6 +34,7 @@ function resultsOf(mocha: Mocha): Promise<SuiteResults> {
   return new Promise((resolve) => {
     mocha
       .run(() => resolve(results))
+      .on("test", (test) => test.retries(retriesOf(test.fullTitle())))
       .on("pass", (test) => {
         results.passed.push({ title: test.fullTitle(), millis: test.duration ?? 0 });
         console.log(`✔ ${test.fullTitle()} (${test.duration ?? 0} ms)`);
@@ -47,7 +46,7 @@ function resultsOf(mocha: Mocha): Promise<SuiteResults> {
       .on("retry", (test, error: Error) => {
         const stack = error.stack ?? error.message;
         results.repeated.push({ title: test.fullTitle(), stack });
-        console.error(`↻ ${test.fullTitle()}\n${stack}`);
+        console.error(`↻ ${test.fullTitle()}\n${secondTries.get(test.fullTitle())}\n${stack}`);
       })
       .on("fail", (test, error: Error) => {
         const stack = error.stack ?? error.message;

@@ -1,0 +1,44 @@
+import { unitTests } from "./test-files.mjs";
+
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {readonly string[]} command
+ * @property {boolean} isWaiting it waits for disks, sockets and clocks most of the time
+ */
+
+const { runtime, editor, pure } = unitTests();
+
+/**
+ * The steps of `npm run check`. Of those that compute, the longest come first.
+ *
+ * @type {readonly Step[]}
+ */
+export const checkSteps = [
+  ...inParts("unit:runtime", runtime, 5, true),
+  ...inParts("unit:editor", editor, 1, true),
+  ...inParts("unit:pure", pure, 2, false),
+  ...["lint", "types", "format"].map((name) => ({
+    name,
+    command: ["npm", "run", "--silent", name],
+    isWaiting: false,
+  })),
+];
+
+/**
+ * Deals test files out to a few processes. A process for each file would cost half a second each.
+ *
+ * @param {string} name
+ * @param {readonly string[]} files
+ * @param {number} count
+ * @param {boolean} isWaiting
+ * @returns {readonly Step[]}
+ */
+function inParts(name, files, count, isWaiting) {
+  const node = ["node", "--test", "--test-isolation=none", "--test-reporter=spec"];
+  return Array.from({ length: count }, (_, part) => ({
+    name: count === 1 ? name : `${name} ${part + 1}/${count}`,
+    command: [...node, ...files.filter((_file, at) => at % count === part)],
+    isWaiting,
+  }));
+}

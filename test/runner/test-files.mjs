@@ -1,0 +1,44 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../tools/npm.mjs";
+
+/** The folders of test/unit whose tests wait for disks, sockets, processes and clocks. */
+const runtime = ["platform", "sources/live", "sources/files/node", "hosts/language-server"];
+
+/** The folders whose tests have a stand-in for VS Code. Some of them start clusters. */
+const editor = ["hosts/vscode"];
+
+/**
+ * The test files of test/unit, in three groups. Every file is in exactly one: a file that is in none of
+ * the folders above is pure.
+ */
+export function unitTests() {
+  const files = testsBelow("test/unit");
+  const others = [...runtime, ...editor];
+  return {
+    runtime: files.filter((file) => isIn(runtime, file)),
+    editor: files.filter((file) => isIn(editor, file)),
+    pure: files.filter((file) => !isIn(others, file)),
+  };
+}
+
+/**
+ * The test files in a folder of the project and in its subfolders.
+ *
+ * @param {string} folder
+ * @throws if there is none, because the folder has probably moved
+ */
+export function testsBelow(folder) {
+  const names = readdirSync(join(root, folder), { recursive: true, encoding: "utf8" });
+  const tests = names.filter((name) => name.endsWith(".test.ts"));
+  if (tests.length === 0) throw new Error(`there are no tests in ${folder}`);
+  return tests.map((name) => `${folder}/${name.replaceAll("\\", "/")}`).toSorted();
+}
+
+/**
+ * @param {readonly string[]} folders
+ * @param {string} file
+ */
+function isIn(folders, file) {
+  return folders.some((folder) => file.startsWith(`test/unit/${folder}/`));
+}

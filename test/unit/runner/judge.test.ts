@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { countsIn, judged, summaryOf, unableToRun } from "../../runner/judge.mjs";
+
+const verdict = (report: string, code: number | string = 0, isCi = false) =>
+  judged(countsIn(report), code, isCi);
+
+const tap = ({ pass = 0, fail = 0, cancelled = 0, skipped = 0 }) =>
+  `1..9\n# tests 9\n# pass ${pass}\n# fail ${fail}\n# cancelled ${cancelled}\n# skipped ${skipped}\n`;
+
+const json = (lists: object) => JSON.stringify({ passed: [], failed: [], skipped: [], ...lists });
+
+test("a stage counts the tests of its report, and a cancelled test has failed", () => {
+  assert.deepEqual(verdict(tap({ pass: 7 })), { passed: 7, failed: 0 });
+  assert.deepEqual(verdict(tap({ pass: 4, fail: 1, cancelled: 2 }), 1), { passed: 4, failed: 3 });
+  assert.deepEqual(verdict(json({ passed: ["a", "b"], failed: ["c"] }), 1), {
+    passed: 2,
+    failed: 1,
+  });
+});
+
+test("counts that a test prints are not taken for those of the stage", () => {
+  const report = tap({ pass: 9 }) + tap({ pass: 1, fail: 1 });
+  assert.deepEqual(verdict(report, 1), { passed: 1, failed: 1 });
+});
+
+test("a stage in which no test ran has failed, also if it left no report", () => {
+  for (const report of ["", tap({ skipped: 3 }), json({})]) {
+    assert.deepEqual(verdict(report), { passed: 0, failed: 1, note: "no test ran" });
+  }
+});
+
+test("a stage that ends badly has failed, though all its tests passed", () => {
+  assert.equal(verdict(tap({ pass: 7 }), 1).failed, 1);
+  assert.match(verdict(tap({ pass: 7 }), "SIGKILL").note ?? "", /ended with SIGKILL/);
+});
+
+test("tests that were skipped or ran a second time are mentioned", () => {
+  assert.equal(verdict(tap({ pass: 1, skipped: 2 })).note, "2 skipped");
+  assert.equal(verdict(json({ passed: ["a"], repeated: ["a"] })).note, "1 ran a second time");
+});
+
+test("a stage that cannot run fails in CI, and is only named elsewhere", () => {
+  const note = "not run: there is no Wine";
+  const report = json({ obstacle: "there is no Wine" });
+  for (const [isCi, failed] of [
+    [true, 1],
+    [false, 0],
+  ] as const) {
+    assert.deepEqual(unableToRun("there is no Wine", isCi), { passed: 0, failed, note });
+    assert.deepEqual(verdict(report, 1, isCi), { passed: 0, failed, note });
+  }
+});
+
+test("the summary names each stage with its times and its note, and ends with the sums", () => {
+  const outcomes = [
+    { name: "recorder", passed: 0, failed: 1, began: 65, seconds: 0, note: "not run: no Go" },
+    { name: "unit", passed: 120, failed: 2, began: 3, seconds: 119.7 },
+  ];
+  const lines = summaryOf(outcomes, 605).split("\n");
+  assert.deepEqual(
+    lines.map((line) => line.replaceAll(/ +/g, " ")),
+    [
+      "stage passed failed began took",
+      "unit 120 2 0:03 2:00",
+      "recorder 0 1 1:05 0:00 not run: no Go",
+      "all 10:05",
+      "120 passed, 3 failed",
+    ],
+  );
+});

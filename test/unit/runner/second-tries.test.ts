@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { root } from "../../../tools/npm.mjs";
+import { retriesOf, secondTries } from "../../runner/second-tries.mjs";
+import { testsBelow } from "../../runner/test-files.mjs";
+import { smoke } from "../../vscode/smoke.ts";
+
+/** The titles of the tests inside VS Code, each after the title of its suite. */
+const titles = testsBelow("test/vscode/suite").flatMap((file) => {
+  const text = readFileSync(join(root, file), "utf8");
+  const [, suite] = /^suite\("(.+?)", /m.exec(text) ?? [];
+  return [...text.matchAll(/^ +test\("(.+?)", /gm)].map(([, title]) => `${suite} ${title}`);
+});
+
+test("only the few tests on the list run a second time, and only once", () => {
+  assert(secondTries.size <= 5 && titles.length > 50);
+  const again = titles.filter((title) => retriesOf(title) > 0);
+  assert.deepEqual(again.toSorted(), [...secondTries.keys()].toSorted());
+  for (const title of again) assert.equal(retriesOf(title), 1);
+});
+
+test("no test inside VS Code grants itself a second try", () => {
+  const granting = testsBelow("test/vscode").filter((file) =>
+    readFileSync(join(root, file), "utf8").includes(".retries("),
+  );
+  assert.deepEqual(granting, []);
+});
+
+test("each line of the smoke test is the beginning of one title", () => {
+  for (const line of smoke) {
+    assert.equal(titles.filter((title) => title.startsWith(line)).length, 1, line);
+  }
+});

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { checkSteps } from "../../runner/check-steps.mjs";
+import { chosenStages } from "../../runner/stages.mjs";
+import { testsBelow } from "../../runner/test-files.mjs";
+
+/** The test files that the commands name, in order and as often as they are named. */
+function filesIn(stages: readonly { readonly command: readonly string[] }[]): readonly string[] {
+  const words = stages.flatMap(({ command }) => command);
+  return words.filter((word) => word.endsWith(".test.ts")).toSorted();
+}
+
+const namesOf = (choice: Parameters<typeof chosenStages>[0]) =>
+  chosenStages(choice).map(({ name }) => name);
+
+test("npm test runs every test file", () => {
+  // The tests in test/vscode have a runner of their own, which takes its whole folder.
+  const tests = testsBelow("test").filter((file) => !file.startsWith("test/vscode/"));
+  assert.deepEqual([...new Set(filesIn(chosenStages("test")))], tests);
+});
+
+test("npm run check runs every file of unit tests, once", () => {
+  assert.deepEqual(filesIn(checkSteps), testsBelow("test/unit"));
+});
+
+test("a release runs the stages of npm test and five more, which can also run alone", () => {
+  const added = ["released", "vscode:1.100", "journey:1.100", "windows", "soak"];
+  assert.deepEqual(namesOf("release"), [...namesOf("test"), ...added]);
+  assert.deepEqual(namesOf("added"), ["build", ...added]);
+});
+
+test("a stage that is named runs with the stages that it needs, and with no other", () => {
+  assert.deepEqual(namesOf(["packaged", "lint"]), ["lint", "build", "package", "packaged"]);
+});
+
+test("a name that no stage has is refused with the names that there are", () => {
+  assert.throws(() => namesOf(["lint", "jorney"]), /no stage jorney\. .* journey,/);
+});
+
+test("the stages that use dist/ never run at the same time", () => {
+  const users = chosenStages("release").filter(({ after }) => after !== undefined);
+  for (const { name, kind } of [...chosenStages(["build"]), ...users]) {
+    assert.equal(kind, "timed", name);
+  }
+});

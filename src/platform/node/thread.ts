@@ -1,4 +1,4 @@
-import { on } from "node:events";
+import { on, once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import { parentPort, Worker, workerData, type MessagePort } from "node:worker_threads";
 
@@ -82,7 +82,8 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
   try {
     result = await (await load())(task, link);
   } finally {
-    await link.rest();
+    // An error takes another way to the listener, and could arrive before the last words.
+    await link.allHeard();
   }
   parentPort.postMessage({ kind: "result", result } satisfies Said<never, unknown>);
 }
@@ -116,6 +117,11 @@ class PortLink implements Link<unknown> {
   rest(): Promise<void> | undefined {
     if (this.#unsent.length === 0) return undefined;
     return new Promise((resolve) => this.#resting.push(resolve));
+  }
+
+  /** Resolves when the listener has confirmed every word. */
+  async allHeard(): Promise<void> {
+    while (this.#unheard > 0) await once(this.#port, "message");
   }
 
   #send(): void {

@@ -12,7 +12,7 @@ import { simulationCommands } from "./simulation/commands.ts";
 import { timelineCommands } from "./timeline/commands.ts";
 import { tourCommands } from "./tour/commands.ts";
 import type { TourGuide } from "./tour/tour-guide.ts";
-import { isAskedByHand } from "./ui/arguments.ts";
+import { isAskedByHand, isPanelMenuArgument } from "./ui/arguments.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { Command } from "./window/command.ts";
 import type { Parts } from "./window/parts.ts";
@@ -50,7 +50,7 @@ export async function runCommand(
   given: readonly unknown[],
   parts: Parts,
 ): Promise<unknown> {
-  // The palette passes no argument.
-  if (given.length === 0) await parts.panel.focusReturned();
+  // The palette, which passes no argument, and the menus of the panel take the focus from the page.
+  if (given.length === 0 || isPanelMenuArgument(given[0])) await parts.panel.focusReturned();
   return await command(given[0], parts, isAskedByHand(given));
 }

@@ -128,6 +128,12 @@ export function isPanelArgument(raw: unknown): boolean {
   );
 }
 
+/** True if a context menu of the panel called the command. */
+export function isPanelMenuArgument(raw: unknown): boolean {
+  const { webviewSection } = fieldsOf(raw);
+  return typeof webviewSection === "string" && webviewSection !== "button";
+}
+
 /**
  * True if a user called the command and may be looking at the panel. The palette and most keys pass no
  * argument, and the panel passes one that we recognise. Programs and the tree always pass an argument, even

@@ -25,9 +25,9 @@ export class PanelFocus {
   }
 
   /**
-   * When a command is chosen in the palette, VS Code gives the focus back to the panel, and the page may take
-   * it late. A question that is there already would lose the focus, and typed letters would be keys of the
-   * panel. So a command waits for this before it begins.
+   * When a command is chosen in the palette or in a menu, VS Code gives the focus back to the panel, and the
+   * page may take it late. A question that is there already would lose the focus, and typed letters would be
+   * keys of the panel. So a command waits for this before it begins.
    */
   async returned(): Promise<void> {
     if (!this.#isLent) return;

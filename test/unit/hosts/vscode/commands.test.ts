@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { standInForVscode } from "./vscode-stand-in.ts";
+
+standInForVscode();
+const { runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
+
+/** What happens in which order, if VS Code calls a command with these arguments while the page lacks the focus. */
+async function order(...given: readonly unknown[]): Promise<readonly string[]> {
+  const happened: string[] = [];
+  const panel = { focusReturned: () => setImmediate().then(() => happened.push("focus")) };
+  await Reflect.apply(runCommand, undefined, [() => happened.push("command"), given, { panel }]);
+  return happened;
+}
+
+test("a command from the palette or from a menu of the panel begins when the page has the focus again", async () => {
+  assert.deepEqual(await order(), ["focus", "command"]);
+  assert.deepEqual(await order({ webviewSection: "node", node: "n1" }), ["focus", "command"]);
+});
+
+test("a command from a button of the panel or from a program begins at once", async () => {
+  assert.deepEqual(await order({ webviewSection: "button", node: "n1" }), ["command"]);
+  assert.deepEqual(await order("n1"), ["command"]);
+});

@@ -31,11 +31,15 @@ console.log(
 if (failed.length > 0) process.exitCode = 1;
 
 /** @param {Step} step */
-async function run({ name, command: [word, ...parameters] }) {
+async function run({ name, command: [word, ...parameters], isWaiting }) {
   const begin = performance.now();
   const [program, ...first] = word === "npm" ? npmCommand() : [process.execPath];
   try {
-    const printed = await runQuietly(program, [...first, ...parameters], { env });
+    // Steps that compute give way, so that the others need not wait for a core, too.
+    const printed = await runQuietly(program, [...first, ...parameters], {
+      env,
+      isLow: !isWaiting,
+    });
     const [passed, skipped] = ["pass", "skipped"].map(
       (what) => new RegExp(`^ℹ ${what} (\\d+)$`, "m").exec(printed)?.[1],
     );

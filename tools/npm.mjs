@@ -1,6 +1,8 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
+import { setPriority } from "node:os";
 import { delimiter, dirname, join } from "node:path";
+import { lowPriority } from "./priority.mjs";
 
 /** The folder of the project. */
 export const root = dirname(import.meta.dirname);
@@ -40,12 +42,17 @@ export function cleanEnvironment() {
  *
  * @param {string} command
  * @param {readonly string[]} parameters
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv }} [options]
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, isLow?: boolean }} [options] `isLow` gives it a low priority
  * @returns {Promise<string>} what it printed on its standard output
  */
-export function runQuietly(command, parameters, { cwd = root, env = cleanEnvironment() } = {}) {
+export function runQuietly(
+  command,
+  parameters,
+  { cwd = root, env = cleanEnvironment(), isLow = false } = {},
+) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, parameters, { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
+    if (isLow && child.pid !== undefined) setPriority(child.pid, lowPriority);
     let printed = "";
     let both = "";
     child.stdout.on("data", (chunk) => {

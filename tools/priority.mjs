@@ -1,4 +1,11 @@
 import { writeFileSync } from "node:fs";
+import { constants, getPriority } from "node:os";
+
+/**
+ * With this priority, a process gets a tenth of a core that a normal process wants, too. If our own priority
+ * is lower still, it stays: only root may raise a priority.
+ */
+export const lowPriority = Math.max(constants.priority.PRIORITY_BELOW_NORMAL, getPriority());
 
 /**
  * Gives a priority to the whole session of a process. Only call this for a session that we have started.

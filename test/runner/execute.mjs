@@ -1,11 +1,8 @@
 import { spawn } from "node:child_process";
-import { constants, setPriority } from "node:os";
+import { setPriority } from "node:os";
 import { delimiter } from "node:path";
 import { cleanEnvironment, compileCache, npmCommand, root } from "../../tools/npm.mjs";
-import { setSessionPriority } from "../../tools/priority.mjs";
-
-/** With this priority, a computing stage gets a tenth of a core that a timed stage wants, too. */
-const lowPriority = constants.priority.PRIORITY_BELOW_NORMAL;
+import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
 
 /**
  * Runs the command of a stage. A timed stage prints as it goes. A computing stage runs beside it with a

@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Location } from "vscode-languageserver";
 import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check-folder.ts";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { folderFor } from "../../sources/live/folders.ts";
 import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
 import { quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
@@ -200,20 +201,23 @@ test("the definition of a vote that arrives is the line that gives it, also in a
   });
 });
 
-test("of very many files only some are read, which is said if one of them is about Raft", async (t) => {
-  const many = Array.from({ length: 401 }, (_, at) => [`web-${at}.log`, "GET\n"]);
-  const folder = await Folder.with(t, { ...Object.fromEntries(many), "x1.log": leads(1) });
-  await folder.open("x1.log");
-  await quiet();
-  await folder.hasCodes("x1.log");
-  // A log with a similar name is read first.
-  await folder.write("x2.log", leads(2));
-  await folder.hide("x1.log");
-  await folder.open("x1.log");
-  await folder.hasCodes("x1.log", "election-safety", "not-compared");
-  const notice = folder.editor.diagnostics(folder.uri("x1.log")).at(-1);
-  assert.match(JSON.stringify(notice?.message), /not compared with 2 files\./);
-});
+longTest(
+  "of very many files only some are read, which is said if one of them is about Raft",
+  async (t) => {
+    const many = Array.from({ length: 401 }, (_, at) => [`web-${at}.log`, "GET\n"]);
+    const folder = await Folder.with(t, { ...Object.fromEntries(many), "x1.log": leads(1) });
+    await folder.open("x1.log");
+    await quiet();
+    await folder.hasCodes("x1.log");
+    // A log with a similar name is read first.
+    await folder.write("x2.log", leads(2));
+    await folder.hide("x1.log");
+    await folder.open("x1.log");
+    await folder.hasCodes("x1.log", "election-safety", "not-compared");
+    const notice = folder.editor.diagnostics(folder.uri("x1.log")).at(-1);
+    assert.match(JSON.stringify(notice?.message), /not compared with 2 files\./);
+  },
+);
 
 test("a folder that is checked by command shows the problems of all logs", async (t) => {
   const vote = (node: number) => `[2] votes for [${node}], term 2\n`;

@@ -113,14 +113,14 @@ export class Workbench {
       await this.palette("Raft Lab: Start Raft Cluster");
       try {
         await this.#row(size).waitFor({ timeout: listMillis });
-        // The rows may still move, so a click could choose another size.
+        // The rows may still move, so only rows of this size must be left before the click.
         await input.fill(size, { timeout: listMillis });
-        await focused.filter({ hasText: size }).waitFor({ timeout: listMillis });
       } catch {
         return undefined;
       }
-      await this.page.keyboard.press("Enter");
-      return true;
+      // A window that has just been loaded still moves the focus, and that closes the list. Enter would
+      // then go elsewhere, and nobody would notice. A click fails, so we ask again.
+      return clicked(focused.filter({ hasText: size }));
     });
   }
 
@@ -265,7 +265,8 @@ export class Workbench {
 
 /** Clicks a row of a list. Answers undefined if the row did not appear in time. */
 function clicked(row: Locator): Promise<true | undefined> {
-  return row.click({ timeout: listMillis }).then(
+  // If the click waited for a reload that it has caused, it could seem to fail, and would be repeated.
+  return row.click({ timeout: listMillis, noWaitAfter: true }).then(
     () => true,
     () => undefined,
   );

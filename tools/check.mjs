@@ -1,5 +1,5 @@
 /**
- * `npm run check`: runs types, lint, format and unit tests. Prints one line for each step when it ends, and
+ * `npm run check`: runs lint with types, format and unit tests. Prints one line for each step when it ends, and
  * its output only if it failed.
  */
 import { availableParallelism } from "node:os";

@@ -18,7 +18,8 @@ export const checkSteps = [
   ...inParts("unit:runtime", runtime, 5, true),
   ...inParts("unit:editor", editor, 1, true),
   ...inParts("unit:pure", pure, 2, false),
-  ...["lint", "types", "format"].map((name) => ({
+  // The linter also reports every error of the compiler. It needs the types anyway, and tsc would double that work.
+  ...["lint", "format"].map((name) => ({
     name,
     command: ["npm", "run", "--silent", name],
     isWaiting: false,

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { mean, measure } from "../../../tools/paper/measure.ts";
 import { timeWithoutLeader, type Conditions } from "../../../tools/paper/trial.ts";
 import { assumed } from "../../../tools/paper/variations.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const atOnce: Conditions = { ...assumed, delay: { min: 0, max: 0 }, write: { min: 0, max: 0 } };
 
@@ -23,7 +24,7 @@ test("without delays the time is what was left of a timeout when the leader cras
   assert(Math.min(...times) < 55 && Math.max(...times) > 95);
 });
 
-test("logs of different lengths keep half of the servers from becoming leader", () => {
+longTest("logs of different lengths keep half of the servers from becoming leader", () => {
   const of = (logs: Conditions["logs"]): number =>
     mean(measure({ min: 100, max: 200 }, { trials: 400, seed: 1 }, { ...atOnce, logs }));
   // Of four random timeouts, the first ends on average after a fifth of their range; of two, after

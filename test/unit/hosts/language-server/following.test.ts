@@ -8,6 +8,7 @@ import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
 
 const good = log("1: 1:x=1 2:x=2");
@@ -88,23 +89,26 @@ test("a file that changes on disk is judged anew, in the open files, too", async
   await lab.editor.hasCodes(lab.closed);
 });
 
-test("a file that is emptied and written again, over and over, is never complained of", async (t) => {
-  const lab = await Lab.at(unhurried, t, [good, good, good]);
-  await lab.editor.hasCodes(lab.open);
-  await quiet();
-  const before = lab.editor.published.length;
-  for (let round = 0; round < 40; round++) {
-    await lab.rewrite("");
-    await setTimeout(round % 4 === 0 ? 2 * testTiming.quiet : 2);
-    const torn = good.slice(0, 20 + round);
-    await lab.rewrite(torn);
-    await setTimeout(round % 4 === 1 ? 2 * testTiming.quiet : 2);
-    await lab.rewrite(good);
-    await setTimeout(round % 4 === 2 ? 2 * testTiming.quiet : 2);
-  }
-  await quiet();
-  assert.deepEqual(lab.editor.published.slice(before), []);
-});
+longTest(
+  "a file that is emptied and written again, over and over, is never complained of",
+  async (t) => {
+    const lab = await Lab.at(unhurried, t, [good, good, good]);
+    await lab.editor.hasCodes(lab.open);
+    await quiet();
+    const before = lab.editor.published.length;
+    for (let round = 0; round < 40; round++) {
+      await lab.rewrite("");
+      await setTimeout(round % 4 === 0 ? 2 * testTiming.quiet : 2);
+      const torn = good.slice(0, 20 + round);
+      await lab.rewrite(torn);
+      await setTimeout(round % 4 === 1 ? 2 * testTiming.quiet : 2);
+      await lab.rewrite(good);
+      await setTimeout(round % 4 === 2 ? 2 * testTiming.quiet : 2);
+    }
+    await quiet();
+    assert.deepEqual(lab.editor.published.slice(before), []);
+  },
+);
 
 test("the same goes for a document that the editor loads again", async (t) => {
   const lab = await Lab.at(unhurried, t, [good, good, good]);

@@ -13,6 +13,7 @@ import {
   type RaftState,
 } from "../../../../src/raft/index.ts";
 import { beginning, emptyView, linkName, type NodeView } from "../../../../src/trace/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests why an entry is committed or not. A log is written as the terms of its entries.
@@ -151,7 +152,7 @@ test("what is committed counts, whatever a leader holds that should not be one",
   assert.deepEqual(kindsOf(standingOf(2, moment, undefined)), ["conflicts", "saved", "saved"]);
 });
 
-test("in a run, every commit was its leader's doing, by an entry of its own term", () => {
+longTest("in a run, every commit was its leader's doing, by an entry of its own term", () => {
   let counted = 0;
   let takenAlong = 0;
   for (let seed = 1; seed <= 10; seed++) {

@@ -31,7 +31,7 @@ longTest("a lane tells at any time what its node was, and in which term", () => 
   }
 });
 
-test("the terms come in order, and each begins when its first node is in it", () => {
+longTest("the terms come in order, and each begins when its first node is in it", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
     const { items } = historyOf(events).tape.terms;
@@ -48,7 +48,7 @@ test("the terms come in order, and each begins when its first node is in it", ()
   }
 });
 
-test("a mark leads to the moment at which what it says has just happened", () => {
+longTest("a mark leads to the moment at which what it says has just happened", () => {
   const kinds = new Set<string>();
   for (const seed of seeds) {
     const { events } = runOf(seed);

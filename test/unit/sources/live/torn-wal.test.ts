@@ -12,6 +12,7 @@ import {
 } from "../../../../src/raft/index.ts";
 import { encodeChanges } from "../../../../src/sources/live/wal/wal.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { voted, written } from "./logs.ts";
 import { owner, recovered, stateAfter, recoverWal, wal } from "./wal-text.ts";
 
@@ -104,7 +105,7 @@ const hundred = historyOf([1, 1, 3, 8, 1, 2, 13, 1, 4, drawn(65)]);
 
 // These tests are about a power cut. Any part of the last write may be on the disk.
 
-test("a write that is cut off at any byte leaves all before it, and its whole records", () => {
+longTest("a write that is cut off at any byte leaves all before it, and its whole records", () => {
   const { text, lastWrite } = hundred;
   for (let end = lastWrite; end <= text.length; end++) assertCut(hundred, text.slice(0, end), end);
 });

@@ -425,26 +425,29 @@ test("work after a long rest is kept, with the past that the history still has",
   assertSame(kept, run);
 });
 
-test("whichever number of a saved run is changed, the file is opened or refused", async (context) => {
-  const path = join(await folderOf(context), "run.rafttrace");
-  await saveRun(historyOf(runOf(3, 60).events, 512), path, about);
-  const text = await readFile(path, "utf8");
-  const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
-  const chance = new Chance(7);
-  const ends = new Set<string>();
-  for (let i = 0; i < drawn(90); i++) {
-    // Half of the changes are in the moment at the beginning of the file. It is much shorter than
-    // the events, but more can go wrong in it.
-    const match = numbers[chance.below(i % 2 === 0 ? 400 : numbers.length)];
-    assert(match !== undefined);
-    const { 0: number, index } = match;
-    const other = chance.pick([0, 1, Number(number) + 1, 1_000_000]);
-    await writeFile(path, text.slice(0, index) + other + text.slice(index + number.length));
-    const found = await openRun(path);
-    ends.add(found.problem?.kind ?? "whole");
-  }
-  assert(ends.has("damaged"));
-});
+longTest(
+  "whichever number of a saved run is changed, the file is opened or refused",
+  async (context) => {
+    const path = join(await folderOf(context), "run.rafttrace");
+    await saveRun(historyOf(runOf(3, 60).events, 512), path, about);
+    const text = await readFile(path, "utf8");
+    const numbers = [...text.matchAll(/(?<=[:[,])\d+/g)];
+    const chance = new Chance(7);
+    const ends = new Set<string>();
+    for (let i = 0; i < drawn(90); i++) {
+      // Half of the changes are in the moment at the beginning of the file. It is much shorter than
+      // the events, but more can go wrong in it.
+      const match = numbers[chance.below(i % 2 === 0 ? 400 : numbers.length)];
+      assert(match !== undefined);
+      const { 0: number, index } = match;
+      const other = chance.pick([0, 1, Number(number) + 1, 1_000_000]);
+      await writeFile(path, text.slice(0, index) + other + text.slice(index + number.length));
+      const found = await openRun(path);
+      ends.add(found.problem?.kind ?? "whole");
+    }
+    assert(ends.has("damaged"));
+  },
+);
 
 test("an opened recording has the same events, findings and field names as the saved one", async (context) => {
   const path = join(await folderOf(context), "recorded.rafttrace");

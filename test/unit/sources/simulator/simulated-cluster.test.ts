@@ -13,6 +13,7 @@ import {
   type Recipe,
 } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import { Stopwatch } from "./stopwatch.ts";
 
 const watch = newRecipe({
@@ -214,7 +215,7 @@ test("the same recipe gives the same trace", () => {
   }
 });
 
-test("from any event of it, a run goes on as it did when nobody acts", () => {
+longTest("from any event of it, a run goes on as it did when nobody acts", () => {
   for (const seed of [1, 2, 3, 4]) {
     const first = busy(seed);
     first.act({ kind: "resume" });

@@ -397,7 +397,7 @@ test("a run that forgets its beginning says how much, and its tape begins where 
   }
 });
 
-test("a step goes over one event, whatever it is, and says which", () => {
+longTest("a step goes over one event, whatever it is, and says which", () => {
   const { events, simulator } = runOf(6);
   const session = sessionOf(historyOf(events), simulator.members);
   let picture = opened(session.nextUpdate());

@@ -45,19 +45,22 @@ async function played(text: string, keep?: number) {
   return { run, session, arrive, told };
 }
 
-test("the thread hands over the trace of the scenario, event for event, and how it went", async () => {
-  const { history, outcome } = await opened(lesson);
-  const parsed = parseScenario(lesson);
-  assert(parsed.kind === "scenario");
-  const events: TraceEvent[] = [];
-  assert.deepEqual(
-    runScenario(parsed.scenario, (event) => events.push(event)),
-    outcome,
-  );
-  assert.deepEqual(history.events(0, history.count), events);
-});
+longTest(
+  "the thread hands over the trace of the scenario, event for event, and how it went",
+  async () => {
+    const { history, outcome } = await opened(lesson);
+    const parsed = parseScenario(lesson);
+    assert(parsed.kind === "scenario");
+    const events: TraceEvent[] = [];
+    assert.deepEqual(
+      runScenario(parsed.scenario, (event) => events.push(event)),
+      outcome,
+    );
+    assert.deepEqual(history.events(0, history.count), events);
+  },
+);
 
-test("a text that is no scenario is told by its problems, and nothing is run", async () => {
+longTest("a text that is no scenario is told by its problems, and nothing is run", async () => {
   const text = scenario("run 1 s\ncrash n4");
   const said = await openScenario({ thread, text, signal });
   assert(said.kind === "problems");
@@ -133,55 +136,64 @@ longTest("what is missed only at the end of a long run is shown with its end", a
   assert(history.start.seq > 0);
 });
 
-test("a lesson is played from where all nodes are up, slowly, to each thing that breaks", async () => {
-  const { run, session, arrive, told } = await played(lesson);
-  assert.equal(session.seq, 3);
-  assert(told().nodes.every(({ life }) => life === "running"));
-  assert.deepEqual(told().clock.runs, true);
-  const breaks = run.outcome.expected.map(({ at }) => at.seq + 1);
-  assert(breaks.length > 2);
-  for (const [turn, seq] of breaks.entries()) {
-    if (turn > 0) session.playOrPause();
-    const millis = arrive();
-    assert.equal(session.seq, seq);
-    assert(millis > 0 && millis < 10_000, `${millis} ms to event ${seq}`);
-  }
-  session.playOrPause();
-  arrive();
-  assert.equal(session.seq, run.history.count);
-});
-
-test("a scenario that is at its end begins anew, whether it was played to there or not", async () => {
-  const { run, session, arrive } = await played(scenario("run 500 ms"));
-  arrive();
-  assert.equal(session.seq, run.history.count);
-  for (const toEnd of [() => {}, () => session.goLive()]) {
-    toEnd();
-    assert(session.playOrPause());
-    assert.equal(session.seq, 0);
-    assert(arrive() > 1000);
+longTest(
+  "a lesson is played from where all nodes are up, slowly, to each thing that breaks",
+  async () => {
+    const { run, session, arrive, told } = await played(lesson);
+    assert.equal(session.seq, 3);
+    assert(told().nodes.every(({ life }) => life === "running"));
+    assert.deepEqual(told().clock.runs, true);
+    const breaks = run.outcome.expected.map(({ at }) => at.seq + 1);
+    assert(breaks.length > 2);
+    for (const [turn, seq] of breaks.entries()) {
+      if (turn > 0) session.playOrPause();
+      const millis = arrive();
+      assert.equal(session.seq, seq);
+      assert(millis > 0 && millis < 10_000, `${millis} ms to event ${seq}`);
+    }
+    session.playOrPause();
+    arrive();
     assert.equal(session.seq, run.history.count);
-  }
-});
+  },
+);
 
-test("a scenario is played as fast as one says, also if it is under way or was paused", async () => {
-  const { run, session, arrive, told } = await played(scenario("run 500 ms"));
-  const takes = (speed: number) => {
-    assert.equal(told().clock.speed, speed);
-    const late = arrive() - run.history.end / speed;
-    assert(late >= 0 && late <= 33, `${late} ms too late at ${speed}`);
-  };
-  takes(0.05);
-  session.playOrPause();
-  session.setSpeed(0.5);
-  takes(0.5);
-  session.playOrPause();
-  session.playOrPause();
-  session.setSpeed(1);
-  assert.equal(told().clock.speed, 1);
-  session.playOrPause();
-  takes(1);
-});
+longTest(
+  "a scenario that is at its end begins anew, whether it was played to there or not",
+  async () => {
+    const { run, session, arrive } = await played(scenario("run 500 ms"));
+    arrive();
+    assert.equal(session.seq, run.history.count);
+    for (const toEnd of [() => {}, () => session.goLive()]) {
+      toEnd();
+      assert(session.playOrPause());
+      assert.equal(session.seq, 0);
+      assert(arrive() > 1000);
+      assert.equal(session.seq, run.history.count);
+    }
+  },
+);
+
+longTest(
+  "a scenario is played as fast as one says, also if it is under way or was paused",
+  async () => {
+    const { run, session, arrive, told } = await played(scenario("run 500 ms"));
+    const takes = (speed: number) => {
+      assert.equal(told().clock.speed, speed);
+      const late = arrive() - run.history.end / speed;
+      assert(late >= 0 && late <= 33, `${late} ms too late at ${speed}`);
+    };
+    takes(0.05);
+    session.playOrPause();
+    session.setSpeed(0.5);
+    takes(0.5);
+    session.playOrPause();
+    session.playOrPause();
+    session.setSpeed(1);
+    assert.equal(told().clock.speed, 1);
+    session.playOrPause();
+    takes(1);
+  },
+);
 
 test("the panel is told what a lesson is called, what it shows and which rule is left out", async () => {
   const { told } = await played(lesson);
@@ -210,25 +222,28 @@ test("the panel is told what a lesson is called, what it shows and which rule is
   assert.equal(marks.length, findings.length);
 });
 
-test("a line that fails is found where it failed, with what it says and what was so instead", async () => {
-  const { session, arrive, told } = await played(
-    scenario("expect leader within 5 s\nexpect no leader\nexpect role follower on all\nrun 1 s"),
-  );
-  arrive();
-  const { findings, clock, reason } = told();
-  assert.deepEqual(
-    findings.map(({ check, seq }) => [check, seq]),
-    [
-      ["scenario", session.seq],
-      ["scenario", session.seq],
-    ],
-  );
-  assert(clock.seq < clock.count);
-  assert.equal(findings[0]?.text, "Line 5: “expect no leader”.");
-  assert.match(findings[0]?.details ?? "", /^after \d+ ms this is not so: node\d leads$/);
-  assert.equal(reason?.seq, clock.seq);
-  assert.deepEqual(
-    reason.why.slice(0, 2).map(({ text }) => text),
-    findings.map(({ details }) => details),
-  );
-});
+longTest(
+  "a line that fails is found where it failed, with what it says and what was so instead",
+  async () => {
+    const { session, arrive, told } = await played(
+      scenario("expect leader within 5 s\nexpect no leader\nexpect role follower on all\nrun 1 s"),
+    );
+    arrive();
+    const { findings, clock, reason } = told();
+    assert.deepEqual(
+      findings.map(({ check, seq }) => [check, seq]),
+      [
+        ["scenario", session.seq],
+        ["scenario", session.seq],
+      ],
+    );
+    assert(clock.seq < clock.count);
+    assert.equal(findings[0]?.text, "Line 5: “expect no leader”.");
+    assert.match(findings[0]?.details ?? "", /^after \d+ ms this is not so: node\d leads$/);
+    assert.equal(reason?.seq, clock.seq);
+    assert.deepEqual(
+      reason.why.slice(0, 2).map(({ text }) => text),
+      findings.map(({ details }) => details),
+    );
+  },
+);

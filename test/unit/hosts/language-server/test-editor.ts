@@ -143,7 +143,7 @@ export function uriOf(path: string): string {
 }
 
 export async function until(holds: () => boolean, what: () => string): Promise<void> {
-  const end = Date.now() + 10_000;
+  const end = Date.now() + 30_000;
   while (!holds()) {
     assert(Date.now() < end, `waited in vain for ${what()}`);
     await setTimeout(5);

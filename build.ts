@@ -21,6 +21,7 @@ const root = import.meta.dirname;
 const bundles: Readonly<Record<string, string>> = {
   extension: "src/hosts/vscode/extension.ts",
   features: "src/hosts/vscode/features.ts",
+  logs: "src/hosts/vscode/logs/logs-entry.ts",
   worker: "src/hosts/vscode/worker.ts",
   "language-client": "src/hosts/vscode/logs/node/language-client-entry.ts",
   "language-server": "src/hosts/language-server/server.ts",

@@ -1,6 +1,6 @@
 /**
  * Entry of the bundle that VS Code loads at activation. It holds only what must watch the window from the
- * start. Everything else is in features.ts, which is loaded when it is first needed.
+ * start. The panel and the commands are in features.ts, which is loaded when it is first needed.
  */
 import { commands, EventEmitter, window, type ExtensionContext } from "vscode";
 import type { TraceEvent } from "../../trace/index.ts";
@@ -34,9 +34,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const contexts = new Contexts(lab);
   const walkthrough = new WalkthroughContexts(lab);
   const language = new LanguageClient(extension, channel);
-  const detection = new LogDetection(extension, async (...log) =>
-    (await features()).isLabLog(...log),
-  );
+  const detection = new LogDetection(extension);
   const activated = { extension, lab, channel, nodes, contexts, walkthrough, language, detection };
   const events = new EventEmitter<TraceEvent>();
   // Other extensions get the events of the cluster that the user started, not those of a simulation.

@@ -1,6 +1,5 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
-import { isLabLog } from "./logs/taught-forms.ts";
 import { FollowView } from "./node-output/follow-view.ts";
 import { Recordings } from "./recording/recordings.ts";
 import { FailedLines } from "./scenarios/failed-lines.ts";
@@ -25,7 +24,6 @@ export interface Activated
 export class Features {
   readonly panel: ClusterPanel;
   readonly nodeOutput: FollowView;
-  readonly isLabLog = isLabLog;
   readonly #parts: Parts;
   readonly #commands: AllCommands;
   #recordings: Recordings | undefined;

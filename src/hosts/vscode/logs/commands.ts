@@ -2,8 +2,6 @@ import type { Commands } from "../window/command.ts";
 import type { LanguageClient } from "./language-client.ts";
 import { checkLogs, goToSameEntry, treatAsRaftLog } from "./log-commands.ts";
 import type { LogDetection } from "./log-detection.ts";
-import { playLogs } from "./play-logs.ts";
-import { teachForm } from "./teach-form.ts";
 
 export interface LogState {
   readonly language: LanguageClient;
@@ -16,7 +14,8 @@ export function logCommands({ language, detection }: LogState) {
     "raftLab.goToSameEntry": () => goToSameEntry(language),
     "raftLab.treatAsRaftLog": (raw) => treatAsRaftLog(raw, detection),
     "raftLab.restartLanguageServer": () => language.restart(),
-    "raftLab.playLogs": playLogs,
-    "raftLab.teachForm": teachForm,
+    "raftLab.playLogs": async (raw, parts) =>
+      (await import("./logs-entry.ts")).playLogs(raw, parts),
+    "raftLab.teachForm": async (raw) => (await import("./logs-entry.ts")).teachForm(raw),
   } satisfies Commands;
 }

@@ -1,8 +1,9 @@
-import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
+import { commands, l10n, Location, Uri, window, workspace } from "vscode";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
+import { folderAt } from "./folder-at.ts";
 import type { LanguageClient } from "./language-client.ts";
 import type { LogDetection } from "./log-detection.ts";
 
@@ -79,10 +80,4 @@ async function folderOf(raw: unknown): Promise<Uri | undefined> {
     return chosen?.[0];
   }
   return await folderAt(Uri.parse(given));
-}
-
-/** The folder itself, or the folder of a file. */
-export async function folderAt(uri: Uri): Promise<Uri> {
-  const { type } = await workspace.fs.stat(uri);
-  return (type & FileType.Directory) === 0 ? Uri.joinPath(uri, "..") : uri;
 }

@@ -8,7 +8,6 @@ import {
   type Disposable,
   type ExtensionContext,
   type TextDocument,
-  type Uri,
 } from "vscode";
 import { looksLike } from "../../../sources/files/index.ts";
 import { unreachable } from "../../../raft/index.ts";
@@ -21,9 +20,6 @@ const mostRemembered = 500;
 
 type Answer = "yes" | "no";
 
-/** Whether the start of a file is the log of another program. The code that knows this is loaded on use. */
-export type IsLabLog = (uri: Uri, start: string, isAsked: boolean) => Promise<boolean>;
-
 /**
  * Recognises the logs of nodes by their text if their names tell nothing, as with many `.log` and `.txt`
  * files. The setting `raftLab.detectLogs` decides whether it asks the user first.
@@ -33,15 +29,13 @@ export type IsLabLog = (uri: Uri, start: string, isAsked: boolean) => Promise<bo
  */
 export class LogDetection implements Disposable {
   readonly #extension: ExtensionContext;
-  readonly #isLabLog: IsLabLog;
   readonly #watching: readonly Disposable[];
   /** The files that the user has been asked about. The question comes once while this window is open. */
   readonly #asked = new Set<string>();
   /** The open files whose language we have set. */
   readonly #taken = new Set<string>();
 
-  constructor(extension: ExtensionContext, isLabLog: IsLabLog) {
-    this.#isLabLog = isLabLog;
+  constructor(extension: ExtensionContext) {
     this.#extension = extension;
     this.#watching = [
       window.onDidChangeActiveTextEditor((editor) => {
@@ -63,7 +57,7 @@ export class LogDetection implements Disposable {
    */
   async treat(document: TextDocument): Promise<void> {
     await this.#remember(document, "yes");
-    await this.#take(document, (await languageOf(document, this.#isLabLog, true)) ?? "raft-log");
+    await this.#take(document, (await languageOf(document, true)) ?? "raft-log");
   }
 
   async #look(document: TextDocument): Promise<void> {
@@ -71,7 +65,7 @@ export class LogDetection implements Disposable {
     if (detection === "never" || !isUnclaimed(document)) return;
     const answer = this.#answers[document.uri.toString()];
     if (answer === "no") return;
-    const language = await languageOf(document, this.#isLabLog);
+    const language = await languageOf(document);
     if (language === undefined || isAssociated(document)) return;
     if (answer === "yes" || detection === "always") {
       await this.#take(document, language);
@@ -150,11 +144,7 @@ function isUnclaimed({ languageId, fileName, uri }: TextDocument): boolean {
 const linesLookedAt = 100;
 const charactersLookedAt = 20_000;
 
-async function languageOf(
-  document: TextDocument,
-  isLabLog: IsLabLog,
-  isAsked = false,
-): Promise<string | undefined> {
+async function languageOf(document: TextDocument, isAsked = false): Promise<string | undefined> {
   const start = document.getText(new Range(0, 0, linesLookedAt, 0)).slice(0, charactersLookedAt);
   const likeness = looksLike(start);
   switch (likeness) {
@@ -163,8 +153,9 @@ async function languageOf(
     case "account":
       return "raft-account";
     case null: {
-      // Most logs have nothing to do with Raft. For them, the code that reads logs need not be loaded.
+      // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
       if (!isAsked && !/\b(?:leader|candidate|votes?)\b/i.test(start)) return undefined;
+      const { isLabLog } = await import("./logs-entry.ts");
       return (await isLabLog(document.uri, start, isAsked)) ? "raft-output" : undefined;
     }
     default:

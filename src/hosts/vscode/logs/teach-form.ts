@@ -9,7 +9,7 @@ import {
 } from "../../../sources/files/node/index.ts";
 import type { FormTaught } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
-import { folderAt } from "./log-commands.ts";
+import { folderAt } from "./folder-at.ts";
 import { refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";

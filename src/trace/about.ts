@@ -14,6 +14,20 @@ export const aboutSchema = v.variant("kind", [
 
 export type About = Readonly<v.InferOutput<typeof aboutSchema>>;
 
+/**
+ * How a run of each kind is saved. `version` is the oldest version of the format that has the kind, so that
+ * as many releases as possible can read the file. The nodes of an observed run are another program's.
+ */
+export const storedAs: Readonly<
+  Record<About["kind"], { readonly version: number; readonly isObserved: boolean }>
+> = {
+  live: { version: 2, isObserved: false },
+  simulation: { version: 2, isObserved: false },
+  scenario: { version: 2, isObserved: false },
+  recording: { version: 2, isObserved: true },
+  logs: { version: 3, isObserved: true },
+};
+
 /** The seed of a simulation; null for other runs, and if a saved run does not have it. */
 export function seedOf(about: About | null): number | null {
   const recipe = about?.kind === "simulation" ? about.recipe : null;

@@ -8,6 +8,7 @@ import { recordSchema, type RecordToStore, type StoredRecord } from "./schema-re
 import { storedEventSchema } from "./schema.ts";
 import { LogReader, LogWriter } from "./stored-logs.ts";
 import { MomentReader, recordsOf } from "./stored-moment.ts";
+import { storedAs } from "./about.ts";
 
 // A trace is stored as JSON Lines. Its first line has the version. In version 1, every other line has one
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
@@ -21,9 +22,6 @@ export const traceHeader = `{"rafttrace":1}`;
 
 /** The first line of a trace that also has other records. */
 const recordsHeader = `{"rafttrace":2}`;
-
-/** The first line of a run that was read from logs. Other runs keep version 2, which more releases read. */
-const logsHeader = `{"rafttrace":3}`;
 
 /** The longest line that is read, in characters. */
 export const lineLimit = 4 * 1024 * 1024;
@@ -73,7 +71,7 @@ export class TraceEncoder {
     from: Moment,
     landed: ReadonlyMap<MessageId, Message> = new Map(),
   ): Generator<string, void> {
-    yield about.run?.kind === "logs" ? logsHeader : recordsHeader;
+    yield about.run === null ? recordsHeader : `{"rafttrace":${storedAs[about.run.kind].version}}`;
     yield* this.#lines({ record: "about", ...about });
     for (const [id, message] of landed) yield* this.#lines({ record: "landed", id, message });
     if (from.seq === 0) return;

@@ -1,4 +1,4 @@
-export { aboutSchema, seedOf, type About } from "./about.ts";
+export { aboutSchema, seedOf, storedAs, type About } from "./about.ts";
 export {
   decodeTrace,
   encodeEvent,

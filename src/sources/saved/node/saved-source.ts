@@ -12,6 +12,7 @@ import {
   type TraceFinding,
   type TraceProblem,
   type TraceRemark,
+  storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
 import { scenario, user } from "../save-run.ts";
@@ -187,7 +188,8 @@ class Reading {
     const isNamed = first?.seq === 0 && first.kind === "started";
     const members = about?.members ?? (isNamed ? first.members.map(named) : []);
     const kind = about?.run?.kind;
-    const isObserved = kind === "recording" || kind === "logs" || first?.kind === "testBegan";
+    const isObserved =
+      (kind !== undefined && storedAs[kind].isObserved) || first?.kind === "testBegan";
     const recorded = isObserved ? observedKinds : "everything";
     this.#into.describe({ about: about?.run ?? null, date: about?.date ?? null, recorded });
     this.#into.begin({ members, landed, ...(from && { from }) });

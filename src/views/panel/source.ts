@@ -1,7 +1,7 @@
 import type { Millis } from "../../raft/index.ts";
 import type { About } from "../../trace/index.ts";
 
-/** What the panel knows about the source of its run. Only titles depend on `about`. */
+/** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
 export interface Source {
   /** Null if a saved run does not say so. */
   readonly about: About | null;

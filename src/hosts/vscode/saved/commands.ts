@@ -1,6 +1,7 @@
 import type { Commands } from "../window/command.ts";
 import { guestOf } from "../window/guest.ts";
 import type { Parts } from "../window/parts.ts";
+import { closeSimulation, stoppedSimulationOn } from "../window/show-run.ts";
 import { openLastRun, openRun } from "./open-run.ts";
 import { saveRun } from "./save-run.ts";
 
@@ -12,10 +13,11 @@ export const savedCommands = {
 } satisfies Commands;
 
 /**
- * Closes the saved run or the recording that the panel shows. If there is no cluster to return to, the
- * panel shows the run that was opened before.
+ * Closes the saved run, the recording or the stopped cluster that the panel shows. If there is no cluster to
+ * return to, the panel shows the run that was opened before.
  */
 function closeRun(_raw: unknown, { lab, panel }: Parts): void {
+  if (stoppedSimulationOn(panel) !== undefined) return closeSimulation({ lab, panel });
   const guest = guestOf(panel);
   if (guest !== "run" && guest !== "recording") return;
   const { runs } = lab;

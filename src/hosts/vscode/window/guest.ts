@@ -1,6 +1,6 @@
 import type { ClusterPanel } from "./panel.ts";
 
-/** What users call a run that the panel shows in place of their cluster. Each has its own command to close it. */
+/** What users call a run that the panel shows in place of their cluster. A stopped cluster is a `run`. */
 export type Guest = "tour" | "scenario" | "run" | "recording";
 
 /** Null if the panel shows the lab's cluster. */

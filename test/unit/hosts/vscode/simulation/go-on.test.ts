@@ -28,6 +28,7 @@ const { goOnFromHere } = await import("../../../../../src/hosts/vscode/simulatio
 const { hostSimulation } =
   await import("../../../../../src/hosts/vscode/simulation/host-simulation.ts");
 const { closeSimulation } = await import("../../../../../src/hosts/vscode/window/show-run.ts");
+const { savedCommands } = await import("../../../../../src/hosts/vscode/saved/commands.ts");
 const { showOtherRun } = await import("../../../../../src/hosts/vscode/timeline/show-other-run.ts");
 const { runningCluster } =
   await import("../../../../../src/hosts/vscode/window/running-cluster.ts");
@@ -42,6 +43,9 @@ function newLab(context: TestContext) {
   let guest: Run | undefined;
   const sessions = new Map<Run, PanelSession>();
   const panel = {
+    get guest() {
+      return guest;
+    },
     get run() {
       return guest ?? lab.run;
     },
@@ -219,3 +223,28 @@ test("a recording cannot go on, because we cannot run its nodes", async (context
   assert.match(answer.refused, /^You cannot go on from a recording/);
   assert.equal(lab.running, undefined);
 });
+
+const closers = {
+  "Close Simulation": closeSimulation,
+  "Close Run": (parts: object) =>
+    Reflect.apply(savedCommands["raftLab.closeRun"], undefined, [undefined, parts]),
+};
+
+for (const [name, close] of Object.entries(closers)) {
+  test(`${name} closes the stopped simulation that is shown, and no other`, async (context) => {
+    const { lab, panel, parts } = newLab(context);
+    for (const seed of [7, 8]) {
+      await lab.stop();
+      await startSimulation({ size: 1, seed }, parts);
+    }
+    const running = inFront({ lab });
+    await showOtherRun("Simulation 7", parts);
+    close(parts);
+    assert.deepEqual([lab.running, panel.run, lab.runs.all.length], [running, running.run, 1]);
+
+    await lab.stop();
+    await showOtherRun("Simulation 8", parts);
+    close(parts);
+    assert.deepEqual([panel.run, lab.runs.all], [undefined, []]);
+  });
+}

@@ -8,6 +8,8 @@ import { recordTests } from "./record-tests.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./recording.ts";
 
 export interface RecordingTask extends Pick<RecordOptions, "folder" | "go" | "isRace" | "run"> {
+  /** The names of the tests that `run` matches, in their order. The run has one of them as its title. */
+  readonly names: readonly string[];
   /** Null to run the tests once. */
   readonly repeat: Repeat | null;
   /** About how many events of a repeated run are held until it is known whether the run has failed. */
@@ -36,39 +38,42 @@ export interface ToldTests extends Omit<RecordedTests, "findings"> {
 
 type Tell = (news: RecordingNews) => void;
 
-/** The tests of a student's Raft in Go, recorded once or until they fail. Undefined if they were stopped. */
+/** The tests of a student's Raft in Go, recorded once or until they fail. The result is undefined if they were stopped. */
 export function recordingSource(task: RecordingTask, tell: Tell): RunSource<ToldTests | undefined> {
   return {
     description: recordingDescription(),
     bringsFindings: true,
     async feed(into, signal) {
-      const { repeat, keep, ...tests } = task;
+      const { repeat, keep, names, ...tests } = task;
       if (repeat !== null)
-        return await untilFailure({ ...tests, signal }, { ...repeat, keep }, tell, into);
+        return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, tell, into);
       const onOutput = (text: string) => tell({ kind: "output", text });
-      const result = await oneRunSource({ ...tests, onOutput }).feed(into, signal);
+      const result = await oneRunSource({ ...tests, names, onOutput }).feed(into, signal);
       return signal.aborted ? undefined : told(result, 1);
     },
   };
 }
 
+type OneRunOptions = Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "signal"> &
+  Partial<Pick<RecordingTask, "names">>;
+
 /** One run of the tests. `builds` lets tests that run again and again start sooner. */
 export function oneRunSource(
-  options: Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "signal">,
+  { names, ...options }: OneRunOptions,
   builds?: Builds,
 ): RunSource<RecordedTests> {
   return {
     description: recordingDescription(),
     bringsFindings: true,
     async feed(into, signal) {
-      const input = new DescribingInput(into);
+      const input = new DescribingInput(into, names);
       const listeners = {
         onEvent: (event: TraceEvent) => input.take(event),
         onFinding: (finding: Finding) => into.note(finding),
         rest: () => into.rest(),
       };
       const result = await recordTests({ ...options, ...listeners, signal }, builds);
-      input.end(result);
+      if (!signal.aborted) input.end(result);
       return result;
     },
   };
@@ -86,15 +91,25 @@ function recordingDescription(): RunSource["description"] {
 /** Passes events on, and keeps the name of the test and the tester's complaint in the description. */
 class DescribingInput {
   readonly #into: RunInput;
+  readonly #names: readonly string[] | undefined;
   #complaint: { readonly complaint?: string } = {};
 
-  constructor(into: RunInput) {
+  /** Without `names`, any name is a title. */
+  constructor(into: RunInput, names: readonly string[] | undefined) {
     this.#into = into;
+    this.#names = names;
+    this.name(names?.[0] ?? "");
+  }
+
+  /** The recorder names a subtest after its function in Go, such as `TestFoo.func1`. That is no title. */
+  name(test: string): void {
+    if (this.#names?.includes(test) !== false)
+      this.#into.describe({ about: { kind: "recording", test } });
   }
 
   take(event: TraceEvent): void {
     if (event.kind === "testBegan") {
-      this.#into.describe({ about: { kind: "recording", test: event.name } });
+      this.name(event.name);
       this.#complain("");
     } else if (event.kind === "testEnded") this.#complain(event.text);
     this.#into.take(event);
@@ -121,6 +136,7 @@ function told({ findings, ...result }: RecordedTests, run: number): ToldTests {
 /** One of the repeated runs, after its end. */
 interface Round {
   readonly run: number;
+  readonly date: number;
   readonly result: RecordedTests;
   readonly output: string;
   readonly events: NewestEvents;
@@ -131,7 +147,7 @@ interface Round {
 /** Repeats the tests. Only a failed run is fed, so the events of each run are held until it ends. */
 async function untilFailure(
   options: RecordOptions & { readonly signal: AbortSignal },
-  { times, millis, atOnce, keep }: Repeat & Pick<RecordingTask, "keep">,
+  { times, millis, atOnce, keep, names }: Repeat & Pick<RecordingTask, "keep" | "names">,
   tell: Tell,
   into: RunInput,
 ): Promise<ToldTests | undefined> {
@@ -160,7 +176,7 @@ async function untilFailure(
   const { run, result, output } = ended.last;
   if (!isWrong(result)) return told(result, passed);
   tell({ kind: "output", text: output });
-  await feedRound(ended.last, into, options.signal);
+  await feedRound(ended.last, names, into, options.signal);
   return told(result, run);
 }
 
@@ -172,6 +188,7 @@ async function recordRound(
   builds: Builds,
 ): Promise<Round | undefined> {
   const events = new NewestEvents(keep);
+  const date = Date.now();
   let output = "";
   const listeners = {
     onOutput: (text: string) => void (output += text),
@@ -180,18 +197,24 @@ async function recordRound(
   try {
     const result = await recordTests({ ...options, ...listeners }, builds);
     const test = result.tests.at(-1)?.name ?? "";
-    return options.signal.aborted ? undefined : { run, result, output, events, test };
+    return options.signal.aborted ? undefined : { run, date, result, output, events, test };
   } catch (error) {
     if (options.signal.aborted) return undefined;
     throw error;
   }
 }
 
-async function feedRound(round: Round, into: RunInput, signal: AbortSignal): Promise<void> {
+async function feedRound(
+  round: Round,
+  names: readonly string[],
+  into: RunInput,
+  signal: AbortSignal,
+): Promise<void> {
   const { events, ...beginning } = round.events.excerpt([]);
-  into.describe({ about: { kind: "recording", test: round.test } });
+  const input = new DescribingInput(into, names);
+  input.name(round.test);
+  into.describe({ date: round.date });
   into.begin(beginning);
-  const input = new DescribingInput(into);
   await takeAll(events, { take: (event) => input.take(event), rest: () => into.rest() }, signal);
   const first = events[0]?.seq ?? 0;
   for (const finding of round.result.findings) if (finding.at.seq >= first) into.note(finding);

@@ -56,12 +56,13 @@ export async function record(order: Order, recorder: Recorder): Promise<TestReco
   const { tests, isRace, repeat, go } = order;
   const report = await TestReport.of(testRun, tests);
   problems.forget(tests);
-  const pattern = runPattern(tests.map(({ name }) => name));
+  const names = tests.map(({ name }) => name);
   const source = inThread<RecordingNews, ToldTests | undefined>(
     threadFor("recording", extension),
     {
       folder: tests[0].lab.folder,
-      run: pattern,
+      run: runPattern(names),
+      names,
       isRace,
       go,
       repeat,

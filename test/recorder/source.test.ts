@@ -1,0 +1,52 @@
+/** Tests what the recorder says about its run, with the stand-in lab. */
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import { Run } from "../../src/run/index.ts";
+import { findGo, recordingSource, type RecordingTask } from "../../src/sources/go-tests/index.ts";
+
+const agree = "TestBasicAgree2B";
+
+/** Records a test in which the nodes never save their entries. */
+async function recorded(task: Partial<RecordingTask>) {
+  process.env["RAFT_BREAK"] = "entries-are-saved";
+  const { path: go } = (await findGo()) ?? assert.fail("there is no Go on this machine");
+  const folder = join(import.meta.dirname, "lab", "raft");
+  const usual = { folder, go, run: agree, names: [agree], repeat: null, keep: 100_000 };
+  let output = "";
+  const run = new Run(
+    recordingSource({ ...usual, ...task }, (news) => {
+      if (news.kind === "output") output += news.text;
+    }),
+  );
+  const { date: made } = run.description;
+  // Even a coarse clock must show that the run began after its source was made.
+  await setTimeout(50);
+  const told = await run.start(new AbortController().signal);
+  return { run, told, output, made };
+}
+
+test("a recording has its verdict, and only the name of an ordered test as its title", async () => {
+  const { run, told, output } = await recorded({ names: ["TestOrdered"] });
+  assert.deepEqual(
+    told?.tests.map(({ name }) => name),
+    [agree],
+  );
+  assert.deepEqual(run.description.about, { kind: "recording", test: "TestOrdered" });
+  assert.deepEqual(run.description.verdict, { outcome: "passed" });
+  assert.match(output, /PASS/);
+});
+
+test("of repeated runs, the one that breaks a rule is fed, with its own date and its findings", async () => {
+  const repeat = { times: 10, millis: 600_000, atOnce: 1 };
+  const { run, told, made } = await recorded({ repeat, names: ["TestOther", agree] });
+  assert.deepEqual(run.description.about, { kind: "recording", test: agree });
+  assert(Number(run.description.date) > Number(made));
+  const codes = run.history.findings.map(({ code }) => code);
+  assert(codes.includes("entries-are-saved"), codes.join());
+  assert.deepEqual(
+    codes,
+    told?.findings.map(({ check }) => check),
+  );
+});

@@ -27,7 +27,14 @@ let close: (() => Promise<void>) | undefined;
 export function activate(extension: ExtensionContext): RaftLabApi {
   let loaded: Promise<Features> | undefined;
   const features = (): Promise<Features> =>
-    (loaded ??= import("./features.ts").then(({ Features }) => new Features(activated)));
+    (loaded ??= import("./features.ts").then(
+      ({ Features }) => new Features(activated),
+      (error: unknown) => {
+        // The file could not be read. The next command tries again.
+        loaded = undefined;
+        throw error;
+      },
+    ));
   const lab = new Lab();
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);

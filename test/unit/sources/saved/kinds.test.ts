@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -18,24 +18,21 @@ async function playedLog(): Promise<Run> {
   return run;
 }
 
-/** Saves a run, lets `edit` change the text, and opens the file. */
-async function reopened(context: TestContext, run: Run, edit = (text: string) => text) {
+/** Saves a run, and opens the file. */
+async function reopened(context: TestContext, run: Run) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-kinds-"));
   context.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "run.rafttrace");
   await saveRun(run.history, path, aboutOf(run));
-  const text = edit(await readFile(path, "utf8"));
-  await writeFile(path, text);
+  return await readBack(path);
+}
+
+async function readBack(path: string) {
+  const [header] = (await readFile(path, "utf8")).split("\n");
   const opened = await openRun(path);
   assert(opened.kind === "run" && opened.problem === null);
-  const { description, history } = opened.run;
-  const findings = history.findings.map(({ rule }) => rule);
-  return {
-    header: text.split("\n")[0],
-    about: description.about,
-    recorded: description.recorded,
-    findings,
-  };
+  const { about, recorded } = opened.run.description;
+  return { header, about, recorded, findings: opened.history.findings.map(({ rule }) => rule) };
 }
 
 test("a played log is saved as a log, in version 3, with its findings", async (context) => {
@@ -47,12 +44,9 @@ test("a played log is saved as a log, in version 3, with its findings", async (c
   });
 });
 
-test("a played log that an earlier release has saved as a recorded test opens as before", async (context) => {
-  const asVersion2 = (text: string) =>
-    text
-      .replace('{"rafttrace":3}', '{"rafttrace":2}')
-      .replace('"kind":"logs","name"', '"kind":"recording","test"');
-  assert.deepEqual(await reopened(context, await playedLog(), asVersion2), {
+test("a played log that release 0.2.0 has saved as a recorded test opens as before", async () => {
+  const path = join(import.meta.dirname, "../../../fixtures/runs/played-log-version-2.rafttrace");
+  assert.deepEqual(await readBack(path), {
     header: '{"rafttrace":2}',
     about: { kind: "recording", test: "lab" },
     recorded: observedKinds,

@@ -60,7 +60,10 @@ longTest("the files of a run give the same marks as the run itself", async () =>
     };
     runSeed(seed, take, { isFixed: true });
     const told = { about: null, members: [], verdicts: new Map(), bookmarks: [], problem: null };
-    const run = await finishedRun({ about: null, recorded: "everything" });
+    const run = await finishedRun(
+      { about: null, recorded: "everything" },
+      history.events(0, history.count),
+    );
     const opened = { kind: "run", run, history, ...told } as const;
     const marks = (evidence: Pick<Evidence, "lab" | "run">) => {
       const task = { ...usualTask, nodes: 1, entries: 40 };

@@ -7,7 +7,7 @@ const firstMillis = 1;
 /** How many jobs wait for their next slice. They all continue in the same turn, so they share its time. */
 let resting = 0;
 
-/** A browser has no `setImmediate`. Node's own timer would wait a millisecond. */
+/** Only Node has `setImmediate`, and this file must run without Node. A timer would wait a millisecond. */
 function nextTurn(act: () => void): void {
   if (typeof setImmediate === "function") setImmediate(act);
   else setTimeout(act);

@@ -20,7 +20,7 @@ import type { Parts } from "./window/parts.ts";
 /** The type checker names a command of `commandIds` that no feature has. */
 export type AllCommands = Readonly<Record<CommandId, Command>>;
 
-/** What single features keep between their commands. Each gets only its own. */
+/** The state that features keep between commands. Each feature gets only its own. */
 export interface FeatureState extends LogState {
   readonly failedLines: FailedLines;
   readonly guide: TourGuide;

@@ -13,7 +13,7 @@ import { writeOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
 import type { Parts } from "./window/parts.ts";
 
-/** What exists from the activation on. */
+/** The objects that `activate` creates. */
 export interface Activated
   extends Omit<Parts, "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
   readonly contexts: Contexts;

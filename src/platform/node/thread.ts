@@ -2,7 +2,11 @@ import { on, once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import { parentPort, Worker, workerData, type MessagePort } from "node:worker_threads";
 
-/** Work for a thread of its own. Its task, its words and its result are plain data. */
+/**
+ * Work for a thread of its own.
+ * A word is a message that it sends before its result, such as its progress or a pack of events.
+ * Its task, its words and its result are plain data.
+ */
 export type Job<Task, Word, Result> = (task: Task, link: Link<Word>) => Promise<Result>;
 
 /** A job's end of the channel to the thread that started it. */
@@ -10,7 +14,7 @@ export interface Link<Word> {
   /** Aborts when the job must stop. */
   readonly signal: AbortSignal;
   say(word: Word): void;
-  /** A job that says much waits for this now and then. Undefined if the listener has kept up. */
+  /** A fast job waits for this between words. Undefined if the listener has kept up. */
   rest(): Promise<void> | undefined;
 }
 
@@ -32,7 +36,7 @@ type Said<Word, Result> =
   | { readonly kind: "word"; readonly word: Word }
   | { readonly kind: "result"; readonly result: Result };
 
-/** The listener confirms each word with a message, because a browser page has no shared memory. */
+/** The listener confirms each word with a message, so that the channel needs no shared memory. */
 type Answer = "heard" | "stop";
 
 /** Runs a job in a new thread. Rejects with the job's error, or with the signal's reason if it was stopped. */

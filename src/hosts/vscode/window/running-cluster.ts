@@ -34,13 +34,13 @@ export type ClusterFiles = Pick<
   "compareFiles" | "fileNamesOf" | "filesOf" | "folder" | "settled"
 >;
 
-/** The run of a cluster on which the user can act, with what commands need for that. */
+/** The run of a cluster on which the user can act, with its nodes, its files and its clients. */
 export interface RunningCluster {
   readonly run: Run;
   readonly cluster: HostedCluster;
   /** Null for a simulated cluster. */
   readonly files: ClusterFiles | null;
-  /** Those of the run. */
+  /** Short for `run.watch` and `run.history`. */
   readonly watch: Watch;
   readonly history: History;
   readonly words: Words;

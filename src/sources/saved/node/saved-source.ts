@@ -25,7 +25,7 @@ export interface RunFile {
   readonly read: (into: Buffer, position: number) => Promise<number>;
 }
 
-/** What else the file has said, or the reason why it holds no run. */
+/** The header of the file and the verdicts of the checks, or the reason why it holds no run. */
 export type ReadRun =
   | {
       readonly kind: "run";

@@ -1,3 +1,6 @@
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../tools/npm.mjs";
 import { unitTests } from "./test-files.mjs";
 
 /**
@@ -17,17 +20,23 @@ const { runtime, editor, pure } = unitTests();
 export const checkSteps = [
   ...inParts("unit:runtime", runtime, 5, true),
   ...inParts("unit:editor", editor, 1, true),
-  ...inParts("unit:pure", pure, 2, false),
   // The linter also reports every error of the compiler. It needs the types anyway, and tsc would double that work.
-  ...["lint", "format"].map((name) => ({
-    name,
-    command: ["npm", "run", "--silent", name],
-    isWaiting: false,
-  })),
+  script("lint"),
+  ...inParts("unit:pure", pure, 3, false),
+  script("format"),
 ];
 
 /**
- * Deals test files out to a few processes. A process for each file would cost half a second each.
+ * @param {string} name of a script in package.json
+ * @returns {Step}
+ */
+function script(name) {
+  return { name, command: ["npm", "run", "--silent", name], isWaiting: false };
+}
+
+/**
+ * Deals test files out to a few processes, the largest files first, so that the parts take about the same
+ * time. A process for each file would cost half a second each.
  *
  * @param {string} name
  * @param {readonly string[]} files
@@ -37,9 +46,11 @@ export const checkSteps = [
  */
 function inParts(name, files, count, isWaiting) {
   const node = ["node", "--test", "--test-isolation=none", "--test-reporter=spec"];
+  const size = (/** @type {string} */ file) => statSync(join(root, file)).size;
+  const dealt = files.toSorted((a, b) => size(b) - size(a));
   return Array.from({ length: count }, (_, part) => ({
     name: count === 1 ? name : `${name} ${part + 1}/${count}`,
-    command: [...node, ...files.filter((_file, at) => at % count === part)],
+    command: [...node, ...dealt.filter((_file, at) => at % count === part).toSorted()],
     isWaiting,
   }));
 }

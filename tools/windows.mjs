@@ -153,7 +153,7 @@ async function runFiles(windows, files) {
   const flags = ["--disable-warning=ExperimentalWarning", ...together, "--test-reporter=tap"];
   const code = await windows.node({
     parameters: [...flags, ...files],
-    environment: { RAFT_LAB_TESTS: "quick" },
+    environment: { RAFT_LAB_TESTS: process.argv.includes("--short") ? "quick" : "fewer" },
     output,
     patienceMillis,
   });

@@ -4,12 +4,13 @@ import { basename } from "node:path";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import * as v from "valibot";
+import { drawsFewer } from "../../../support/drawn.ts";
 import { watchDisk } from "./disk-steps.ts";
 import { savings, withoutSyncs } from "./editors.ts";
 import { folderOf, Lab } from "./lab.ts";
 
-/** `npm run check` runs only the first cases. */
-const times = process.env["RAFT_LAB_TESTS"] === "quick" ? 20 : 1000;
+/** `npm run check` and Wine run only the first cases. */
+const times = drawsFewer ? 20 : 1000;
 
 const hand = fc.record({
   node: fc.constantFrom("n1", "n2", "n3"),

@@ -24,6 +24,9 @@ const copied = [
   "docs",
 ];
 
+/** The file under test/unit that runs every scenario. */
+export const scenarioTests = "sources/scenario/scenario-files.test.ts";
+
 /** The result of the random runs in a copy. */
 export interface Watched {
   /** Each check that found something, and the first seed in which it did. */
@@ -85,7 +88,7 @@ export class Copy {
 
   /** Whether a scenario of scenarios/ passes in the copy. */
   judgeFile(name: string): Promise<"true" | "false" | "not there"> {
-    return this.judge("scenario/scenario-files.test.ts", `the scenario ${name}.raft passes`);
+    return this.judge(scenarioTests, `the scenario ${name}.raft passes`);
   }
 
   /** Runs a program of the copy, and answers what it prints. Throws if the exit code is not 0. */

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { checks } from "../../src/rules/checks/index.ts";
@@ -7,6 +7,7 @@ import type { Catcher } from "../sabotage/bug.ts";
 import { bugs } from "../sabotage/bugs.ts";
 import { impossible } from "../sabotage/impossible.ts";
 import { mutantsIn, withMutant } from "../sabotage/mutant.ts";
+import { scenarioTests } from "../sabotage/copy.ts";
 
 // `npm run sabotage` plants the bugs. These tests make sure that it would notice if a bug were not
 // caught.
@@ -47,6 +48,7 @@ test("what must notice a bug is a check, a scenario or a sentence that there is"
   const others = ["invariant", "agreement", "reads", "linearizability", "endless"];
   const known = new Set([...checks.map(({ id }) => id), ...others]);
   const files = readdirSync(join(root, "scenarios"));
+  assert(existsSync(join(root, "test/unit", scenarioTests)), `there is no ${scenarioTests}`);
   for (const catcher of catchers) {
     if (catcher.kind === "sentence") {
       const text = readFileSync(join(root, "test/unit", catcher.file), "utf8");

@@ -45,12 +45,14 @@ export class AppendFile {
     if (this.#writing === undefined) this.#writeSoon();
   }
 
-  /** Resolves when the file holds all text so far, or when a write has failed. */
+  /**
+   * Resolves when the file holds all text so far, or when a write has failed. It does not wait for later
+   * text: under load on a slow disk, that would never end.
+   */
   async settled(): Promise<void> {
-    while (this.#buffer !== "" || this.#writing !== undefined) {
-      this.#begin();
-      await this.#writing;
-    }
+    await this.#writing;
+    if (this.#buffer !== "") this.#begin();
+    await this.#writing;
   }
 
   #writeSoon(): void {

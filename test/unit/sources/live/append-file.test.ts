@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { appendFile, readFile, rm, stat, type FileHandle } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
 import { AppendFile } from "../../../../src/sources/live/append-file.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { watchDisk } from "./disk-steps.ts";
 import { methodsOfFiles, savings, type Saving } from "./editors.ts";
 import { folderFor } from "./folders.ts";
 
@@ -55,6 +56,22 @@ test("an account goes on at the real end of its file, whatever was done to it", 
     }),
     { numRuns: drawn(120) },
   );
+});
+
+test("waiting for the text so far ends, even if more text comes during every write", async (t) => {
+  const { path, file } = await account(t);
+  await tell(file, "first\n");
+  let writes = 0;
+  const stop = watchDisk(t, dirname(path), {
+    before({ kind }) {
+      if (kind === "write" && ++writes < 20) file.write("later\n");
+    },
+  });
+  await tell(file, "second\n");
+  assert(writes <= 2, `it waited for ${writes} writes`);
+  stop();
+  await file.settled();
+  assert.match(await readFile(path, "utf8"), /^first\nsecond\n(?:later\n)+$/);
 });
 
 const skip = process.platform === "win32" && "nobody can replace an open file";

@@ -256,7 +256,7 @@ suite(`a journey in VS Code ${version}`, () => {
 
   test("the files of a cluster that was stopped are opened by their commands, at their end", async () => {
     const file = join(workbench.workspace, "raft-lab", "node3.log");
-    await workbench.palette("Raft Lab: Open Node Account");
+    await workbench.palette("Raft Lab: Open Node Output");
     await workbench.choose("node3");
     await workbench.page.locator(".tab.active", { hasText: "node3.log" }).waitFor();
     const lines = (await readFile(file, "utf8")).split("\n").length;

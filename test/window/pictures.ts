@@ -118,7 +118,7 @@ async function recordingScenes(): Promise<void> {
   const lens = page.locator(".codelens-decoration a", { hasText: "Run and Record" });
   await lens.first().waitFor({ timeout: 40_000 });
   await take("recording-lenses");
-  await workbench.palette("Raft Lab: Record Test of My Own Raft");
+  await workbench.palette("Raft Lab: Record a Test of My Own Raft");
   await workbench.choose("TestRejoin2B");
   await workbench.choose("Run and Record");
   const panel = await workbench.panel();
@@ -365,7 +365,7 @@ async function accountsScene(): Promise<void> {
     const panel = await workbench.panel();
     await told(panel, / leads/);
     await closeSideBar();
-    await workbench.palette("Raft Lab: Follow Accounts");
+    await workbench.palette("Raft Lab: Follow Node Output");
     const accounts = await workbench.accounts();
     await submit(panel, "x=1");
     const leader = await accounts.locator(".head .is-leader b").innerText();

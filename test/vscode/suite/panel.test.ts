@@ -155,10 +155,10 @@ suite("the panel", function () {
     await screenshot("panel-menu-entry");
     assert.deepEqual(
       items.filter((item) => /Log|Command/.test(item)),
-      ["Open Replicated Log", "Copy Command of the Entry"],
+      ["Open Replicated Log", "Copy the Entry's Command"],
     );
     await vscode.env.clipboard.writeText("");
-    await click('.monaco-menu .action-label:text-is("Copy Command of the Entry")');
+    await click(`.monaco-menu .action-label:text-is("Copy the Entry's Command")`);
     const copied = await until("a text in the clipboard", async () => {
       return (await vscode.env.clipboard.readText()) || undefined;
     });

@@ -68,7 +68,7 @@ export async function timeOutNode(
 ): Promise<NodeChanged | Refused | undefined> {
   const leader = leaderIn(running.watch.view)?.id;
   const node = await chosenNode(raw, running, {
-    title: l10n.t("Let Election Timeout Run Out"),
+    title: l10n.t("Force Election Timeout"),
     among: (other) => runningNodes(other) && other.id !== leader,
     none: l10n.t("No other node is running. Restart one first."),
     wish: (name) => l10n.t("Time Out {0}", name),

@@ -23,7 +23,7 @@ export function openNodeAccount(
   raw: unknown,
   running: RunningCluster,
 ): Promise<Opened | Refused | undefined> {
-  return openFile(raw, running, l10n.t("Open Node Account"), "account");
+  return openFile(raw, running, l10n.t("Open Node Output"), "account");
 }
 
 /**
@@ -80,7 +80,7 @@ export async function openStoredFile(
   const chosen =
     called === null
       ? await pickOne({
-          title: which === "log" ? l10n.t("Open Replicated Log") : l10n.t("Open Node Account"),
+          title: which === "log" ? l10n.t("Open Replicated Log") : l10n.t("Open Node Output"),
           placeholder: l10n.t("Which node?"),
           items,
           active: items[0],

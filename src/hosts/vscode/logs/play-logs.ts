@@ -59,7 +59,7 @@ export async function playLogs(
         "No line of {0} says what a Raft node does, in a form that Raft Lab knows. It reads logs of MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.",
         name,
       ),
-      { label: l10n.t("Teach the Form"), command: "raftLab.teachForm" },
+      { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" },
     );
   }
   if (played === undefined) return undefined;

@@ -77,7 +77,7 @@ export class FollowView implements Disposable {
     showPage(view.webview, this.#extension.extensionUri, {
       script: "follow.js",
       style: "follow.css",
-      title: l10n.t("Raft Accounts"),
+      title: l10n.t("Raft Node Output"),
     });
   }
 

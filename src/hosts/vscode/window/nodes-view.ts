@@ -73,7 +73,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
       iconPath: new ThemeIcon(row.icon, new ThemeColor(row.colour)),
       contextValue: row.state,
       accessibilityInformation: { label: row.accessibleLabel },
-      command: { command: open, title: l10n.t("Open Node Account"), arguments: [member] },
+      command: { command: open, title: l10n.t("Open Node Output"), arguments: [member] },
     });
   }
 

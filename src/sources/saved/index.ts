@@ -1,3 +1,11 @@
+export {
+  CannotUnpack,
+  carriedFiles,
+  carriedHtml,
+  carriedRun,
+  carryLimits,
+  type CarriedFile,
+} from "./node/carried-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";
 export { openRun, openRunIn, type OpenedRun, type OpenRunOptions } from "./node/open-run.ts";
 export type { RunProblem } from "./node/saved-source.ts";

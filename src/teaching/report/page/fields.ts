@@ -1,0 +1,100 @@
+import { decoded, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
+
+/** What a student has typed into a report. */
+export interface Typed {
+  readonly name: string;
+  /** Every question of the report, in order. An open one has the answer "". */
+  readonly answers: readonly Answer[];
+}
+
+export interface Answer {
+  readonly question: string;
+  readonly answer: string;
+}
+
+/** Reads the name and the answers in the HTML of a report; null if it is no report of ours. */
+export function typedIn(html: string): Typed | null {
+  const fields = fieldsIn(html);
+  return fields.length === 0 ? null : typedOf(fields);
+}
+
+export function typedOf(fields: readonly Field[]): Typed {
+  return {
+    name: fields.find(({ kind }) => kind === "name")?.text ?? "",
+    answers: fields
+      .filter(({ kind, text }) => kind === "answer" || (kind === "earlierAnswer" && text !== ""))
+      .map(({ label, text }) => ({ question: label, answer: text })),
+  };
+}
+
+/** A place in a report into which the student types. The file keeps the text there, and nowhere else. */
+export interface Field {
+  /** An earlier answer belongs to a question that the report no longer asks. */
+  readonly kind: "name" | "date" | "answer" | "earlierAnswer";
+  /** “Name”, “Date”, or the question. */
+  readonly label: string;
+  readonly text: string;
+  /** The place of the field's content in the HTML. */
+  readonly start: number;
+  readonly end: number;
+}
+
+/**
+ * The fields of a report, in order; empty if it is no report of ours. Every release has written them in the
+ * same way.
+ */
+export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Field[] {
+  const fields: Field[] = [];
+  let list: "answer" | "earlierAnswer" | undefined;
+  for (let at = 0; at < tokens.length; at++) {
+    const token = tokens[at];
+    if (token?.kind !== "open") continue;
+    if (hasClass(token, "questions"))
+      list = hasClass(token, "earlier") ? "earlierAnswer" : "answer";
+    if (!isField(token)) continue;
+    const last = endOfField(tokens, at);
+    fields.push({
+      kind: list ?? (fields.length === 0 ? "name" : "date"),
+      label: decoded(token.attributes.get("aria-label") ?? ""),
+      text: textOf(tokens.slice(at + 1, last), html),
+      start: token.end,
+      end: tokens[last]?.start ?? html.length,
+    });
+    at = last - 1;
+  }
+  return list === undefined ? [] : fields;
+}
+
+export function isField(token: HtmlToken): boolean {
+  if (token.kind !== "open" || token.name !== "div") return false;
+  return hasClass(token, "typed") && token.attributes.get("role") === "textbox";
+}
+
+/**
+ * The number of the token that ends a field. A browser puts each typed line into a `div` of its own. If
+ * somebody has deleted the closing tag, the field ends with the item of the list.
+ */
+function endOfField(tokens: readonly HtmlToken[], first: number): number {
+  const open: string[] = [];
+  for (let at = first + 1; at < tokens.length; at++) {
+    const token = tokens[at];
+    if (token === undefined || token.kind === "text" || !containers.has(token.name)) continue;
+    if (isField(token)) return at;
+    if (token.kind === "open") open.push(token.name);
+    else if (open.pop() === undefined) return at;
+  }
+  return tokens.length;
+}
+
+const containers = new Set(["div", "li", "dd", "section"]);
+const blocks = new Set(["div", "p", "li", "tr", "pre", "blockquote", "h1", "h2", "h3", "h4"]);
+
+function textOf(tokens: readonly HtmlToken[], html: string): string {
+  const pieces: string[] = [];
+  for (const token of tokens) {
+    if (token.kind === "text") pieces.push(decoded(html.slice(token.start, token.end)));
+    else if (token.name === "br") pieces.push("\n");
+    else if (blocks.has(token.name) && pieces.at(-1)?.endsWith("\n") === false) pieces.push("\n");
+  }
+  return pieces.join("").replace(/\r\n?/g, "\n").trim();
+}

@@ -110,7 +110,7 @@ test("a branch says where it comes from and where it differs, and leads to both"
   await withPage("branch", async (preview) => {
     const { page } = preview;
     const head = page.locator(".scenario");
-    assert.match(await head.innerText(), /went on from Your Cluster at \d/);
+    assert.match(await head.innerText(), /branched from Your Cluster at \d/);
     assert.match(await head.innerText(), /here node\d crashed; there /);
     assert.equal(await page.locator(".tape-mark.is-branch").count(), 1);
     await head.locator(".link-button").click();

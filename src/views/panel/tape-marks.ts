@@ -57,7 +57,7 @@ export function branchMarks(runs: Picture["runs"], say: Say): readonly Mark[] {
     if (from === null || shown === undefined) return [];
     const isBeginning = shown.name === name;
     if (from.id !== shown.id && !isBeginning) return [];
-    const text = isBeginning ? say("{0} begins here", name) : say("{0} goes on from here", name);
+    const text = isBeginning ? say("{0} begins here", name) : say("{0} branches off here", name);
     return [{ kind: "branch", time: from.time, seq: from.seq, text }];
   });
 }

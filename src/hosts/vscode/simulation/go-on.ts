@@ -39,22 +39,25 @@ export async function goOnFromHere(
 ): Promise<Branched | Refused | undefined> {
   const { run, session } = panel;
   if (run === undefined || session === undefined) {
-    return refuse(l10n.t("There is no run to go on from. Start a cluster or a simulation first."), {
-      label: l10n.t("Start Simulation"),
-      command: "raftLab.startSimulation",
-    });
+    return refuse(
+      l10n.t("There is no run to branch from. Start a cluster or a simulation first."),
+      {
+        label: l10n.t("Start Simulation"),
+        command: "raftLab.startSimulation",
+      },
+    );
   }
   const { runs } = lab;
   if (runs.all.filter(({ origin }) => origin !== null).length >= mostBranches) {
     return refuse(
-      l10n.t("{0} branches are open; there cannot be more. Close one first.", mostBranches),
+      l10n.t("{0} branches are open, which is the limit. Close one first.", mostBranches),
     );
   }
   const { history } = run;
   if (history.isObserved) {
     return refuse(
       l10n.t(
-        "You cannot go on from a recording: Raft Lab does not know the whole state of its nodes.",
+        "You cannot branch from a recording: Raft Lab does not know the whole state of its nodes.",
       ),
     );
   }
@@ -62,12 +65,12 @@ export async function goOnFromHere(
   const { start, count } = history;
   const seq = event ?? session.seq;
   if (seq < start.seq || seq > count) {
-    const text = l10n.t("The run can go on from the events {0} to {1}.", start.seq, count);
+    const text = l10n.t("Choose an event from {0} to {1} to branch from.", start.seq, count);
     return refuse(text);
   }
   const origin = runs.of(run) ?? addOrigin(run, runs);
   const running = await withProgressIfLong(
-    l10n.t("Going on from event {0}", seq),
+    l10n.t("Branching from event {0}", seq),
     async (signal) => {
       try {
         return await hostSimulation(
@@ -144,7 +147,7 @@ function isPausedAt(history: History, seq: number): boolean {
  * saved run.
  */
 function addOrigin(run: Run, runs: OpenRuns): ShownRun {
-  const name = nameOf(run) ?? l10n.t("The Run Before");
+  const name = nameOf(run) ?? l10n.t("Original Run");
   return runs.add({ name, run, running: null, origin: null });
 }
 

@@ -43,7 +43,7 @@ export function simulationHead(
 function branchText({ from }: RunPicture, runs: Picture["runs"], say: Say): string {
   const origin = runs.find(({ id }) => id === from?.id)?.name ?? say("another run");
   return say(
-    "A simulation that went on from {0} at {1}. What you do here leaves that run as it is.",
+    "A simulation that branched from {0} at {1}. Nothing you do here changes that run.",
     origin,
     timeText(from?.time ?? 0, 1),
   );

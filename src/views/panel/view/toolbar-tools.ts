@@ -97,7 +97,7 @@ function playing(
 }
 
 function goOnFromHere(isPast: boolean, say: Say): Tool {
-  const title = say("Go On From Here");
+  const title = say("Branch From Here");
   const place = isPast ? { words: title } : { isMinor: true };
   return {
     command: "goOnFromHere",

@@ -184,8 +184,8 @@ test("a run goes on from its own events only, and where there is none that is sa
   await startSimulation({ size: 1, seed: 1 }, parts);
   await goOnFromHere({ event: 1e9 }, parts);
   assert.equal(refused.length, 2);
-  assert.match(refused[0] ?? "", /no run to go on from/);
-  assert.match(refused[1] ?? "", /from the events 0 to \d+/);
+  assert.match(refused[0] ?? "", /no run to branch from/);
+  assert.match(refused[1] ?? "", /an event from 0 to \d+/);
   assert.equal(lab.runs.all.length, 1);
 });
 
@@ -220,7 +220,7 @@ test("a recording cannot go on, because we cannot run its nodes", async (context
   panel.explore(await finishedRun({ about, recorded: observedKinds }, observedRun()));
   const answer = await goOnFromHere({ event: 30 }, parts);
   assert(answer !== undefined && "refused" in answer);
-  assert.match(answer.refused, /^You cannot go on from a recording/);
+  assert.match(answer.refused, /^You cannot branch from a recording/);
   assert.equal(lab.running, undefined);
 });
 

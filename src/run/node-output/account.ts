@@ -14,7 +14,7 @@ import {
 } from "../../raft/index.ts";
 import type { ClientRead, ClientRequest, NodeEvent } from "../../trace/index.ts";
 import { writtenLine, type AccountLine, type LineSign } from "./line.ts";
-import { counted, failureText, noticeText, span } from "./words.ts";
+import { counted, failureText, logStartText, noticeText, span } from "./words.ts";
 
 /** The term and the role of a node before the first event of its account. */
 export interface Standing {
@@ -120,11 +120,11 @@ export class Account {
       case "leaderKnown":
         return [`LEADER => ${this.#address(event.leaderId)}`];
       case "truncated":
-        return [`drops its entries from ${event.from} on`];
+        return [`deletes entry ${event.from} and all that follow it`];
       case "appended":
         return [`stores ${span(event.first, event.entries.length)}`];
       case "committed":
-        return [`knows to be committed: all up to ${event.index}`];
+        return [`commit index is now ${event.index}`];
       case "requested":
         return this.#requested(event.requests);
       case "readRequested":
@@ -132,9 +132,9 @@ export class Account {
       case "answered":
         return [this.#answered(event.action, event)];
       case "transferRequested":
-        return [`is asked to hand its leadership over to ${this.#name(event.to)}`];
+        return [`is asked to transfer leadership to ${this.#name(event.to)}`];
       case "timedOut":
-        return ["is told that its election timeout is over"];
+        return ["is forced to time out"];
       case "disconnected":
         return [`has lost the connection to ${this.#name(event.from)}, its leader`];
       case "crashPlanned":
@@ -148,15 +148,15 @@ export class Account {
       case "noticed":
         return [noticeText(event.notice)];
       case "compacted":
-        return [`has a snapshot up to ${event.index}; its log begins after ${event.logStart}`];
+        return [`has a snapshot up to entry ${event.index}; ${logStartText(event.logStart)}`];
       case "restored":
-        return [`goes on from the snapshot up to ${event.index}`];
+        return [`restores its state from the snapshot up to entry ${event.index}`];
       case "membershipRequested":
         return [this.#membershipRequested(event)];
       case "membershipEnded":
         return this.#membershipEnded(event.outcome);
       case "configurationChanged":
-        return [`goes by the configuration at ${event.index}: ${this.#configuration(event)}`];
+        return [`uses the configuration at index ${event.index}: ${this.#configuration(event)}`];
       // These get no line. What a message changes has a line of its own, and users do not need to read
       // about every save.
       case "received":
@@ -176,7 +176,7 @@ export class Account {
       const name = nameOf(command);
       this.#commands.set(id, name);
       return withheld === "repeated"
-        ? `is asked once more to write ${name}, which its log holds`
+        ? `is asked again to write ${name}, which is already in its log`
         : `is asked to write ${name}`;
     });
   }
@@ -190,8 +190,8 @@ export class Account {
   }
 
   #unanswered(id: string): string {
-    if (this.#reads.has(id)) return `leaves unanswered: reading ${this.#takenRead(id)}`;
-    return `leaves unanswered: writing ${this.#taken(id)}`;
+    if (this.#reads.has(id)) return `never answered the request to read ${this.#takenRead(id)}`;
+    return `never answered the request to write ${this.#taken(id)}`;
   }
 
   /** The name that an action wanted to read. It is forgotten now, because an action has only one answer. */
@@ -206,13 +206,13 @@ export class Account {
       case "committed":
         return `done writing ${this.#taken(id)}`;
       case "superseded":
-        return `not written: ${this.#taken(id)}; another leader's entry ${answer.index} stands in its place`;
+        return `not written: ${this.#taken(id)}; another leader's entry ${answer.index} was committed instead`;
       case "notLeader":
         return `not written: ${this.#taken(id)}; the leader is ${this.#address(answer.leaderId)}`;
       case "sessionExpired":
-        return `not written: ${this.#taken(id)}; its client was silent for too long`;
+        return `not written: ${this.#taken(id)}; the client's session has expired`;
       case "busy":
-        return `not written: ${this.#taken(id)}; no more is taken for now`;
+        return `not written: ${this.#taken(id)}; the leader is too busy`;
       case "read":
         return `done reading ${this.#takenRead(id)}, as of entry ${answer.index}`;
       case "readRefused":
@@ -234,37 +234,37 @@ export class Account {
       case "steppedDown":
         return []; // The next candidate tells this in its own account.
       case "timedOut":
-        return [`goes on as leader: ${this.#name(outcome.to)} did not stand for election`];
+        return [`stays leader: ${this.#name(outcome.to)} did not start an election in time`];
       case "replaced":
-        return [`hands over to another node than ${this.#name(outcome.to)}`];
+        return [`cancels the transfer to ${this.#name(outcome.to)} in favour of a newer one`];
       case "notLeader":
-        return [`cannot hand over: the leader is ${this.#address(outcome.leaderId)}`];
+        return [`cannot transfer leadership: the leader is ${this.#address(outcome.leaderId)}`];
       case "noPeer":
-        return [`cannot hand over to ${this.#name(outcome.to)}`];
+        return [`cannot transfer leadership to ${this.#name(outcome.to)}`];
       default:
         return unreachable(outcome);
     }
   }
 
   #membershipRequested({ add, remove, as }: MembershipRequest): string {
-    if (add.length === 0) return `is asked to do without ${this.#names(remove)}`;
-    return `is asked to take in ${this.#names(add)}${as === "learners" ? ", to learn only" : ""}`;
+    if (add.length === 0) return `is asked to remove ${this.#names(remove)}`;
+    return `is asked to add ${this.#names(add)}${as === "learners" ? " as a learner" : ""}`;
   }
 
   #membershipEnded(outcome: MembershipOutcome): readonly string[] {
     switch (outcome.kind) {
       case "done":
-        return ["knows the new configuration to be committed"];
+        return ["has committed the new configuration"];
       case "steppedDown":
         return []; // The next candidate tells this in its own account.
       case "timedOut":
-        return [`leaves ${this.#name(outcome.node)} out again: nothing was heard of it`];
+        return [`gives up adding ${this.#name(outcome.node)}: it does not respond`];
       case "busy":
-        return ["cannot change the members: another change is under way"];
+        return ["cannot change membership: another change is in progress"];
       case "noVoters":
-        return ["cannot change the members: nobody would be left to vote"];
+        return ["cannot change membership: no voter would be left"];
       case "notLeader":
-        return [`cannot change the members: the leader is ${this.#address(outcome.leaderId)}`];
+        return [`cannot change membership: the leader is ${this.#address(outcome.leaderId)}`];
       default:
         return unreachable(outcome);
     }
@@ -272,8 +272,8 @@ export class Account {
 
   #configuration({ configuration }: { readonly configuration: Configuration }): string {
     const { voters, outgoing, learners } = configuration;
-    const old = outgoing.length === 0 ? "" : `${this.#names(outgoing)}, together with `;
-    const learning = learners.length === 0 ? "" : `; ${this.#names(learners)} only learn`;
+    const old = outgoing.length === 0 ? "" : `old voters ${this.#names(outgoing)}; new voters `;
+    const learning = learners.length === 0 ? "" : `; learning: ${this.#names(learners)}`;
     return `${old}${this.#names(voters)}${learning}`;
   }
 
@@ -287,27 +287,27 @@ export class Account {
       case "RequestVote":
         return [`asks ${peer} for its vote`];
       case "RequestVoteReply":
-        return message.voteGranted ? [] : [`refuses ${peer} its vote`];
+        return message.voteGranted ? [] : [`refuses to vote for ${peer}`];
       case "PreVote":
-        return [`asks ${peer} whether it would get its vote`];
+        return [`asks ${peer} for a pre-vote`];
       case "PreVoteReply":
         return [`${message.voteGranted ? "would" : "would not"} vote for ${peer}`];
       case "TimeoutNow":
-        return [`tells ${peer} to stand for election now`];
+        return [`tells ${peer} to start an election now`];
       case "InstallSnapshot":
         return message.offset === 0
-          ? [`sends ${peer} its snapshot up to ${message.lastIncludedIndex}`]
+          ? [`sends ${peer} its snapshot up to entry ${message.lastIncludedIndex}`]
           : [];
       case "InstallSnapshotReply":
         return message.outcome.kind === "installed"
-          ? [`tells ${peer} that it has the snapshot up to ${message.lastIncludedIndex}`]
+          ? [`tells ${peer} that it has the snapshot up to entry ${message.lastIncludedIndex}`]
           : [];
       case "ReadIndex":
-        return [`asks ${peer} how far it must be to read`];
+        return [`asks ${peer} for a read index`];
       case "ReadIndexReply":
         return message.index === null
-          ? [`cannot tell ${peer} how far it must be to read`]
-          : [`tells ${peer} that it may read once it is at ${message.index}`];
+          ? [`cannot give ${peer} a read index`]
+          : [`gives ${peer} the read index ${message.index}`];
       case "AppendEntries": {
         const { entries, prevLogIndex } = message;
         const last = prevLogIndex + entries.length;
@@ -318,7 +318,7 @@ export class Account {
       case "AppendEntriesReply":
         return message.outcome.success
           ? []
-          : [`tells ${peer} that its log does not agree at ${message.outcome.prevLogIndex}`];
+          : [`rejects AppendEntries from ${peer} at index ${message.outcome.prevLogIndex}`];
       default:
         return unreachable(message);
     }

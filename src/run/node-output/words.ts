@@ -11,27 +11,32 @@ export function span(first: number, count: number): string {
   return count === 1 ? `entry ${first}` : `entries ${first} to ${first + count - 1}`;
 }
 
+/** What is left of a log after a snapshot. `start` is the last entry that it no longer has. */
+export function logStartText(start: number): string {
+  return `its log starts at entry ${start + 1}`;
+}
+
 /** Why a node stopped itself or did not start. */
 export function failureText(failure: Failure): string {
   switch (failure.kind) {
     case "invariant":
-      return `it contradicts itself (${failure.claim})`;
+      return `an internal check failed (${failure.claim})`;
     case "disk":
       return `${failure.file} could not be written (${failure.error})`;
     case "damagedWal":
-      return `${failure.file} is damaged at line ${failure.line}, before its end`;
+      return `${failure.file} is damaged in the middle, at line ${failure.line}`;
     case "unsupportedWal":
-      return `${failure.file} was written by another version, see its line ${failure.line}`;
+      return `${failure.file} was written by another version of Raft Lab (line ${failure.line})`;
     case "foreignWal":
       return `${failure.file} belongs to ${failure.owner}`;
     case "missingWal":
-      return `${failure.file} is gone, so it may have forgotten a vote`;
+      return `${failure.file} is missing, so the node may have forgotten a vote`;
     case "socket":
-      return `no socket could be opened on ${failure.address} (${failure.error})`;
+      return `cannot listen on ${failure.address} (${failure.error})`;
     case "missingSnapshot":
-      return `${failure.file} is gone, which stood for all up to ${failure.index}`;
+      return `${failure.file} is missing; it held the entries up to ${failure.index}`;
     case "damagedSnapshot":
-      return `${failure.file} is damaged at line ${failure.line}, and stood for all up to ${failure.index}`;
+      return `${failure.file} is damaged at line ${failure.line}; it held the entries up to ${failure.index}`;
     default:
       return unreachable(failure);
   }
@@ -41,18 +46,17 @@ export function failureText(failure: Failure): string {
 export function noticeText(notice: Notice): string {
   switch (notice.kind) {
     case "tailCut":
-      return `cut ${notice.bytes} bytes off the end of ${notice.file}, torn by a crash`;
+      return `cut ${notice.bytes} bytes off the end of ${notice.file}, left incomplete by a crash`;
     case "fileDiffers":
-      return `${notice.file} was not as written; that version is kept as ${notice.keptAs}`;
+      return `${notice.file} was changed from outside; that version is kept as ${notice.keptAs}`;
     case "fileCompleted":
-      return `completed ${notice.file}, which lagged behind`;
+      return `brought ${notice.file} up to date`;
     case "imported":
-      return `read ${counted(notice.entries)} from the files of raftos`;
+      return `read ${counted(notice.entries)} from the raftos files`;
     case "portMoved":
       return `${notice.address} is in use by another program; listens on port ${notice.port}`;
     case "logFileBegins": {
-      const kept =
-        notice.keptAs === null ? "" : `; what it held before is kept as ${notice.keptAs}`;
+      const kept = notice.keptAs === null ? "" : `; the old file is kept as ${notice.keptAs}`;
       return `${notice.file} begins after entry ${notice.after}${kept}`;
     }
     default:

@@ -39,15 +39,20 @@ function meaningOf(
   switch (said.kind) {
     case "leader": {
       if (said.address === null) {
-        return [[text("It knows no leader: an election is due or under way. "), section("5.2")]];
+        return [
+          [
+            text("It knows no leader: an election is about to start or in progress. "),
+            section("5.2"),
+          ],
+        ];
       }
       const name = names.get(said.address);
       const who = name === undefined ? "" : ` That is ${name}.`;
       return [
         [
-          text("It takes "),
+          text("It believes that "),
           code(said.address),
-          text(` for the leader.${who}${hasTerm ? "" : belief} `),
+          text(` is the leader.${who}${hasTerm ? "" : belief} `),
           section("5.2"),
         ],
       ];
@@ -62,30 +67,45 @@ function meaningOf(
         ],
       ];
     case "votes":
-      return [[text("A node votes for at most one candidate in a term. "), section("5.2")]];
+      return [[text("A node votes for at most one candidate per term. "), section("5.2")]];
     case "committed":
       return [
-        [text(`Entries 1 to ${said.index} stay for ever, and may be applied. `), section("5.3")],
+        [
+          text(
+            `Entries 1 to ${said.index} are committed: they are permanent, and may be applied. `,
+          ),
+          section("5.3"),
+        ],
       ];
     case "drops":
       return [
         [
           text(
-            `The leader's entries take the place of its own from ${said.from} on. That happens only to entries that are not committed. `,
+            `Its log conflicts with the leader's, so the leader's entries replace its own from ${said.from} on. A node never deletes entries up to its commit index. `,
           ),
           section("5.3"),
         ],
       ];
     case "stores":
-      return [[text("What a node stores is not committed yet. "), section("5.3")]];
+      return [
+        [
+          text("Storing an entry does not commit it: a majority must store it first. "),
+          section("5.3"),
+        ],
+      ];
     case "wrote":
       return [
-        [text("The entry that set this is committed: its writer was told so. "), section("5.3")],
+        [
+          text("The entry that set this value is committed, and the client has its answer. "),
+          section("5.3"),
+        ],
       ];
     case "started":
       return [
         [
-          text("It knows what it saved: term, vote and log. What is committed it learns anew. "),
+          text(
+            "It reads its term, vote and log from disk. The commit index is not saved: it learns that from the leader. ",
+          ),
           section("Figure 2"),
         ],
       ];
@@ -93,7 +113,7 @@ function meaningOf(
       return [
         [
           text(
-            `The first line of ${shownText(said.file)} is entry ${said.after + 1}. What a snapshot stands for is sent as that, and not entry by entry. `,
+            `The first line of ${shownText(said.file)} is entry ${said.after + 1}. The earlier entries are in a snapshot, which is sent as a whole. `,
           ),
           section("7"),
         ],
@@ -107,7 +127,7 @@ function meaningOf(
 }
 
 /** The scripts of the lab ask the nodes every few seconds. They print the answers without a term. */
-const belief = " This is what the node believed when it was last asked; it names no term.";
+const belief = " This is what the node believed when it was last asked; the line names no term.";
 
 function text(words: string): HoverPart {
   return { kind: "text", text: words };

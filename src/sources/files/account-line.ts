@@ -89,6 +89,7 @@ interface Sentence {
   readonly read: (subject: string, at: Span) => Said | undefined;
 }
 
+/** Of two wordings for one thing, the second is that of the first releases: their files must still be read. */
 const sentences: readonly Sentence[] = [
   { pattern: /^LEADER (?:=>|->) (\S{1,200})$/, read: leader },
   { pattern: /^Leader is now: (\S{1,200})$/, read: leader },
@@ -101,13 +102,11 @@ const sentences: readonly Sentence[] = [
     read: (candidate, at) => ({ kind: "votes", candidate, at }),
   },
   {
-    pattern: /^knows to be committed: all up to (\d{1,15})$/,
+    pattern: /^(?:commit index is now|knows to be committed: all up to) (\d{1,15})$/,
     read: (subject, at) => ({ kind: "committed", index: Number(subject), at }),
   },
-  {
-    pattern: /^drops its entries from (\d{1,15})(?= on$)/,
-    read: (subject, at) => ({ kind: "drops", from: Number(subject), at }),
-  },
+  { pattern: /^deletes entry (\d{1,15})(?= and all that follow it$)/, read: drops },
+  { pattern: /^drops its entries from (\d{1,15})(?= on$)/, read: drops },
   {
     pattern: /^stores entry (\d{1,15})$/,
     read: (subject, at) => ({ kind: "stores", first: Number(subject), last: Number(subject), at }),
@@ -126,6 +125,10 @@ const sentences: readonly Sentence[] = [
 function leader(subject: string, at: Span): Said | undefined {
   if (/^\d+$/.test(subject)) return { kind: "leads", number: Number(subject), at };
   return { kind: "leader", address: subject === "None" ? null : subject, at };
+}
+
+function drops(subject: string, at: Span): Said {
+  return { kind: "drops", from: Number(subject), at };
 }
 
 function span(subject: string, at: Span): Said {

@@ -43,7 +43,7 @@ function tellUnknown(account: AccountDocument, found: Findings): void {
   const lines = count === 1 ? "The line of this file is" : `The ${count} lines of this file are`;
   found.add(account.file, kinds.unknown, () => ({
     range: lineRange(account, 0),
-    text: `${lines} in a form that Raft Lab does not know, so this file was not judged. Raft Lab knows what the nodes of Raft Lab write, and what the scripts of the raftos lab print.`,
+    text: `${lines} in a format that Raft Lab does not know, so this file was not checked. Raft Lab reads the output of its own nodes and of the raftos lab's scripts.`,
   }));
 }
 
@@ -71,7 +71,7 @@ function tellLeaders(
   const term = account.lines.lines[line]?.term ?? 0;
   found.add(account.file, kinds.twoLeaders, () => ({
     range: lineRange(account, line),
-    text: `${account.node} and ${other.node} were both leader in term ${term}. Two majorities share a node, and a node votes once in a term, so this cannot be: was a vote counted twice, given twice, or not saved? Or are these the accounts of two runs?`,
+    text: `${account.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
     because: [
       {
         file: other.file,
@@ -99,7 +99,7 @@ function judgeBeliefs({ accounts }: FolderView, found: Findings): void {
       if (first === undefined) continue;
       found.add(account.file, kinds.twoLeaders, () => ({
         range: lineRange(account, line),
-        text: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes once in a term.`,
+        text: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
         because: [
           {
             file: first.account.file,
@@ -117,7 +117,7 @@ function judgeTerms(account: AccountDocument, found: Findings): void {
     const told = account.lines.lines[line];
     found.add(account.file, kinds.falling, () => ({
       range: told === undefined ? lineRange(account, line) : spanRange(line, told.termAt),
-      text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never goes back. A node takes over a term only if it is newer than its own, and refuses messages of older ones.`,
+      text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases. A node adopts a term only if it is newer than its own, and rejects messages from older terms.`,
     }));
   }
 }
@@ -149,8 +149,8 @@ function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: F
   const isSure = first.life === second.life;
   const both = `${node} votes for ${shownText(second.candidate)} in term ${second.term}, after it voted for ${shownText(first.candidate)}.`;
   const meaning = isSure
-    ? "A node votes once in a term, or two candidates could both get a majority: votedFor is forgotten only when the term grows."
-    : "It started anew in between: either the first vote was never sent, or votedFor was not saved before it was.";
+    ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
+    : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
   found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
     range: lineRange(account, second.line),
     text: `${both} ${meaning}`,
@@ -167,12 +167,12 @@ function tellSaved(
   if (storage === undefined) return;
   found.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    text: `The saved vote is for ${shownText(storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes once in a term, or two candidates could both get a majority.`,
+    text: `The saved vote is for ${shownText(storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
     because: [
       {
         file: account.file,
         range: lineRange(account, vote.line),
-        message: "The vote as it was told.",
+        message: "The vote in the node's output.",
       },
     ],
   }));

@@ -31,9 +31,9 @@ function judgeDrops({ file, lines, facts }: AccountDocument, found: Findings): v
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, lost, () => ({
       range: rangeOf(line),
-      text: "The node drops entries that it knew to be committed, but what is committed stays for ever: it may have been acknowledged and applied. Drop entries only from the first on that conflicts with the leader's.",
+      text: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied. Delete only an entry that conflicts with the leader's, and those that follow it.",
       because: [
-        { file, range: rangeOf(committedLine), message: "Here it knew them to be committed." },
+        { file, range: rangeOf(committedLine), message: "Here its commit index included them." },
       ],
     }));
   }
@@ -45,9 +45,13 @@ function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): v
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, falling, () => ({
       range: rangeOf(line),
-      text: `The node knew all up to entry ${before.index} to be committed, and now knows less. A node that runs never takes its commit index back: it follows leaderCommit only if that is larger.`,
+      text: `The node's commit index was ${before.index}, and is now lower. It must never decrease while the node runs: adopt leaderCommit only if it is larger.`,
       because: [
-        { file, range: rangeOf(before.line), message: `Here it knew all up to ${before.index}.` },
+        {
+          file,
+          range: rangeOf(before.line),
+          message: `Here the commit index was ${before.index}.`,
+        },
       ],
     }));
   }
@@ -69,24 +73,24 @@ function judgeLog(
   if (rival === undefined && !isLater) return;
   const reason =
     rival === undefined
-      ? `The leader of term ${ours.term} was elected later, so it should have had that entry: is a vote refused to a candidate whose log is less up to date?`
-      : `${log.node} took its own for committed, too, and at most one of two entries at an index can be: check when a leader counts an entry as committed.`;
+      ? `The leader of term ${ours.term} was elected later, so it should have had that entry. Do nodes refuse to vote for a candidate whose log is less up to date?`
+      : `${log.node} committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.`;
   found.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    text: `${witness.log.node} knew its entry ${index} of term ${theirs.term} to be committed (${howText(witness)}), but here stands one of term ${ours.term}. ${reason}`,
+    text: `${witness.log.node} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
     because: [
       {
         file: witness.log.file,
         range: rangeAt(witness.log, index, wholeLine),
         message: `The committed entry ${index} of term ${theirs.term}.`,
       },
-      { ...witness.place, message: "This is how it is known." },
+      { ...witness.place, message: "This shows that it was committed." },
     ],
   }));
 }
 
 export function howText({ how, index }: Witness): string {
   return how === "account"
-    ? `its account says that all entries up to ${index} are committed`
+    ? `its output says that all entries up to ${index} are committed`
     : `it has applied the entries up to ${index}`;
 }

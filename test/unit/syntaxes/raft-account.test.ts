@@ -50,6 +50,20 @@ test("the head shows the term and the role; what stands in every line stays quie
 });
 
 const said: readonly (readonly [text: string, ...shown: readonly string[]])[] = [
+  ["refuses to vote for node3", `node3  ${node}`],
+  ["deletes entry 4 and all that follow it", `deletes  ${lost}`, `4  ${index}`],
+  ["rejects AppendEntries from node1 at index 9", `node1  ${node}`, `9  ${index}`],
+  ["commit index is now 7", `7  ${index}`],
+  ["never answered the request to write x", `never answered  ${lost}`, `x  ${name}`],
+  [
+    "not written: x; another leader's entry 5 was committed instead",
+    `not written:  ${lost}`,
+    `x  ${name}`,
+    `5  ${index}`,
+  ],
+  ["brought a.log up to date", `a.log  ${file}`],
+  // From here on, some lines are in the wording of the first releases: their files keep their colours.
+  ["completed a.log, which lagged behind", `a.log  ${file}`],
   ["LEADER => None", `LEADER  ${leader}`, "=>  keyword.operator", "None  constant.language.none"],
   [
     "LEADER => 127.0.0.1:8001",

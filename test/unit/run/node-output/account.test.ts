@@ -117,7 +117,7 @@ test("a log that begins after a snapshot counts from the first entry, and the fi
       "term 2 | follower  | started with 8 entries",
       "term 2 | follower  | LEADER => None",
       "term 2 | follower  | 127.0.0.1_8001.log begins after entry 7",
-      "term 2 | follower  | 127.0.0.1_8001.log begins after entry 7; what it held before is kept as x.differs",
+      "term 2 | follower  | 127.0.0.1_8001.log begins after entry 7; the old file is kept as x.differs",
     ],
   );
 });

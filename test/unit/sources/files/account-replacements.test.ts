@@ -40,23 +40,23 @@ function account(says: string): string {
     .join("\n");
 }
 
-const committed = "knows to be committed: all up to";
+const committed = "commit index is now";
 const leader = ["1 2 2", `started with 3 entries; ${committed} 3; `] as const;
 
 test("a log that does not show yet what replaced its entries is no sign of a lost entry", () => {
-  const says = `started with 3 entries; drops its entries from 2 on; stores entries 2 to 3; ${committed} 3; `;
+  const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 3; ${committed} 3; `;
   assert.deepEqual(told(["1 1 1", says], leader), []);
 });
 
 test("a log that a crash kept from showing it is none either", () => {
-  const says = `started with 3 entries; drops its entries from 2 on; stores entries 2 to 3; ${committed} 3; `;
-  const restarted = `${says}crashed; started with 3 entries; drops its entries from 2 on; `;
+  const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 3; ${committed} 3; `;
+  const restarted = `${says}crashed; started with 3 entries; deletes entry 2 and all that follow it; `;
   assert.deepEqual(told(["1 1 1", says + "crashed; started with 3 entries; "], leader), []);
   assert.deepEqual(told(["1 2 2", restarted], leader), []);
 });
 
 test("a log that has grown since shows what replaced its entries", () => {
-  const says = `started with 3 entries; drops its entries from 2 on; stores entries 2 to 4; ${committed} 3; `;
+  const says = `started with 3 entries; deletes entry 2 and all that follow it; stores entries 2 to 4; ${committed} 3; `;
   const problems = told(["1 1 1 1", says], leader);
   assert(problems.includes("127.0.0.1_8000.log:2 committed-overwritten"), problems.join());
 });
@@ -68,7 +68,7 @@ test("without a replacement the log shows what was committed", () => {
 });
 
 test("a node that drops in one life what it knew to be committed in it is told of", () => {
-  const says = `started with 0 entries; stores entries 1 to 3; ${committed} 3; drops its entries from 3 on; `;
+  const says = `started with 0 entries; stores entries 1 to 3; ${committed} 3; deletes entry 3 and all that follow it; `;
   assert.deepEqual(told(["1 2 2", says]), ["node1.log:4 committed-overwritten"]);
 });
 

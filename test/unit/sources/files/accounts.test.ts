@@ -86,8 +86,8 @@ test("a term that falls is told, unless the node started anew", () => {
 });
 
 test("a node that drops entries which it knew to be committed is told", () => {
-  const committed = "1 follower knows to be committed: all up to 5";
-  const drops = (from: number) => `2 follower drops its entries from ${from} on`;
+  const committed = "1 follower commit index is now 5";
+  const drops = (from: number) => `2 follower deletes entry ${from} and all that follow it`;
   const folder = (from: number) => lab({ "node1.log": account(committed, drops(from)) });
   assert.deepEqual(toldOfAll(folder(6)), []);
   assert.deepEqual(toldOfAll(folder(5)), ["node1.log:2 committed-overwritten"]);
@@ -96,7 +96,7 @@ test("a node that drops entries which it knew to be committed is told", () => {
 test("an account makes entries committed, and another leader's in their place wrong", () => {
   const files = {
     "cluster.json": members,
-    "node1.log": account("2 leader knows to be committed: all up to 2"),
+    "node1.log": account("2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   };
@@ -110,10 +110,7 @@ test("an account makes entries committed, and another leader's in their place wr
 
 test("names and addresses are known from a node that led, too", () => {
   const folder = lab({
-    "node1.log": account(
-      "2 leader LEADER => 127.0.0.1:8000",
-      "2 leader knows to be committed: all up to 2",
-    ),
+    "node1.log": account("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   });

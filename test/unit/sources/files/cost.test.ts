@@ -87,7 +87,10 @@ const cases: readonly Case[] = [
         ...Array.from({ length: count }, (_, at) => `${at} follower votes for node${at % 7}`),
       ),
       "node2.log": account(
-        ...Array.from({ length: count }, (_, at) => `${at} leader drops its entries from ${at} on`),
+        ...Array.from(
+          { length: count },
+          (_, at) => `${at} leader deletes entry ${at} and all that follow it`,
+        ),
       ),
     }),
   ],

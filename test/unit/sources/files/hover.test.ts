@@ -58,12 +58,12 @@ test("an entry is committed if a state holds it, and it says whose", () => {
 test("an entry is committed if an account says so", () => {
   const folder = lab({
     "cluster.json": members,
-    "node1.log": account("1 leader knows to be committed: all up to 1"),
+    "node1.log": account("1 leader commit index is now 1"),
     [one.log]: log("1:1 1:2"),
   });
   assert.match(
     hovered(folder, one.log, 1),
-    /^Committed, as .* shows: its account says that all entries up to 1 are committed\./m,
+    /^Committed, as .* shows: its output says that all entries up to 1 are committed\./m,
   );
   assert.match(hovered(folder, one.log, 2), /not known to be committed/);
 });
@@ -121,14 +121,14 @@ test("a line of an account is told in words, and what names no term is only a be
     "node1.log": account(
       "2 follower votes for node2",
       "2 follower LEADER => 127.0.0.1:8001",
-      "2 follower drops its entries from 4 on",
+      "2 follower deletes entry 4 and all that follow it",
     ),
     "task2_node1.txt": "LEADER => 127.0.0.1:8001\nLEADER => None\n",
   });
   assert.match(hovered(folder, "node1.log", 1), /^node1 is a follower in term 2\.\nA node votes/);
   assert.match(
     hovered(folder, "node1.log", 2),
-    /127\.0\.0\.1:8001 for the leader\. That is node2\./,
+    /127\.0\.0\.1:8001 is the leader\. That is node2\./,
   );
   assert.doesNotMatch(hovered(folder, "node1.log", 2), /believed/);
   assert.match(hovered(folder, "node1.log", 3), /from 4 on/);

@@ -35,7 +35,7 @@ test("in whatever order the files come and change, and by what was said last", (
 });
 
 test("it is said of one file, and of no other", () => {
-  const node2 = account(`${begins(two.log, 3)}; what it held before is kept as x.differs`);
+  const node2 = account(`${begins(two.log, 3)}; the old file is kept as x.differs`);
   const files = { [one.log]: whole, [three.log]: whole, "node2.log": node2 };
   assert.deepEqual(toldOfAll(lab({ ...files, [two.log]: log("2:4") })), []);
 });
@@ -46,7 +46,7 @@ test("a state that comes from entries which are not there is not judged", () => 
 });
 
 test("nothing is known to be committed of a log that shares no entry with the one that knows", () => {
-  const knows = account(begins(two.log, 3), "2 follower knows to be committed: all up to 6");
+  const knows = account(begins(two.log, 3), "2 follower commit index is now 6");
   const folder = lab({
     [two.log]: log("2:4 2:5 2:6"),
     [three.log]: log("1:1 1:9"),

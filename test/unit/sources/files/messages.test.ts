@@ -30,9 +30,7 @@ const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "commit-never-goes-back": [
     "Figure 2",
     {
-      "node1.log": account(
-        ...[5, 4].map((index) => `1 follower knows to be committed: all up to ${index}`),
-      ),
+      "node1.log": account(...[5, 4].map((index) => `1 follower commit index is now ${index}`)),
     },
     "committed-overwritten",
   ],

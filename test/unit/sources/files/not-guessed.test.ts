@@ -43,7 +43,7 @@ test("no name ever leaves a state", () => {
 });
 
 test("an account without its log makes no other log's entries committed", () => {
-  const says = account("1 follower knows to be committed: all up to 2");
+  const says = account("1 follower commit index is now 2");
   const whole = lab({ "node1.log": says, [one.log]: log("1:1 1:2") });
   assert.deepEqual(kindsIn(whole, one.log), ["committed", "committed"]);
   const part = lab({
@@ -66,10 +66,7 @@ test("two accounts of one node are of one leader", () => {
 
 test("two names for one address are believed neither", () => {
   const files = {
-    "node1.log": account(
-      "2 leader LEADER => 127.0.0.1:8000",
-      "2 leader knows to be committed: all up to 2",
-    ),
+    "node1.log": account("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   };

@@ -42,9 +42,9 @@ test("where a log has indexes, the entry is found by its index", () => {
 test("an account leads to the entry that it tells of", () => {
   const folder = lab({
     "node1.log": account(
-      "1 leader knows to be committed: all up to 2",
+      "1 leader commit index is now 2",
       "1 leader stores entries 1 to 3",
-      "1 leader drops its entries from 1 on",
+      "1 leader deletes entry 1 and all that follow it",
       "1 leader votes for itself",
     ),
     [one.log]: log("1:1 1:2 1:3"),

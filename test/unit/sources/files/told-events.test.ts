@@ -98,8 +98,8 @@ function account(...said: readonly string[]): string {
 test("an account in which less is committed than before is found, unless the node started anew", () => {
   const [started, all, less] = [
     "started with 0 entries",
-    "knows to be committed: all up to 3",
-    "knows to be committed: all up to 2",
+    "commit index is now 3",
+    "commit index is now 2",
   ];
   assert.deepEqual(told(lab({ "node1.log": account(started, all, less) })).broken, [
     "commit-never-goes-back",
@@ -119,12 +119,12 @@ test("what is committed is compared where a file begins behind a snapshot, too (
     return lab({
       "cluster.json": cluster,
       [one.log]: log("1:1 1:2 1:3 1:4"),
-      "node1.log": account("started with 0 entries", "knows to be committed: all up to 4"),
+      "node1.log": account("started with 0 entries", "commit index is now 4"),
       [two.log]: log(end),
       "node2.log": account(
         "started with 0 entries",
         `${two.log} begins after entry 2`,
-        "knows to be committed: all up to 4",
+        "commit index is now 4",
       ),
     });
   };

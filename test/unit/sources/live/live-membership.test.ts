@@ -49,7 +49,7 @@ longTest(
     // The files of a node that has left stay where they are.
     const account = await readFile(lab.cluster.filesOf(first).account, "utf8");
     assert.match(account, new RegExp(`LEADER IS NOW NODE ${first.slice(1)}\\n`));
-    assert.match(account, /is asked to take in node5\n/);
+    assert.match(account, /is asked to add node5\n/);
   },
 );
 

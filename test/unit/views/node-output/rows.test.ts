@@ -80,7 +80,12 @@ test("a column goes on to show what its node is where it says nothing", () => {
 });
 
 test("a node that crashed is down until it starts, whatever is told of it", () => {
-  const told = lines("0 n1 crashed", "0 n1 leaves unanswered: writing x", "900 n2 a", "1800 n1 up");
+  const told = lines(
+    "0 n1 crashed",
+    "0 n1 never answered the request to write x",
+    "900 n2 a",
+    "1800 n1 up",
+  );
   const all = told.map((line) =>
     line.text === "up" ? { ...line, sign: "started" as const } : line,
   );

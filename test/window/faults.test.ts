@@ -95,36 +95,21 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
 
   test("one vote request is dropped on its way", async () => {
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
-    await workbench.choose("0.1 ×");
+    // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
+    await workbench.choose("Another Speed…");
+    await panel.page().locator(".quick-input-widget", { hasText: "From 0.01 to 100" }).waitFor();
+    await workbench.answer("0.02");
+    const candidate = neighbour(idOf(await told(panel, /^(node\d) leads/)));
+    await panel.locator(ring(candidate)).click();
+    await panel.locator('.inspector [data-command="timeOutNode"]').click();
     // The page keeps the requests of earlier elections for a while, hidden.
-    const flights = panel.locator(".ring [data-flight]:visible");
-    const request = flights.and(panel.locator('[aria-label^="RequestVote from"]')).first();
+    const requests = panel.locator('.ring [data-flight][aria-label^="RequestVote from"]:visible');
+    await requests.nth(3).waitFor();
+    await clearOf(panel.locator(`${ring(candidate)} .node-outline`), requests.first());
+    await panel.locator('.toolbar [data-command="playOrPause"]').click();
+    await panel.locator(".chip", { hasText: "Paused" }).waitFor();
+    await clickUncovered(await requests.all());
     const drop = panel.locator('.inspector [data-command="dropMessage"]');
-    // On a slow computer, the request may arrive before the cluster is paused. Then we try again.
-    await until("a request that waits on its way", async () => {
-      const candidate = neighbour(idOf(await told(panel, /^(node\d) leads/)));
-      await panel.locator(ring(candidate)).click();
-      await panel.locator('.inspector [data-command="timeOutNode"]').click();
-      // The election may be over before we see its request.
-      const isSeen = await request.waitFor({ timeout: 5000 }).then(
-        () => true,
-        () => false,
-      );
-      if (!isSeen) return undefined;
-      await clearOf(panel.locator(`${ring(candidate)} .node-outline`), request);
-      await panel.locator('.toolbar [data-command="playOrPause"]').click();
-      await panel.locator(".chip", { hasText: "Paused" }).waitFor();
-      const isThere = await request
-        .click({ timeout: 2000 })
-        .then(() => drop.click({ trial: true, timeout: 2000 }))
-        .then(
-          () => true,
-          () => false,
-        );
-      if (isThere) return true;
-      await panel.locator('.toolbar [data-command="playOrPause"]').click();
-      return undefined;
-    });
     await drop.click();
     await panel.locator(".inspector .lead", { hasText: "dropped by hand" }).waitFor();
     await workbench.picture("faults-dropped");
@@ -135,10 +120,20 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   });
 });
 
-/** Waits until a message no longer covers its sender, or has arrived. */
+/** Clicks the first of these messages that no other message covers. */
+async function clickUncovered(messages: readonly Locator[]): Promise<void> {
+  await until("a message that can be clicked", async () => {
+    for (const message of messages) {
+      const clicking = message.click({ timeout: 1000 });
+      if (await clicking.then(() => true).catch(() => false)) return true;
+    }
+    return undefined;
+  });
+}
+
+/** Waits until a message no longer covers its sender. */
 function clearOf(sender: Locator, message: Locator): Promise<true> {
   return until("the message to be clear of its sender", async () => {
-    if ((await message.count()) === 0) return true;
     const [from, at] = await Promise.all([
       sender.boundingBox(),
       message.locator(".flight-shape").boundingBox({ timeout: 1000 }),

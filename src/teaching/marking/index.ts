@@ -5,6 +5,7 @@ export {
   type MarkedClass,
   type MarkedRequirement,
   type MarkedSubmission,
+  type Shortfall,
   type SubmissionPlace,
   type Verdict,
 } from "./marked.ts";
@@ -13,7 +14,8 @@ export { readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
 export { isPassedOver } from "./node/folder-files.ts";
 export { pathsIn, readFileIn } from "./reading/submission.ts";
 export { Unreadable } from "./reading/held-file.ts";
-export { exampleTask, requirementText, usualTask, type Task } from "./task.ts";
+export { judgeEvidence } from "./judge.ts";
+export { exampleTask, requirementText, usualTask, type RequirementId, type Task } from "./task.ts";
 export {
   classroom50Text,
   gradescopeText,

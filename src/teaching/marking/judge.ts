@@ -25,7 +25,7 @@ export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judge
   const ofRun = run?.opened.kind === "run" ? foundInRun(run.opened, run.file, task) : undefined;
   const requirements = task.requirements.map(({ id, points: most }): MarkedRequirement => {
     const file = placed(ofFiles?.found[id], folder);
-    const { share, reason, place } = together(id, file, ofRun?.[id]);
+    const { share, reason, place, shortfall } = together(id, file, ofRun?.[id]);
     return {
       id,
       verdict: share === null ? "notJudged" : share >= 1 ? "met" : "missed",
@@ -34,6 +34,7 @@ export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judge
       most,
       reason: firstSentence(reason),
       place,
+      ...(shortfall && { shortfall }),
     };
   });
   return { requirements, uncounted: ofFiles?.uncounted ?? [] };
@@ -45,7 +46,7 @@ export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judge
  * run counts only if the files do not tell.
  */
 function together(id: RequirementId, files: Found | undefined, run: Found | undefined): Found {
-  const first = files ?? run ?? untold("Nothing in this submission tells.");
+  const first = files ?? run ?? untold("Nothing in this submission shows it.");
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
   return better(first, run);
@@ -64,6 +65,9 @@ function foundInFiles(
     found: {
       leader: leaderIn(view),
       crash: crashIn(view),
+      partition: untold(
+        "The nodes' files do not show a partition: only a report or a saved run does.",
+      ),
       entries: entriesIn(view, task),
       agree: agreementIn(view, problems),
       rules: rulesIn(view, problems),

@@ -21,7 +21,15 @@ export interface MarkedRequirement extends Pick<Requirement, "id"> {
   /** A sentence that explains the verdict. */
   readonly reason: string;
   readonly place: SubmissionPlace | null;
+  /** Only where entries are missing, and the cause is known. */
+  readonly shortfall?: Shortfall;
 }
+
+/** Why too few entries are on every node. `node` is a name, or an address if the name is unknown. */
+export type Shortfall =
+  | { readonly kind: "fewNodes" }
+  | { readonly kind: "fewSubmitted" }
+  | { readonly kind: "down" | "behind"; readonly node: string };
 
 export interface MarkedSubmission {
   /** The name of the person, or of the folder if the person is not known. */

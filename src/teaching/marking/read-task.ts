@@ -1,4 +1,4 @@
-import { parseTree, type Node, type ParseError } from "jsonc-parser";
+import { createScanner, parseTree, type Node, type ParseError } from "jsonc-parser";
 import { requirementIds, usualTask, type Requirement, type Task } from "./task.ts";
 
 /** A mistake in a task file. */
@@ -15,6 +15,11 @@ export type ReadTask =
 
 /** Reads a task file, which is JSON with comments. What the file leaves out is taken from the usual task. */
 export function readTask(text: string): ReadTask {
+  const tooDeep = whereTooDeep(text);
+  if (tooDeep !== undefined) {
+    const sentence = `Lists and objects are nested more than ${mostDepth} deep here. raft-lab mark --example prints a task.`;
+    return { kind: "problems", problems: [{ line: lineAt(text, tooDeep), text: sentence }] };
+  }
   const errors: ParseError[] = [];
   const root = parseTree(text.replace(/^\ufeff/, " "), errors, { allowTrailingComma: true });
   const problems: TaskProblem[] = [];
@@ -26,8 +31,8 @@ export function readTask(text: string): ReadTask {
   if (root?.type !== "object" || error !== undefined) {
     const sentence =
       error === undefined || root === undefined
-        ? "This is no task. raft-lab mark --example prints one."
-        : "Here the text is not JSON: look for a missing comma, quote or brace.";
+        ? "This file is not a task. raft-lab mark --example prints one."
+        : "This is not valid JSON: look for a missing comma, quote or brace.";
     wrong(error?.offset ?? 0, sentence);
     return { kind: "problems", problems };
   }
@@ -47,10 +52,25 @@ export function readTask(text: string): ReadTask {
         task = { ...task, requirements: requirementsIn(value, wrong) };
         break;
       case "handout": {
-        const paths = pathsIn(value);
+        const paths = textsIn(value);
         if (paths === undefined) {
           wrong(at, `"handout" must be a list of paths, such as ["handout", "sample/node1.log"].`);
         } else task = { ...task, handout: paths };
+        break;
+      }
+      case "questions": {
+        const questions = textsIn(value)?.map((question) => question.trim());
+        if (questions === undefined || questions.includes("")) {
+          wrong(at, `"questions" must be a list of texts, such as ["Why did the term change?"].`);
+        } else if (
+          questions.length > mostQuestions ||
+          questions.some(({ length }) => length > longestQuestion)
+        ) {
+          wrong(
+            at,
+            `A task may have ${mostQuestions} questions of ${longestQuestion} characters each.`,
+          );
+        } else task = { ...task, questions: [...new Set(questions)] };
         break;
       }
       case "$schema":
@@ -58,7 +78,7 @@ export function readTask(text: string): ReadTask {
       default:
         wrong(
           at,
-          `"${name}" is not known. Allowed are "nodes", "entries", "points" and "handout".`,
+          `"${name}" is unknown. A task may have "nodes", "entries", "points", "handout" and "questions".`,
         );
     }
   }
@@ -67,6 +87,25 @@ export function readTask(text: string): ReadTask {
 
 const ranges = { nodes: [1, 100], entries: [0, 1_000_000] } as const;
 const mostPoints = 1_000;
+const mostQuestions = 50;
+const longestQuestion = 2_000;
+const mostDepth = 100;
+
+/** The offset at which the text is nested too deep for the parser, which calls itself for each level. */
+function whereTooDeep(text: string): number | undefined {
+  const scanner = createScanner(text, true);
+  // The parser skips a bracket that closes nothing, so such a bracket must not lower the count.
+  const open: string[] = [];
+  while (scanner.getPosition() < text.length) {
+    scanner.scan();
+    const offset = scanner.getTokenOffset();
+    const first = text[offset];
+    if (first === "[" || first === "{") open.push(first === "[" ? "]" : "}");
+    else if (first === open.at(-1)) open.pop();
+    if (open.length > mostDepth) return offset;
+  }
+  return undefined;
+}
 
 type Wrong = (offset: number, sentence: string) => undefined;
 
@@ -81,7 +120,7 @@ function requirementsIn(value: Node, wrong: Wrong): readonly Requirement[] {
   for (const { name, at, value: given } of members) {
     const number = wholeIn(given, 0, mostPoints);
     if (!requirementIds.some((id) => id === name)) {
-      wrong(at, `"${name}" is no requirement. Allowed are ${known}.`);
+      wrong(at, `"${name}" is not a requirement. The requirements are ${known}.`);
     } else if (number === undefined) {
       wrong(at, `The points for "${name}" must be a whole number from 0 to ${mostPoints}.`);
     } else points.set(name, number);
@@ -113,11 +152,11 @@ function wholeIn({ type, value }: Node, least: number, most: number): number | u
   return number >= least && number <= most ? number : undefined;
 }
 
-function pathsIn({ type, children = [] }: Node): readonly string[] | undefined {
+function textsIn({ type, children = [] }: Node): readonly string[] | undefined {
   if (type !== "array") return undefined;
-  const paths = children.map((child): unknown => (child.type === "string" ? child.value : null));
-  return paths.every((path) => typeof path === "string" && path !== "")
-    ? paths.map(String)
+  const texts = children.map((child): unknown => (child.type === "string" ? child.value : null));
+  return texts.every((text) => typeof text === "string" && text !== "")
+    ? texts.map(String)
     : undefined;
 }
 

@@ -1,7 +1,14 @@
 import { unreachable } from "../../raft/index.ts";
 
 /** All requirements that a task can have. */
-export const requirementIds = ["leader", "crash", "entries", "agree", "rules"] as const;
+export const requirementIds = [
+  "leader",
+  "crash",
+  "partition",
+  "entries",
+  "agree",
+  "rules",
+] as const;
 
 export type RequirementId = (typeof requirementIds)[number];
 
@@ -15,6 +22,8 @@ export interface Task {
   readonly requirements: readonly Requirement[];
   /** Files or folders that were given to everybody. The paths are relative to the folder of the task file. */
   readonly handout: readonly string[];
+  /** The teacher's questions for the lab report. If there are none, the report asks its own. */
+  readonly questions: readonly string[];
 }
 
 export interface Requirement {
@@ -31,17 +40,20 @@ export interface Requirement {
 export const usualTask: Task = {
   nodes: 3,
   entries: 1,
-  requirements: requirementIds.map((id) => ({ id, points: 2 })),
+  requirements: requirementIds.filter((id) => id !== "partition").map((id) => ({ id, points: 2 })),
   handout: [],
+  questions: [],
 };
 
-/** The requirement as a sentence, for people and for the files of autograders. */
+/** The requirement as a sentence. Autograders know their tests by these sentences, so they must stay. */
 export function requirementText(id: RequirementId, { entries }: Task): string {
   switch (id) {
     case "leader":
       return "A leader was elected";
     case "crash":
       return "The leader crashed, and another node followed it";
+    case "partition":
+      return "The network was partitioned and then healed";
     case "entries":
       return `At least ${entries === 1 ? "1 entry is" : `${entries} entries are`} committed on every node`;
     case "agree":
@@ -68,12 +80,16 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
   "points": {
     "leader": 2, // a leader was elected
     "crash": 2, // the leader crashed, and another node followed it; half for one of the two
+    // "partition": 2, // the network was partitioned and then healed; half if it was never healed
     "entries": 2, // that many entries are committed on every node; fewer give a part of the points
     "agree": 2, // the files of the nodes agree
     "rules": 2 // no rule of Raft was broken
   },
 
-  // Files and folders that you gave to everybody, as paths from this file. They count as no copy.
-  "handout": []
+  // Files and folders that you gave to everybody, as paths from this file. They do not count as copies.
+  "handout": [],
+
+  // Your own questions for the lab report. Without any, the report asks its own.
+  "questions": []
 }
 `;

@@ -27,7 +27,14 @@ export interface Marks {
   readonly notes: readonly string[];
 }
 
-export const requirementIds = ["leader", "crash", "entries", "agree", "rules"] as const;
+export const requirementIds = [
+  "leader",
+  "crash",
+  "partition",
+  "entries",
+  "agree",
+  "rules",
+] as const;
 
 export type RequirementId = (typeof requirementIds)[number];
 

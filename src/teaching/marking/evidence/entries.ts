@@ -1,5 +1,6 @@
 import { type FolderView, type LogDocument } from "../../../sources/files/index.ts";
-import { met, partly, untold, type Found } from "./found.ts";
+import { countFound, type Lacking } from "./count.ts";
+import { partly, untold, type Found } from "./found.ts";
 
 /** The least numbers of nodes and entries that a task requires. */
 export interface Wanted {
@@ -17,17 +18,15 @@ export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Found {
   const packed = packedIn(view);
   if (packed !== undefined) return packed;
   const [first] = logs;
-  if (first === undefined) return untold("No log of a node is here, such as 127.0.0.1_8000.log.");
+  if (first === undefined) return untold("There is no node log, such as 127.0.0.1_8000.log.");
   const missing = missingLogs(view, gone, nodes);
-  if (missing !== null) return partly(0, missing);
-  const count = entriesOnAll(logs);
+  if (missing !== undefined) return missing;
   const shortest = logs.reduce((one, other) => (endOf(other) < endOf(one) ? other : one));
   const place = { file: shortest.file, line: null };
   if (shortest.shape.entries.length === 0 && shortest.text.trim() !== "") {
     return partly(0, `${shortest.file} is damaged: no line of it is an entry.`, place);
   }
-  const reason = committedText(count, entries, "on every node");
-  return count >= entries ? met(reason, place) : partly(count / entries, reason, place);
+  return countFound({ count: entriesOnAll(logs), lacking: lackingIn(logs, view) }, entries, place);
 }
 
 /**
@@ -42,31 +41,25 @@ export function packedIn({ logs }: FolderView): Found | undefined {
   return untold(reason, { file, line: null });
 }
 
-/** `Only 1 of 3 entries is committed on every node.` */
-export function committedText(count: number, wanted: number, where: string): string {
-  const verb = count === 1 ? "is" : "are";
-  const noun = count === 1 ? "entry" : "entries";
-  if (count >= wanted) return `${count} ${noun} ${verb} committed ${where}.`;
-  if (count === 0) return `No entry is committed ${where}.`;
-  return `Only ${count} of ${wanted} entries ${verb} committed ${where}.`;
-}
-
 /**
- * A sentence about a missing log; null if none is missing. The other files may name its node, or the task
+ * Says that a log is missing; undefined if none is missing. The other files may name its node, or the task
  * requires more nodes than there are logs.
  */
 function missingLogs(
   { logs, logOf, members, states, storages }: FolderView,
   gone: ReadonlySet<string>,
   nodes: number,
-): string | null {
+): Found | undefined {
   const known = [...storages, ...states].map(({ node }) => node);
   for (const address of members?.addresses.values() ?? []) known.push(fileStem(address));
   const without = known.find((node) => !logOf.has(node) && !gone.has(node));
-  if (without !== undefined) return `${without}.log is missing, though other files name that node.`;
+  if (without !== undefined) {
+    return partly(0, `${without}.log is missing, though other files name that node.`);
+  }
   // The log of a node that has left the cluster counts, too.
-  if (logs.length >= nodes) return null;
-  return `The logs of only ${logs.length} of ${nodes} nodes are here.`;
+  if (logs.length >= nodes) return undefined;
+  const reason = `The logs of only ${logs.length} of ${nodes} nodes are here.`;
+  return { ...partly(0, reason), shortfall: { kind: "fewNodes" } };
 }
 
 /** The nodes that left the cluster. They need not hold entries that were written later. */
@@ -102,6 +95,31 @@ function entriesOnAll(logs: readonly LogDocument[]): number {
     if (first === undefined || (isAlike && first.writes.length > 0)) count++;
   }
   return count;
+}
+
+function lackingIn(logs: readonly LogDocument[], view: FolderView): Lacking | undefined {
+  const { shape: newest } = logs.reduce((one, other) =>
+    (other.shape.lastTerm - one.shape.lastTerm || endOf(other) - endOf(one)) > 0 ? other : one,
+  );
+  for (const [at, { writes, term, hash }] of newest.entries.entries()) {
+    if (writes.length === 0) continue;
+    const index = newest.firstIndex + at;
+    const without = logs.filter(({ shape }) => {
+      const own = shape.entries[index - shape.firstIndex];
+      return index >= shape.firstIndex && own?.term !== term && own?.hash !== hash;
+    });
+    if (without.length > 0) return { index, nodes: without.map((log) => ownerOf(log, view)) };
+  }
+  return undefined;
+}
+
+/** A node is down if its output ends with its crash. The output of raftos never says so. */
+function ownerOf(log: LogDocument, { names, accounts }: FolderView): Lacking["nodes"][number] {
+  const [name = log.node] = [...names].flatMap(([address, known]) =>
+    fileStem(address) === log.node ? known : [],
+  );
+  const lines = accounts.find(({ node }) => node === name)?.lines.lines ?? [];
+  return { name, isDown: lines.findLast(({ term }) => term !== null)?.said.kind === "stopped" };
 }
 
 /** The index after the last entry of a log. */

@@ -42,7 +42,7 @@ export function agreementIn(view: FolderView, problems: readonly Problem[]): Fou
   const found = countedIn(view, problems, "agree") ?? packedIn(view);
   if (found !== undefined) return found;
   const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
-  if (view.logs.length < 2) return untold("There are not two logs to compare.");
+  if (view.logs.length < 2) return untold("There are fewer than two logs to compare.");
   if (logs.length === 0) return untold("All logs are empty, so there is nothing to compare.");
   return met("The files of the nodes agree.");
 }
@@ -63,7 +63,7 @@ export function uncountedIn(view: FolderView, problems: readonly Problem[]): rea
   const left = problems.filter((each) => each.severity === "error" && !isCounted(view, each));
   const codes = new Map(left.map((each) => [`${each.code} ${each.at.file}`, each]));
   return [...codes.values()].map(({ code, text, at }) => {
-    return `${at.file}, line ${at.range.start.line + 1}, takes no points (${code}): ${text}`;
+    return `${at.file}, line ${at.range.start.line + 1}, costs no points (${code}): ${text}`;
   });
 }
 

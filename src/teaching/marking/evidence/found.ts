@@ -1,11 +1,14 @@
+import type { Shortfall } from "../marked.ts";
+
 /** What the node files, or a saved run, show about one requirement. */
 export interface Found {
-  /** How much of the requirement is met, from 0 to 1; null if the source does not tell. */
+  /** How much of the requirement is met, from 0 to 1; null if the source does not show it. */
   readonly share: number | null;
   /** A sentence that explains `share`. */
   readonly reason: string;
   /** The file that shows it, and the line, counted from 1. */
   readonly place: FoundPlace | null;
+  readonly shortfall?: Shortfall;
 }
 
 export interface FoundPlace {

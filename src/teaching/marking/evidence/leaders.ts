@@ -16,7 +16,7 @@ interface Turn {
 }
 
 const noAccounts =
-  "No file tells who led: the nodes' own accounts are missing, such as node1.log or task2_node1.txt.";
+  "No file shows who was leader: the node output is missing, such as node1.log or task2_node1.txt.";
 
 /** Whether a leader was elected. */
 export function leaderIn(view: FolderView): Found {
@@ -35,7 +35,7 @@ export function leaderIn(view: FolderView): Found {
   }
   const [account] = view.accounts;
   if (account === undefined) return untold(noAccounts);
-  return missed("No node knew a leader at any time.", { file: account.file, line: null });
+  return missed("No leader was elected.", { file: account.file, line: null });
 }
 
 /** Whether a leader crashed, and another node became leader after it. */
@@ -45,24 +45,27 @@ export function crashIn(view: FolderView): Found {
   const changes = changesIn(view);
   const followed = changes.find(({ next }) => next !== null);
   if (followed !== undefined) {
-    return met(`${followed.leader} led first, and ${followed.next} followed it.`, followed.place);
+    return met(
+      `${followed.leader} was leader first, and ${followed.next} was elected next.`,
+      followed.place,
+    );
   }
   const lost = changes.find(({ isLost }) => isLost);
   if (lost !== undefined) {
-    const reason = `${lost.leader} was leader and went away, but no other node became leader after it.`;
+    const reason = `${lost.leader} was leader and disappeared, but no other node became leader after it.`;
     return partly(1 / 2, reason, lost.place);
   }
   const [only] = changes;
   if (only !== undefined) {
-    return missed(`${only.leader} was the only leader, and it never went away.`, only.place);
+    return missed(`${only.leader} was the only leader, and it never disappeared.`, only.place);
   }
   const changed = changeToldIn(view);
   if (changed !== undefined) return changed;
-  if (view.accounts.length > 0) return missed("No node knew a leader that could crash.");
+  if (view.accounts.length > 0) return missed("No leader was elected, so none could crash.");
   const log = view.logs.find(({ shape }) => shape.lastTerm > (shape.entries[0]?.term ?? Infinity));
   if (log === undefined) return untold(noAccounts);
   const reason =
-    "The logs show several elections, but no file tells whether a leader crashed: the nodes' own accounts are missing, such as node1.log or task2_node1.txt.";
+    "The logs show several elections, but not whether a leader crashed: the node output is missing, such as node1.log or task2_node1.txt.";
   return { ...partly(1 / 2, reason, { file: log.file, line: log.shape.lastTermLine + 1 }) };
 }
 
@@ -107,7 +110,7 @@ function crashToldIn(view: FolderView): Found | undefined {
       ({ kind, node, time }) => kind === "leads" && node !== crash.node && time > crash.time,
     );
     if (next === undefined) continue;
-    return met(`${crash.node} crashed as leader, and ${next.node} followed it.`, crash.place);
+    return met(`${crash.node} crashed as leader, and ${next.node} was elected next.`, crash.place);
   }
   const [crash] = crashes;
   if (crash !== undefined) {

@@ -1,9 +1,12 @@
-import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
+import { emptyLog, entryAt, lastIndex, type Entry, type NodeId } from "../../../raft/index.ts";
 import type { BookRuleId } from "../../../rules/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
+import type { NodeView } from "../../../trace/index.ts";
 import type { RequirementId } from "../task.ts";
-import { committedText, type Wanted } from "./entries.ts";
+import { countFound, type Lacking } from "./count.ts";
+import type { Wanted } from "./entries.ts";
 import { met, missed, partly, untold, type Found } from "./found.ts";
+import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
 
@@ -28,10 +31,11 @@ export function foundInRun(
   return {
     leader:
       leaders.first === null
-        ? missed("The saved run has no leader.", place)
+        ? missed("No leader was elected in the saved run.", place)
         : met(`${named(leaders.first)} was leader in the saved run.`, place),
     crash: crashFound(leaders, named, place),
-    entries: entriesFound(run, wanted, place),
+    partition: { ...partitionIn(run.history), place },
+    entries: entriesFound(run, wanted, named, place),
     agree: rule((id) => aboutLogs.has(id), "The logs agree in the saved run."),
     rules: rule((id) => !aboutLogs.has(id), "The saved run breaks no rule."),
   };
@@ -89,7 +93,7 @@ function crashFound(
 ): Found {
   if (crashed !== null) {
     const begins = `${named(crashed)} crashed as leader in the saved run`;
-    if (next !== null) return met(`${begins}, and ${named(next)} followed it.`, place);
+    if (next !== null) return met(`${begins}, and ${named(next)} was elected next.`, place);
     return partly(1 / 2, `${begins}, but no other node became leader after it.`, place);
   }
   if (first === null || other === null) {
@@ -102,14 +106,16 @@ function crashFound(
 function entriesFound(
   { history }: Run,
   { nodes: least, entries }: Wanted,
+  named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
 ): Found {
   const nodes = [...history.moment(history.count).view.nodes.values()];
   if (history.isObserved) {
-    return untold("A recording of a program does not tell how far each node has come.", place);
+    return untold("A recorded test does not show the whole log of each node.", place);
   }
   if (nodes.length < least) {
-    return missed(`The saved run has only ${nodes.length} of ${least} nodes.`, place);
+    const reason = `The saved run has only ${nodes.length} of ${least} nodes.`;
+    return { ...missed(reason, place), shortfall: { kind: "fewNodes" } };
   }
   const [log = emptyLog, ...others] = nodes.map((node) => node.log);
   let count = 0;
@@ -120,9 +126,34 @@ function entriesFound(
       const theirs = entryAt(other, index);
       return index <= lastIndex(other) && (!entry || !theirs || theirs.term === entry.term);
     });
-    const isOfClient = entry === undefined || (entry.kind === "command" && entry.command !== "{}");
-    if (isEverywhere && isOfClient) count++;
+    if (isEverywhere && (entry === undefined || isOfClient(entry))) count++;
   }
-  const reason = committedText(count, entries, "on every node of the saved run");
-  return count >= entries ? met(reason, place) : partly(count / entries, reason, place);
+  return countFound({ count, lacking: lackingIn(nodes, named) }, entries, place);
+}
+
+function lackingIn(
+  nodes: readonly NodeView[],
+  named: (node: NodeId) => string,
+): Lacking | undefined {
+  const lastTermOf = ({ log }: NodeView) => entryAt(log, lastIndex(log))?.term ?? 0;
+  const { log: newest } = nodes.reduce((one, other) =>
+    (lastTermOf(other) - lastTermOf(one) || lastIndex(other.log) - lastIndex(one.log)) > 0
+      ? other
+      : one,
+  );
+  for (let index = 1; index <= lastIndex(newest); index++) {
+    const entry = entryAt(newest, index);
+    if (entry === undefined || !isOfClient(entry)) continue;
+    const without = nodes
+      .filter(
+        ({ log }) => index > lastIndex(log) || (entryAt(log, index) ?? entry).term !== entry.term,
+      )
+      .map(({ id, life }) => ({ name: named(id), isDown: life.kind !== "running" }));
+    if (without.length > 0) return { index, nodes: without };
+  }
+  return undefined;
+}
+
+function isOfClient(entry: Entry): boolean {
+  return entry.kind === "command" && entry.command !== "{}";
 }

@@ -9,6 +9,8 @@ export function headOf(id: RequirementId, say: Say): string {
       return say("Leader");
     case "crash":
       return say("Crash");
+    case "partition":
+      return say("Partition");
     case "entries":
       return say("Entries");
     case "agree":
@@ -27,6 +29,8 @@ export function requirementOf(id: RequirementId, { entries }: Marks, say: Say): 
       return say("A leader was elected");
     case "crash":
       return say("The leader crashed, and another node followed it");
+    case "partition":
+      return say("The network was partitioned and then healed");
     case "entries":
       return say("Entries that must be committed on every node: {0}", entries);
     case "agree":

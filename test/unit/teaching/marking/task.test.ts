@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { exampleTask, readTask, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { requirementIds } from "../../../../src/teaching/marking/task.ts";
 
 function problemsIn(text: string): readonly string[] {
   const read = readTask(text);
@@ -20,12 +21,15 @@ test("the example is the usual task", () => {
 test("the schema knows what a task may say", async () => {
   const path = join(import.meta.dirname, "../../../../media/schemas/task.json");
   const { properties } = JSON.parse(await readFile(path, "utf8")).then;
-  assert.deepEqual(Object.keys(properties), ["$schema", "nodes", "entries", "points", "handout"]);
-  const { requirements } = usualTask;
-  assert.deepEqual(
-    Object.keys(properties.points.properties),
-    requirements.map(({ id }) => id),
-  );
+  assert.deepEqual(Object.keys(properties), [
+    "$schema",
+    "nodes",
+    "entries",
+    "points",
+    "handout",
+    "questions",
+  ]);
+  assert.deepEqual(Object.keys(properties.points.properties), requirementIds);
 });
 
 test("what a task leaves out is as usual, and a requirement without points is not asked for", () => {
@@ -40,20 +44,44 @@ test("what a task leaves out is as usual, and a requirement without points is no
 });
 
 test("a mistake is told with its line and with what is allowed", () => {
-  const known = '"leader", "crash", "entries", "agree", "rules"';
+  const known = '"leader", "crash", "partition", "entries", "agree", "rules"';
   assert.deepEqual(
     problemsIn(
       '{\n  "nodes": 0,\n  "entrys": 3,\n  "points": {\n    "leader": 1.5,\n    "luck": 1\n  },\n  "handout": "x"\n}',
     ),
     [
       '2: "nodes" must be a whole number from 1 to 100.',
-      '3: "entrys" is not known. Allowed are "nodes", "entries", "points" and "handout".',
+      '3: "entrys" is unknown. A task may have "nodes", "entries", "points", "handout" and "questions".',
       '5: The points for "leader" must be a whole number from 0 to 1000.',
-      `6: "luck" is no requirement. Allowed are ${known}.`,
+      `6: "luck" is not a requirement. The requirements are ${known}.`,
       '8: "handout" must be a list of paths, such as ["handout", "sample/node1.log"].',
     ],
   );
   assert.deepEqual(problemsIn('{ "points": {} }'), [`1: "points" is empty. It may have ${known}.`]);
   assert.match(problemsIn('{\n  "nodes": 3\n  "entries": 1\n}')[0] ?? "", /^3: .*missing comma/);
   for (const text of ["", "[]", "3", "nonsense"]) assert.equal(problemsIn(text).length, 1, text);
+});
+
+test("a task may ask for a partition, and may hold the teacher's questions", () => {
+  const read = readTask(
+    '{ "points": { "partition": 4 }, "questions": [" Why? ", "When?", "Why?"] }',
+  );
+  assert(read.kind === "task");
+  assert.deepEqual(read.task.requirements, [{ id: "partition", points: 4 }]);
+  assert.deepEqual(read.task.questions, ["Why?", "When?"]);
+  for (const questions of ['"Why?"', "[1]", '[" "]']) {
+    assert.match(problemsIn(`{ "questions": ${questions} }`).join(), /must be a list of texts/);
+  }
+  const long = JSON.stringify({ questions: ["?".repeat(2001)] });
+  assert.deepEqual(problemsIn(long), ["1: A task may have 50 questions of 2000 characters each."]);
+});
+
+test("a task that is nested very deep is refused in a sentence", () => {
+  for (const level of ["[", '{"a":', "[},", '{]"a":']) {
+    const problems = problemsIn(`{\n"handout": ${level.repeat(50_000)}`);
+    assert.match(problems.join(), /^2: Lists and objects are nested more than 100 deep/, level);
+  }
+  // Brackets in a text or a comment nest nothing.
+  const brackets = "[".repeat(200);
+  assert.deepEqual(problemsIn(`{ "questions": ["${brackets}"] } // ${brackets}`), []);
 });

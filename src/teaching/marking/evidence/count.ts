@@ -1,0 +1,51 @@
+import { met, partly, type Found, type FoundPlace } from "./found.ts";
+
+/** The nodes that lack an entry of the most up-to-date log. It is the first such entry from a client. */
+export interface Lacking {
+  readonly index: number;
+  readonly nodes: readonly { readonly name: string; readonly isDown: boolean }[];
+}
+
+/** How many entries from clients are on every node, and who lacks the next. */
+export interface Counted {
+  readonly count: number;
+  readonly lacking: Lacking | undefined;
+}
+
+/** Compares the count with the task: `No entry is committed on every node: node1 is still down, so …`. */
+export function countFound({ count, lacking }: Counted, wanted: number, place: FoundPlace): Found {
+  const text = `${countText(count, wanted)} committed on every node`;
+  if (count >= wanted) return met(`${text}.`, place);
+  const [first] = lacking?.nodes ?? [];
+  if (lacking === undefined || first === undefined) {
+    return { ...partly(count / wanted, `${text}.`, place), shortfall: { kind: "fewSubmitted" } };
+  }
+  const down = lacking.nodes.filter(({ isDown }) => isDown);
+  const blamed = down.length > 0 ? down : lacking.nodes;
+  const names = namesText(blamed.map(({ name }) => name));
+  const isOne = blamed.length === 1;
+  const lack = isOne ? "lacks" : "lack";
+  const cause =
+    down.length > 0
+      ? `${names} ${isOne ? "is still down, so it" : "are still down, so they"} ${lack}`
+      : `${names} ${lack}`;
+  const { name, isDown } = down[0] ?? first;
+  return {
+    ...partly(count / wanted, `${text}: ${cause} entry ${lacking.index}.`, place),
+    shortfall: { kind: isDown ? "down" : "behind", node: name },
+  };
+}
+
+function countText(count: number, wanted: number): string {
+  const verb = count === 1 ? "is" : "are";
+  if (count >= wanted) return `${count} ${count === 1 ? "entry" : "entries"} ${verb}`;
+  return count === 0 ? "No entry is" : `Only ${count} of ${wanted} entries ${verb}`;
+}
+
+const mostNames = 3;
+
+function namesText(names: readonly string[]): string {
+  const shown =
+    names.length > mostNames ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
+  return shown.length === 1 ? shown.join() : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
+}

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openSample } from "../support/sample-pictures.ts";
-import { answering, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { answering, clickInMenu, PreviewServer, showSample, type Preview } from "./preview.ts";
 
 let server: PreviewServer;
 before(async () => {
@@ -72,17 +72,17 @@ test("by keys one goes through them, reads each, travels to one, and removes it"
   });
 });
 
-test("a button sets one, and the menu beside it leads from one to the next", async () => {
+test("the menu sets one, and leads from one to the next", async () => {
   await withPage("marked", 1000, async ({ page, requests }) => {
-    await page.locator('.toolbar [data-command="addBookmark"]').click();
+    await clickInMenu(page, '[data-command="addBookmark"]');
     assert.deepEqual((await requests()).at(-1), { kind: "run", command: "addBookmark" });
     await page.locator(".toolbar .more").click();
-    await page.locator(".menu .item", { hasText: "To the Next Bookmark" }).click();
+    await page.locator(".menu .item", { hasText: "Go to the Next Bookmark" }).click();
     assert.deepEqual((await requests()).at(-1), { kind: "run", command: "nextBookmark" });
   });
   await withPage("normal", 1000, async ({ page }) => {
     await page.locator(".toolbar .more").click();
-    const next = page.locator(".menu .item", { hasText: "To the Next Bookmark" });
+    const next = page.locator(".menu .item", { hasText: "Go to the Next Bookmark" });
     assert.equal(await next.isDisabled(), true);
   });
 });

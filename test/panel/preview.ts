@@ -109,6 +109,12 @@ export async function drawn(page: Page): Promise<void> {
   });
 }
 
+/** Opens the menu of the toolbar, and clicks the item with this selector. */
+export async function clickInMenu(page: Page, item: string): Promise<void> {
+  await page.locator(".toolbar .more").click();
+  await page.locator(`.toolbar .menu ${item}`).click();
+}
+
 /** Shows a sample, and answers the requests of the page until there are no more. */
 export async function showSample(preview: Preview, sample: Sample): Promise<void> {
   await preview.tell(sample.opened);

@@ -5,7 +5,14 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
-import { answering, drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
+import {
+  answering,
+  clickInMenu,
+  drawn,
+  PreviewServer,
+  showSample,
+  type Preview,
+} from "./preview.ts";
 
 let server: PreviewServer;
 before(async () => {
@@ -31,9 +38,9 @@ async function withPage(
   }
 }
 
-test("a button opens the rules, and a rule leads to the moments at which it is followed", async () => {
+test("the menu opens the rules, and a rule leads to the moments at which it is followed", async () => {
   await withPage("normal", null, 1000, async ({ page }, act) => {
-    await act(() => page.locator(".toolbar [data-rules]").click());
+    await act(() => clickInMenu(page, "[data-rules]"));
     assert.equal(await page.locator(".rule").count(), 21);
     const rule = page.locator('[data-rule="win-by-majority"]');
     const clock = page.locator(".clock b");
@@ -47,7 +54,7 @@ test("a button opens the rules, and a rule leads to the moments at which it is f
     await act(() => page.locator('[data-rule="apply-committed"]').click());
     assert.equal(await rule.getAttribute("aria-current"), null);
     assert(await page.locator('[data-rule="apply-committed"]').isVisible());
-    await act(() => page.locator(".toolbar [data-rules]").click());
+    await act(() => clickInMenu(page, "[data-rules]"));
     assert.equal(await page.locator(".rule:visible").count(), 0);
   });
 });
@@ -89,18 +96,52 @@ test("in the past one goes to the time at which something is foretold, and sees 
 test("a tool without room in the toolbar is in its menu", async () => {
   await withPage("apart", null, 1600, async ({ page }) => {
     await page.locator(".toolbar .more").click();
-    const places: (readonly [width: number, inToolbar: boolean, inMenu: boolean])[] = [];
-    for (const width of [400, 799, 800, 850, 879, 880, 1600]) {
+    const seen = (tools: string) =>
+      page
+        .locator(`.toolbar ${tools}[data-command]:visible`)
+        .evaluateAll((all) => all.map((tool) => tool.getAttribute("data-command") ?? ""));
+    const all = (await seen("")).toSorted();
+    const counts = new Set<number>();
+    for (const width of [340, 400, 800, 1000]) {
       await page.setViewportSize({ width, height: 900 });
       await drawn(page);
-      const seen = async (tools: string) => (await page.locator(`${tools}:visible`).count()) > 0;
-      places.push([width, await seen(".tool.minor"), await seen(".item.minor:not(.last)")]);
+      assert.deepEqual((await seen("")).toSorted(), all);
+      counts.add((await seen(".tool")).length);
     }
+    assert.equal(counts.size, 4);
+  });
+});
+
+test("the toolbar has the buttons of the lab, each with a word", async () => {
+  await withPage("n5", null, 1100, async ({ page, requests }) => {
     assert.deepEqual(
-      places.map(([width, inToolbar]) => [width, inToolbar, !inToolbar]),
-      places,
+      await page.locator(".toolbar .tool[data-command]:visible").allInnerTexts(),
+      [
+        ["Previous", "Resume", "Next", "1×"],
+        ["Submit", "Crash", "Restart", "Partition"],
+        ["Node Output", "Report"],
+      ].flat(),
     );
-    assert.equal(new Set(places.map(([, inToolbar]) => inToolbar)).size, 2);
+    await page.locator(".toolbar .tool", { hasText: "Report" }).click();
+    assert.deepEqual((await requests()).at(-1), { kind: "run", command: "writeReport" });
+  });
+});
+
+test("keys lead to the menu and through it, and its last item comes into sight in a low page", async () => {
+  await withPage("n5", null, 400, async ({ page, requests }) => {
+    await page.setViewportSize({ width: 400, height: 360 });
+    const press = async (...keys: readonly string[]) => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    await page.locator(".toolbar .tool").first().focus();
+    await press("End", "ArrowDown", "End");
+    const last = await page.locator("[data-rules]:focus").boundingBox();
+    assert(last !== null && last.x >= 0 && last.y + last.height <= 360, JSON.stringify(last));
+    await press("ArrowUp", "Enter");
+    assert.deepEqual((await requests()).at(-1), { kind: "run", command: "stopCluster" });
+    assert.equal(await page.locator(".more:focus").getAttribute("aria-expanded"), "false");
+    await press("Enter", "Escape");
+    assert.equal(await page.locator(".more:focus").getAttribute("aria-expanded"), "false");
   });
 });
 
@@ -108,7 +149,8 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
   const cut: string[] = [];
   for (const sample of ["normal-past", "apart-past", "apart", "scenario-past", "tour"]) {
     await withPage(sample, null, 1600, async ({ page }) => {
-      for (const width of [340, 400, 460, 520, 800, 980, 1000, 1180, 1280, 1600]) {
+      // At each of these widths, the toolbar shows more.
+      for (const width of [340, 380, 400, 480, 520, 560, 670, 740, 840, 980, 1100, 1200, 1340]) {
         await page.setViewportSize({ width, height: 900 });
         await drawn(page);
         const [whole, seen] = await page

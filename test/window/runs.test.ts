@@ -43,12 +43,8 @@ suite(`a saved run in VS Code ${version}`, () => {
     await panel.locator(".ring [data-node]", { hasText: first }).click();
     await button(panel, "crashNode").click();
     second = (await said(panel, new RegExp(`^(?!${first})node\\d leads`))).slice(0, 5);
-    // If the toolbar has little room, the button is in its menu.
-    if (await button(panel, "saveRun").isVisible()) await button(panel, "saveRun").click();
-    else {
-      await panel.locator(".toolbar .more").click();
-      await panel.locator(".toolbar .item", { hasText: "Save Run…" }).click();
-    }
+    await panel.locator(".toolbar .more").click();
+    await button(panel, "saveRun").click();
     await workbench.saveAs(file);
     await workbench.picture("run-saved");
   });

@@ -41,6 +41,7 @@ export const panelCommands = [
   "goOnFromHere",
   "saveRun",
   "exportPicture",
+  "writeReport",
   "openRun",
   "openLastRun",
   "closeRun",

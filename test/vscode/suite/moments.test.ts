@@ -42,7 +42,7 @@ suite("moments of a run", function () {
     assert.deepEqual(await run<Reached>("runUntil", { until: "leader" }), elected);
   });
 
-  test("by its button a bookmark is set with a note, and the tape shows it", async function () {
+  test("by the menu a bookmark is set with a note, and the tape shows it", async function () {
     if (!hasWindow) this.skip();
     await run<Simulated>("startSimulation", { size: 3, seed: 7, speed: 10 });
     await run<Reached>("runUntil", { until: "leader" });
@@ -50,6 +50,7 @@ suite("moments of a run", function () {
       const said = await texts(".say").catch(() => []);
       return /leads/.test(said.join()) ? true : undefined;
     });
+    await click(".toolbar .more");
     await click('.toolbar [data-command="addBookmark"]');
     await texts(".quick-input-widget");
     await type("It *leads*");

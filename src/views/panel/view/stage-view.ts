@@ -22,6 +22,7 @@ const leastPicture = 60;
 /** The page while there is a run to show, with all its parts in their places. */
 export class StageView implements View {
   readonly element = html("main", "stage");
+  readonly #toolbar: ToolbarView;
   readonly #ring: RingView;
   readonly #ledger: LedgerView;
   readonly #tape: TapeView;
@@ -45,7 +46,7 @@ export class StageView implements View {
     const inspector = new InspectorView(surroundings);
     const events = new EventsView(surroundings);
     const status = new StatusView(surroundings);
-    const toolbar = new ToolbarView(surroundings);
+    this.#toolbar = new ToolbarView(surroundings);
     const tour = new TourView(surroundings);
     const group = new GroupView(surroundings, this.element);
     // The parts that measure sizes come first, because nothing has changed yet in this frame. The
@@ -54,7 +55,7 @@ export class StageView implements View {
       inspector,
       events,
       status,
-      toolbar,
+      this.#toolbar,
       this.#ledger,
       this.#tape,
       this.#legend,
@@ -77,7 +78,7 @@ export class StageView implements View {
     }
     const inspectorRegion = html("aside", "region inspector-region", inspector.element);
     const eventsRegion = html("section", "region events-region", events.element);
-    this.#heads = [status.element, toolbar.element, tour.element];
+    this.#heads = [status.element, this.#toolbar.element, tour.element];
     this.element.append(this.#heading, ...this.#heads);
     const { ring, ledger, tape } = this.#regions;
     this.element.append(ring, group.element, ledger, eventsRegion, inspectorRegion, tape);
@@ -167,6 +168,7 @@ export class StageView implements View {
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headHeight = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
+    this.#toolbar.resize(width);
     this.#arrange();
     this.#fit();
   }

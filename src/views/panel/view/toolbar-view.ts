@@ -1,21 +1,23 @@
-import { html as template, render, type TemplateResult } from "lit";
+import { html as template, nothing, render, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
 import type { Model } from "../model.ts";
 import type { Picture } from "../protocol.ts";
+import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
 import { sayIn, timeText, type Say } from "../../wording/index.ts";
 import { html } from "./html.ts";
 import { used } from "./rove.ts";
-import type { Tool } from "./tool.ts";
-import { toolsOf } from "./toolbar-tools.ts";
+import { say as tell } from "./svg.ts";
 import type { Surroundings, View } from "./view.ts";
 
-/**
- * The commands as buttons: first those for the time, then those for the cluster, as in VS Code's
- * own debug toolbar.
- */
+/** The commands of the usual lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
   readonly element = html("div", "toolbar");
   readonly #send: Surroundings["send"];
   readonly #select: Surroundings["select"];
+  readonly #now = html("b");
+  readonly #place = html("span");
+  #width = 0;
+  #model: Model | null = null;
   #drawn = "";
   #isMenuOpen = false;
 
@@ -26,123 +28,145 @@ export class ToolbarView implements View {
     this.element.addEventListener("keydown", (event) => this.#key(event));
     this.element.addEventListener("focusout", ({ relatedTarget }) => {
       const isInside = relatedTarget instanceof Node && this.element.contains(relatedTarget);
-      if (!isInside) this.#close();
+      // The focus also leaves a button that is being removed, and a drawing cannot begin within another.
+      if (!isInside && this.#isMenuOpen) queueMicrotask(() => this.#showMenu(false));
     });
   }
 
-  draw(model: Model, time: number): void {
-    const { picture, selection } = model;
-    if (picture === null) return;
-    const say = sayIn(model.strings);
-    const selected = selection?.kind === "node" ? selection.node : undefined;
-    const node = picture.nodes.find(({ id }) => id === selected);
-    const groups = toolsOf(picture, node, say);
-    const clock = clockText(picture, time, say);
-    const key = JSON.stringify([groups, this.#isMenuOpen, selection?.kind === "rules"]);
-    if (key !== this.#drawn) {
-      this.#drawn = key;
-      this.element.setAttribute("aria-label", say("Cluster"));
-      const isListed = ({ isMinor, isRare }: Tool) => isMinor === true || isRare === true;
-      const last = new Set(groups.at(-1));
-      const listed = groups.flat().filter(isListed);
-      render(
-        template`${groups.map(
-          (tools) =>
-            template`${tools.filter(({ isRare }) => isRare !== true).map((tool) => this.#button(tool, last.has(tool)))}<span class="separator"></span>`,
-        )}
-          ${this.#rulesButton(selection?.kind === "rules", say)}
-          <span class="grow"></span>
-          <span class="clock mono"><b></b><span></span></span>
-          <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
-            aria-haspopup="menu" aria-expanded=${String(this.#isMenuOpen)} @click=${() => this.#toggle(model, time)}>
-            <i class="codicon codicon-ellipsis" aria-hidden="true"></i>
-          </button>
-          <div class="menu" role="menu" ?hidden=${!this.#isMenuOpen}>${listed.map((tool) => this.#item(tool, last.has(tool)))}</div>`,
-        this.element,
-      );
-    }
-    const { now, place } = clock;
-    const [moment, event] = this.element.querySelectorAll(".clock > *");
-    if (moment !== undefined && moment.textContent !== now) moment.textContent = now;
-    if (event !== undefined && event.textContent !== place) event.textContent = place;
+  resize(width: number): void {
+    if (width === this.#width) return;
+    this.#width = width;
+    this.#drawTools();
+    if (this.#isMenuOpen) this.#showMenu(true);
   }
 
-  #button(tool: Tool, isLast: boolean): TemplateResult {
+  draw(model: Model, time: number): void {
+    const { picture } = model;
+    if (picture === null) return;
+    if (model !== this.#model) {
+      this.#model = model;
+      this.#drawTools();
+    }
+    this.#drawClock(picture, time, sayIn(model.strings));
+  }
+
+  #drawTools(): void {
+    if (this.#model?.picture == null) return;
+    const { picture, selection, strings } = this.#model;
+    const say = sayIn(strings);
+    const selected = selection?.kind === "node" ? selection.node : undefined;
+    const node = picture.nodes.find(({ id }) => id === selected);
+    const { buttons, menu } = toolbarOf(picture, node, this.#width, say);
+    const hasRules = selection?.kind === "rules";
+    const key = JSON.stringify([buttons, menu, this.#isMenuOpen, hasRules]);
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    this.element.setAttribute("aria-label", say("Cluster"));
+    render(
+      template`${buttons.map((tools) => this.#buttons(tools))}
+        <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
+          aria-haspopup="menu" aria-expanded=${String(this.#isMenuOpen)} @click=${() => this.#toggleMenu()}>
+          <i class="codicon codicon-ellipsis" aria-hidden="true"></i>
+        </button>
+        <div class="menu" role="menu" aria-label=${say("More Actions…")} ?hidden=${!this.#isMenuOpen}>
+          ${menu.map((tools) => template`<div role="group">${repeat(tools, commandOf, (tool) => this.#item(tool))}</div>`)}
+          <div role="group">${this.#rulesItem(hasRules, say)}</div>
+        </div>
+        <span class="clock mono">${this.#now}${this.#place}</span>`,
+      this.element,
+    );
+  }
+
+  /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
+  #drawClock({ clock }: Picture, time: number, say: Say): void {
+    tell(this.#now, timeText(time, clock.runs ? 100 : 1));
+    tell(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
+  }
+
+  #buttons(tools: Toolbar["buttons"][number]): TemplateResult {
+    const buttons = repeat(tools, commandOf, (tool) => this.#button(tool, tool.words));
+    return template`<span class="tools">${buttons}</span>`;
+  }
+
+  #button(tool: Tool, words: string): TemplateResult {
     const title = tool.key === "" ? tool.title : `${tool.title} (${tool.key})`;
-    const { words = "" } = tool;
     const label = title.includes(words) ? title : `${words}, ${title}`;
-    return template`<button
-      class=${`tool${placeOf(tool, isLast)}${tool.words === undefined ? "" : " wordy"}`}
+    return template`<button class=${words === "" ? "tool" : "tool wordy"}
       data-command=${tool.command} title=${title} aria-label=${label} ?disabled=${!tool.isEnabled}
       @click=${() => this.#run(tool)}
-    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.words === undefined ? null : template`<span>${tool.words}</span>`}</button>`;
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${words === "" ? nothing : template`<span>${words}</span>`}</button>`;
+  }
+
+  #item(tool: Tool): TemplateResult {
+    return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
+      ?disabled=${!tool.isEnabled} @click=${() => this.#run(tool)}
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}<kbd>${tool.key}</kbd></button>`;
   }
 
   /** Opens the list of rules in the inspector. The page does that without the host. */
-  #rulesButton(isOpen: boolean, say: Say): TemplateResult {
-    const title = say("Rules of Figure 2");
-    return template`<button class="tool minor" data-rules title=${title} aria-label=${title}
-      aria-pressed=${String(isOpen)} @click=${() => this.#select(isOpen ? null : { kind: "rules" })}
-    ><i class="codicon codicon-law" aria-hidden="true"></i></button>`;
-  }
-
-  #item(tool: Tool, isLast: boolean): TemplateResult {
-    return template`<button class=${`item${placeOf(tool, isLast)}`} role="menuitem" ?disabled=${!tool.isEnabled}
-      @click=${() => this.#run(tool)}
-    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}</button>`;
+  #rulesItem(isOpen: boolean, say: Say): TemplateResult {
+    const toggle = () => {
+      this.#leaveMenu();
+      this.#select(isOpen ? null : { kind: "rules" });
+    };
+    return template`<button class="item" role="menuitemcheckbox" tabindex="-1" data-rules
+      aria-checked=${String(isOpen)} @click=${toggle}
+    ><i class=${`codicon codicon-${isOpen ? "check" : "law"}`} aria-hidden="true"></i>${say("Rules of Figure 2")}</button>`;
   }
 
   #run({ command, node }: Tool): void {
-    this.#close();
+    this.#leaveMenu();
     this.#send({ kind: "run", command, ...(node === undefined ? {} : { node }) });
   }
 
-  #toggle(model: Model, time: number): void {
-    this.#isMenuOpen = !this.#isMenuOpen;
-    this.draw(model, time);
-    if (this.#isMenuOpen) this.element.querySelector<HTMLElement>(".item:not([disabled])")?.focus();
+  #toggleMenu(): void {
+    this.#showMenu(!this.#isMenuOpen);
+    if (this.#isMenuOpen) this.#enabled(".item")[0]?.focus();
   }
 
-  #close(): void {
-    this.#isMenuOpen = false;
-    this.#drawn = "";
-    const menu = this.element.querySelector<HTMLElement>(".menu");
-    if (menu !== null) menu.hidden = true;
+  #showMenu(isOpen: boolean): void {
+    this.#isMenuOpen = isOpen;
+    const button = this.#enabled(".more")[0]?.getBoundingClientRect();
+    this.element.style.setProperty("--menu-top", `${button?.bottom ?? 0}px`);
+    this.element.style.setProperty("--menu-end", `${button?.right ?? 0}px`);
+    this.#drawTools();
+  }
+
+  /** Closes the menu. Its button gets the focus, which would otherwise be lost with the menu. */
+  #leaveMenu(): void {
+    if (!this.#isMenuOpen) return;
+    this.#enabled(".more")[0]?.focus();
+    this.#showMenu(false);
+  }
+
+  #enabled(selector: string): readonly HTMLElement[] {
+    return [...this.element.querySelectorAll<HTMLElement>(`${selector}:enabled`)];
   }
 
   /** The space bar and the Enter key press a button. VS Code must not use them too. */
   #key(event: KeyboardEvent): void {
-    if (event.key === " " || event.key === "Enter") return event.stopPropagation();
-    if (event.key === "Escape" && this.#isMenuOpen) {
+    const { key, target } = event;
+    if (key === " " || key === "Enter") return event.stopPropagation();
+    if (key === "Escape" && this.#isMenuOpen) {
       used(event);
-      this.#close();
-      this.element.querySelector<HTMLElement>(".more")?.focus();
-      return;
+      return this.#leaveMenu();
     }
-    const step = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
-    if (step === 0) return;
-    const all = [...this.element.querySelectorAll<HTMLElement>("button.tool:not([disabled])")];
-    const shown = all.filter(({ offsetParent }) => offsetParent !== null);
-    const at = shown.findIndex((button) => button === event.target);
-    if (at === -1) return;
+    if (key === "ArrowDown" && !this.#isMenuOpen && target === this.#enabled(".more")[0]) {
+      used(event);
+      return this.#toggleMenu();
+    }
+    const [before, after] = this.#isMenuOpen
+      ? ["ArrowUp", "ArrowDown"]
+      : ["ArrowLeft", "ArrowRight"];
+    const all = this.#enabled(this.#isMenuOpen ? ".item" : ".tool");
+    const at = all.findIndex((each) => each === target);
+    const next = { [before]: at - 1, [after]: (at + 1) % all.length, Home: 0, End: -1 }[key];
+    if (next === undefined) return;
     used(event);
-    shown.at((at + step) % shown.length)?.focus();
+    all.at(next)?.focus();
   }
 }
 
-/** The class names by which the style sheet decides at which width a tool moves into the menu. */
-function placeOf({ isMinor }: Tool, isLast: boolean): string {
-  return isMinor === true ? ` minor${isLast ? " last" : ""}` : "";
-}
-
-/** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
-function clockText(
-  { clock }: Picture,
-  time: number,
-  say: Say,
-): { readonly now: string; readonly place: string } {
-  return {
-    now: timeText(time, clock.runs ? 100 : 1),
-    place: say(" · event {0} of {1}", clock.seq, clock.count),
-  };
+function commandOf({ command }: Tool): string {
+  return command;
 }

@@ -42,14 +42,14 @@ function isPartOfWord(character: string | undefined): boolean {
   return character !== undefined && /[\p{L}\p{N}_]/u.test(character);
 }
 
-/** The name of the VS Code icon for an event. */
+/** The name of the icon for an event: one of VS Code's, or our crown. */
 export function iconOf(icon: EventIcon): string {
   const names: Readonly<Record<EventIcon, string>> = {
     crash: "circle-slash",
     start: "debug-restart",
     timeout: "watch",
     vote: "check",
-    leader: "star-full",
+    leader: "crown",
     send: "arrow-right",
     receive: "arrow-left",
     lost: "close",

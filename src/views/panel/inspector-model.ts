@@ -72,7 +72,7 @@ export function nodeActions(node: NodePicture, picture: Picture, say: Say): read
       : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: canAct };
   const transfer: PanelAction = {
     command: "transferLeadership",
-    icon: "star-empty",
+    icon: "crown",
     text: say("Make leader"),
     isEnabled: isUp && leader !== undefined,
   };

@@ -17,12 +17,12 @@ export const variables: Readonly<Record<string, string>> = {
   "--warning": "#bf8803",
   "--link": "#005fb8",
   "--tint": "22%",
-  "--term1": "#857607",
-  "--term2": "#38139e",
-  "--term3": "#5a2756",
-  "--term4": "#074c02",
-  "--term5": "#ab44a8",
-  "--term6": "#198561",
+  "--term1": "#1c48c2",
+  "--term2": "#b55a03",
+  "--term3": "#068567",
+  "--term4": "#4a0077",
+  "--term5": "#004300",
+  "--term6": "#7e2267",
   "--vscode-font-family": "Arial, Helvetica, Liberation Sans, sans-serif",
 };
 
@@ -105,6 +105,7 @@ export const rules: readonly (readonly [string, Readonly<Record<string, string>>
   [".node.is-leader .node-outline", { fill: "var(--term)" }],
   [".node.is-leader .node-inner", { stroke: "var(--bg)" }],
   [".node.is-leader .node-mark", { fill: "var(--bg)" }],
+  [".node.is-leader .node-mark.is-on-top", { fill: "var(--fg)" }],
   [
     ".node.is-leader.is-stale .node-outline",
     { fill: "color-mix(in srgb, var(--term) var(--tint), var(--bg))" },

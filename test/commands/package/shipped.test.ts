@@ -21,6 +21,7 @@ const shipped = [
   "dist/codicon.css",
   "dist/codicon.ttf",
   "media/icon.svg",
+  "media/crown.woff",
   "dist/extension.cjs",
   "dist/notices.txt",
 ];

@@ -106,7 +106,7 @@ function notVoting({ id, configuration }: NodeView): Look {
 function roleLook(role: Role["kind"]): Omit<Look, "word"> {
   switch (role) {
     case "leader":
-      return { icon: "star-full", colour: "charts.green" };
+      return { icon: "raftlab-crown", colour: "charts.green" };
     case "candidate":
       return { icon: "megaphone", colour: "charts.orange" };
     case "follower":

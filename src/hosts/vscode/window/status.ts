@@ -25,7 +25,11 @@ export function statusOf({ view, leader, words }: StatusSource): Status {
     leader === undefined
       ? [l10n.t("no leader"), ...termOf(running)]
       : [words.nameOf(leader.id), l10n.t("term {0}", leader.currentTerm)];
-  const icon = view.paused ? "debug-pause" : leader === undefined ? "circle-slash" : "star-full";
+  const icon = view.paused
+    ? "debug-pause"
+    : leader === undefined
+      ? "circle-slash"
+      : "raftlab-crown";
   const told = [
     leader === undefined
       ? l10n.t("Raft: no node leads")

@@ -2,7 +2,7 @@ import type { FollowedLine, FollowedNode } from "../protocol.ts";
 
 /** The icons of the lines that matter most. The cluster panel has the same ones. */
 const signIcons: Readonly<Record<NonNullable<FollowedLine["sign"]>, string>> = {
-  leads: "star-full",
+  leads: "crown",
   leader: "arrow-right",
   leaderless: "question",
   election: "megaphone",
@@ -17,7 +17,7 @@ export function iconOfLine({ sign }: FollowedLine): string | null {
 }
 
 const roleIcons: Readonly<Record<FollowedNode["what"], string>> = {
-  leader: "star-full",
+  leader: "crown",
   candidate: "megaphone",
   follower: "circle-large-filled",
   down: "circle-slash",

@@ -9,11 +9,10 @@ interface MarkShape {
 const lines = (d: string): MarkShape => ({ d, isFilled: false });
 const filled = (d: string): MarkShape => ({ d, isFilled: true });
 
-const star = "M0 -4.8L1.4 -1.7L4.8 -1.3L2.3 1L3 4.3L0 2.6L-3 4.3L-2.3 1L-4.8 -1.3L-1.4 -1.7Z";
-
 /** The signs of the marks. Each one is about eleven pixels wide, around the origin. */
 export const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
-  election: lines(star),
+  // The shape of a candidate on the ring.
+  election: lines("M0 -4.6L4.6 0L0 4.6L-4.6 0Z"),
   leader: filled(crown),
   crash: lines("M-3.4 -3.4L3.4 3.4M3.4 -3.4L-3.4 3.4"),
   restart: lines("M3.6 -2.2A4.3 4.3 0 1 0 4.2 1.2M4 -5v3h-3"),

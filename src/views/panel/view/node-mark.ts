@@ -12,7 +12,7 @@ import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordWish } from "../ring-words.ts";
 import { shortNames } from "../short-names.ts";
 import type { Say } from "../../wording/index.ts";
-import { arc, circle, classOf, cross, roleShape, roomForName, tick } from "./shapes.ts";
+import { arc, circle, classOf, cross, crown, roleShape, roomForName, tick } from "./shapes.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "./svg.ts";
 import { cutToFit, textSize, textWidth } from "./text-size.ts";
 
@@ -126,7 +126,7 @@ export class NodeMark {
     const hasTimer = node.electionDeadline !== null || node.heartbeatDeadline !== null;
     set(this.#track, { d: isDown || !hasTimer ? "" : circle(this.#timerRadius(node, radius)) });
     set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
-    if (radius < leastForSigns) this.#drawSmall(node, scene);
+    if (radius < leastForSigns) this.#drawSmall(node, scene, mark);
     else this.#drawLarge(node, scene, mark);
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
@@ -175,7 +175,7 @@ export class NodeMark {
   #drawLarge(node: NodePicture, scene: NodeScene, mark: string | null): void {
     const { radius } = scene.layout;
     const isCrowned = mark !== null && node.life === "running";
-    set(this.#mark, { d: mark ?? "" });
+    set(this.#mark, { d: mark ?? "", class: "node-mark" });
     const isTight = radius < 27;
     const isDown = node.life !== "running";
     move(this.#mark, 0, isDown ? (isTight ? -11.5 : -14) : -radius * 0.48);
@@ -186,16 +186,14 @@ export class NodeMark {
     textSize(this.#term, isTight ? 10 : 11);
   }
 
-  /**
-   * A small node has no crown, because the crown would cover its name. Its shape shows whether it
-   * leads.
-   */
-  #drawSmall(node: NodePicture, scene: NodeScene): void {
+  /** A small leader wears its crown on top, because inside the crown would cover its name. */
+  #drawSmall(node: NodePicture, scene: NodeScene, mark: string | null): void {
     const { layout } = scene;
     const hasTerm = layout.radius > 15;
     this.#write(node, scene, hasTerm ? 11 : 9.5);
     textSize(this.#term, 9);
-    set(this.#mark, { d: "" });
+    set(this.#mark, { d: mark === crown ? crown : "", class: "node-mark is-on-top" });
+    move(this.#mark, 0, -layout.radius * 0.9 - 5);
     set(this.#name, { y: hasTerm ? 0 : 4 });
     tell(this.#term, hasTerm ? (node.life === "running" ? `t${node.currentTerm}` : "✕") : "");
     set(this.#term, { y: 10.5 });

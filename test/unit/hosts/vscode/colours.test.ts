@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { contrast, distance, visions } from "./colours.ts";
+import { contrast, distance, parsed, visions } from "./colours.ts";
 
 // Tests the colours of terms, for eyes that see all colours and for those that do not.
 
@@ -90,4 +90,12 @@ test("the measure itself: black on white is 21 to 1, and blue and pink are alike
   assert(normal !== undefined && protanopia !== undefined);
   assert(distance(blue, pink, normal) > 30);
   assert(distance(blue, pink, protanopia) < 5);
+});
+
+test("term 1, which everybody sees first, is a clear blue or violet in every theme", () => {
+  for (const kind of kinds) {
+    const colour = colors[0]?.defaults[kind] ?? "#000000";
+    const [red, green, blue] = parsed(colour);
+    assert(blue - Math.max(red, green) >= 64, `${kind}: ${colour}`);
+  }
 });

@@ -184,7 +184,7 @@ test("the tree tells of a clock that is not as usual", () => {
 });
 
 test("the status bar tells leader and term", () => {
-  assert.equal(statusIn(viewOf()).text, "$(star-full) node2 · term 3");
+  assert.equal(statusIn(viewOf()).text, "$(raftlab-crown) node2 · term 3");
   assert.equal(
     statusIn(viewOf()).accessibleLabel,
     "Raft: node2 leads in term 3, 3 of 3 nodes are running",

@@ -162,7 +162,7 @@ test("a link is found beside its line, says how it is, and can be cut one way", 
     await drawn(page);
     assert.equal(await link.getAttribute("aria-pressed"), "true");
     const inspector = page.locator(".inspector");
-    assert.match(await inspector.innerText(), /node1 → node2\s+as usual/);
+    assert.match(await inspector.innerText(), /node1 → node2\s+normal/);
     await inspector.locator("button", { hasText: "Cut node2 → node1" }).click();
     assert.deepEqual(await runs(preview), [
       { kind: "run", command: "cutLink", from: "n2", to: "n1", isOneWay: true },

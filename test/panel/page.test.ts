@@ -111,7 +111,7 @@ test("a branch says where it comes from and where it differs, and leads to both"
     const { page } = preview;
     const head = page.locator(".scenario");
     assert.match(await head.innerText(), /branched from Your Cluster at \d/);
-    assert.match(await head.innerText(), /here node\d crashed; there /);
+    assert.match(await head.innerText(), /in this run, node\d crashed; in that one, /);
     assert.equal(await page.locator(".tape-mark.is-branch").count(), 1);
     await head.locator(".link-button").click();
     assert.notEqual(await lastOf(preview, "seek"), undefined);
@@ -217,7 +217,7 @@ test("in the past one chip says so and leads back, and live one says that", asyn
     await withPage(sample, async ({ page }) => {
       const chips = await page.locator(".chip").allInnerTexts();
       const told = chips.map((text) => text.replaceAll(/\s+/g, " ").trim());
-      assert.deepEqual(told, [...first, "checks hold"]);
+      assert.deepEqual(told, [...first, "checks pass"]);
     });
   }
 });
@@ -292,7 +292,7 @@ test("without a cluster it says whether there was one, and offers to start it", 
       "empty",
       async (preview) => {
         const title = await preview.page.locator("h1:visible").innerText();
-        assert.match(title, hadCluster ? /stopped with its window/ : /No cluster yet/);
+        assert.match(title, hadCluster ? /stopped when its window closed/ : /No cluster yet/);
         await preview.page.locator(".button.primary:visible").click();
         assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startCluster" });
       },
@@ -305,7 +305,7 @@ test("an update that it cannot understand is told, and the page stays", async ()
   await withPage("normal", async ({ page }) => {
     await page.evaluate(() => postMessage({ kind: "opened", picture: 1 }, "*"));
     await page.locator(".failed").waitFor();
-    assert.match(await page.locator(".failed").innerText(), /does not understand its extension/);
+    assert.match(await page.locator(".failed").innerText(), /could not read an update/);
     assert(await page.locator(".ring").isVisible());
   });
 });

@@ -75,11 +75,11 @@ test("a node, an entry and the cluster are told what will change them, and when"
     });
     return told;
   };
-  assert.match(await text(null), /^What will change the cluster\n/);
-  assert.match(await text({ kind: "node", node: "n1" }), /^What will change it\n.*node1/);
+  assert.match(await text(null), /^What happens next in the cluster\n/);
+  assert.match(await text({ kind: "node", node: "n1" }), /^What happens next\n.*node1/);
   assert.match(
     await text({ kind: "entry", index: 1 }),
-    /^What will change it\nNothing: entry 1 is committed, and stays/,
+    /^What happens next\nNothing: entry 1 is committed, and stays/,
   );
 });
 

@@ -36,7 +36,7 @@ test("a recording names its test, the verdict and the tester's reason, and says 
     const text = await page.locator("body").innerText();
     assert.match(text, /TestBackup3B\s+Recorded test · failed\s+config.go:600: one\(102\) failed/);
     assert.equal(text.match(/were not recorded/g)?.length, 1);
-    for (const unknown of ["matchIndex", "timer left", "election timeout in", "State machine"]) {
+    for (const unknown of ["matchIndex", "time left", "election timeout in", "State machine"]) {
       assert(!text.includes(unknown), unknown);
     }
     // No node has a ring for its timer, because a recording does not contain the timers.

@@ -15,7 +15,7 @@ export function nodeFaults(node: NodePicture, picture: Picture, say: Say): reado
       key: "I",
       isEnabled: canAct && picture.members.length > 1,
     },
-    { command: "timeOutNode", icon: "bell", text: say("Time out"), key: "T", isEnabled: isWaiting },
+    { command: "timeOutNode", icon: "bell", text: say("Time Out"), key: "T", isEnabled: isWaiting },
   ];
 }
 
@@ -33,7 +33,7 @@ export function messageFaults(
   return [
     { command: "dropMessage", icon: "trash", text: say("Drop"), key: "D", isEnabled, target },
     { command: "duplicateMessage", icon: "copy", text: say("Duplicate"), isEnabled, target },
-    { command: "holdMessage", icon: "watch", text: say("Hold back"), isEnabled, target },
+    { command: "holdMessage", icon: "watch", text: say("Hold Back"), isEnabled, target },
   ];
 }
 
@@ -88,7 +88,7 @@ export function linkFaults(
     {
       command: "disturbNetwork",
       icon: "pulse",
-      text: say("Delay or lose messages…"),
+      text: say("Delay or Drop Messages…"),
       isEnabled,
       target: { from, to },
     },

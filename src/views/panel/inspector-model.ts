@@ -73,23 +73,28 @@ export function nodeActions(node: NodePicture, picture: Picture, say: Say): read
   const transfer: PanelAction = {
     command: "transferLeadership",
     icon: "crown",
-    text: say("Make leader"),
+    text: say("Make Leader"),
     isEnabled: isUp && leader !== undefined,
   };
   return [
     life,
-    { command: "submitEntryToNode", icon: "add", text: say("Submit here"), isEnabled: isUp },
-    { command: "readValue", icon: "eye", text: say("Read here"), isEnabled: isUp },
+    { command: "submitEntryToNode", icon: "add", text: say("Submit Here"), isEnabled: isUp },
+    { command: "readValue", icon: "eye", text: say("Read Here"), isEnabled: isUp },
     ...(leader?.id === node.id ? [] : [transfer]),
     ...nodeFaults(node, picture, say),
-    { command: "openNodeAccount", icon: "note", text: say("Account"), isEnabled: hasFiles },
+    { command: "openNodeAccount", icon: "note", text: say("Node Output"), isEnabled: hasFiles },
     {
       command: "openReplicatedLog",
       icon: "list-ordered",
-      text: say("Replicated log"),
+      text: say("Replicated Log"),
       isEnabled: hasFiles,
     },
-    { command: "followAccounts", icon: "library", text: say("All accounts"), isEnabled: true },
+    {
+      command: "followAccounts",
+      icon: "library",
+      text: say("Output of All Nodes"),
+      isEnabled: true,
+    },
     { command: "removeNode", icon: "trash", text: say("Remove"), isEnabled: canAct },
   ];
 }
@@ -118,9 +123,9 @@ export function flightStanding(flight: FlightPicture, time: number, say: Say): s
     return endText(flight, end, say);
   }
   if (time < sent) return say("not sent yet");
-  if (arrival === null) return say("on its way");
+  if (arrival === null) return say("in flight");
   const left = Math.max(0, Math.round(arrival - time));
-  return left === 0 ? say("about to arrive") : say("on its way, {0} ms left", left);
+  return left === 0 ? say("about to arrive") : say("in flight, {0} ms left", left);
 }
 
 function endText({ sent }: FlightPicture, { time, how }: FlightEnd, say: Say): string {
@@ -128,9 +133,9 @@ function endText({ sent }: FlightPicture, { time, how }: FlightEnd, say: Say): s
     case "received":
       return say("received after {0} ms", Math.round(time - sent));
     case "lost":
-      return say("lost on its way");
+      return say("lost in the network");
     case "cut":
-      return say("stopped where the link is cut");
+      return say("lost: the link is cut");
     case "down":
       return say("lost: the receiver is down");
     case "disconnected":

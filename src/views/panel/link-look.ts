@@ -78,18 +78,18 @@ export function linkState(picture: Network, { from, to }: Ends): LinkState {
 
 /** What happens to messages in this direction, in a few words. */
 export function wayText({ isCut, delay, loss }: Way, say: Say): string {
-  if (isCut) return say("cut: nothing arrives");
+  if (isCut) return say("cut: no messages get through");
   const told = [
     ...(delay.max === 0
       ? []
       : [
           delay.min === delay.max
-            ? say("{0} ms later", delay.max)
-            : say("{0} to {1} ms later", delay.min, delay.max),
+            ? say("delayed by {0} ms", delay.max)
+            : say("delayed by {0} to {1} ms", delay.min, delay.max),
         ]),
-    ...(loss === 0 ? [] : [say("{0} % lost", Math.round(loss * 100))]),
+    ...(loss === 0 ? [] : [say("{0}% lost", Math.round(loss * 100))]),
   ];
-  return told.length === 0 ? say("as usual") : told.join(", ");
+  return told.length === 0 ? say("normal") : told.join(", ");
 }
 
 /** What a screen reader says of a link. */

@@ -99,7 +99,7 @@ class Page {
     const update = decodePanelUpdate(raw);
     if (update === undefined) {
       return this.#fail(
-        "This panel does not understand its extension. Close it and open it again.",
+        "The panel could not read an update from the extension. Close it and open it again.",
       );
     }
     const before = this.#model;

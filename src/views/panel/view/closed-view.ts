@@ -55,10 +55,10 @@ export class ClosedView implements View {
           </button>
         </div>
         <ul class="muted" ?hidden=${!isIdle}>
-          <li><b>${say("Start Raft Cluster")}</b> ${say("hosts nodes with real sockets and real files.")}</li>
-          <li><b>${say("The guided tour")}</b> ${say("plays an election and a replication, step by step.")}</li>
-          <li><b>${say("A scenario")}</b> ${say("shows what a rule of the paper is for, or what can happen to a cluster.")}</li>
-          <li ?hidden=${!hasLastRun}><b>${say("The last run")}</b> ${say("of a cluster was kept: travel in it as if the cluster still ran.")}</li>
+          <li><b>${say("Start Raft Cluster")}</b> ${say("runs nodes with real sockets and real files.")}</li>
+          <li><b>${say("The guided tour")}</b> ${say("walks you through leader election and log replication.")}</li>
+          <li><b>${say("A scenario")}</b> ${say("shows why a rule of the paper is needed, or what can go wrong in a cluster.")}</li>
+          <li ?hidden=${!hasLastRun}><b>${say("The last run")}</b> ${say("of your cluster was saved, so you can replay it.")}</li>
         </ul>
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
       </div>`;
@@ -72,7 +72,7 @@ export class ClosedView implements View {
 function titleOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
   switch (why) {
     case "noCluster":
-      return hadCluster ? say("The cluster stopped with its window") : say("No cluster yet");
+      return hadCluster ? say("The cluster stopped when its window closed") : say("No cluster yet");
     case "starting":
       return say("The cluster is starting");
     case "stopping":
@@ -89,16 +89,16 @@ function textOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
     case "noCluster":
       return hadCluster
         ? say(
-            "What its nodes saved is still in their files. Start it again, and they go on from there.",
+            "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
           )
-        : say("Run one, or let the guided tour show you one.");
+        : say("Start one, or take the guided tour first.");
     case "starting":
-      return say("Its nodes read their files and open their sockets.");
+      return say("The nodes are reading their files and opening their sockets.");
     case "stopping":
-      return say("Its nodes write what they hold and close their sockets.");
+      return say("The nodes are saving their state and closing their sockets.");
     case "untrusted":
       return say(
-        "A cluster writes files and opens sockets, so it runs in trusted workspaces only.",
+        "A cluster writes files and opens sockets, so it only runs in a trusted workspace.",
       );
     default:
       return unreachable(why);

@@ -105,7 +105,7 @@ export class EventsView implements View {
     if (this.#title.textContent !== "") return;
     this.#title.textContent = say("Events");
     this.#title.title = say(
-      "The events that matter, without heartbeats and other routine. Step Back and Step Forward stop at the same events.",
+      "Heartbeats and other routine events are left out. Step Back and Step Forward move through this list.",
     );
     this.#list.setAttribute("aria-label", say("Events"));
     this.#filter.placeholder = say("Node or text");

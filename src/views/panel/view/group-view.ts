@@ -42,14 +42,14 @@ export class GroupView implements View {
     const hadFocus = this.element.contains(document.activeElement);
     const isNew = this.element.hidden && group.length > 0;
     this.element.hidden = group.length === 0;
-    this.element.setAttribute("aria-label", say("Chosen nodes"));
+    this.element.setAttribute("aria-label", say("Selected nodes"));
     const isWhole = group.length === count;
     render(
       template`<span role="status">${say("{0} of {1} nodes", group.length, count)}</span>
         <button class="button small primary" data-command="partition" title=${`${say("Cut them off from the others")} (Enter)`}
           ?disabled=${isWhole} @click=${() => this.#cutOff()}>
           <i class="codicon codicon-split-horizontal" aria-hidden="true"></i>${say("Cut Off")}</button>
-        <button class="button small" title=${`${say("Choose none")} (Escape)`} @click=${() => this.#choose([])}>${say("Cancel")}</button>`,
+        <button class="button small" title=${`${say("Clear the selection")} (Escape)`} @click=${() => this.#choose([])}>${say("Cancel")}</button>`,
       this.element,
     );
     // After a lasso, the bar gets the keyboard focus. When the bar disappears, a node gets the

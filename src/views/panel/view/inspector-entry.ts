@@ -12,7 +12,7 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
   const { say } = scene;
   if (detail === null)
     return hint(
-      say("Select a column of the ledger to read why its entry is committed, or why not."),
+      say("Select a column in the logs to see why its entry is committed, or why it is not."),
     );
   const { index, copies, why } = detail;
   const committed = copies.find(({ isCommitted, entry }) => isCommitted && entry !== null);
@@ -33,13 +33,13 @@ export function entryPart(detail: EntryDetail | null, scene: InspectorScene): Te
           </p>`
     }
     ${whyList(why, deciding)} ${outlookBox("entry", scene)}
-    <h3>${say("Where it stands")}</h3>
+    <h3>${say("Copies")}</h3>
     <table class="grid">
       <thead>
         <tr>
           <th scope="col">${say("node")}</th>
           <th scope="col">${say("term")}</th>
-          <th scope="col">${say("standing")}</th>
+          <th scope="col">${say("status")}</th>
         </tr>
       </thead>
       <tbody>

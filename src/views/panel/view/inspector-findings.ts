@@ -17,7 +17,7 @@ export function findingsPart(chosen: number | null, scene: InspectorScene): Temp
   }
   if (picture.findings.length === 0) {
     return html`<h2>${say("No findings")}</h2>
-      ${hint(say("Every event is checked against the properties of Figure 3 and more. So far all of them hold."))}`;
+      ${hint(say("Every event is checked against the safety properties of Figure 3 and other rules. None has been violated so far."))}`;
   }
   return html`<ul class="findings">
     ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, scene))}
@@ -64,7 +64,7 @@ function findingItem(
     }
     <div class="buttons">
       <button class="button small" @click=${go}>
-        <i class="codicon codicon-history" aria-hidden="true"></i>${say("Go to the moment")}
+        <i class="codicon codicon-history" aria-hidden="true"></i>${say("Go to That Moment")}
       </button>
       ${method === undefined ? nothing : actionButtons([toCode(say)], { method }, scene)}
     </div>

@@ -16,5 +16,5 @@ export function linkPart(ends: Ends, scene: InspectorScene): TemplateResult {
       { name: `${from} → ${to}`, value: wayText(wayOf(picture, ends), say), isCode: false },
       { name: `${to} → ${from}`, value: wayText(wayOf(picture, back), say), isCode: false },
     ])}
-    ${hint(say("A message is lost if its link is cut when it arrives."))}`;
+    ${hint(say("A message is lost if the link is cut at the time it would arrive."))}`;
 }

@@ -19,7 +19,7 @@ type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
 /** A message with its fields as Figure 2 names them. */
 export function messagePart(detail: MessageDetail | null, scene: InspectorScene): TemplateResult {
   const { say, time, picture } = scene;
-  if (detail === null) return hint(say("Select a message on the ring to read its fields."));
+  if (detail === null) return hint(say("Select a message on the ring to see its fields."));
   const { flight, fields, original, why } = detail;
   return html`<h2>${flight.kind} ${termChip(flight.term)}</h2>
     <p class="lead">
@@ -28,14 +28,14 @@ export function messagePart(detail: MessageDetail | null, scene: InspectorScene)
     </p>
     ${actionButtons(messageFaults(flight, picture, time, say), {}, scene)}
     ${original === undefined ? nothing : originalPart(original, flight.id, scene)}
-    <h3>${original === undefined ? say("Fields") : say("With the names of Figure 2")}</h3>
+    <h3>${original === undefined ? say("Fields") : say("Fields, as named in Figure 2")}</h3>
     ${fieldList(fields)}
     ${
       flight.end?.how === "received" && original === undefined
         ? receipt(flight.to, why, scene)
         : nothing
     }
-    <h3>${say("Way")}</h3>
+    <h3>${say("Delivery")}</h3>
     ${factList([
       { name: say("sent"), value: timeText(flight.sent), isCode: false },
       {
@@ -74,6 +74,6 @@ function receipt(
   why: readonly Why[],
   { say, nameOf }: InspectorScene,
 ): TemplateResult {
-  return html`<h3>${say("What {0} did then", nameOf(receiver))}</h3>
-    ${why.length > 0 ? whyList(why) : hint(say("Nothing new: it is routine."))}`;
+  return html`<h3>${say("What {0} did with it", nameOf(receiver))}</h3>
+    ${why.length > 0 ? whyList(why) : hint(say("Nothing changed: this is a routine message."))}`;
 }

@@ -39,7 +39,7 @@ export function nodePart(
       ${nameOf(node.id)} <span class="lighter">${roleText(node, picture, say)}</span>
     </h2>
     <p class="lead">${member?.address}</p>
-    ${isChosen ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to read about it here.")}</p>`}
+    ${isChosen ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to see its details.")}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
     ${actionButtons(nodeActions(node, picture, say), { node: node.id }, scene)}
     ${outlookBox(isChosen ? "node" : "cluster", scene)}
@@ -86,7 +86,7 @@ function lostPart({ say }: InspectorScene): TemplateResult {
       { name: "commitIndex", value: lost },
       { name: "lastApplied", value: lost },
     ])}
-    ${hint(say("These were in memory only. The node begins again at 0, and learns them from the leader."))}`;
+    ${hint(say("These values were only in memory. After a restart they are 0, until the node catches up with the leader."))}`;
 }
 
 function logText(
@@ -144,7 +144,8 @@ function logTable(
 function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
   const { picture, say } = scene;
   const peers = peersOf(node, picture);
-  if (node.peers === null) return html`<p class="hint muted">${say("It does not lead.")}</p>`;
+  if (node.peers === null)
+    return html`<p class="hint muted">${say("This node is not the leader.")}</p>`;
   return html`<table class="grid">
     <thead>
       <tr>

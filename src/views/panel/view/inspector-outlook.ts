@@ -15,7 +15,7 @@ export function outlookBox(
   const { outlook } = picture;
   if (outlook.about !== about || outlook.lines.length === 0) return nothing;
   const title =
-    about === "cluster" ? say("What will change the cluster") : say("What will change it");
+    about === "cluster" ? say("What happens next in the cluster") : say("What happens next");
   return html`<section class="outlook" aria-label=${title}>
     <h3>${title}</h3>
     <ul>
@@ -42,7 +42,7 @@ function timeMark(
   if (position === "live" || at > end) return html`<b class="mono">${text}</b>`;
   return html`<button
     class="link-button mono"
-    title=${say("Go there")}
+    title=${say("Go to that moment")}
     @click=${() => send({ kind: "seekTime", time: at })}
   >
     ${text}

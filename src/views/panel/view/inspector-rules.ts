@@ -12,12 +12,12 @@ export function rulesPart(scene: InspectorScene): TemplateResult {
       isKnown
         ? hint(
             say(
-              "The nodes follow the marked rules at this moment. Click a rule to see when it is followed next.",
+              "The highlighted rules apply at this moment. Click a rule to go to the next time it applies.",
             ),
           )
         : hint(
             say(
-              "For a recorded program, Raft Lab does not know which of these rules the nodes follow at this moment.",
+              "For a recorded program, Raft Lab cannot tell which of these rules apply at this moment.",
             ),
           )
     }
@@ -45,8 +45,8 @@ function ruleRow({ rule, text, section }: RuleWords, scene: InspectorScene): Tem
   const count = counts[rule] ?? 0;
   const title =
     count === 0
-      ? say("Not followed in this run yet")
-      : say("Followed {0} times in this run. Go to the next time", count);
+      ? say("Not used in this run yet")
+      : say("Uses in this run: {0}. Click to go to the next one", count);
   return html`<li>
     <button
       class=${`rule${isFollowed ? " is-followed" : ""}`}

@@ -117,11 +117,11 @@ const emptySize = "12px";
 
 function emptyText(source: Source, say: Say): string {
   if (source.about?.kind === "logs") {
-    return say("Up to this moment, no line tells of an entry.");
+    return say("No line has mentioned an entry yet.");
   }
   return isOnlyWatched(source)
     ? say("The logs are empty.")
-    : say("The logs are empty. What a client submits will stand here.");
+    : say("The logs are empty. Submitted entries appear here.");
 }
 
 /** Breaks a text after the last word that fits into the first line. */

@@ -152,7 +152,7 @@ export function headLabel(column: LedgerColumn, { model, say }: HeadScene): stri
   const { index, term, copies, command, isCommitted } = column;
   const standing = standingOf(column, say);
   if (term === null && isCommitted) return say("index {0}: replaced by a snapshot", index);
-  if (term === null) return say("index {0}: not in the log that counts", index);
+  if (term === null) return say("index {0}: not in the most up-to-date log", index);
   return say(
     "index {0}, term {1}, {2}. Copies: {3} of {4}, {5}",
     index,
@@ -167,5 +167,7 @@ export function headLabel(column: LedgerColumn, { model, say }: HeadScene): stri
 function standingOf({ isCommitted, isLocked, isBroken }: LedgerColumn, say: Say): string {
   if (isBroken) return say("a committed entry was lost");
   if (isCommitted) return say("committed");
-  return isLocked ? say("not committed: its term is an older one (§5.4.2)") : say("not committed");
+  return isLocked
+    ? say("not committed: it is from an earlier term (§5.4.2)")
+    : say("not committed");
 }

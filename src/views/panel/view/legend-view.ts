@@ -81,7 +81,7 @@ function timerLeft(term: number, say: Say): Node {
   const timer = svg("path", { class: "timer", d: arc(6.5, 0.65) });
   move(timer, 10, 9);
   timer.style.setProperty("--term", termColour(term));
-  return item(timer, say("timer left"));
+  return item(timer, say("time left"));
 }
 
 function item(sign: SVGElement, text: string): HTMLElement {

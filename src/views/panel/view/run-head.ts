@@ -80,7 +80,7 @@ function unrecorded(say: Say, of: About | null = null): TemplateResult {
   return html`<p class="muted">
     ${
       of?.kind === "logs"
-        ? say("Only what the logs tell is shown.")
+        ? say("The panel shows only what appears in the logs.")
         : say("Timers and nextIndex are not shown: they were not recorded.")
     }
   </p>`;
@@ -104,7 +104,7 @@ function outcomeText(outcome: VerdictPicture["outcome"], say: Say): string {
 function ofText(of: About, say: Say): string {
   switch (of.kind) {
     case "live":
-      return say("Run of a cluster");
+      return say("Cluster run");
     case "simulation": {
       const seed = seedOf(of);
       return seed === null ? say("Simulation") : say("Simulation, seed {0}", seed);

@@ -50,6 +50,6 @@ export function differenceLine(
   return html`<p class="difference">
     <button class="link-button" @click=${() => send({ kind: "seek", seq })}>
       ${say("Differs from {0} since {1}", other.name, timeText(time, 1))}</button
-    >: ${say("here {0}; there {1}.", here, there)}
+    >: ${say("in this run, {0}; in that one, {1}.", here, there)}
   </p>`;
 }

@@ -20,7 +20,7 @@ export function scenarioHead(
       ${
         total === null
           ? null
-          : html`<p class="muted">${say("Not all of its {0} events are kept.", total)}</p>`
+          : html`<p class="muted">${say("Only some of its {0} events are kept.", total)}</p>`
       }
     </div>
     <button

@@ -21,7 +21,7 @@ export function simulationHead(
         branch === undefined
           ? html`<h2>${say("Simulation")}</h2>
               <p>
-                ${say("No files, no ports: the seed {0} and the same actions give the same run.", seed)}
+                ${say("It uses no files or ports. Seed {0} and the same actions always give the same run.", seed)}
               </p>`
           : html`<p>${branchText(branch, runs, say)}</p>
               ${differenceLine(runs, say, surroundings)}`

@@ -100,7 +100,7 @@ export class StatusView implements View {
       isPast ? this.#pastChip(source, say) : sourceChip(source, say),
       ...faultsChip(picture, say, this.#surroundings),
       first === undefined
-        ? template`<span class="chip"><i class="codicon codicon-check" aria-hidden="true"></i>${source.isObserved ? say("no findings") : say("checks hold")}</span>`
+        ? template`<span class="chip"><i class="codicon codicon-check" aria-hidden="true"></i>${source.isObserved ? say("no findings") : say("checks pass")}</span>`
         : template`<button class="chip violation" title=${say("Go to the first violation")} @click=${() => this.#goTo(first)}>
             <i class="codicon codicon-error" aria-hidden="true"></i>${
               isLikely

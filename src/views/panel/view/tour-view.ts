@@ -41,7 +41,7 @@ export class TourView implements View {
             <i class="codicon codicon-close" aria-hidden="true"></i>
           </button>
         </div>
-        <progress max=${tour.count} value=${tour.stop + 1} aria-label=${say("Progress of the tour")}></progress>
+        <progress max=${tour.count} value=${tour.stop + 1} aria-label=${say("Tour progress")}></progress>
         <h2>${tour.isEnd ? template`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : null}${tour.title}</h2>
         <div class="tour-text" aria-live="polite">${tour.text.map((paragraph) => template`<p>${paragraph}</p>`)}</div>
         <div class="buttons">

@@ -70,7 +70,7 @@ export function timePicture(
     sign: [],
     signWidth: 0,
     signHeight: 18,
-    text: say("The messages are left out."),
+    text: say("Messages are not shown."),
   };
   const items = [...(hasMessages ? [] : [without]), ...itemsOf(scene, last, say)];
   const legend = legendRows([items], { top: height, width });

@@ -15,7 +15,7 @@ const possible = (actions: readonly PanelAction[]) =>
 test("a message can be dropped, doubled and held back while it is on its way, and only live", () => {
   const at = (time: number, more: Partial<Picture> = {}) =>
     possible(messageFaults(flight(7), { ...shown, ...more }, time, say));
-  assert.deepEqual(at(50), ["Drop", "Duplicate", "Hold back"]);
+  assert.deepEqual(at(50), ["Drop", "Duplicate", "Hold Back"]);
   assert.deepEqual(at(100), []);
   assert.deepEqual(at(50, { clock: { ...shown.clock, position: "past" } }), []);
   assert.deepEqual(at(50, { source: stoppedSource }), []);
@@ -32,7 +32,7 @@ test("a link can be cut both ways or one, and healed where it is cut", () => {
   ];
   const at = (cutLinks: Picture["cutLinks"]) =>
     possible(linkFaults(there, { ...shown, cutLinks }, (id) => id, say));
-  const trouble = "Delay or lose messages…";
+  const trouble = "Delay or Drop Messages…";
   assert.deepEqual(at([]), ["Cut", "Cut n1 → n2", "Cut n2 → n1", trouble]);
   assert.deepEqual(at([there]), ["Cut", "Heal", trouble]);
   assert.deepEqual(at([there, back]), ["Heal", trouble]);

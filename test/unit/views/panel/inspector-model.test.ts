@@ -73,11 +73,11 @@ test("arrows go round the tabs, Home and End to the first and the last", () => {
 
 test("a message says how long it still takes, and how it ended once that time has come", () => {
   const say = sayIn({});
-  assert.equal(flightStanding(sent, 150, say), "on its way, 50 ms left");
+  assert.equal(flightStanding(sent, 150, say), "in flight, 50 ms left");
   assert.equal(flightStanding(sent, 199.8, say), "about to arrive");
   const ended = { ...sent, end: { time: 190, how: "cut" } } as const;
-  assert.equal(flightStanding(ended, 150, say), "on its way, 50 ms left");
-  assert.equal(flightStanding(ended, 190, say), "stopped where the link is cut");
+  assert.equal(flightStanding(ended, 150, say), "in flight, 50 ms left");
+  assert.equal(flightStanding(ended, 190, say), "lost: the link is cut");
   assert.equal(flightStanding(sent, 50, say), "not sent yet");
 });
 

@@ -102,11 +102,11 @@ test("late and lost messages are told by where they are", () => {
     sentence(picture(nodes(), { disturbances })).replace(/^.*nodes\. ?/, "");
   assert.equal(
     told({ from: null, to: null, ...late }),
-    "Messages on all links: 300 to 900 ms later.",
+    "Messages on all links: delayed by 300 to 900 ms.",
   );
   assert.equal(
     told({ from: "n1", to: "n2", delay: usual, loss: 0.2 }),
-    "Messages between node1 and node2: 20 % lost.",
+    "Messages between node1 and node2: 20% lost.",
   );
   assert.equal(
     told({ from: "n1", to: "n2", ...late }, { from: "n3", to: "n2", ...late }),
@@ -124,9 +124,12 @@ test("a link says how it is, each way where the two differ", () => {
   const label = (from: string, to: string) => {
     return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"), say);
   };
-  assert.equal(label("n1", "n2"), "Link between node1 and node2: cut: nothing arrives");
-  assert.equal(label("n3", "n4"), "Link from node3 to node4: cut: nothing arrives; back: as usual");
-  assert.equal(label("n4", "n5"), "Link between node4 and node5: as usual");
+  assert.equal(label("n1", "n2"), "Link between node1 and node2: cut: no messages get through");
+  assert.equal(
+    label("n3", "n4"),
+    "Link from node3 to node4: cut: no messages get through; back: normal",
+  );
+  assert.equal(label("n4", "n5"), "Link between node4 and node5: normal");
   const states = [
     ["n1", "n2"],
     ["n3", "n4"],

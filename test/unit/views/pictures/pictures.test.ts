@@ -124,7 +124,7 @@ test("messages are left out where only some of them are known", () => {
   const lanes = pictureOf("normal", { kind: "time", span: { from: 0, to: 4000 } });
   assert(textsIn(lanes).includes("leader t1"));
   assert(!textsIn(lanes).includes("RequestVote"));
-  hasTexts(lanes, ["The messages are left out."]);
+  hasTexts(lanes, ["Messages are not shown."]);
 });
 
 test("the same moment gives the same picture", () => {

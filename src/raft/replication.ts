@@ -16,7 +16,7 @@ import type { AppendEntriesReply, AppendEntriesRequest, AppendOutcome } from "./
 import { charactersOf, fitting, type Limits } from "./limits.ts";
 import { progressOf, unknownProgress } from "./progress.ts";
 import { followLeader } from "./roles.ts";
-import { ignores } from "./rules.ts";
+import { followsAllRules, ignores } from "./rules.ts";
 import { beginRound, noteRound, roundToAnswer, roundToSend, sendInRound } from "./rounds.ts";
 import type { LeaderRole, Progress } from "./state.ts";
 import { peers, writable, writableLeader, writeLog, type SavedUpTo, type Step } from "./step.ts";
@@ -35,11 +35,7 @@ export function handleAppendEntries(step: Step, request: AppendEntriesRequest): 
     return reply(step, request, conflictAt(step, request));
   }
 
-  const isOtherTerm = request.term < currentTerm;
-  invariant(
-    role.kind !== "leader" || isOtherTerm,
-    `one leader per term, yet two in ${currentTerm}`,
-  );
+  if (role.kind === "leader" && request.term === currentTerm) return meetRival(step);
   followLeader(step, request.from);
 
   // If both logs hold the same entry before the new ones, all earlier entries are the same, too. Entries in a
@@ -48,8 +44,9 @@ export function handleAppendEntries(step: Step, request: AppendEntriesRequest): 
   if (!isWithinSnapshot && !matches(step, request)) {
     return reply(step, request, conflictAt(step, request));
   }
-  const from = whereToWrite(step, request);
-  if (from !== undefined) {
+  const first = whereToWrite(step, request);
+  if (first !== undefined) {
+    const from = Math.max(first, firstReplaceable(step));
     writeLog(step, from, request.entries.slice(from - 1 - request.prevLogIndex));
   }
 
@@ -57,6 +54,19 @@ export function handleAppendEntries(step: Step, request: AppendEntriesRequest): 
   const lastNew = request.prevLogIndex + request.entries.length;
   commitUpTo(step, Math.min(request.leaderCommit, lastNew));
   reply(step, request, { success: true, matchIndex: lastNew });
+}
+
+/**
+ * A leader has got a request from another leader of its own term. Figure 2 makes a leader step down only for
+ * a newer term, so both go on leading.
+ */
+export function meetRival({ state }: Step): void {
+  invariant(!followsAllRules(state), `one leader per term, yet two in ${state.currentTerm}`);
+}
+
+/** A node that ignores a rule may replace committed entries, but not those in its snapshot. */
+function firstReplaceable({ state }: Step): LogIndex {
+  return followsAllRules(state) ? 1 : (state.snapshot?.index ?? 0) + 1;
 }
 
 /** §5.3: whether this log holds the entry before the new ones, with the same term. */
@@ -284,6 +294,11 @@ function backtrack(step: Step, from: NodeId, refusal: Refusal): void {
     ? refusal.prevLogIndex !== nextIndex - 1
     : refusal.prevLogIndex <= matchIndex;
   if (isLate || installing !== null) return noteHeard(step, peer);
+  // If a rule is ignored, a peer may refuse an entry that it has acknowledged. We cannot go back any further,
+  // and sending again at once would flood the network.
+  if (refusal.prevLogIndex <= matchIndex && !followsAllRules(step.state)) {
+    return noteHeard(step, peer);
+  }
 
   const hint = whereToTry(step, refusal);
   const earlier = Math.max(matchIndex + 1, Math.min(hint, refusal.prevLogIndex));

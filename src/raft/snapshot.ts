@@ -4,8 +4,8 @@ import { sendSnapshot } from "./chunks.ts";
 import { compacted, entryAt, logAfter, termAt, type Log } from "./log.ts";
 import type { InstallSnapshotReply, InstallSnapshotRequest } from "./messages.ts";
 import { progressOf } from "./progress.ts";
-import { acknowledged, heardNow, note, noteHeard } from "./replication.ts";
-import { ignores } from "./rules.ts";
+import { acknowledged, heardNow, meetRival, note, noteHeard } from "./replication.ts";
+import { followsAllRules, ignores } from "./rules.ts";
 import { followLeader } from "./roles.ts";
 import { sendInRound, noteRound, roundToAnswer } from "./rounds.ts";
 import type { Receiving, Snapshot } from "./state.ts";
@@ -22,8 +22,10 @@ import { setRole, update, type Compaction, type SnapshotChange, type Step } from
 export function compact(step: Step, { index, data, keep }: Compaction): void {
   const { log, commitIndex, snapshot: known } = step.state;
   if (index <= (known?.index ?? 0)) return;
-  invariant(index <= commitIndex, "only what is committed is compacted");
   const term = termAt(log, index);
+  // A node that ignores a rule may have lost entries that it has applied.
+  if ((index > commitIndex || term === undefined) && !followsAllRules(step.state)) return;
+  invariant(index <= commitIndex, "only what is committed is compacted");
   invariant(term !== undefined, "a snapshot is taken of what the log holds");
   const snapshot = { index, term, configuration: configurationAt(step.state, index), data };
   hold(step, { snapshot, logStart: Math.max(log.start, index - keep) });
@@ -36,7 +38,7 @@ export function compact(step: Step, { index, data, keep }: Compaction): void {
 export function handleInstallSnapshot(step: Step, request: InstallSnapshotRequest): void {
   const { currentTerm, role } = step.state;
   if (request.term < currentTerm) return reply(step, request, { kind: "wanted", offset: 0 });
-  invariant(role.kind !== "leader", `one leader per term, yet two in term ${currentTerm}`);
+  if (role.kind === "leader") return meetRival(step);
   followLeader(step, request.from);
 
   // This node has already committed everything that is in the snapshot, and perhaps more. Installing the

@@ -7,6 +7,7 @@ import {
 } from "./configuration.ts";
 import { append, truncateFrom, type Command, type Entry } from "./log.ts";
 import type { Message } from "./messages.ts";
+import { followsAllRules } from "./rules.ts";
 import type { LeaderRole, RaftState, Role, Snapshot } from "./state.ts";
 import type { LogIndex, Millis, NodeId, Term } from "./units.ts";
 
@@ -189,7 +190,10 @@ export function send(step: Step, message: Message): void {
 /** Replaces all entries from index `from` on by `entries`. */
 export function writeLog(step: Step, from: LogIndex, entries: readonly Entry[]): void {
   const { log, commitIndex, savedIndex, configurations } = step.state;
-  invariant(from > commitIndex, "a committed entry is never replaced");
+  invariant(
+    from > commitIndex || !followsAllRules(step.state),
+    "a committed entry is never replaced",
+  );
   const state = writable(step);
   state.log = append(truncateFrom(log, from), entries);
   state.savedIndex = Math.min(savedIndex, from - 1);

@@ -28,6 +28,7 @@ export function explainAppendEntries(step: SeenStep, request: Request): readonly
   if (request.term > after.currentTerm) return [];
   const old = refusedAsOld(step, request);
   if (old !== undefined) return [old];
+  if (after.role.kind === "leader") return [rivalIgnored(step, request)];
   const followed = explainLeaderHeard(step, request);
   const mismatch = mismatchIn(step, request);
   if (mismatch !== undefined) return [...followed, mismatch];
@@ -47,6 +48,15 @@ export function refusedAsOld(
   if (term >= currentTerm || hasDrawnTimeout(step)) return undefined;
   const text = `${id} refuses the ${kind} of ${from}: it is of term ${term}, and ${id} is in term ${currentTerm}, so ${from} leads no more.`;
   return byRule("old-terms-are-refused", text);
+}
+
+/** Explains a request from a second leader of the term. Only a rule that is left out makes that possible. */
+export function rivalIgnored(
+  { before }: SeenStep,
+  { kind, from, term }: Request | MessageOfKind<"InstallSnapshot">,
+): Explanation {
+  const text = `${before.id} ignores the ${kind} from ${from}: both are leaders of term ${term}, and a leader steps down only for a newer term.`;
+  return bySection("§5.2", text);
 }
 
 /** Explains the first message that a node gets from a new leader (§5.2). */

@@ -15,7 +15,7 @@ export function explainNeglect(step: SeenStep): readonly Explanation[] {
     const others = ignoring.filter((each) => each !== rule.id);
     if (outcomeOf(step, others) === done) return [];
     return [
-      byRule(rule.id, `${id} does without a rule that would have changed this: ${rule.says}`),
+      byRule(rule.id, `This step differs from Raft, because ${id} leaves out a rule: ${rule.says}`),
     ];
   });
 }

@@ -1,6 +1,6 @@
 import { entryAt, lastIndex, type Compaction, type RaftState } from "../raft/index.ts";
 import { explainAcknowledgement, strayReply } from "./explain-commits.ts";
-import { explainLeaderHeard, refusedAsOld } from "./explain-entries.ts";
+import { explainLeaderHeard, refusedAsOld, rivalIgnored } from "./explain-entries.ts";
 import {
   byRule,
   bySection,
@@ -38,6 +38,7 @@ export function explainInstallSnapshot(step: SeenStep, request: Request): readon
   if (request.term > after.currentTerm) return [];
   const old = refusedAsOld(step, request);
   if (old !== undefined) return [old];
+  if (after.role.kind === "leader") return [rivalIgnored(step, request)];
   const followed = explainLeaderHeard(step, request);
   const { id, commitIndex, snapshot } = before;
   const { lastIncludedIndex: index } = request;

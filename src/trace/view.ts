@@ -49,6 +49,11 @@ export interface NodeView {
   readonly savedIndex: LogIndex;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
+  /**
+   * The entries that the node has applied, if its log has lost some of them. That happens only if a rule of
+   * Raft is broken. The state machine keeps their effect until it is built anew.
+   */
+  readonly appliedLog?: Log;
   /** The configuration that the node uses: the newest one in its log (§6). */
   readonly configuration: Configuration;
 }
@@ -175,6 +180,7 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
     case "truncated":
       return {
         ...node,
+        ...(event.from <= node.lastApplied && { appliedLog: node.appliedLog ?? node.log }),
         log: truncateFrom(node.log, event.from),
         savedIndex: Math.min(node.savedIndex, event.from - 1),
       };
@@ -187,8 +193,10 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
         return { ...node, log: withoutOldest(node.log, node.logStart, logStart), logStart };
       return { ...node, log: logBefore(index, term, view), logStart, savedIndex: 0 };
     }
-    case "restored":
-      return { ...node, lastApplied: event.index };
+    case "restored": {
+      const { appliedLog: _, ...rest } = node;
+      return { ...rest, lastApplied: event.index };
+    }
     case "saved":
       // The saved entry may have been replaced in the log since. The node itself makes the same check.
       if (termAt(node.log, event.index) !== event.term) return node;
@@ -197,8 +205,13 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
       return { ...node, commitIndex: event.index };
     case "configurationChanged":
       return { ...node, configuration: event.configuration };
-    case "applied":
-      return { ...node, lastApplied: event.first + event.entries.length - 1 };
+    case "applied": {
+      const { first, entries } = event;
+      const lastApplied = first + entries.length - 1;
+      if (node.appliedLog === undefined) return { ...node, lastApplied };
+      const appliedLog = append(truncateFrom(node.appliedLog, first), entries);
+      return { ...node, lastApplied, appliedLog };
+    }
     default:
       return node;
   }

@@ -1,6 +1,7 @@
-import { invariant } from "../../raft/index.ts";
+import { invariant, type RuleId } from "../../raft/index.ts";
 import { beginning, type EventOf, type Moment, type TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding, type RuleFoundIn } from "../index.ts";
+import { blame } from "./blame.ts";
 import { Seen } from "./seen.ts";
 
 /**
@@ -94,6 +95,8 @@ export class Checker {
   readonly #onFinding: (finding: Finding) => void;
   readonly #findings: Finding[] = [];
   readonly #counts = new Map<string, number>();
+  /** The rules of Raft that the nodes leave out on purpose. */
+  readonly #leftOut: Set<RuleId>;
   #event: TraceEvent | undefined;
 
   constructor(
@@ -106,6 +109,7 @@ export class Checker {
     this.#kept = kept;
     this.#seen = new Seen(from, kept);
     this.#first = from.seq;
+    this.#leftOut = new Set([...from.states.values()].flatMap(({ ignoring }) => ignoring));
     this.#onFinding = onFinding;
     this.#missing = new Map(checks.map((check) => [check.id, missingIn(recorded, from, check)]));
     this.#judged = checks.filter(({ id }) => this.#missing.get(id)?.length === 0);
@@ -147,6 +151,7 @@ export class Checker {
       this.#watchers = this.#watching();
       this.#calls.clear();
     }
+    if (event.kind === "started") for (const rule of event.ignoring ?? []) this.#leftOut.add(rule);
     this.#seen.take(event);
     this.#callFor(event.kind)(event);
   }
@@ -177,7 +182,15 @@ export class Checker {
     const told = because.filter(({ seq }) => seq >= this.#first);
     const proof = [...new Set(told)].toSorted((one, other) => one.seq - other.seq);
     const cited = cite("trace", check.id);
-    const finding: Finding = { ...cited, certainty: "proved", text, at, because: proof };
+    const details = blame(check.id, this.#leftOut);
+    const finding: Finding = {
+      ...cited,
+      certainty: "proved",
+      text,
+      at,
+      because: proof,
+      ...(details !== undefined && { details }),
+    };
     this.#findings.push(finding);
     this.#onFinding(finding);
   }

@@ -51,10 +51,12 @@ export class AppliedStates {
   ): ReadonlyMap<string, string> {
     const seen = moment.view.nodes.get(node);
     if (seen === undefined || isObserved(moment)) return new Map();
+    const { log, lastApplied, appliedLog } = seen;
+    const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
+    // Values are reused on the strength of Log Matching, which does not hold for these entries.
+    if (appliedLog) return new AppliedState().valuesAt({ ...holding, log: appliedLog }, limit);
     let state = this.#states.get(node);
     if (state === undefined) this.#states.set(node, (state = new AppliedState()));
-    const { log, lastApplied } = seen;
-    const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
     return state.valuesAt(holding, limit);
   }
 }

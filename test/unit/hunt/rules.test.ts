@@ -22,6 +22,8 @@ const shownBySeeds: ReadonlySet<string> = new Set([
   "repeated-once",
 ] satisfies readonly Rule["id"][]);
 
+const stormySeeds = [6, 9, 12, 13, 18, 24];
+
 test("each rule keeps a rule of the book that there is a check for, or the cluster going", () => {
   const known = new Set(["progress", ...rulesFoundIn("trace")]);
   for (const { id, keeps } of rules) assert(known.has(keeps), `${id} keeps ${keeps}`);
@@ -31,6 +33,22 @@ test("each rule keeps a rule of the book that there is a check for, or the clust
 for (const { id, keeps, says } of rules.filter((rule) => shownBySeeds.has(rule.id))) {
   longTest(`without it ${keeps} breaks: ${says}`, () => {
     assert(seedsWithout({ id, keeps }) !== null, `nothing broke without ${id}`);
+  });
+}
+
+for (const { id, says } of rules) {
+  longTest(`in a storm without ${id} no node dies, and each finding blames the rule`, () => {
+    for (const seed of stormySeeds) {
+      const { findings } = runSeed(
+        seed,
+        (event) => {
+          if (event.kind === "failed") assert.notEqual(event.failure.kind, "invariant");
+          assert(event.seq < 100_000, "messages beget messages");
+        },
+        { ignoring: [id] },
+      );
+      for (const { text, details } of findings) assert(details?.includes(says.slice(0, -1)), text);
+    }
   });
 }
 

@@ -145,7 +145,7 @@ for (const id of shown.filter((each) => !outside.includes(each))) {
   test(`a node that does without ${id} is said to`, () => {
     const said = (ignoring: readonly RuleId[]) =>
       explainedWith(id, { ignoring })
-        .filter(({ text }) => text.includes("does without a rule"))
+        .filter(({ text }) => text.includes("leaves out a rule"))
         .map(({ rule }) => rule);
     assert.deepEqual(said([id]), [id]);
     assert.deepEqual(said(["repeated-once"]), [], "which changes nothing here");

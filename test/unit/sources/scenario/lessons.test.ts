@@ -11,7 +11,7 @@ import {
 
 const root = join(import.meta.dirname, "../../../..");
 
-for (const { id, keeps } of rules) {
+for (const { id, keeps, says } of rules) {
   test(`the lesson without ${id} shows what the rule keeps, and only without it`, () => {
     const lesson = readLesson(id);
     assert.deepEqual(lesson.ignoring, [id]);
@@ -19,6 +19,12 @@ for (const { id, keeps } of rules) {
     // scenario-files.test.ts tests that the lesson passes as it is.
     const { failures } = runScenario({ ...lesson, ignoring: [] });
     assert.notDeepEqual(failures, [], "it passes with the rule, too");
+  });
+
+  test(`in the lesson without ${id} no node dies, and each finding blames the rule`, () => {
+    const { expected } = runScenario(readLesson(id), ({ kind }) => assert.notEqual(kind, "failed"));
+    assert.equal(expected.length > 0, keeps !== "progress");
+    for (const { text, details } of expected) assert(details?.includes(says.slice(0, -1)), text);
   });
 }
 

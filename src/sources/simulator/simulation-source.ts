@@ -10,7 +10,11 @@ export interface SimulationSource extends RunSource {
 }
 
 /** A simulated cluster in real time. The actions `first` are carried out before anything else happens. */
-export function simulationSource(recipe: Recipe, first: readonly Action[]): SimulationSource {
+export function simulationSource(
+  recipe: Recipe,
+  first: readonly Action[],
+  advice?: string,
+): SimulationSource {
   const { seed, ignoring = [] } = recipe.options;
   let listener: Listener | undefined;
   const cluster = new SimulatedCluster({
@@ -25,6 +29,7 @@ export function simulationSource(recipe: Recipe, first: readonly Action[]): Simu
       recorded: "everything",
       date: Date.now(),
       ignoring,
+      ...(advice !== undefined && { advice }),
     },
     members: cluster.members,
     control: cluster,

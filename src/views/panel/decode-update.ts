@@ -32,6 +32,7 @@ const source = v.object({
   isGuided: v.boolean(),
   isObserved: v.boolean(),
   without: why,
+  advice: v.exactOptional(text),
   file: v.exactOptional(v.object({ name: text, date: orNull(number), problem: orNull(text) })),
   lesson: v.exactOptional(v.object({ shows: text, total: orNull(count) })),
   verdict: v.exactOptional(

@@ -15,6 +15,8 @@ export interface Source {
   readonly isObserved: boolean;
   /** The rules of the paper that the nodes ignore. */
   readonly without: readonly Why[];
+  /** What the user should try, to see the harm of ignoring them. */
+  readonly advice?: string;
   readonly file?: FilePicture;
   readonly lesson?: LessonPicture;
   readonly verdict?: VerdictPicture;

@@ -19,7 +19,16 @@ export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): Ses
 }
 
 function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boolean): Source {
-  const { about, recorded, date = null, ignoring = [], file, lesson, verdict } = description;
+  const {
+    about,
+    recorded,
+    date = null,
+    ignoring = [],
+    advice,
+    file,
+    lesson,
+    verdict,
+  } = description;
   const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
   return {
     about,
@@ -30,6 +39,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     without: rules
       .filter(({ id }) => ignoring.includes(id))
       .map(({ says, section }) => ({ text: says, section })),
+    ...(advice !== undefined && { advice }),
     ...(file && { file: { ...file, date } }),
     ...(lesson && { lesson }),
     ...(verdict && { verdict: { ...verdict, outcome } }),

@@ -8,6 +8,8 @@ export interface SimulationToHost extends Pick<RunOptions, "continues"> {
   readonly recipe: Recipe;
   /** These actions are carried out before anything else happens. */
   readonly first: readonly Action[];
+  /** What the user should try in this simulation. */
+  readonly advice?: string;
   /** Ends the simulation before it is ready. The promise then rejects. */
   readonly signal?: AbortSignal;
 }
@@ -17,11 +19,11 @@ export interface SimulationToHost extends Pick<RunOptions, "continues"> {
  * recipe.
  */
 export async function hostSimulation(
-  { recipe, first, signal = new AbortController().signal, ...options }: SimulationToHost,
+  { recipe, first, advice, signal = new AbortController().signal, ...options }: SimulationToHost,
   lab: Lab,
 ): Promise<RunningCluster> {
   signal.throwIfAborted();
-  const source = simulationSource(recipe, first);
+  const source = simulationSource(recipe, first, advice);
   const running = runningCluster(source, null, options);
   lab.host(running);
   await Promise.race([source.begun, stopped(signal)]);

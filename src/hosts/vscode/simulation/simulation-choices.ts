@@ -7,6 +7,7 @@ import { askText, pickOne, pickSome } from "../ui/ask.ts";
 import { isTiming, timingNames } from "../ui/manifest.ts";
 import { nodesText } from "../ui/nodes-text.ts";
 import { crashesText, sizes } from "../ui/size-choices.ts";
+import { experiments } from "./experiments.ts";
 
 /** The options of a simulation, and its speed. */
 export interface SimulationChoice {
@@ -84,8 +85,8 @@ function askSize(): Promise<SizeItem | undefined> {
     return { label: nodesText(size), description: crashesText(size), size, wantsMore: false };
   });
   const more: SizeItem = {
-    label: l10n.t("5 nodes, and more to choose"),
-    description: l10n.t("the seed, the network, and rules of the paper to leave out"),
+    label: l10n.t("5 nodes, with more options…"),
+    description: l10n.t("choose the seed, the network, and rules to leave out"),
     size: 5,
     wantsMore: true,
   };
@@ -123,13 +124,16 @@ async function askMore(): Promise<
       isUnreliable: true,
     },
   ];
-  const placeholder = l10n.t("How good is the network?");
+  const placeholder = l10n.t("How reliable is the network?");
   const network = await pickOne({ title, placeholder, items: networks, active: networks[0] });
   if (network === undefined) return undefined;
+  const all = experiments();
   const left = await pickSome({
     title,
-    placeholder: l10n.t("Which rules of the paper should the nodes ignore? Usually none."),
-    items: rules.map(({ id, says, section }) => ({ label: says, description: section, id })),
+    placeholder: l10n.t(
+      "Select any rules that the nodes should ignore, or press Enter to keep them all.",
+    ),
+    items: rules.map(({ id, section }) => ({ label: all[id].name, description: section, id })),
   });
   if (left === undefined) return undefined;
   const without = left.map(({ id }) => id);
@@ -149,6 +153,6 @@ function isSeed(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0 && value <= mostSeed;
 }
 
-function isRule(id: string): id is RuleId {
+export function isRule(id: string): id is RuleId {
   return rules.some((rule) => rule.id === id);
 }

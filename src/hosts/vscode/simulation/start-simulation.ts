@@ -1,8 +1,9 @@
 import { l10n } from "vscode";
 import type { Action } from "../../../cluster/index.ts";
-import { newRecipe } from "../../../sources/simulator/index.ts";
+import { newRecipe, type SimulatorOptions } from "../../../sources/simulator/index.ts";
 import type { Simulated } from "../ui/api.ts";
 import { simulationArgument } from "../ui/arguments.ts";
+import { experiments } from "./experiments.ts";
 import { hostSimulation } from "./host-simulation.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
@@ -19,11 +20,20 @@ export async function startSimulation(
   if (typeof choice === "string") return refuse(choice);
   const { options, speed } = choice;
   const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
-  const running = await hostSimulation({ recipe: newRecipe(options), first }, lab);
+  const advice = adviceFor(options);
+  const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, lab);
   const { seed } = options;
   const name = l10n.t("Simulation {0}", seed);
   lab.runs.add({ name, run: running.run, running, origin: null });
   lab.toFront(running);
   panel.show();
   return { seed, members: running.cluster.members };
+}
+
+/** The moves of an experiment are made for five nodes that leave out this rule alone. */
+function adviceFor({ size, ignoring = [] }: SimulatorOptions): { readonly advice?: string } {
+  const [rule, ...others] = ignoring;
+  if (rule === undefined || others.length > 0 || size !== 5) return {};
+  const { moves } = experiments()[rule];
+  return moves === undefined ? {} : { advice: moves };
 }

@@ -47,6 +47,12 @@ export function simulationArgument(raw: unknown): SimulationArgument {
   };
 }
 
+/** Reads the id of a rule of Raft from `{ rule }`. */
+export function ruleArgument(raw: unknown): string | undefined {
+  const { rule } = fieldsOf(raw);
+  return typeof rule === "string" ? rule : undefined;
+}
+
 /** Reads `{ event, seed }`. Either may be missing. */
 export function goOnArgument(raw: unknown): { readonly event?: number; readonly seed?: number } {
   const { event, seed } = fieldsOf(raw);

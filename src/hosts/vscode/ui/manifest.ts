@@ -7,6 +7,7 @@ export const commandIds = [
   "raftLab.startCluster",
   "raftLab.stopCluster",
   "raftLab.startSimulation",
+  "raftLab.leaveOutRule",
   "raftLab.closeSimulation",
   "raftLab.goOnFromHere",
   "raftLab.showRun",

@@ -7,7 +7,7 @@ import type { Surroundings } from "./view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
 export function simulationHead(
-  { without }: Source,
+  { without, advice }: Source,
   seed: number,
   runs: Picture["runs"],
   say: Say,
@@ -27,6 +27,11 @@ export function simulationHead(
               ${differenceLine(runs, say, surroundings)}`
       }
       ${rulesLeftOut(without, say)}
+      ${
+        advice === undefined
+          ? null
+          : html`<p class="scenario-without"><b>${say("Try this:")}</b> ${advice}</p>`
+      }
     </div>
     <button
       class="tool"

@@ -119,6 +119,7 @@ test("what is asked by name is always offered, and other commands when they make
     [
       ...askedByName,
       "raftLab.startSimulation",
+      "raftLab.leaveOutRule",
       "raftLab.checkLogs",
       "raftLab.playLogs",
       "raftLab.teachForm",

@@ -183,6 +183,7 @@ const does = (what: string): Meaning => ({ kind: "does", does: what });
 const meanings: Readonly<Record<CommandId, Meaning>> = {
   "raftLab.startCluster": apart,
   "raftLab.startSimulation": apart,
+  "raftLab.leaveOutRule": apart,
   "raftLab.closeSimulation": apart,
   "raftLab.goOnFromHere": apart,
   "raftLab.showRun": apart,

@@ -55,29 +55,29 @@ type Page = (people: People, say: Say) => Omit<TourStop, "id" | "seq" | "isEnd">
 const pages: Readonly<Record<StopId, Page>> = {
   start: ({ size }, say) => ({
     watch: say("The nodes start."),
-    title: say("{0} nodes, and nobody leads", size),
+    title: say("{0} nodes, and no leader yet", size),
     text: [
       say(
-        "Each circle is a node: a program that keeps a log. They want to hold the same log, although any of them may crash. All begin as followers, in term 0, with an empty log.",
+        "Each circle is a node: a program that keeps a log. The goal is the same log on every node, even though any of them may crash. They all start as followers in term 0, with an empty log.",
       ),
       say(
-        "The ring around a node is its election timeout. Each node has drawn its length by chance, so that they do not all run out at once.",
+        "The ring around a node is its election timeout. Each node picks the length at random, so two timeouts rarely run out at the same time.",
       ),
     ],
     section: "§5.1",
     focus: "ring",
   }),
   candidate: ({ first, firstAsked, firstTerm }, say) => ({
-    watch: say("Whose ring runs out first?"),
-    title: say("{0} stands for election", first),
+    watch: say("Whose timeout runs out first?"),
+    title: say("{0} starts an election", first),
     text: [
       say(
-        "{0} has heard of no leader in time. It begins term {1}, becomes a candidate (the diamond), votes for itself and asks the others for their votes: the triangles are RequestVote messages.",
+        "{0} has not heard from a leader in time. It starts term {1}, becomes a candidate (the diamond), votes for itself and asks the others for their votes. The triangles are its RequestVote messages.",
         first,
         firstTerm,
       ),
       say(
-        "The first has just reached {0}, which votes for {1}. A node votes once in a term, and writes its vote to the disk before it answers.",
+        "The first request has just reached {0}, which votes for {1}. A node votes for at most one candidate per term, and saves its vote to disk before it replies.",
         firstAsked,
         first,
       ),
@@ -86,81 +86,81 @@ const pages: Readonly<Record<StopId, Page>> = {
     focus: "ring",
   }),
   votes: ({ first, firstVoter, size, majority }, say) => ({
-    watch: say("The hollow triangles bring the answers back."),
+    watch: say("The hollow triangles are the replies."),
     title: say("{0} has 2 of the {1} votes it needs", first, majority),
     text: [
       say(
-        "The vote of {0} has arrived, beside the one that {1} gave itself. The dots around the diamond are the ballots, each where its voter stands; a filled one is a vote.",
+        "The vote from {0} has arrived, and {1} also has its own. There is one dot around the diamond for each node; a filled dot is a vote.",
         firstVoter,
         first,
       ),
-      say("It takes {0}: a majority of all {1} nodes.", majority, size),
+      say("A candidate needs {0} votes to win: a majority of all {1} nodes.", majority, size),
     ],
     section: "§5.2",
     focus: "ring",
   }),
   leader: ({ first, firstTerm, size, majority }, say) => ({
     watch: say("One more vote is enough."),
-    title: say("{0} leads in term {1}", first, firstTerm),
+    title: say("{0} is the leader of term {1}", first, firstTerm),
     text: [
       say(
-        "The votes of {0} nodes of {1} have reached {2}, its own among them. So it becomes the leader: the square with the crown. It need not wait for the other answers.",
+        "{2} has {0} of {1} votes, including its own, so it becomes the leader: the square with the crown. It does not have to wait for the other replies.",
         majority,
         size,
         first,
       ),
       say(
-        "Any two majorities share a node, and that node votes once in a term. So no term has two leaders.",
+        "Any two majorities share a node, and that node votes only once per term. So a term can never have two leaders.",
       ),
     ],
     section: "§5.2",
     focus: "ring",
   }),
   heartbeats: ({ first }, say) => ({
-    watch: say("The leader tells the others at once that it leads."),
-    title: say("Heartbeats keep the others calm"),
+    watch: say("The new leader announces itself right away."),
+    title: say("Heartbeats prevent new elections"),
     text: [
       say(
-        "The small dots are heartbeats of {0}: AppendEntries messages with nothing in them. A node that gets one restarts its election timeout. So no other node stands for election while it hears the leader.",
+        "The small dots are heartbeats from {0}: AppendEntries messages without entries. Each one resets the election timeout of the follower that receives it. So nobody starts an election as long as heartbeats keep arriving.",
         first,
       ),
       say(
-        "Below, the same is drawn over time: a line for each node, a stroke for each message, and the double line is the leader.",
+        "The timeline shows the same events from left to right: a line for each node, and a stroke for each message. The double line is the leader.",
       ),
     ],
     section: "§5.2",
     focus: "tape",
   }),
   copies: ({ first, firstCopy, entry, size }, say) => ({
-    watch: say("A client gives the leader a command: x=1."),
-    title: say("{0} copies the entry to the others", first),
+    watch: say("A client sends the leader a command: x=1."),
+    title: say("{0} replicates the entry", first),
     text: [
       say(
-        "{0} has put the command into its own log, as entry {1}, and sent it to all. {2} has it, too: 2 copies of {3}.",
+        "{0} has appended the command to its log as entry {1}, and sent it to all followers. {2} has received it, so 2 of {3} nodes have it.",
         first,
         entry,
         firstCopy,
         size,
       ),
       say(
-        "A row is the log of a node, and the number in a cell is the term of the entry. The cell is hatched because the entry is not committed yet: it could still be lost.",
+        "Each row is one node's log, and the number in a cell is the entry's term. The cell is hatched because the entry is not committed yet: it could still be lost.",
       ),
     ],
     section: "§5.3",
     focus: "ledger",
   }),
   committed: ({ first, entry, majority, size }, say) => ({
-    watch: say("The followers answer when the entry is on their disks."),
-    title: say("A majority has it: entry {0} is committed", entry),
+    watch: say("Each follower replies once it has saved the entry."),
+    title: say("Entry {0} is committed", entry),
     text: [
       say(
-        "{0} knows now of {1} copies, its own among them. That is a majority of {2}, so the entry will never be lost: {0} applies it, x becomes 1, and the client gets its answer.",
+        "{0} now knows that {1} of {2} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. {0} applies it, x becomes 1, and the client gets its answer.",
         first,
         majority,
         size,
       ),
       say(
-        "The bar in the row of {0} has moved behind entry {1}. The others have the entry, but do not know yet that it is committed.",
+        "The bar in {0}'s row is its commit index, and has moved past entry {1}. The followers have the entry, but do not know yet that it is committed.",
         first,
         entry,
       ),
@@ -170,41 +170,43 @@ const pages: Readonly<Record<StopId, Page>> = {
   }),
   known: ({ entry }, say) => ({
     watch: say("The next heartbeats carry the news."),
-    title: say("Now all know that it is committed"),
+    title: say("The followers learn that it is committed"),
     text: [
       say(
-        "Each AppendEntries says how far the leader has committed. All bars stand behind entry {0}, and every node has applied it.",
+        "Every AppendEntries carries the leader's commit index. All the bars have now moved past entry {0}, and every node has applied it.",
         entry,
       ),
-      say("All nodes apply the same commands in the same order, so all reach the same state."),
+      say("All nodes apply the same commands in the same order, so they all reach the same state."),
     ],
     section: "§5.3",
     focus: "ledger",
   }),
   crash: ({ first }, say) => ({
-    watch: say("All is calm, until …"),
+    watch: say("Everything is quiet, until…"),
     title: say("{0} crashes", first),
     text: [
       say(
-        "The leader is gone, with all that was not on its disk. Nobody tells the others: they only stop hearing from it. What it had already sent still arrives.",
+        "The leader is down, and has lost everything that was not on its disk. Nobody tells the followers: they just stop hearing from it.",
       ),
-      say("Look at their rings. No heartbeat will fill them again."),
+      say(
+        "Watch their rings. The heartbeats that were already sent still arrive. After that, nothing resets the timeouts.",
+      ),
     ],
     section: "§5.2",
     focus: "ring",
   }),
   secondCandidate: ({ first, second, secondTerm }, say) => ({
-    watch: say("Who misses the heartbeats first?"),
-    title: say("{0} stands in term {1}", second, secondTerm),
+    watch: say("Which follower times out first?"),
+    title: say("{0} is a candidate in term {1}", second, secondTerm),
     text: [
       say(
-        "{0} begins term {1} and asks for votes. The colour of a node and of a message is its term, so the new term spreads as you watch. The request to {2} reaches nobody.",
+        "{0} starts term {1} and asks for votes. Nodes and messages have the colour of their term, so you can watch the new term spread. The request to {2} goes unanswered.",
         second,
         secondTerm,
         first,
       ),
       say(
-        "A request tells how far the log of the candidate goes, and who has a newer log refuses. So only a node that has every committed entry can win.",
+        "Each request carries the term and index of the candidate's last entry. A node refuses its vote if its own log is more up-to-date. So only a candidate with every committed entry can win.",
       ),
     ],
     section: "§5.4.1",
@@ -212,32 +214,32 @@ const pages: Readonly<Record<StopId, Page>> = {
   }),
   secondLeader: ({ second, secondTerm, entry, size, majority }, say) => ({
     watch: say("{0} nodes are left. Are they enough?", size - 1),
-    title: say("{0} leads in term {1}", second, secondTerm),
+    title: say("{0} is the leader of term {1}", second, secondTerm),
     text: [
       say(
-        "{0} votes are a majority of {1}, although one node is down: it counts as a member still. With {2} of {1} nodes down, nobody could lead, and nothing would be stored.",
+        "{0} votes are a majority of {1}: the crashed node still counts as a member. With {2} of {1} nodes down, no leader could be elected and no new entry could be committed.",
         majority,
         size,
         size - majority + 1,
       ),
-      say("Entry {0}, which was committed, is in the log of {1}, as it had to be.", entry, second),
+      say("Entry {0} was committed, so it is in {1}'s log, as Raft guarantees.", entry, second),
     ],
     section: "§5.4",
     focus: "ring",
   }),
   goesOn: ({ first, second, secondEntry, size }, say) => ({
     watch: say("Another client, another command: x=2."),
-    title: say("A majority is enough, so work goes on"),
+    title: say("A majority is enough to keep working"),
     text: [
       say(
-        "Entry {0}, x=2, is committed with {1} of {2} copies. The row of {3} lacks it: what is on its disk ends earlier.",
+        "Entry {0}, x=2, is committed, and {1} of {2} nodes have it. {3} is still down, so its log ends earlier.",
         secondEntry,
         size - 1,
         size,
         first,
       ),
       say(
-        "The entry before it is empty: {0} began its term with one of its own, because a leader counts copies of entries of its own term only.",
+        "The empty entry before it is a no-op, which {0} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.",
         second,
       ),
     ],
@@ -245,16 +247,16 @@ const pages: Readonly<Record<StopId, Page>> = {
     focus: "ledger",
   }),
   returns: ({ first, firstTerm, secondTerm }, say) => ({
-    watch: say("And the node that crashed?"),
+    watch: say("What about the node that crashed?"),
     title: say("{0} comes back", first),
     text: [
       say(
-        "It has read its disk and is a follower of term {0}: it led once, but that is not on the disk. It does not know that term {1} has begun.",
+        "It reads its term, its vote and its log from disk, and restarts as a follower in term {0}. It does not know yet that term {1} has begun.",
         firstTerm,
         secondTerm,
       ),
       say(
-        "The next message of the new leader tells it the term, and brings the entries that it missed.",
+        "The next AppendEntries from the new leader brings it the new term and the entries that it missed.",
       ),
     ],
     section: "§5.5",
@@ -262,13 +264,16 @@ const pages: Readonly<Record<StopId, Page>> = {
   }),
   end: ({ first }, say) => ({
     watch: say("{0} catches up.", first),
-    title: say("The end: that is Raft's heart"),
+    title: say("That is the core of Raft"),
     text: [
       say(
-        "All logs are alike again. Each term has one leader at most, elected by a majority. An entry is final once a majority has it. Two majorities share a node, so the next leader has every final entry.",
+        "All logs match again. Each term has at most one leader. An entry from the leader's own term is committed once a majority has stored it, and so are all entries before it. For an older entry, a majority alone is not enough (Figure 8).",
       ),
       say(
-        "You have seen an election and a replication. Next: start a cluster of your own, with real sockets and files, find its leader, and crash it.",
+        "Any two majorities share a node, and no node votes for a log that is less up-to-date than its own. So every later leader has every committed entry.",
+      ),
+      say(
+        "Next, start a cluster of your own, with real sockets and files. Find its leader, and crash it.",
       ),
     ],
     section: "",

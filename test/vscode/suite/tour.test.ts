@@ -24,7 +24,7 @@ import { until } from "../../support/until.ts";
 
 /** The stops of the tour; the last one is the end page. */
 const stopCount = 14;
-const endTitle = "The end: that is Raft's heart";
+const endTitle = "That is the core of Raft";
 
 async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
   const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Checker, checks } from "../../../../src/rules/checks/index.ts";
 import { ballotsOf, History, type Moment } from "../../../../src/run/history/index.ts";
-import { slice } from "../../../../src/raft/index.ts";
+import { slice, termAt } from "../../../../src/raft/index.ts";
 import {
   recordTour,
   stopIds,
@@ -129,7 +129,7 @@ test("the candidate alone stands; its request has arrived at one node, which vot
   const voters = running("candidate").filter(({ votedFor }) => votedFor === cast.first);
   assert.deepEqual(voters.map(({ id }) => id).toSorted(), [cast.first, cast.firstAsked].toSorted());
   assert.equal(flying("candidate", "RequestVote").length, members.length - 2);
-  says("candidate", `begins term ${cast.firstTerm}`);
+  says("candidate", `starts term ${cast.firstTerm}`);
   says("candidate", `reached ${cast.firstAsked}, which votes for ${cast.first}`);
 });
 
@@ -138,7 +138,7 @@ test("at the stop that says so, the candidate has 2 of the 3 votes it needs", ()
   const granted = [...(ballots ?? [])].filter(([, ballot]) => ballot === "granted");
   assert.deepEqual(granted.map(([id]) => id).toSorted(), [cast.first, cast.firstVoter].toSorted());
   says("votes", `${cast.first} has 2 of the 3 votes it needs`);
-  says("votes", `vote of ${cast.firstVoter}`);
+  says("votes", `vote from ${cast.firstVoter}`);
   says("votes", "a majority of all 5 nodes");
 });
 
@@ -149,8 +149,8 @@ test("the leader leads as soon as it has 3 of 5 votes, while others are on their
     .filter(({ kind, node: by }) => kind === "received" && by === cast.first);
   assert.equal(heard.length, 2);
   assert.equal(flying("leader", "RequestVoteReply").length > 0, true);
-  says("leader", `${cast.first} leads in term ${cast.firstTerm}`);
-  says("leader", `votes of 3 nodes of 5 have reached ${cast.first}`);
+  says("leader", `${cast.first} is the leader of term ${cast.firstTerm}`);
+  says("leader", `${cast.first} has 3 of 5 votes`);
 });
 
 test("heartbeats fly from the leader, and all know it", () => {
@@ -159,7 +159,7 @@ test("heartbeats fly from the leader, and all know it", () => {
   );
   assert(beats.length > 0 && beats.every(({ from }) => from === cast.first));
   for (const { leaderId } of running("heartbeats")) assert.equal(leaderId, cast.first);
-  says("heartbeats", `heartbeats of ${cast.first}`);
+  says("heartbeats", `heartbeats from ${cast.first}`);
 });
 
 test("the first entry has 2 copies and is committed nowhere at the stop that says so", () => {
@@ -169,7 +169,7 @@ test("the first entry has 2 copies and is committed nowhere at the stop that say
   const [entry] = slice(node("copies", cast.first).log, cast.entry);
   assert(entry?.kind === "command" && entry.command === '{"x": 1}');
   says("copies", `as entry ${cast.entry}`);
-  says("copies", `${cast.firstCopy} has it, too: 2 copies of 5`);
+  says("copies", `${cast.firstCopy} has received it, so 2 of 5 nodes have it`);
 });
 
 test("it is committed when the leader knows of 3 copies; all have it and only the leader knows", () => {
@@ -186,8 +186,10 @@ test("it is committed when the leader knows of 3 copies; all have it and only th
   assert.equal(history.stateMachine(cast.first, at("committed")).get("x"), "1");
   const turn = history.events(0, seqs.committed);
   assert(turn.some(({ kind, node: by }) => kind === "answered" && by === cast.first));
-  says("committed", `${cast.first} knows now of 3 copies`);
-  says("committed", `behind entry ${cast.entry}`);
+  says("committed", `${cast.first} now knows that 3 of 5 nodes have stored the entry`);
+  assert.equal(termAt(state.log, cast.entry), state.currentTerm);
+  says("committed", "the entry is from the leader's own term");
+  says("committed", `past entry ${cast.entry}`);
 });
 
 test("then all know, and all come to the same state", () => {
@@ -195,7 +197,7 @@ test("then all know, and all come to the same state", () => {
     assert.equal(lastApplied, cast.entry);
     assert.deepEqual([...history.stateMachine(id, at("known"))], [["x", "1"]]);
   }
-  says("known", `behind entry ${cast.entry}`);
+  says("known", `past entry ${cast.entry}`);
 });
 
 test("the crash is the leader's, and what it had sent is still on its way", () => {
@@ -214,8 +216,8 @@ test("the second candidate stands in a higher term, and its request to the crash
     return history.journey(event.id)?.message ?? [];
   });
   assert(lost.some(({ kind, to }) => kind === "RequestVote" && to === cast.first));
-  says("secondCandidate", `${cast.second} begins term ${cast.secondTerm}`);
-  says("secondCandidate", `request to ${cast.first} reaches nobody`);
+  says("secondCandidate", `${cast.second} starts term ${cast.secondTerm}`);
+  says("secondCandidate", `request to ${cast.first} goes unanswered`);
 });
 
 test("the second leader leads with one node down and has the committed entry", () => {
@@ -225,7 +227,7 @@ test("the second leader leads with one node down and has the committed entry", (
   assert.match(stop("secondLeader").watch, /^4 nodes are left/);
   says("secondLeader", "3 votes are a majority of 5");
   says("secondLeader", "With 3 of 5 nodes down");
-  says("secondLeader", `Entry ${cast.entry}, which was committed, is in the log of ${cast.second}`);
+  says("secondLeader", `Entry ${cast.entry} was committed, so it is in ${cast.second}'s log`);
 });
 
 test("the second entry is committed with 4 of 5 copies, after an empty one of the new term", () => {
@@ -235,8 +237,8 @@ test("the second entry is committed with 4 of 5 copies, after an empty one of th
   const [empty, entry] = slice(node("goesOn", cast.second).log, cast.secondEntry - 1);
   assert(empty?.kind === "noOp" && empty.term === cast.secondTerm);
   assert(entry?.kind === "command" && entry.command === '{"x": 2}');
-  says("goesOn", `Entry ${cast.secondEntry}, x=2, is committed with 4 of 5 copies`);
-  says("goesOn", `The row of ${cast.first} lacks it`);
+  says("goesOn", `Entry ${cast.secondEntry}, x=2, is committed, and 4 of 5 nodes have it`);
+  says("goesOn", `${cast.first} is still down`);
 });
 
 test("the old leader returns as a follower of the old term, with what was on its disk", () => {
@@ -246,7 +248,7 @@ test("the old leader returns as a follower of the old term, with what was on its
     ["running", "follower", cast.firstTerm, cast.entry],
   );
   says("returns", `${cast.first} comes back`);
-  says("returns", `follower of term ${cast.firstTerm}`);
+  says("returns", `follower in term ${cast.firstTerm}`);
   says("returns", `term ${cast.secondTerm} has begun`);
 });
 
@@ -259,6 +261,11 @@ test("at the end all logs and all states are alike, and all follow the second le
     assert.equal(each.leaderId, cast.second);
     assert.deepEqual([...history.stateMachine(each.id, at("end"))], [["x", "2"]]);
   }
+});
+
+test("the end says that a majority commits only an entry of the leader's own term (Figure 8)", () => {
+  says("end", "An entry from the leader's own term is committed once a majority has stored it");
+  says("end", "For an older entry, a majority alone is not enough (Figure 8)");
 });
 
 test("there are two elections, each with one candidate", () => {

@@ -95,6 +95,11 @@ test("the list has room for the title and the first sentence of a lesson", () =>
   }
 });
 
+test("the lesson about commits says that a majority is enough only in the leader's own term", () => {
+  const { shows = "" } = all.find(({ name }) => name === "commit")?.scenario ?? {};
+  assert.match(firstSentence(shows), /an entry from its own term once a majority has stored it/);
+});
+
 test("a lesson plays for 5 to 30 seconds, and its messages can be followed", () => {
   for (const { name, scenario } of groups.lessons) {
     const seconds = secondsOf(scenario);

@@ -33,10 +33,10 @@ export type EvidenceKind =
 
 const safety = {
   "election-safety": {
-    claim: "At most one node leads a term.",
+    claim: "Each term has at most one leader.",
     section: "§5.2",
     otherwise:
-      "Two leaders would tell clients different things, and the commands that one of them confirmed would be lost.",
+      "Two leaders would give clients different answers, and commands that one of them confirmed could be lost.",
     foundIn: ["trace", "observed", "files"],
     printedAs: { observed: { code: "one-leader-per-term" } },
   },
@@ -48,7 +48,8 @@ const safety = {
     foundIn: ["trace"],
   },
   "log-matching": {
-    claim: "If two logs hold an entry of the same index and term, they are the same up to there.",
+    claim:
+      "If two logs have an entry with the same index and term, they are identical up to that entry.",
     section: "§5.3",
     otherwise:
       "A follower compares one entry and trusts that all earlier entries are the same. If they were not, the logs would differ and no node would notice.",
@@ -59,7 +60,7 @@ const safety = {
     claim: "An entry committed in a term is in the log of the leader of every later term.",
     section: "§5.4",
     otherwise:
-      "A new leader makes all other logs like its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
+      "A new leader makes all other logs match its own. A committed entry that it lacks would disappear from every node: a payment that was confirmed yesterday would be gone.",
     foundIn: ["trace"],
   },
   "state-machine-safety": {
@@ -93,10 +94,10 @@ const safety = {
     printedAs: { observed: { code: "leader-has-majority" } },
   },
   "terms-never-go-back": {
-    claim: "A node's term never falls, not even in a restart.",
+    claim: "A node's term never decreases, even across a restart.",
     section: "§5.1",
     otherwise:
-      "Terms tell old messages from new ones. A node whose term falls would accept old messages again, and could vote a second time in an old election.",
+      "Nodes recognise stale messages by their term. A node whose term decreases would accept old messages again, and could vote a second time in an old election.",
     foundIn: ["trace", "observed", "files"],
     printedAs: {
       observed: { code: "term-survives-crash", section: "§5.2" },
@@ -104,26 +105,27 @@ const safety = {
     },
   },
   "terms-in-order": {
-    claim: "Along a log terms never fall, and no entry is of a later term than its node is in.",
+    claim:
+      "Terms never decrease along a log, and no entry has a later term than its node's current term.",
     section: "§5.3",
     otherwise:
-      "Nodes compare only the last entries to find out which of two logs is newer. If terms could fall, the wrong log could win, and newer entries would be overwritten.",
+      "Nodes compare only the last entries to find out which of two logs is more up-to-date. If terms could decrease, the wrong log could win, and newer entries would be overwritten.",
     foundIn: ["trace", "files"],
     printedAs: { files: { code: "term-decreases" } },
   },
   "commit-never-goes-back": {
-    claim: "Between two starts, a node's commitIndex only grows.",
+    claim: "While a node is running, its commitIndex never decreases.",
     section: "§5.3",
     otherwise:
-      "A committed entry is final. A node that takes a commit back would tell a client less than it told the client before.",
+      "A committed entry is final. A node that lowers its commitIndex treats final entries as undecided again.",
     foundIn: ["trace", "files"],
     printedAs: { files: { code: "committed-overwritten", section: "Figure 2" } },
   },
   "applied-in-order": {
-    claim: "Between two starts, a node applies each entry once and in order, without a gap.",
+    claim: "While a node is running, it applies each entry once, in order and without gaps.",
     section: "§5.3",
     otherwise:
-      "To add 10 and then double is not the same as to double and then add 10. A node that skips, repeats or swaps an entry keeps a different result from then on.",
+      "Adding 10 and then doubling is not the same as doubling and then adding 10. A node that skips, repeats or swaps an entry has a different state from then on.",
     foundIn: ["trace", "files"],
     printedAs: { files: { code: "applied-out-of-order" } },
   },
@@ -131,63 +133,64 @@ const safety = {
     claim: "A node applies only what it has committed, and commits only what is in its log.",
     section: "§5.3",
     otherwise:
-      "An entry that is not committed can still be replaced by another one. A node that had applied it already could not take back its effect.",
+      "An entry that is not committed can still be replaced by another one. A node that had already applied it could not undo its effect.",
     foundIn: ["trace"],
   },
   "committed-stays": {
-    claim: "A committed entry never leaves a log that holds it.",
+    claim: "A node never deletes a committed entry, unless a snapshot replaces it.",
     section: "§5.4",
     otherwise:
-      "The client was told that the command is done. If the entry leaves one log after another, in the end no node remembers the command.",
+      "The client was told that the command is done. If one node after another deletes the entry, the command is lost.",
     foundIn: ["trace", "files"],
     printedAs: { files: { code: "committed-overwritten" } },
   },
   "leader-commits-own-term": {
-    claim: "A leader commits only up to an entry of its own term.",
+    claim: "A leader advances its commitIndex only to an entry from its own term.",
     section: "§5.4.2",
     otherwise:
       "A later leader can still replace an old entry, even if a majority of the nodes holds it (Figure 8). A leader that commits it too early confirms a command that can be lost.",
     foundIn: ["trace", "observed"],
   },
   "quorum-holds-committed": {
-    claim: "What is committed is saved on a majority of the members.",
+    claim: "A committed entry is stored on a majority of the members.",
     section: "§5.3",
     otherwise:
-      "If only one disk holds a committed entry and that disk fails, the entry is lost although clients were told that it is safe.",
+      "A majority that lacks the entry could elect a leader that overwrites it, although clients were told that it is safe.",
     foundIn: ["trace", "observed"],
     printedAs: { observed: { code: "majority-holds-committed" } },
   },
   "progress-in-order": {
-    claim: "What a follower acknowledges is in its leader's log, and the leader goes on behind it.",
+    claim:
+      "A follower acknowledges only entries that its leader has, and the leader continues after them.",
     section: "§5.3",
     otherwise:
-      "A leader counts the copies of an entry by the replies of its followers. If it counts wrongly, it sends the same entries for ever, or commits an entry that too few nodes hold.",
+      "A leader counts the replicas of an entry from its followers' replies. If it miscounts, it sends the same entries forever, or commits an entry that too few nodes hold.",
     foundIn: ["trace"],
   },
   "only-committed-is-told": {
-    claim: "A leader tells others to commit only what it has committed itself.",
+    claim: "The leaderCommit that a leader sends is never higher than its own commitIndex.",
     section: "§5.3",
     otherwise:
       "Followers apply every entry that their leader calls committed. If the leader says so too early, they apply an entry that may never be committed.",
     foundIn: ["trace"],
   },
   "acknowledged-is-committed": {
-    claim:
-      "A client is told that its command is committed only when it is, where it is said to be.",
+    claim: "A client is told that its command is committed at an index only if that is true.",
     section: "§8",
     otherwise:
       "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
     foundIn: ["trace"],
   },
   "promise-after-save": {
-    claim: "A node promises nothing that a crash could take back.",
+    claim:
+      "A node saves its term, its vote and its entries before it sends a message that depends on them.",
     section: "Figure 2",
     otherwise:
       "A promise that is only in memory is lost in a crash. After the restart, the node could promise the opposite, for example vote for a second candidate.",
     foundIn: ["trace"],
   },
   "reads-see-what-was-acknowledged": {
-    claim: "A read sees every command that was acknowledged before the read was asked for.",
+    claim: "A read sees every command that was acknowledged before the read began.",
     section: "§8",
     otherwise:
       "You change your password, and are told that it is done. The next node that you ask still wants the old one.",
@@ -201,31 +204,32 @@ const safety = {
     foundIn: ["trace"],
   },
   "snapshot-is-committed": {
-    claim: "A snapshot stands for what is committed, and takes no node back.",
+    claim:
+      "A snapshot covers only committed entries, and never moves a node back to an earlier state.",
     section: "§7",
     otherwise:
       "A snapshot replaces entries, which are then deleted. If the snapshot is wrong, nothing is left to correct it.",
     foundIn: ["trace"],
   },
   "snapshot-holds-members": {
-    claim: "A snapshot says who was a member as of its last entry.",
+    claim: "A snapshot includes the configuration as of its last entry.",
     section: "§7",
     otherwise:
-      "A node that starts from the snapshot would count votes of the wrong members, and could take too few votes for a majority.",
+      "A node that starts from the snapshot would count the votes of the wrong members, and could mistake a minority for a majority.",
     foundIn: ["trace"],
   },
   "repeated-command-commits-once": {
-    claim: "A command that its client repeats is committed once.",
+    claim: "A command that its client retries takes effect only once.",
     section: "§8",
     otherwise:
-      "The answer to a payment gets lost, so the client sends it again, and the money leaves the account twice.",
+      "The answer to a payment gets lost, so the client sends it again and is charged twice.",
     foundIn: ["trace"],
   },
   "no-contradiction": {
     claim: "No node reaches an impossible state.",
     section: "Figure 2",
     otherwise:
-      "A node whose state makes no sense stops, before it can mislead others. The cause is a mistake in its program, so other nodes may stop for the same reason, until too few are left.",
+      "A node whose state makes no sense stops, before it can mislead others. The cause is a bug in its program, so other nodes may stop for the same reason, until too few are left.",
     foundIn: ["trace"],
   },
 } as const satisfies Record<string, BookRule>;
@@ -253,14 +257,14 @@ const conduct = {
     foundIn: ["observed"],
   },
   "votes-of-old-term": {
-    claim: "A candidate counts a vote only in the term for which it asked.",
+    claim: "A candidate counts a vote only in the term in which it was requested.",
     section: "§5.2",
     otherwise:
-      "The voters are still free in the newer term, so they could elect a second leader there.",
+      "Those voters have not voted in the newer term yet, so they could elect a second leader in it.",
     foundIn: ["files"],
   },
   "old-terms-are-refused": {
-    claim: "A node refuses a request of an older term.",
+    claim: "A node rejects a request from an older term.",
     section: "§5.1",
     otherwise:
       "A leader that was replaced long ago could still overwrite entries of the new leader.",
@@ -277,7 +281,7 @@ const conduct = {
     claim: "A follower that accepts entries removes its own entries that conflict with them.",
     section: "§5.3",
     otherwise:
-      "The leader counts the follower as a holder of its entry, but the follower holds and applies another one.",
+      "The leader believes that the follower has its entry, but the follower keeps and applies a different one.",
     foundIn: ["observed"],
   },
   "late-request-keeps-log": {
@@ -294,10 +298,10 @@ const conduct = {
     foundIn: ["observed"],
   },
   "index-gap": {
-    claim: "The indexes of a log have no gap.",
+    claim: "A log has no gaps in its indexes.",
     section: "§5.3",
     otherwise:
-      "The node would apply later commands without the missing ones, and reach another state than the other nodes.",
+      "The node would apply later commands without the missing ones, and reach a different state from the other nodes.",
     foundIn: ["files"],
   },
   "state-not-from-log": {
@@ -307,10 +311,11 @@ const conduct = {
     foundIn: ["files"],
   },
   "entries-lost": {
-    claim: "A node keeps the entries that it has acknowledged.",
+    claim:
+      "A node keeps the entries that it has acknowledged, unless a later leader replaces them.",
     section: "Figure 2",
     otherwise:
-      "The leader still counts the lost copies, so a committed entry may be on fewer nodes than a majority.",
+      "The leader still counts the lost copies, so a committed entry may no longer be on a majority.",
     foundIn: ["files"],
   },
   "began-empty": {
@@ -330,7 +335,7 @@ const progress = {
     foundIn: ["observed"],
   },
   "elections-are-apart": {
-    claim: "Nodes seldom become candidates at the same time.",
+    claim: "Nodes rarely become candidates at the same time.",
     section: "§5.2",
     otherwise: "The votes are split again and again, so no candidate gets a majority.",
     foundIn: ["observed"],
@@ -348,10 +353,10 @@ const progress = {
     foundIn: ["observed"],
   },
   "logs-diverge": {
-    claim: "In the end, all logs hold the same entry at an index.",
+    claim: "Eventually, all logs have the same entry at each index.",
     section: "§5.3",
     otherwise:
-      "Uncommitted entries may differ for a while. If they still differ under a new leader, it does not repair the logs of its followers.",
+      "Uncommitted entries may differ for a while. If they still differ after a new leader has appended entries, that leader is not repairing its followers' logs.",
     foundIn: ["files"],
   },
   "election-storm": {
@@ -363,13 +368,14 @@ const progress = {
   "elections-without-leader": {
     claim: "After a few elections, a candidate wins.",
     section: "§5.2",
-    otherwise: "Without a leader the cluster accepts no command.",
+    otherwise: "Without a leader, the cluster cannot accept commands.",
     foundIn: ["files"],
   },
   "lost-majority": {
     claim: "A leader hears from a majority of the nodes.",
     section: "§5.2",
-    otherwise: "The leader can commit nothing, and steps down.",
+    otherwise:
+      "The leader cannot commit anything. With check-quorum (dissertation §6.2), it steps down.",
     foundIn: ["files"],
   },
   "slow-node": {
@@ -416,11 +422,11 @@ const form = {
   "long-line": {
     claim: "A line is short enough for Raft Lab to read it.",
     section: "",
-    otherwise: "The line is not judged, and raftos could not send such an entry.",
+    otherwise: "The line is not checked, and raftos could not send such an entry.",
     foundIn: ["files"],
   },
   "odd-number": {
-    claim: "A file holds only numbers that JSON has.",
+    claim: "A file contains only numbers that JSON allows.",
     section: "",
     otherwise: "Python writes NaN and Infinity, but other programs cannot read them.",
     foundIn: ["files"],
@@ -429,7 +435,7 @@ const form = {
     claim: "The files of a node are written as JSON.",
     section: "",
     otherwise:
-      "Raftos writes MessagePack by default, which cannot be read as text and is not judged.",
+      "Raftos writes MessagePack by default, which cannot be read as text and is not checked.",
     foundIn: ["files"],
   },
   "malformed-file": {
@@ -456,21 +462,21 @@ const form = {
   "unknown-lines": {
     claim: "Node output is in a form that Raft Lab knows.",
     section: "",
-    otherwise: "The file is not judged, so a broken rule would not be reported.",
+    otherwise: "The file is not checked, so a broken rule would not be reported.",
     foundIn: ["files"],
   },
   "clocks-differ": {
-    claim: "The hosts of a cluster have about the same time.",
+    claim: "The clocks of a cluster's hosts roughly agree.",
     section: "",
     otherwise:
-      "Raft needs no equal clocks, but the times in the logs would put events in the wrong order.",
+      "Raft does not need synchronised clocks, but the times in the logs would put events in the wrong order.",
     foundIn: ["files"],
   },
   "several-clusters": {
     claim: "The logs in one folder belong to one cluster.",
     section: "",
     otherwise:
-      "The clusters are judged apart. If they should be one, each has its own leader and its own data.",
+      "Each cluster is checked separately. If they were meant to be one, it has split: each part has its own leader and its own data.",
     foundIn: ["files"],
   },
   "too-many-problems": {

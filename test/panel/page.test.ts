@@ -87,7 +87,10 @@ test("over a scenario stand its title and what it shows; from there one goes to 
     const head = await page.locator(".scenario").innerText();
     assert.match(head, /A leader is elected that lacks what is committed/);
     assert.match(head, /Without the rule that logs are compared/);
-    assert.match(head, /Left out: A node votes for nobody whose log is behind its own/);
+    assert.match(
+      head,
+      /Left out: A node votes only for a candidate whose log is at least as up-to-date/,
+    );
     await page.locator(".chip.violation").focus();
     await page.keyboard.press("Enter");
     const selected = await lastOf(preview, "select");

@@ -253,7 +253,12 @@ function scenario(): SampleCluster {
       shows: "Without the rule that logs are compared (§5.4.1), whoever stands first may lead.",
       total: 250_000,
     },
-    without: [{ text: "A node votes for nobody whose log is behind its own.", section: "§5.4.1" }],
+    without: [
+      {
+        text: "A node votes only for a candidate whose log is at least as up-to-date as its own.",
+        section: "§5.4.1",
+      },
+    ],
   };
   return cluster;
 }
@@ -269,7 +274,12 @@ function saved(): SampleCluster {
       date: Date.UTC(2026, 11, 19, 18, 30),
       problem: "Line 1178 is incomplete, as after a crash. The run ends before it.",
     },
-    without: [{ text: "A node votes for nobody whose log is behind its own.", section: "§5.4.1" }],
+    without: [
+      {
+        text: "A node votes only for a candidate whose log is at least as up-to-date as its own.",
+        section: "§5.4.1",
+      },
+    ],
   };
   return cluster;
 }

@@ -47,7 +47,7 @@ export const acknowledgedIsCommitted: Check = {
           const what = request === undefined ? "a command" : commandText(request.command);
           found({
             about: index,
-            text: `${node} told a client that ${what} is committed at ${index} in term ${answer.term}, but ${entryText(entry)} is.`,
+            text: `${node} told a client that ${what} is committed at index ${index} in term ${answer.term}, but the entry committed there is ${entryText(entry)}.`,
             because: commit === undefined ? asked : [...asked, commit.event],
           });
         }

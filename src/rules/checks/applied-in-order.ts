@@ -14,7 +14,7 @@ export const appliedInOrder: Check = {
         if (before === undefined || first === before.lastApplied + 1) return;
         found({
           about: node,
-          text: `${node} applied entry ${first} next after entry ${before.lastApplied}.`,
+          text: `${node} applied entry ${first} right after entry ${before.lastApplied}.`,
           because: [before.appliedSince],
         });
       },

@@ -14,7 +14,7 @@ export const commitNeverGoesBack: Check = {
         if (index >= commitIndex) return;
         found({
           about: node,
-          text: `${node} took its commitIndex back from ${commitIndex} to ${index}.`,
+          text: `${node} lowered its commitIndex from ${commitIndex} to ${index}.`,
           because: [commitSince],
         });
       },

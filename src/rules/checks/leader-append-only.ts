@@ -15,7 +15,7 @@ export const leaderAppendOnly: Check = {
         const { currentTerm, roleSince } = now;
         found({
           about: `${event.node} ${currentTerm}`,
-          text: `${event.node} removed its entries from ${event.from} on while it led term ${currentTerm}.`,
+          text: `${event.node} removed its entries from index ${event.from} on while it was the leader of term ${currentTerm}.`,
           because: [roleSince],
         });
       },

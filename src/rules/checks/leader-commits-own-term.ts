@@ -21,7 +21,7 @@ export const leaderCommitsOwnTerm: Check = {
         if (entry === undefined || entry.term === currentTerm) return;
         found({
           about: index,
-          text: `${node} leads term ${currentTerm} and committed up to entry ${index}, which is of term ${entry.term}.`,
+          text: `${node}, the leader of term ${currentTerm}, committed up to entry ${index}, which is from term ${entry.term}.`,
           because: [roleSince],
         });
       },

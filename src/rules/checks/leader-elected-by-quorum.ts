@@ -53,7 +53,7 @@ export const leaderElectedByQuorum: Check = {
         if (isQuorum(configuration, (member) => !silent.includes(member))) return;
         found({
           about: `${id} ${event.term}`,
-          text: `${id} leads term ${event.term} without the votes of ${silent.join(", ")}.`,
+          text: `${id} became the leader of term ${event.term} without the votes of ${silent.join(", ")}.`,
           because: [now.termSince, ...given.values()],
         });
       },

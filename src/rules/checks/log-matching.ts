@@ -81,5 +81,5 @@ export const logMatching: Check = {
 };
 
 function predecessor({ previousTerm }: Pick<Place, "previousTerm">): string {
-  return previousTerm === 0 ? "nothing" : `one of term ${previousTerm}`;
+  return previousTerm === 0 ? "nothing" : `an entry of term ${previousTerm}`;
 }

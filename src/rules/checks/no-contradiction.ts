@@ -13,7 +13,7 @@ export const noContradiction: Check = {
         if (failure.kind !== "invariant") return;
         found({
           about: failure.claim,
-          text: `${node} stopped, because this did not hold of it: ${failure.claim}.`,
+          text: `${node} stopped because it violated an invariant: ${failure.claim}.`,
           because: [],
         });
       },

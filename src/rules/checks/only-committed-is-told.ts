@@ -15,7 +15,7 @@ export const onlyCommittedIsTold: Check = {
         const { to, term, leaderCommit } = message;
         found({
           about: `${node} ${term}`,
-          text: `${node} told ${to} that all up to entry ${leaderCommit} is committed, but it has committed only up to ${now.commitIndex}.`,
+          text: `${node} told ${to} that the commit index is ${leaderCommit}, but it has committed only up to ${now.commitIndex}.`,
           because: [now.commitSince],
         });
       },

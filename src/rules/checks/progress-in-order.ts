@@ -67,7 +67,7 @@ export const progressInOrder: Check = {
         if (acknowledged === undefined || prevLogIndex >= acknowledged.index) return;
         found({
           about: `${node} ${term}`,
-          text: `${node} sent ${to} what follows entry ${prevLogIndex}, but it knew that all up to ${acknowledged.index} is there.`,
+          text: `${node} sent ${to} the entries after index ${prevLogIndex}, although ${to} had already acknowledged entry ${acknowledged.index}.`,
           because: [acknowledged.event],
         });
       },

@@ -115,7 +115,7 @@ function unsavedEntries(
   if (teller.currentTerm !== term) return undefined;
   const meant = termAt(teller.log, matchIndex);
   if (meant === undefined || meant === saved) return undefined;
-  return `${node.id} acknowledged entry ${matchIndex} of term ${meant} when one of term ${saved} was saved there.`;
+  return `${node.id} acknowledged entry ${matchIndex} of term ${meant} when the entry saved there was from term ${saved}.`;
 }
 
 /**

@@ -47,7 +47,7 @@ export const readsSeeWhatWasAcknowledged: Check = {
           const { floor } = read;
           found({
             about: action,
-            text: `${node} answered a read as of entry ${index}, but when it was asked a client knew of entry ${floor.index}.`,
+            text: `${node} answered a read as of entry ${index}, but a client had already seen entry ${floor.index} when the read began.`,
             because: floor.event === undefined ? [read.event] : [floor.event, read.event],
           });
         }

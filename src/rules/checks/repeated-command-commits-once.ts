@@ -44,7 +44,7 @@ export const repeatedCommandCommitsOnce: Check = {
           }
           found({
             about: `${client} ${sequence}`,
-            text: `Command ${sequence} of client ${client} is committed at ${index}, after its command ${known.sequence} was at ${known.index}.`,
+            text: `Command ${sequence} of client ${client} was committed at index ${index}, although its command ${known.sequence} was already committed at index ${known.index}.`,
             because: [known.event],
           });
         }

@@ -40,7 +40,7 @@ export const sameState: Check = {
       } else if (known.data !== data) {
         found({
           about: index,
-          text: `After entry ${index} ${event.node} has another state than ${known.event.node} had.`,
+          text: `After entry ${index}, the state of ${event.node} differs from the state that ${known.event.node} had.`,
           because: [known.event],
         });
       }

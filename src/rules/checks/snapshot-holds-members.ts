@@ -58,7 +58,7 @@ export const snapshotHoldsMembers: Check = {
           const commit = then.index === 0 ? undefined : seen.commitOf(then.index);
           found({
             about: `${node} ${index}`,
-            text: `${node} has a snapshot up to entry ${index} with other members than there were then.`,
+            text: `${node} has a snapshot up to entry ${index} whose configuration is not the one at that entry.`,
             because: commit === undefined ? [] : [commit.event],
           });
         }

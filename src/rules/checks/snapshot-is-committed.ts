@@ -19,7 +19,7 @@ export const snapshotIsCommitted: Check = {
         const what =
           index > lastIndex(committed)
             ? `the cluster has committed only up to ${lastIndex(committed)}`
-            : `of term ${termAt(committed, index) ?? 0} is what was committed there`;
+            : `the entry committed there is from term ${termAt(committed, index) ?? 0}`;
         found({
           about: `${node} ${index}`,
           text: `${node} has a snapshot up to entry ${index} of term ${term}, but ${what}.`,

@@ -18,7 +18,7 @@ export const termsInOrder: Check = {
       let index = first;
       for (const { term } of entries) {
         if (term < previous) {
-          const text = `${id} holds entry ${index} of term ${term} behind one of term ${previous}.`;
+          const text = `${id} has entry ${index} of term ${term} after an entry of term ${previous}.`;
           found({ about: id, text, because: [] });
         }
         previous = term;
@@ -27,7 +27,7 @@ export const termsInOrder: Check = {
       if (previous <= currentTerm) return;
       found({
         about: `${id} ${previous}`,
-        text: `${id} holds entry ${index - 1} of term ${previous}, but it is in term ${currentTerm}.`,
+        text: `${id} has entry ${index - 1} of term ${previous}, but it is in term ${currentTerm}.`,
         because: [termSince],
       });
     }

@@ -28,7 +28,7 @@ export function claimOf(expectation: Expectation, stage: Stage): Claim {
       return leads(stage, expectation.among);
     case "noLeader": {
       const holds = (): boolean => stage.leader() === undefined;
-      return { holds, instead: () => `${stage.leader() ?? "nobody"} leads` };
+      return { holds, instead: () => `${stage.leader() ?? "nobody"} is the leader` };
     }
     case "voters":
       return voters(stage, expectation.are);
@@ -95,7 +95,7 @@ function voters(stage: Stage, are: Nodes): Claim {
     },
     instead: () => {
       const configuration = newest()?.configuration;
-      if (configuration === undefined) return "nobody leads";
+      if (configuration === undefined) return "there is no leader";
       const old = isJoint(configuration) ? ` with ${configuration.outgoing.join(", ")}` : "";
       return `the voters are ${configuration.voters.join(", ")}${old}`;
     },
@@ -180,8 +180,8 @@ function shownRead(stage: Stage, id: NodeId): string {
   const newest = stage.readAt(id);
   if (newest === undefined) return "was not asked to read";
   const { name, fate } = newest;
-  if (fate === undefined) return `has not answered what ${name} is`;
-  if (fate.kind !== "read") return `did not answer what ${name} is: ${fate.kind}`;
+  if (fate === undefined) return `has not answered the read of ${name}`;
+  if (fate.kind !== "read") return `did not answer the read of ${name}: ${fate.kind}`;
   return `answered that ${name} is ${fate.value ?? "not set"}, as of entry ${fate.index}`;
 }
 
@@ -191,7 +191,7 @@ function committed(stage: Stage, what: Committed, on: Count): Claim {
   if (what.kind === "index") {
     const holders = (): readonly NodeId[] =>
       stage.members.filter((id) => witness.commitIndexOf(id) >= what.index);
-    const instead = (): string => `it is so on ${shownLog(holders())}`;
+    const instead = (): string => `it is committed on ${shownLog(holders())}`;
     return { holds: () => holders().length >= wanted, instead };
   }
   const commands = what.kind === "commands" ? what.commands : [...witness.acknowledged];
@@ -201,7 +201,7 @@ function committed(stage: Stage, what: Committed, on: Count): Claim {
     if (commands.length === 0) return "nothing was acknowledged";
     const missing = commands.filter((command) => isOn(command) < wanted);
     const [first = ""] = missing;
-    return `${missing.length} of ${commands.length} are not; ${first} is on ${isOn(first)} nodes`;
+    return `${missing.length} of ${commands.length} are not committed; ${first} is on ${isOn(first)} nodes`;
   };
   // If nothing was acknowledged, there is nothing to check, and the claim is false.
   const holds = (): boolean =>

@@ -209,7 +209,7 @@ class Parser {
       case "nodes":
         // If the number is wrong, we assume the greatest one. Otherwise later lines would seem to name
         // unknown nodes.
-        this.#size = line.whole("how many nodes", { min: 1, max: mostNodes }) ?? mostNodes;
+        this.#size = line.whole("a number of nodes", { min: 1, max: mostNodes }) ?? mostNodes;
         for (let i = 1; i <= this.#size; i++) this.#block.names.add(`n${i}`);
         return;
       case "seed":
@@ -250,7 +250,7 @@ class Parser {
     if (!this.#seen.has("nodes")) return line.wrong("a line with nodes must come first");
     const name = line.oneOf([...this.#block.names]);
     if (name === undefined) return;
-    if (this.#nodes.has(name)) return line.wrong(`${name} has a line already`);
+    if (this.#nodes.has(name)) return line.wrong(`${name} already has a line`);
     const start = readNodeStart(line);
     if (start !== undefined) this.#nodes.set(name, start);
   }
@@ -260,7 +260,7 @@ class Parser {
       this.#seen.add(heading);
       return true;
     }
-    this.#wrong(line, 1, `there is a line that begins with ${heading} already`);
+    this.#wrong(line, 1, `there is already a line that begins with ${heading}`);
     return false;
   }
 
@@ -273,7 +273,7 @@ class Parser {
       return;
     }
     if (this.#outer.length >= deepest)
-      line.wrong(`blocks stand in each other ${deepest} deep at most`, column);
+      line.wrong(`blocks can be nested at most ${deepest} deep`, column);
     this.#outer.push(this.#block);
     const head = { body, line: line.number, column };
     // A block may never run. So the names that it defines are unknown after it.

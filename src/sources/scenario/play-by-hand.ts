@@ -5,7 +5,7 @@ import type { Stage } from "./stage.ts";
 /** Carries out the step. If that is impossible, it answers why. */
 export function playByHand(step: HandStep, stage: Stage): string | undefined {
   const { hand } = stage;
-  if (hand === null) return "it is not played by hand";
+  if (hand === null) return "this scenario is not played by hand";
   switch (step.kind) {
     case "wake": {
       const asleep = stage.choose(step.nodes).find((node) => !hand.wake(node));
@@ -73,7 +73,7 @@ function talk(nodes: readonly NodeId[], { hand }: Stage): string | undefined {
     if (open.length === 0) return undefined;
     for (const [from, to] of open) hand?.deliver(from, to);
   }
-  return `they still talk after ${mostRounds} rounds`;
+  return `the nodes are still sending messages after ${mostRounds} rounds`;
 }
 
 function linksOf(

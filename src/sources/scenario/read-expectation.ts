@@ -103,7 +103,8 @@ function readResult(line: Line): ReadResult | undefined {
   const [command, ...more] = readSomeTexts(line, "nothing, refused") ?? [];
   if (command === undefined) return undefined;
   const [[name, value] = ["", ""], ...others] = membersOfCommand(command);
-  if (more.length + others.length > 0) return line.wrong("one value is read at a time", column);
+  if (more.length + others.length > 0)
+    return line.wrong("only one value can be read at a time", column);
   return { kind: "value", name, value };
 }
 

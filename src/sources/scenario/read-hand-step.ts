@@ -18,7 +18,7 @@ export const handReaders = {
     const link = readLink(line, names);
     if (link === undefined) return undefined;
     if (!line.has("number")) return { kind: "deliver", ...link, number: null };
-    const number = line.whole("which of the messages it is", { min: 1, max: 99_999 });
+    const number = line.whole("the number of the message", { min: 1, max: 99_999 });
     return number === undefined ? undefined : { kind: "deliver", ...link, number };
   },
   lose(line, names) {

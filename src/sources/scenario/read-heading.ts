@@ -17,7 +17,9 @@ export function readSnapshots(line: Line, limits = usualLimits): DriverSettings 
   const most = { min: 1, max: 999_999 };
   const entries = line.oneOf(["every"]) && line.whole("a number of entries", most);
   if (entries === undefined || line.oneOf(["entries"]) === undefined) return undefined;
-  const keep = line.has("keep") ? line.whole("how many stay", { min: 0, max: 999_999 }) : 0;
+  const keep = line.has("keep")
+    ? line.whole("a number of entries to keep", { min: 0, max: 999_999 })
+    : 0;
   if (keep === undefined) return undefined;
   const snapshots = { entries, keep };
   if (!line.has("chunks")) return { snapshots };
@@ -28,7 +30,7 @@ export function readSnapshots(line: Line, limits = usualLimits): DriverSettings 
 
 /** `messages of 1 entry`, `messages of 5 entries` */
 export function readMessages(line: Line, limits = usualLimits): DriverSettings | undefined {
-  const entries = line.oneOf(["of"]) && line.whole("how many entries", { min: 1, max: 1000 });
+  const entries = line.oneOf(["of"]) && line.whole("a number of entries", { min: 1, max: 1000 });
   const noun = entries && line.oneOf([entries === 1 ? "entry" : "entries"]);
   if (entries === undefined || noun === undefined) return undefined;
   return { limits: { ...limits, message: { ...limits.message, entries } } };
@@ -45,7 +47,7 @@ export function readExtensions(line: Line): Extensions | undefined {
   }
   const both = { preVote: chosen.has("preVote"), checkQuorum: chosen.has("checkQuorum") };
   if (!chosen.has("lease")) return both;
-  if (!both.checkQuorum) return line.wrong("leases rest on checkQuorum", column);
+  if (!both.checkQuorum) return line.wrong("lease requires checkQuorum", column);
   return { ...both, lease: { clockDrift } };
 }
 
@@ -56,7 +58,10 @@ export function readTiming(line: Line): Timing | undefined {
   const heartbeatMillis = electionTimeoutMillis && line.oneOf(["heartbeat"]) && readDuration(line);
   if (electionTimeoutMillis === undefined || heartbeatMillis === undefined) return undefined;
   if (heartbeatMillis < 10 || heartbeatMillis >= electionTimeoutMillis.min) {
-    return line.wrong("a heartbeat takes 10 ms or more, and less than an election timeout", column);
+    return line.wrong(
+      "the heartbeat interval must be at least 10 ms, and shorter than the election timeout",
+      column,
+    );
   }
   return { electionTimeoutMillis, heartbeatMillis };
 }
@@ -78,7 +83,7 @@ export function readNodeStart(line: Line): NodeStart | undefined {
   const electionTimeoutMillis = readDurations(line);
   if (electionTimeoutMillis === undefined) return undefined;
   if (electionTimeoutMillis.min < shortestTimeout) {
-    return line.wrong(`an election timeout takes ${shortestTimeout} ms or more`, at);
+    return line.wrong(`an election timeout must be at least ${shortestTimeout} ms`, at);
   }
   return { log, currentTerm, electionTimeoutMillis };
 }

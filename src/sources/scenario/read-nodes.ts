@@ -33,7 +33,7 @@ function readChoices(line: Line, names: Names): readonly Choice[] | undefined {
 function readChoice(line: Line, names: Names): Choice | undefined {
   if (line.has("any")) {
     const isCounted = wholeOf(line.peek() ?? "") !== undefined;
-    const count = isCounted ? line.whole("how many of them", { min: 1, max: mostNodes }) : 1;
+    const count = isCounted ? line.whole("a number of nodes", { min: 1, max: mostNodes }) : 1;
     const set = line.oneOf(nodeSets);
     return count === undefined || set === undefined ? undefined : { kind: "any", count, set };
   }

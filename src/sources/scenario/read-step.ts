@@ -49,8 +49,8 @@ const readers = {
     const name = line.word("a name for nodes");
     if (name === undefined) return undefined;
     if (!/^[a-z][a-zA-Z]*$/.test(name))
-      return line.wrong("a name is letters, the first a small one", column);
-    if (taken.has(name)) return line.wrong(`"${name}" has a meaning already`, column);
+      return line.wrong("a name consists of letters and begins with a lowercase one", column);
+    if (taken.has(name)) return line.wrong(`"${name}" is already taken`, column);
     const nodes = line.oneOf(["="]) && readNodes(line, names);
     return nodes && { kind: "let", name, nodes };
   },
@@ -62,7 +62,7 @@ const readers = {
     if (!line.has("as")) return { kind: "submit", commands, to, by: null };
     const name = line.word("the name of a client");
     const most = { min: 1, max: 999_999 };
-    const sequence = name && line.whole("which of its commands it is", most);
+    const sequence = name && line.whole("the number of the command", most);
     if (name === undefined || sequence === undefined || sequence === "") return undefined;
     return { kind: "submit", commands, to, by: { name, sequence } };
   },
@@ -119,7 +119,7 @@ const readers = {
     return expectation && time && { kind: "expect", expectation, time };
   },
   repeat(line) {
-    const times = line.whole("how many times", { min: 1, max: 1000 });
+    const times = line.whole("a number of repetitions", { min: 1, max: 1000 });
     return times === undefined ? undefined : { kind: "repeat", times, steps: [] };
   },
   when(line) {
@@ -180,9 +180,9 @@ function readCondition(line: Line): Condition | undefined {
   if (first === undefined) return undefined;
   if (first === "leader") return { kind: "leader" };
   if (first === "chance") {
-    const percent = line.whole("how probable it is", { min: 1, max: 99 });
+    const percent = line.whole("a percentage", { min: 1, max: 99 });
     return percent !== undefined && line.oneOf(["%"]) ? { kind: "chance", percent } : undefined;
   }
-  const than = line.oneOf(["<"]) && line.whole("how many nodes", { min: 1, max: 9 });
+  const than = line.oneOf(["<"]) && line.whole("a number of nodes", { min: 1, max: 9 });
   return than === undefined ? undefined : { kind: "fewer", set: first, than };
 }

@@ -18,7 +18,7 @@ export function readDuration(line: Line): Millis | undefined {
   if (range === undefined) return undefined;
   return range.min === range.max
     ? range.min
-    : line.wrong("only one length of time has a meaning here");
+    : line.wrong("a single duration is expected here, not a range");
 }
 
 /** `500 ms`, or `0..13 ms` for any time from 0 to 13 ms. */
@@ -30,7 +30,7 @@ export function readDurations(line: Line): Range | undefined {
   const factor = unit === "s" ? 1000 : 1;
   if (range.max * factor <= longestMillis)
     return { min: range.min * factor, max: range.max * factor };
-  return line.wrong(`one line takes ${longestMillis / 1000} s at most`, column);
+  return line.wrong(`a line can take at most ${longestMillis / 1000} s`, column);
 }
 
 /** `within 5 s`, `for 2 s`, or nothing, which means now. */
@@ -52,8 +52,9 @@ export function readTerms(line: Line): readonly Term[] | undefined {
     const [value, count] = [wholeOf(term), wholeOf(times)];
     if (value === undefined || count === undefined || more.length > 0) break;
     if (value < 1) return line.expected("a term, 1 or more,");
-    if (value < (terms.at(-1) ?? 0)) return line.wrong("terms never fall along a log");
-    if (terms.length + count > most) return line.wrong(`a log has ${most} entries at most here`);
+    if (value < (terms.at(-1) ?? 0)) return line.wrong("terms must not decrease along a log");
+    if (terms.length + count > most)
+      return line.wrong(`a log can have at most ${most} entries here`);
     for (let i = 0; i < count; i++) terms.push(value);
     line.has(word);
   }
@@ -68,11 +69,11 @@ export function readCommands(line: Line): Commands | undefined {
   if (wholeOf(line.peek() ?? "") === undefined) {
     return line.expected('commands, like "x=1" or 3 commands,');
   }
-  const count = line.whole("how many commands", { min: 1, max: most });
+  const count = line.whole("a number of commands", { min: 1, max: most });
   const noun = count && line.oneOf([count === 1 ? "command" : "commands"]);
   if (count === undefined || noun === undefined) return undefined;
   if (!line.has("of")) return { kind: "new", count, bytes: 0 };
-  const bytes = line.whole("how long each is", { min: 1, max: 60_000 });
+  const bytes = line.whole("a size in bytes", { min: 1, max: 60_000 });
   return bytes !== undefined && line.oneOf(["bytes"]) ? { kind: "new", count, bytes } : undefined;
 }
 
@@ -89,10 +90,10 @@ export function readTexts(line: Line): readonly string[] | undefined {
         commands.push(read.command);
         break;
       case "empty":
-        return line.wrong("a command sets something, like x=1", column);
+        return line.wrong("a command must set a value, like x=1", column);
       case "tooLong":
       case "tooDeep":
-        return line.wrong("this is too much for one command", column);
+        return line.wrong("this command is too long", column);
       default:
         return unreachable(read);
     }
@@ -102,5 +103,5 @@ export function readTexts(line: Line): readonly string[] | undefined {
 /** `all`, or a number of nodes. */
 export function readCount(line: Line): Count | undefined {
   if (line.has("all")) return "all";
-  return line.whole("all, or how many nodes", { min: 1, max: mostNodes });
+  return line.whole("all, or a number of nodes", { min: 1, max: mostNodes });
 }

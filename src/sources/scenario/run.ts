@@ -121,7 +121,7 @@ class Run {
         const nodes = stage.choose(step.nodes);
         stage.name(step.name, nodes);
         return (
-          nodes.length > 0 || this.#fail(step.line, `there is no node to be called ${step.name}`)
+          nodes.length > 0 || this.#fail(step.line, `no node was chosen for the name ${step.name}`)
         );
       }
       case "submit":
@@ -186,8 +186,8 @@ class Run {
     const stage = this.#stage;
     const receivers = to === null ? stage.of("leader") : stage.choose(to);
     if (receivers.length === 0) {
-      const why = to === null ? "nobody leads" : "no node was chosen";
-      return this.#fail(line, `there is nobody to submit to: ${why}`);
+      const why = to === null ? "there is no leader" : "no node was chosen";
+      return this.#fail(line, `there is no node to submit to: ${why}`);
     }
     const texts = this.#textsOf(commands);
     const fates = receivers.flatMap((node) =>
@@ -220,7 +220,10 @@ class Run {
     }
     if (open.length > 0) {
       const missing = shownLog(open.map(({ text }) => text.trim()));
-      this.#fail(line, `after ${within} ms these were not on ${wanted} nodes: ${missing}`);
+      this.#fail(
+        line,
+        `after ${within} ms these commands had not reached ${wanted} of the nodes: ${missing}`,
+      );
     }
     return true;
   }
@@ -270,7 +273,7 @@ class Run {
   #read({ name, from, line }: StepOf<"read">): boolean {
     const stage = this.#stage;
     const readers = from === null ? stage.of("leader") : stage.choose(from);
-    if (readers.length === 0) return this.#fail(line, "there is nobody to read from");
+    if (readers.length === 0) return this.#fail(line, "there is no node to read from");
     for (const node of readers) stage.read(node, name);
     stage.run(0);
     const refused = readers
@@ -305,7 +308,7 @@ class Run {
     if (time.kind === "within") stage.run(time.millis, () => claim.holds());
     if (time.kind === "for" && claim.holds()) stage.run(time.millis, () => !claim.holds());
     if (claim.holds()) return;
-    this.#fail(line, `after ${stage.now} ms this is not so: ${claim.instead()}`);
+    this.#fail(line, `after ${stage.now} ms this is not true: ${claim.instead()}`);
   }
 
   #isSo(condition: Condition): boolean {
@@ -332,7 +335,7 @@ class Run {
   #tellFailedNodes(line: number): void {
     if (this.#scenario.breaks.length > 0) return;
     for (const { node, why } of this.#stage.witness.failed.slice(this.#told)) {
-      this.#fail(line, `${node} contradicts itself: ${why}`);
+      this.#fail(line, `${node} violated an invariant: ${why}`);
       this.#told++;
     }
   }

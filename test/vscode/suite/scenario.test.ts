@@ -9,7 +9,7 @@ import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
 
 const lesson = "without-majority-commits.raft";
-const title = "A client is told that its entry is stored, and only the leader has it";
+const title = "A client is told that its command is committed, but only the leader has it";
 
 async function said(wanted: RegExp): Promise<void> {
   await until(String(wanted), async () =>
@@ -47,7 +47,7 @@ suite("scenarios", () => {
     await screenshot("scenario-file");
     await click('.editor-actions [aria-label*="Play Scenario"]');
     assert.deepEqual(await texts(".scenario h2"), [title]);
-    assert.match((await texts(".scenario-without")).join(), /holds it\. §5\.3/);
+    assert.match((await texts(".scenario-without")).join(), /has stored it\. §5\.3/);
     await said(/^The rule “quorum holds committed” is broken\. node1 committed entry 1 /);
     await click(".chip.violation");
     await until("the finding", async () =>
@@ -128,7 +128,7 @@ suite("scenarios", () => {
     );
     const [found, ...others] = vscode.languages.getDiagnostics(file);
     assert.deepEqual(others, []);
-    assert.match(found?.message ?? "", /^after \d+ ms this is not so: n\d leads$/);
+    assert.match(found?.message ?? "", /^after \d+ ms this is not true: n\d is the leader$/);
     assert.equal(found && editor.document.getText(found.range), "expect no leader");
     assert.deepEqual(await vscode.commands.executeCommand("raftLab.setSpeed", 1), { speed: 1 });
     if (hasWindow) {

@@ -36,10 +36,10 @@ export async function chooseScenario(extensionUri: Uri): Promise<Uri | undefined
   const items = [
     ...group(l10n.t("In the workspace"), own.toSorted(byTitle).map(withName)),
     ...group(l10n.t("Lessons"), lessons.map(withSentence)),
-    ...group(l10n.t("Figures of the paper"), figures.map(withSentence)),
-    ...group(l10n.t("What a rule of the paper is for"), rules.map(withName)),
+    ...group(l10n.t("Figures from the paper"), figures.map(withSentence)),
+    ...group(l10n.t("What happens without a rule"), rules.map(withName)),
     ...group(l10n.t("What can happen to a cluster"), events.map(withName)),
-    ...group(l10n.t("Tests of other systems"), tests.map(withName)),
+    ...group(l10n.t("Tests from other projects"), tests.map(withName)),
     separator(""),
     { label: l10n.t("Another File…"), uri: null },
   ];

@@ -48,16 +48,16 @@ async function open(file: Uri, { line, from, to }: Exercise, isAnew: boolean): P
 
 function tell({ line, open: name }: Exercise, isAnew: boolean): void {
   const anew = {
-    label: l10n.t("Copy Afresh"),
+    label: l10n.t("Make a New Copy"),
     command: "raftLab.breakFile",
     argument: { startAnew: true },
   } as const;
   if (!isAnew) {
-    const text = l10n.t("This is the copy in {0} as you left it.", folderName);
+    const text = l10n.t("This is your earlier copy in {0}, as you left it.", folderName);
     return notify("information", text, [anew]);
   }
   const text = l10n.t(
-    "This is a copy of a node's log: break it as you like. For example, put another value in line {0} of {1}, where the cursor is, and point at what is underlined.",
+    "This is a copy of a node's log, so you can safely break it. For example, change the selected value in line {0} of {1}, then hover over the underlined text.",
     line,
     name,
   );

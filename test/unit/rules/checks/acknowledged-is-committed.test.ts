@@ -22,7 +22,7 @@ test("an answer about an entry that nobody has committed is found", () => {
 test("an answer is found that names another term than that of the committed entry", () => {
   assert.deepEqual(findings(...starts, n1.commits(2), n1.answersCommitted("a1", 2, 3)), [
     {
-      text: "n1 told a client that “x” is committed at 2 in term 3, but “x” of term 1 is.",
+      text: "n1 told a client that “x” is committed at index 2 in term 3, but the entry committed there is “x” of term 1.",
       at: 3,
       because: [1, 2],
     },
@@ -40,7 +40,7 @@ test("an answer is found that names the place of another client's command", () =
     ),
     [
       {
-        text: "n1 told a client that “y” is committed at 2 in term 1, but “x” of term 1 is.",
+        text: "n1 told a client that “y” is committed at index 2 in term 1, but the entry committed there is “x” of term 1.",
         at: 5,
         because: [2, 3],
       },

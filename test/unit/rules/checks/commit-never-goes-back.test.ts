@@ -9,7 +9,7 @@ function findings(...lines: readonly Line[]) {
 
 test("a commitIndex that falls is found", () => {
   assert.deepEqual(findings(n1.starts({ log: "1 1 1" }), n1.commits(3), n1.commits(2)), [
-    { text: "n1 took its commitIndex back from 3 to 2.", at: 2, because: [1] },
+    { text: "n1 lowered its commitIndex from 3 to 2.", at: 2, because: [1] },
   ]);
 });
 

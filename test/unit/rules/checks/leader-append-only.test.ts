@@ -10,7 +10,7 @@ function findings(...lines: readonly Line[]) {
 test("a leader that truncates its log is found", () => {
   assert.deepEqual(findings(n1.starts({ term: 2, log: "1 1 2" }), n1.leads(2), n1.truncates(3)), [
     {
-      text: "n1 removed its entries from 3 on while it led term 2.",
+      text: "n1 removed its entries from index 3 on while it was the leader of term 2.",
       at: 2,
       because: [1],
     },

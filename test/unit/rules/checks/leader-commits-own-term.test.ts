@@ -12,7 +12,7 @@ test("a leader that commits an entry of an earlier term by itself is found: Figu
     findings(n1.starts({ term: 4, log: "1 2:x" }), n1.leads(4), n1.appends(3, "4"), n1.commits(2)),
     [
       {
-        text: "n1 leads term 4 and committed up to entry 2, which is of term 2.",
+        text: "n1, the leader of term 4, committed up to entry 2, which is from term 2.",
         at: 3,
         because: [1],
       },

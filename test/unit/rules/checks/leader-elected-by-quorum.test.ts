@@ -16,21 +16,21 @@ test("a leader with its own vote and one more of three has won", () => {
 
 test("a vote of another term does not count", () => {
   assert.deepEqual(findings(...started, ...standing, n2.grants("n1", 1), n1.leads(2)), [
-    { text: "n1 leads term 2 without the votes of n2, n3.", at: 8, because: [3] },
+    { text: "n1 became the leader of term 2 without the votes of n2, n3.", at: 8, because: [3] },
   ]);
 });
 
 test("a vote for somebody else, or one that was denied, does not count", () => {
   const given = [n2.grants("n3", 2), n3.denies("n1", 2)];
   assert.deepEqual(findings(...started, ...standing, ...given, n1.leads(2)), [
-    { text: "n1 leads term 2 without the votes of n2, n3.", at: 9, because: [3] },
+    { text: "n1 became the leader of term 2 without the votes of n2, n3.", at: 9, because: [3] },
   ]);
 });
 
 test("a candidate's own vote does not count before it is saved", () => {
   const lines = [...started, n1.entersTerm(2), n1.votes("n1", 2), n1.savingVote(2, "n1")];
   assert.deepEqual(findings(...lines, n2.grants("n1", 2), n1.leads(2)), [
-    { text: "n1 leads term 2 without the votes of n1, n3.", at: 7, because: [3, 6] },
+    { text: "n1 became the leader of term 2 without the votes of n1, n3.", at: 7, because: [3, 6] },
   ]);
 });
 
@@ -42,11 +42,11 @@ test("a candidate's own vote counts only in the term in which it was saved, and 
   const again = [n1.entersTerm(3), n1.votes("n1", 3), n2.grants("n1", 3), n1.leads(3)];
   assert.deepEqual(
     findings(...started, ...standing, ...again).map(({ text }) => text),
-    ["n1 leads term 3 without the votes of n1, n3."],
+    ["n1 became the leader of term 3 without the votes of n1, n3."],
   );
   const other = [n1.entersTerm(2), n1.savingVote(2, "n3"), n1.saved(2)];
   assert.deepEqual(
     findings(...started, ...other, n2.grants("n1", 2), n1.leads(2)).map(({ text }) => text),
-    ["n1 leads term 2 without the votes of n1, n3."],
+    ["n1 became the leader of term 2 without the votes of n1, n3."],
   );
 });

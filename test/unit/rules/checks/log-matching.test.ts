@@ -25,7 +25,7 @@ test("an entry that follows different terms is found: the logs differ before it"
     findings(n1.starts(), n2.starts(), n1.appends(1, "1 3:x"), n2.appends(1, "2 3:x")),
     [
       {
-        text: "Entry 2 of term 3 follows one of term 1 on n1, but one of term 2 on n2.",
+        text: "Entry 2 of term 3 follows an entry of term 1 on n1, but an entry of term 2 on n2.",
         at: 3,
         because: [2],
       },

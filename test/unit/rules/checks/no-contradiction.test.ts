@@ -8,7 +8,7 @@ test("a node that stops because it contradicts itself is found, with what did no
   const lines = [n1.starts(), n1.contradictsItself(claim), n2.contradictsItself(claim)];
   assert.deepEqual(findingsOf(noContradiction, ...lines), [
     {
-      text: "n1 stopped, because this did not hold of it: one leader per term.",
+      text: "n1 stopped because it violated an invariant: one leader per term.",
       at: 1,
       because: [],
     },

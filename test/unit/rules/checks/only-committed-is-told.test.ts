@@ -12,7 +12,7 @@ const leading = [n1.starts({ term: 1, log: "1 1 1" }), n1.leads(1), n1.commits(2
 test("a leader that tells of more than it has committed is found", () => {
   assert.deepEqual(findings(...leading, n1.replicates("n2", 1, { leaderCommit: 3 })), [
     {
-      text: "n1 told n2 that all up to entry 3 is committed, but it has committed only up to 2.",
+      text: "n1 told n2 that the commit index is 3, but it has committed only up to 2.",
       at: 3,
       because: [2],
     },

@@ -26,7 +26,7 @@ test("a leader that goes back behind what it knows to be there is found", () => 
   const told = [n2.acknowledges("n1", 2, 2, 7), n1.receives(7)];
   assert.deepEqual(findings(...leading, ...told, goesBack), [
     {
-      text: "n1 sent n2 what follows entry 1, but it knew that all up to 2 is there.",
+      text: "n1 sent n2 the entries after index 1, although n2 had already acknowledged entry 2.",
       at: 4,
       because: [2],
     },

@@ -88,7 +88,7 @@ test("an acknowledgement is found when the disk still holds what was overwritten
     ),
     [
       {
-        text: "n1 acknowledged entry 2 of term 2 when one of term 1 was saved there.",
+        text: "n1 acknowledged entry 2 of term 2 when the entry saved there was from term 1.",
         at: 4,
         because: [0],
       },

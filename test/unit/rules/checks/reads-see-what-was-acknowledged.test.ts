@@ -17,7 +17,7 @@ const acknowledged = [
 test("a read is found that does not see what was acknowledged before it was asked for (§8)", () => {
   assert.deepEqual(findings(...acknowledged, n2.isAskedToRead("r"), n2.answersRead("r", 4)), [
     {
-      text: "n2 answered a read as of entry 4, but when it was asked a client knew of entry 5.",
+      text: "n2 answered a read as of entry 4, but a client had already seen entry 5 when the read began.",
       at: 5,
       because: [3, 4],
     },

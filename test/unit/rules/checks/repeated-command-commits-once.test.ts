@@ -18,7 +18,7 @@ test("a command that is committed twice is found, with the first time (§8)", ()
   ];
   assert.deepEqual(findings(...lines), [
     {
-      text: "Command 1 of client c is committed at 4, after its command 1 was at 2.",
+      text: "Command 1 of client c was committed at index 4, although its command 1 was already committed at index 2.",
       at: 5,
       because: [3],
     },
@@ -45,7 +45,9 @@ test("behind a snapshot commands are counted from where the log goes on (§7)", 
   const lines = [n1.starts({ snapshot: { index: 3, term: 1 } }), n1.appends(4, "1:x@c.1 1:x@c.1")];
   assert.deepEqual(
     findings(...lines, n1.commits(5)).map(({ text }) => text),
-    ["Command 1 of client c is committed at 5, after its command 1 was at 4."],
+    [
+      "Command 1 of client c was committed at index 5, although its command 1 was already committed at index 4.",
+    ],
   );
 });
 

@@ -10,14 +10,22 @@ function findings(...lines: readonly Line[]) {
 test("two snapshots of one index that are not the same are found", () => {
   const taken = [n1.takesSnapshot(3, "a"), n2.takesSnapshot(3, "a"), n3.takesSnapshot(3, "b")];
   assert.deepEqual(findings(...taken), [
-    { text: "After entry 3 n3 has another state than n1 had.", at: 2, because: [0] },
+    {
+      text: "After entry 3, the state of n3 differs from the state that n1 had.",
+      at: 2,
+      because: [0],
+    },
   ]);
 });
 
 test("a snapshot that a node was sent, or starts with, is compared as well", () => {
   const taken = n1.takesSnapshot(3, "a");
   assert.deepEqual(findings(taken, n2.savingSnapshot(3, 1, { data: "b" })), [
-    { text: "After entry 3 n2 has another state than n1 had.", at: 1, because: [0] },
+    {
+      text: "After entry 3, the state of n2 differs from the state that n1 had.",
+      at: 1,
+      because: [0],
+    },
   ]);
   // This snapshot has the data `up to 3`.
   assert.equal(findings(taken, n2.starts({ snapshot: { index: 3, term: 1 } })).length, 1);

@@ -16,7 +16,7 @@ const changed = [n1.starts({ log: "1 1=n1,n2 1:x 1:y" }), n1.commits(1), n1.comm
 test("a snapshot with the members of before the last change is found, with the change", () => {
   assert.deepEqual(findings(...changed, n1.savingSnapshot(3, 1, three)), [
     {
-      text: "n1 has a snapshot up to entry 3 with other members than there were then.",
+      text: "n1 has a snapshot up to entry 3 whose configuration is not the one at that entry.",
       at: 3,
       because: [2],
     },
@@ -26,7 +26,7 @@ test("a snapshot with the members of before the last change is found, with the c
 test("a snapshot with the members of a later change is found", () => {
   assert.deepEqual(findings(...changed, n1.savingSnapshot(1, 1, two)), [
     {
-      text: "n1 has a snapshot up to entry 1 with other members than there were then.",
+      text: "n1 has a snapshot up to entry 1 whose configuration is not the one at that entry.",
       at: 3,
       because: [],
     },

@@ -27,7 +27,7 @@ test("a snapshot that ends with another entry than the committed one is found", 
   const starts = [n1.starts({ log: "1 2:x" }), n2.starts({ log: "1 1:y" })];
   assert.deepEqual(findings(...starts, n1.commits(1), n1.commits(2), n2.compacts(2, 1)), [
     {
-      text: "n2 has a snapshot up to entry 2 of term 1, but of term 2 is what was committed there.",
+      text: "n2 has a snapshot up to entry 2 of term 1, but the entry committed there is from term 2.",
       at: 4,
       because: [3],
     },

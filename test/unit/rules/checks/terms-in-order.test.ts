@@ -8,7 +8,7 @@ function findings(...lines: readonly Line[]) {
 }
 
 test("an entry of an earlier term than the one before it is found", () => {
-  const falling = "n1 holds entry 3 of term 1 behind one of term 2.";
+  const falling = "n1 has entry 3 of term 1 after an entry of term 2.";
   assert.deepEqual(findings(n1.starts({ term: 2, log: "1 2" }), n1.appends(3, "1")), [
     { text: falling, at: 1, because: [] },
   ]);
@@ -23,14 +23,14 @@ test("an entry of an earlier term than the one before it is found", () => {
 test("an entry of a later term than its node has come to is found", () => {
   const lines = [n1.starts({ term: 1, log: "1" }), n1.entersTerm(2), n1.appends(2, "2 3")];
   assert.deepEqual(findings(...lines), [
-    { text: "n1 holds entry 3 of term 3, but it is in term 2.", at: 2, because: [1] },
+    { text: "n1 has entry 3 of term 3, but it is in term 2.", at: 2, because: [1] },
   ]);
 });
 
 test("a disk that holds entries of a later term than its own is found when the node starts", () => {
   assert.deepEqual(
     findings(n1.starts({ term: 1, log: "1 2" })).map(({ text }) => text),
-    ["n1 holds entry 2 of term 2, but it is in term 1."],
+    ["n1 has entry 2 of term 2, but it is in term 1."],
   );
 });
 

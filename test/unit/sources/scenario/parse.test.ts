@@ -281,11 +281,11 @@ const wrong: readonly [string, string][] = [
     "run 1..2..3 ms",
     '4:5 a length of time, 0 to 60000, or two of them as FROM..TO, is expected here, but there is "1..2..3"',
   ],
-  ["run 61 s", "4:5 one line takes 60 s at most"],
+  ["run 61 s", "4:5 a line can take at most 60 s"],
   ["run 1 s now", '4:9 the end of the line is expected here, but there is "now"'],
-  ["let = n1", "4:5 a name is letters, the first a small one"],
-  ["let leader = n1", '4:5 "leader" has a meaning already'],
-  ["let within = n1", '4:5 "within" has a meaning already'],
+  ["let = n1", "4:5 a name consists of letters and begins with a lowercase one"],
+  ["let leader = n1", '4:5 "leader" is already taken'],
+  ["let within = n1", '4:5 "within" is already taken'],
   ["let old n1", '4:9 = is expected here, but there is "n1"'],
   [
     "let old = n4",
@@ -295,7 +295,7 @@ const wrong: readonly [string, string][] = [
     "let old = any n1",
     '4:15 all, up, down, connected, isolated, leader or followers is expected here, but there is "n1"',
   ],
-  ["let old = any 0 up", '4:15 how many of them, 1 to 9, is expected here, but there is "0"'],
+  ["let old = any 0 up", '4:15 a number of nodes, 1 to 9, is expected here, but there is "0"'],
   [
     "crash",
     `4:6 a node (n1, n2, n3, all, up, down, connected, isolated, leader, followers, or any of them) is expected here, ${end}`,
@@ -307,22 +307,22 @@ const wrong: readonly [string, string][] = [
   ["submit x=1", '4:8 commands, like "x=1" or 3 commands, is expected here, but there is "x=1"'],
   [
     "submit 1001 commands",
-    '4:8 how many commands, 1 to 1000, is expected here, but there is "1001"',
+    '4:8 a number of commands, 1 to 1000, is expected here, but there is "1001"',
   ],
   ["submit 1 commands", '4:10 command is expected here, but there is "commands"'],
   ["submit 2 commands of 5 kB", '4:24 bytes is expected here, but there is "kB"'],
   ['submit "x=1', '4:8 this quote has no second "'],
-  ['submit ""', "4:8 a command sets something, like x=1"],
-  [`submit "x=${"[".repeat(5000)}"`, "4:8 this is too much for one command"],
-  [`submit "${"x".repeat(70_000)}"`, "4:8 this is too much for one command"],
+  ['submit ""', "4:8 a command must set a value, like x=1"],
+  [`submit "x=${"[".repeat(5000)}"`, "4:8 this command is too long"],
+  [`submit "${"x".repeat(70_000)}"`, "4:8 this command is too long"],
   ['submit "x=1" n1', '4:14 the end of the line is expected here, but there is "n1"'],
   ['agree "x=1" within 1 s', '4:13 on is expected here, but there is "within"'],
   [
     'agree "x=1" on n1 within 1 s',
-    '4:16 all, or how many nodes, 1 to 9, is expected here, but there is "n1"',
+    '4:16 all, or a number of nodes, 1 to 9, is expected here, but there is "n1"',
   ],
   ['agree "x=1" on all', `4:19 within is expected here, ${end}`],
-  ['agree "x=1" on all within 1..2 s', "4:33 only one length of time has a meaning here"],
+  ['agree "x=1" on all within 1..2 s', "4:33 a single duration is expected here, not a range"],
   ["cut n1 n2", `4:10 to is expected here, ${end}`],
   ["weather stormy", '4:9 calm, unreliable or reordering is expected here, but there is "stormy"'],
   [
@@ -337,9 +337,12 @@ const wrong: readonly [string, string][] = [
     "expect read x on n1",
     '4:13 nothing, refused or a command like "x=1" is expected here, but there is "x"',
   ],
-  ['expect read "x=1" "y=1" on n1', "4:13 one value is read at a time"],
+  ['expect read "x=1" "y=1" on n1', "4:13 only one value can be read at a time"],
   ["heal n1", '4:6 the end of the line is expected here, but there is "n1"'],
-  ["repeat 0\nheal\nend", '4:8 how many times, 1 to 1000, is expected here, but there is "0"'],
+  [
+    "repeat 0\nheal\nend",
+    '4:8 a number of repetitions, 1 to 1000, is expected here, but there is "0"',
+  ],
   ["repeat 2\nheal", "4:1 this repeat has no end"],
   ["repeat 2\nend", "4:1 there is nothing in this block"],
   ["heal\n end", "5:2 there is no repeat or when before this end"],
@@ -348,10 +351,7 @@ const wrong: readonly [string, string][] = [
     "repeat 2\nlet old = n1\nend\ncrash old",
     '7:7 a node (n1, n2, n3, all, up, down, connected, isolated, leader, followers, or any of them) is expected here, but there is "old"',
   ],
-  [
-    `${"repeat 1\n".repeat(9)}heal${"\nend".repeat(9)}`,
-    "12:1 blocks stand in each other 8 deep at most",
-  ],
+  [`${"repeat 1\n".repeat(9)}heal${"\nend".repeat(9)}`, "12:1 blocks can be nested at most 8 deep"],
   [
     "when rain\nheal\nend",
     '4:6 leader, up, connected or chance is expected here, but there is "rain"',
@@ -359,7 +359,7 @@ const wrong: readonly [string, string][] = [
   ["when up > 3\nheal\nend", '4:9 < is expected here, but there is ">"'],
   [
     "when chance 100 %\nheal\nend",
-    '4:13 how probable it is, 1 to 99, is expected here, but there is "100"',
+    '4:13 a percentage, 1 to 99, is expected here, but there is "100"',
   ],
   ["when chance 10\nheal\nend", `4:15 % is expected here, ${end}`],
   [
@@ -380,9 +380,9 @@ const wrong: readonly [string, string][] = [
     "expect log on n1",
     '4:12 the terms of a log, like 1 1 2 or 1 2*300, is expected here, but there is "on"',
   ],
-  ["expect log 2 1 on n1", "4:14 terms never fall along a log"],
+  ["expect log 2 1 on n1", "4:14 terms must not decrease along a log"],
   ["expect log 0 on n1", '4:12 a term, 1 or more, is expected here, but there is "0"'],
-  ["expect log 1*1001 on n1", "4:12 a log has 1000 entries at most here"],
+  ["expect log 1*1001 on n1", "4:12 a log can have at most 1000 entries here"],
   ["expect same roles on all", '4:13 logs or terms is expected here, but there is "roles"'],
   [
     "expect applied on all",
@@ -427,15 +427,15 @@ const wrongTexts: readonly [string, readonly string[]][] = [
   ["title\nshows b\nnodes 3\nheal", ["1:6 a sentence is expected here, but the line ends"]],
   [
     "title a\ntitle b\nshows b\nnodes 3\nheal",
-    ["2:1 there is a line that begins with title already"],
+    ["2:1 there is already a line that begins with title"],
   ],
   [
     "title a\nshows b\nnodes 3\nnodes 3\nheal",
-    ["4:1 there is a line that begins with nodes already"],
+    ["4:1 there is already a line that begins with nodes"],
   ],
   [
     "title a\nshows b\nnodes ten\ncrash n1",
-    ['3:7 how many nodes, 1 to 9, is expected here, but there is "ten"'],
+    ['3:7 a number of nodes, 1 to 9, is expected here, but there is "ten"'],
   ],
   [
     "title a\nshows b\nseed -1\nnodes 3\nheal",
@@ -448,7 +448,7 @@ const wrongTexts: readonly [string, readonly string[]][] = [
   ],
   [
     "title a\nshows b\nnodes 2\nnode n1 term 1\nnode n1 term 2\nheal",
-    ["5:9 n1 has a line already"],
+    ["5:9 n1 already has a line"],
   ],
   [
     "title a\nshows b\nnodes 2\nnode n1\nheal",
@@ -460,11 +460,11 @@ const wrongTexts: readonly [string, readonly string[]][] = [
   ],
   [
     "title a\nshows b\nnodes 2\nnode n1 timeout 0..50 ms\nheal",
-    ["4:17 an election timeout takes 20 ms or more"],
+    ["4:17 an election timeout must be at least 20 ms"],
   ],
   [
     "title a\nshows b\nnodes 2\ntiming election 50 ms heartbeat 50 ms\nheal",
-    ["4:23 a heartbeat takes 10 ms or more, and less than an election timeout"],
+    ["4:23 the heartbeat interval must be at least 10 ms, and shorter than the election timeout"],
   ],
   [
     "title a\nshows b\nnodes 2\ntiming heartbeat 50 ms\nheal",

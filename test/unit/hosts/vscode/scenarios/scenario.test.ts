@@ -202,15 +202,17 @@ test("the panel is told what a lesson is called, what it shows and which rule is
     ...watchedSource,
     about: {
       kind: "scenario",
-      name: "A client is told that its entry is stored, and only the leader has it",
+      name: "A client is told that its command is committed, but only the leader has it",
     },
     lesson: {
-      shows:
-        "Without the rule that a majority must hold an entry (§5.3), a crash of one node loses it.",
+      shows: "If a leader commits without a majority (§5.3), a single crash can lose the entry.",
       total: null,
     },
     without: [
-      { text: "An entry is committed once a majority of the nodes holds it.", section: "§5.3" },
+      {
+        text: "A leader commits an entry only after a majority of the nodes has stored it.",
+        section: "§5.3",
+      },
     ],
   });
   assert.deepEqual(
@@ -239,7 +241,10 @@ longTest(
     );
     assert(clock.seq < clock.count);
     assert.equal(findings[0]?.text, "Line 5: “expect no leader”.");
-    assert.match(findings[0]?.details ?? "", /^after \d+ ms this is not so: node\d leads$/);
+    assert.match(
+      findings[0]?.details ?? "",
+      /^after \d+ ms this is not true: node\d is the leader$/,
+    );
     assert.equal(reason?.seq, clock.seq);
     assert.deepEqual(
       reason.why.slice(0, 2).map(({ text }) => text),

@@ -18,6 +18,7 @@ import { Contexts } from "./window/contexts.ts";
 import { Lab } from "./window/lab.ts";
 import { NodesView } from "./window/nodes-view.ts";
 import { StatusBar } from "./window/status-bar.ts";
+import { WorkspaceContexts } from "./window/workspace-contexts.ts";
 
 const displayName = "Raft Lab";
 
@@ -39,6 +40,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);
   const contexts = new Contexts(lab);
+  const inWorkspace = new WorkspaceContexts(extension, lab);
   const walkthrough = new WalkthroughContexts(lab);
   const language = new LanguageClient(extension, channel);
   const detection = new LogDetection(extension);
@@ -53,13 +55,17 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     channel,
     nodes,
     contexts,
+    inWorkspace,
     walkthrough,
     language,
     detection,
     events,
     new StatusBar(lab, displayName),
     registerRunEditor(),
-    watchStudentLabs(async () => (await features()).findStudentLabs()),
+    watchStudentLabs(async () => {
+      inWorkspace.goLabOpened();
+      await (await features()).findStudentLabs();
+    }),
     window.registerWebviewPanelSerializer(panelView, {
       deserializeWebviewPanel: async (page) => (await features()).panel.adopt(page),
     }),

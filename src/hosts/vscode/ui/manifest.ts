@@ -86,7 +86,7 @@ export type CommandId = (typeof commandIds)[number];
 /** The view of the nodes. */
 export const nodesView = "raftLab.nodes";
 
-/** The view in which the accounts of all nodes are followed. */
+/** The view that follows the output of all nodes. */
 export const accountsView = "raftLab.accounts";
 
 /** The webview of the cluster. */
@@ -127,6 +127,18 @@ export const contextKeys = [
 ] as const;
 
 export type ContextKey = (typeof contextKeys)[number];
+
+/** The contexts that say what the workspace holds. The palette shows the commands that can open it. */
+export const workspaceKeys = [
+  "raftLab.hasLastRun",
+  "raftLab.hasStoredCluster",
+  "raftLab.hasGoLab",
+] as const;
+
+export type WorkspaceKey = (typeof workspaceKeys)[number];
+
+/** A folder with one of these files holds the Raft lab of MIT 6.5840. VS Code then starts the extension. */
+export const goLabFiles = ["src/labrpc/labrpc.go", "labrpc/labrpc.go"] as const;
 
 /** Each of these contexts completes a step of the walkthrough. They stand in the order of the steps. */
 export const progressKeys = [

@@ -7,12 +7,14 @@ import {
   commandIds,
   contextKeys,
   detections,
+  goLabFiles,
   nodeStates,
   nodesView,
   panelView,
   settingDefaults,
   startFile,
   timingNames,
+  workspaceKeys,
 } from "../../../../../src/hosts/vscode/ui/manifest.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
@@ -90,9 +92,8 @@ test("menus and keys name commands that exist", () => {
 });
 
 /**
- * What a user asks a cluster by name. If the palette hides a command, it offers a similar one in its place,
- * and Enter runs that: "Start Raft Cluster" would stop the cluster that runs. So these are always offered,
- * and say what is missing.
+ * What a user asks a cluster by name. VS Code ignores the key and the buttons of a command that is not
+ * enabled. So these are always enabled, and say what is missing; only the palette hides them.
  */
 const askedByName = [
   "raftLab.startCluster",
@@ -112,7 +113,7 @@ const askedByName = [
   "raftLab.saveRun",
 ];
 
-test("what is asked by name is always offered, and other commands when they make sense", () => {
+test("what is asked by name is always enabled, and other commands when they make sense", () => {
   const always = contributes.commands.filter(({ enablement }) => enablement === undefined);
   assert.deepEqual(
     always.map(({ command }) => command).toSorted(),
@@ -141,7 +142,7 @@ test("what is asked by name is always offered, and other commands when they make
 });
 
 test("conditions name only contexts, views and nodes that the source knows", () => {
-  const known = new Set<string>([...contextKeys, nodesView, panelView]);
+  const known = new Set<string>([...contextKeys, ...workspaceKeys, nodesView, panelView]);
   const conditions = [
     ...contributes.commands.map(({ enablement }) => enablement ?? ""),
     ...menuItems.map(({ when }) => when),
@@ -164,7 +165,7 @@ test("conditions name only contexts, views and nodes that the source knows", () 
 
 test("every context decides something", () => {
   const text = JSON.stringify(contributes);
-  for (const key of contextKeys) assert(text.includes(key), key);
+  for (const key of [...contextKeys, ...workspaceKeys]) assert(text.includes(key), key);
 });
 
 /**
@@ -240,13 +241,17 @@ test("where files are written is not taken from a workspace that is not trusted"
   ]);
 });
 
-test("VS Code starts the extension only for a log, Go file or saved run, a panel from the last session, or npm start", () => {
+test("VS Code starts the extension only for a log, Go file or saved run, a panel from the last session, npm start, or a lab in the workspace", () => {
   assert.deepEqual(manifest.activationEvents, [
     "onLanguage:go",
     "onLanguage:log",
     "onLanguage:raft-run",
     `onWebviewPanel:${panelView}`,
     `workspaceContains:${startFile}`,
+    // Whole paths, because a pattern would make VS Code search every workspace that anybody opens.
+    `workspaceContains:${settingDefaults["raftLab.folder"]}/cluster.json`,
+    "workspaceContains:cluster.json",
+    ...goLabFiles.map((file) => `workspaceContains:${file}`),
   ]);
 });
 

@@ -1,0 +1,65 @@
+import { commands, Uri, workspace, type Disposable, type ExtensionContext } from "vscode";
+import { membersFileName } from "../../../sources/files/index.ts";
+import { goLabFiles, workspaceKeys, type WorkspaceKey } from "../ui/manifest.ts";
+import { readSettings } from "../ui/settings.ts";
+import type { Lab } from "./lab.ts";
+import { hasLastRun } from "./last-run.ts";
+
+/** Sets the contexts for what an earlier day or another program has left in the workspace. */
+export class WorkspaceContexts implements Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #lab: Lab;
+  readonly #watching: readonly Disposable[];
+  #isGoLabOpened = false;
+  /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
+  #looking = Promise.resolve();
+
+  constructor(extension: ExtensionContext, lab: Lab) {
+    this.#extension = extension;
+    this.#lab = lab;
+    this.#watching = [
+      lab.onDidChange(() => this.#refresh()),
+      workspace.onDidChangeWorkspaceFolders(() => this.#refresh()),
+      workspace.onDidChangeConfiguration((change) => {
+        if (change.affectsConfiguration("raftLab")) this.#refresh();
+      }),
+    ];
+    this.#refresh();
+  }
+
+  /** The user has opened a file of a Go lab. The lab may lie anywhere, even outside the workspace. */
+  goLabOpened(): void {
+    this.#isGoLabOpened = true;
+    this.#refresh();
+  }
+
+  dispose(): void {
+    for (const each of this.#watching) each.dispose();
+  }
+
+  #refresh(): void {
+    this.#looking = this.#looking.then(() => this.#look());
+  }
+
+  async #look(): Promise<void> {
+    const settings = readSettings(this.#extension);
+    const clusters =
+      settings.kind === "bad"
+        ? []
+        : [Uri.joinPath(Uri.file(settings.folder.path), membersFileName)];
+    const goLabs = (workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
+      goLabFiles.map((file) => Uri.joinPath(uri, file)),
+    );
+    const contexts: Readonly<Record<WorkspaceKey, boolean>> = {
+      "raftLab.hasStoredCluster": await existsOneOf(clusters),
+      "raftLab.hasGoLab": this.#isGoLabOpened || (await existsOneOf(goLabs)),
+      "raftLab.hasLastRun": this.#lab.latestStarted !== undefined || hasLastRun(this.#extension),
+    };
+    for (const key of workspaceKeys) void commands.executeCommand("setContext", key, contexts[key]);
+  }
+}
+
+async function existsOneOf(files: readonly Uri[]): Promise<boolean> {
+  const looks = await Promise.allSettled(files.map((file) => workspace.fs.stat(file)));
+  return looks.some(({ status }) => status === "fulfilled");
+}

@@ -1,0 +1,195 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import * as v from "valibot";
+import { holds, type ContextValues } from "./when-clause.ts";
+
+// Tests which commands the palette shows, by the clauses of package.json.
+
+const read = (name: string): unknown =>
+  JSON.parse(readFileSync(join(import.meta.dirname, "../../../..", name), "utf8"));
+const titles = v.parse(v.record(v.string(), v.string()), read("package.nls.json"));
+const conditional = v.array(v.object({ command: v.string(), when: v.string() }));
+const { commands, menus, keybindings } = v.parse(
+  v.object({
+    contributes: v.object({
+      commands: v.array(
+        v.object({
+          command: v.string(),
+          title: v.string(),
+          enablement: v.optional(v.string(), "true"),
+        }),
+      ),
+      menus: v.object({ commandPalette: conditional }),
+      keybindings: conditional,
+    }),
+  }),
+  read("package.json"),
+).contributes;
+
+/** The commands in the palette, without `raftLab.` before their ids. */
+function shown(contexts: ContextValues): readonly string[] {
+  return commands
+    .filter(({ command, enablement }) => {
+      const item = menus.commandPalette.find((each) => each.command === command);
+      return holds(enablement, contexts) && holds(item?.when ?? "true", contexts);
+    })
+    .map(({ command }) => command.replace("raftLab.", ""));
+}
+
+/** The commands that these contexts add to those of the first screen, sorted. */
+function added(contexts: ContextValues): readonly string[] {
+  const first = shown({});
+  return shown(contexts)
+    .filter((id) => !first.includes(id))
+    .toSorted();
+}
+
+function assertShown(contexts: ContextValues, ids: readonly string[]): void {
+  const all = shown(contexts);
+  assert.deepEqual(
+    ids.filter((id) => !all.includes(id)),
+    [],
+  );
+}
+
+function on(...names: readonly string[]): ContextValues {
+  return Object.fromEntries(names.map((name) => [`raftLab.${name}`, true]));
+}
+
+function editing(resourceFilename: string, language: string): ContextValues {
+  const resourceExtname = resourceFilename.slice(resourceFilename.lastIndexOf("."));
+  return { resourceFilename, resourceExtname, resourceLangId: language, editorLangId: language };
+}
+
+const onPanel = on("panel.hasRun", "panel.hadRun");
+const stopped = { ...onPanel, ...on("hasFiles", "hasStoredCluster", "hasLastRun") };
+const running = { ...stopped, ...on("running", "hasRunning") };
+const states: Readonly<Record<string, ContextValues>> = {
+  first: {},
+  starting: on("busy"),
+  running,
+  troubled: { ...running, ...on("paused", "hasCrashed", "hasFaults", "panel.past") },
+  allDown: { ...stopped, ...on("running", "hasCrashed") },
+  stopped,
+  nextDay: on("hasStoredCluster", "hasLastRun"),
+  simulation: { ...onPanel, ...on("running", "hasRunning", "hasFiles", "simulation") },
+  tour: { ...onPanel, ...on("tour") },
+  scenario: { ...onPanel, ...on("scenario") },
+  savedRun: { ...onPanel, ...on("savedRun") },
+  goLab: on("hasGoLab"),
+  log: editing("127.0.0.1_8000.log", "raft-log"),
+  otherLog: editing("etcd.log", "log"),
+};
+
+/**
+ * What a user asks a cluster by name. If the palette hides a command, it offers a similar one in its place,
+ * and Enter runs that: "Restart Node" would crash a node. So these stay while there is a cluster to harm.
+ */
+const askedByName = [
+  "startCluster",
+  "stopCluster",
+  "crashNode",
+  "restartNode",
+  "submitEntry",
+  "readValue",
+  "pauseCluster",
+  "resumeCluster",
+  "openNodeAccount",
+  "openReplicatedLog",
+  "checkCluster",
+  "addNode",
+  "removeNode",
+  "partition",
+  "saveRun",
+];
+
+test("the first screen has at most 15 commands, with the ways to begin and to hand in", () => {
+  assert(shown({}).length <= 15, shown({}).join());
+  assertShown({}, ["startCluster", "startSimulation", "startTour", "playScenario", "openRun"]);
+  assertShown({}, ["openWalkthrough", "checkLogs", "writeReport", "markClass"]);
+});
+
+test("an open file that is no log adds no command", () => {
+  assert.deepEqual(added(editing("README.md", "markdown")), []);
+});
+
+test("Start Raft Cluster is always shown, and no other title has its words", () => {
+  for (const [state, contexts] of Object.entries(states)) {
+    assert(shown(contexts).includes("startCluster"), state);
+  }
+  const matching = commands.filter(({ title }) =>
+    /start.*raft.*cluster/i.test(`Raft Lab: ${titles[title.slice(1, -1)]}`),
+  );
+  assert.deepEqual(
+    matching.map(({ command }) => command),
+    ["raftLab.startCluster"],
+  );
+});
+
+test("whatever state a cluster is in, the commands that are asked by name are shown", () => {
+  for (const contexts of Object.values(states)) {
+    if (contexts["raftLab.running"] === true) assertShown(contexts, askedByName);
+  }
+});
+
+test("without a cluster, no command that acts on one is shown", () => {
+  const readers = ["startCluster", "openNodeAccount", "openReplicatedLog", "saveRun"];
+  const acting = askedByName.filter((id) => !readers.includes(id));
+  for (const [state, contexts] of Object.entries(states)) {
+    if (contexts["raftLab.running"] === true) continue;
+    assert.deepEqual(
+      shown(contexts).filter((id) => acting.includes(id)),
+      [],
+      state,
+    );
+  }
+});
+
+test("the files and the run of a cluster can be opened after it has stopped, and the next day", () => {
+  const opening = ["breakFile", "openLastRun", "openNodeAccount", "openReplicatedLog"];
+  assertShown(stopped, [...opening, "saveRun"]);
+  assert.deepEqual(added(on("hasStoredCluster", "hasLastRun")), opening);
+});
+
+test("any run on the panel can be saved, stepped through and drawn", () => {
+  assertShown(onPanel, ["saveRun", "stepBack", "exportPicture", "followAccounts"]);
+});
+
+test("a log brings the commands that read it", () => {
+  assertShown(editing("127.0.0.1_8000.log", "raft-log"), ["goToSameEntry", "showOutput"]);
+  assertShown(editing("etcd.log", "log"), ["playLogs", "teachForm", "treatAsRaftLog"]);
+  assertShown(editing("test.out", "raft-output"), ["playLogs", "restartLanguageServer"]);
+  assertShown(editing("Untitled-1", "plaintext"), ["playLogs"]);
+  assertShown(editing("mongod.json", "json"), ["playLogs"]);
+});
+
+test("a Go lab brings the commands that record it", () => {
+  assertShown(on("hasGoLab"), ["recordTest", "teachForm"]);
+});
+
+test("every command is shown in some state, except those that need a place that was clicked", () => {
+  const ever = new Set(Object.values(states).flatMap(shown));
+  assert.deepEqual(
+    commands
+      .map(({ command }) => command)
+      .filter((id) => !ever.has(id.replace("raftLab.", "")))
+      .filter((id) => menus.commandPalette.find((each) => each.command === id)?.when !== "false"),
+    [],
+  );
+});
+
+test("a command that the first screen hides still answers its key", () => {
+  const answering = keybindings.filter(({ command, when }) => {
+    const { enablement = "false" } = commands.find((each) => each.command === command) ?? {};
+    return holds(when, {}) && holds(enablement, {});
+  });
+  for (const id of ["stopCluster", "crashNode", "submitEntry", "openNodeAccount", "saveRun"]) {
+    assert(!shown({}).includes(id), id);
+    assert(
+      answering.some(({ command }) => command === `raftLab.${id}`),
+      id,
+    );
+  }
+});

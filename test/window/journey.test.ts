@@ -274,6 +274,16 @@ suite(`a journey in VS Code ${version}`, () => {
     await panel.locator("button", { hasText: "Start Raft Cluster" }).waitFor({ timeout: 40_000 });
     await workbench.picture("journey-reloaded");
   });
+
+  test("without a cluster, the tab of a node's file still says whose it is", async () => {
+    const folder = join(workbench.workspace, "raft-lab");
+    const { members } = JSON.parse(await readFile(join(folder, "cluster.json"), "utf8"));
+    const name = `${members[1].address.replace(":", "_")}.storage`;
+    await workbench.openFile(`raft-lab/${name}`);
+    await workbench.page
+      .locator(`.tab.active [aria-label*="node2's term and vote"]`)
+      .waitFor({ timeout: 40_000 });
+  });
 });
 
 suite(`the same journey in VS Code ${version}, with keys alone`, () => {

@@ -2,7 +2,9 @@ import { realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import {
   checksOn,
+  isMembersFile,
   LabFolder,
+  membersFileName,
   type JudgedCheck,
   type Problem,
   type Severity,
@@ -81,6 +83,7 @@ export async function checkFiles(paths: readonly string[]): Promise<CheckedFolde
     const found = await readGivenLog(path, reading.lab.forms);
     if (found !== null) takeLog(reading, found);
   }
+  await readMembersBeside(reading, pathOf);
   const { files, findings } = judged(reading);
   const named = (file: string) => pathOf.get(file) ?? file;
   return {
@@ -91,6 +94,17 @@ export async function checkFiles(paths: readonly string[]): Promise<CheckedFolde
       related: finding.related.map((each) => ({ ...each, file: named(each.file) })),
     })),
   };
+}
+
+/** Reads the `cluster.json` that names the nodes of these files, if they all lie in one folder. */
+async function readMembersBeside({ lab }: Reading, pathOf: Map<string, string>): Promise<void> {
+  const [folder, ...others] = new Set([...pathOf.values()].map((path) => dirname(path)));
+  if (folder === undefined || others.length > 0 || lab.files.some(isMembersFile)) return;
+  const path = join(folder, membersFileName);
+  const found = await readLabFile(path);
+  if (found.kind !== "text") return;
+  lab.set(membersFileName, found.text);
+  pathOf.set(membersFileName, path);
 }
 
 function judged({ lab, findings }: Reading): CheckedFolder {

@@ -7,6 +7,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { Features } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
 import { LogDetection } from "./logs/log-detection.ts";
+import { NodeDecorations } from "./logs/node-decorations.ts";
 import { watchStudentLabs } from "./recording/student-labs.ts";
 import { registerRunEditor } from "./saved/run-editor.ts";
 import { showWhereToBegin } from "./tour/first-start.ts";
@@ -61,6 +62,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     detection,
     events,
     new StatusBar(lab, displayName),
+    new NodeDecorations(lab),
     registerRunEditor(),
     watchStudentLabs(async () => {
       inWorkspace.goLabOpened();

@@ -2,7 +2,7 @@ import { TermLeaders, TermVotes } from "../../rules/checks/index.ts";
 import type { Vote } from "./account-facts.ts";
 import type { AccountDocument, StorageDocument } from "./documents.ts";
 import type { Findings, ProblemKind } from "./findings.ts";
-import { addressOfFile, type FolderView } from "./folder-view.ts";
+import { addressOfFile, addressText, type FolderView } from "./folder-view.ts";
 import { rangeInLine, type Range } from "./place.ts";
 import { shownText } from "./shown-text.ts";
 
@@ -40,7 +40,8 @@ export function isUnknown({ text, lines }: AccountDocument): boolean {
 
 function tellUnknown(account: AccountDocument, found: Findings): void {
   const count = account.lines.lines.length;
-  const lines = count === 1 ? "The line of this file is" : `The ${count} lines of this file are`;
+  const lines =
+    count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
   found.add(account.file, kinds.unknown, () => ({
     range: lineRange(account, 0),
     text: `${lines} in a format that Raft Lab does not know, so this file was not checked. Raft Lab reads the output of its own nodes and of the raftos lab's scripts.`,
@@ -86,20 +87,20 @@ function tellLeaders(
  * A follower names the node that sent it AppendEntries in this term. If followers name two leaders in one
  * term, that term had two leaders (§5.2).
  */
-function judgeBeliefs({ accounts }: FolderView, found: Findings): void {
+function judgeBeliefs(view: FolderView, found: Findings): void {
   interface Believed {
     readonly account: AccountDocument;
     readonly address: string;
     readonly line: number;
   }
   const believed = new TermLeaders<Believed>();
-  for (const account of accounts) {
+  for (const account of view.accounts) {
     for (const { term, address, line } of account.facts.beliefs) {
       const first = believed.rivalOf(address, term, { account, address, line });
       if (first === undefined) continue;
       found.add(account.file, kinds.twoLeaders, () => ({
         range: lineRange(account, line),
-        text: `In term ${term} ${account.node} followed ${shownText(address)}, but ${first.account.node} followed ${shownText(first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
+        text: `In term ${term}, ${account.node} followed ${addressText(view, address)}, but ${first.account.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
         because: [
           {
             file: first.account.file,
@@ -139,7 +140,7 @@ function judgeVotes(account: AccountDocument, view: FolderView, found: Findings)
   if (vote === undefined || votedFor === null) return;
   const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
   if (candidate === undefined || candidate === votedFor) return;
-  tellSaved(account, vote, saved, found);
+  tellSaved(account, vote, saved, view, found);
 }
 
 function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: Findings): void {
@@ -162,12 +163,13 @@ function tellSaved(
   account: AccountDocument,
   vote: Vote,
   { file, storage }: StorageDocument,
+  view: FolderView,
   found: Findings,
 ): void {
   if (storage === undefined) return;
   found.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    text: `The saved vote is for ${shownText(storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
+    text: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
     because: [
       {
         file: account.file,

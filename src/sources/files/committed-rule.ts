@@ -2,7 +2,7 @@ import type { Commitment, Witness } from "./commitment.ts";
 import { commonEnd } from "./comparison.ts";
 import type { AccountDocument, LogDocument } from "./documents.ts";
 import type { Findings, ProblemKind } from "./findings.ts";
-import type { FolderView } from "./folder-view.ts";
+import { nodeText, type FolderView } from "./folder-view.ts";
 import { entryOf } from "./log-shape.ts";
 import { wholeLine } from "./log-lines-rule.ts";
 import { rangeAt } from "./logs-rule.ts";
@@ -22,7 +22,9 @@ export function judgeCommitted(view: FolderView, commitment: Commitment, found: 
     judgeFalls(account, found);
   }
   for (const witness of commitment.witnesses) {
-    for (const log of view.logs) if (log !== witness.log) judgeLog(witness, log, commitment, found);
+    for (const log of view.logs) {
+      if (log !== witness.log) judgeLog(witness, log, { view, commitment }, found);
+    }
   }
 }
 
@@ -60,7 +62,7 @@ function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): v
 function judgeLog(
   witness: Witness,
   log: LogDocument,
-  { witnesses }: Commitment,
+  { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },
   found: Findings,
 ): void {
   const index = commonEnd(log, witness.log);
@@ -68,16 +70,16 @@ function judgeLog(
   const [ours, theirs] = [entryOf(log.shape, index), entryOf(witness.log.shape, index)];
   // Two different commands of the same term are reported by the rule of log matching, not here.
   if (ours === undefined || theirs === undefined || ours.term === theirs.term) return;
-  const rival = witnesses.find((each) => each.log === log && each.index >= index);
+  const rival = commitment.witnesses.find((each) => each.log === log && each.index >= index);
   const isLater = witness.term !== null && ours.term > witness.term;
   if (rival === undefined && !isLater) return;
   const reason =
     rival === undefined
       ? `The leader of term ${ours.term} was elected later, so it should have had that entry. Do nodes refuse to vote for a candidate whose log is less up to date?`
-      : `${log.node} committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.`;
+      : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
   found.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    text: `${witness.log.node} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
+    text: `${nodeText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
     because: [
       {
         file: witness.log.file,

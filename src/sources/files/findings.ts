@@ -22,6 +22,12 @@ export class Findings {
     string,
     { readonly problems: Problem[]; errors: number; left: number }
   >();
+  readonly #owners: ReadonlyMap<string, string>;
+
+  /** `owners` has the names of nodes by file. A problem in such a file begins with the name. */
+  constructor(owners: ReadonlyMap<string, string> = new Map()) {
+    this.#owners = owners;
+  }
 
   /** Calls `details` only if it keeps the problem. */
   add(file: string, kind: ProblemKind, details: () => Details): void {
@@ -34,7 +40,11 @@ export class Findings {
       return;
     }
     if (isError) found.errors++;
-    found.problems.push(problemOf(file, kind, details()));
+    const problem = problemOf(file, kind, details());
+    const owner = this.#owners.get(file);
+    found.problems.push(
+      owner === undefined ? problem : { ...problem, text: `${owner}: ${problem.text}` },
+    );
   }
 
   /**
@@ -67,7 +77,7 @@ function summary(file: string, count: number): Problem {
   const start = { line: 0, character: 0 };
   return problemOf(file, tooMany, {
     range: { start, end: start },
-    text: `There are ${count} more problems in this file, which are not shown. Mend these first.`,
+    text: `${count} more problems in this file are not shown. Fix the ones that are shown first.`,
   });
 }
 

@@ -8,6 +8,8 @@ import type {
   StorageDocument,
 } from "./documents.ts";
 import { addressOf } from "./file-kind.ts";
+import { namesByAddress } from "./members-file.ts";
+import { shownText } from "./shown-text.ts";
 
 /** The files of a folder, sorted by kind. The maps find a file by the name of its node. */
 export interface FolderView {
@@ -28,6 +30,8 @@ export interface FolderView {
   readonly addresses: ReadonlyMap<string, string>;
   /** For each address: the name of its node. Holds only addresses whose name is certain. */
   readonly names: ReadonlyMap<string, string>;
+  /** The names that `cluster.json` gives, by address. Hovers and findings call nodes by them. */
+  readonly shownNames: ReadonlyMap<string, string>;
 }
 
 export function viewOf(documents: readonly Document[]): FolderView {
@@ -51,12 +55,28 @@ export function viewOf(documents: readonly Document[]): FolderView {
     stateOf: byNode(states),
     addresses,
     names: new Map([...addresses].map(([name, address]) => [address, name])),
+    shownNames: namesByAddress(members?.addresses ?? new Map()),
   };
 }
 
 /** The address of the node that wrote the file. */
 export function addressOfFile({ node }: { readonly node: string }): string {
   return addressOf(node);
+}
+
+/** The name of the node that wrote the file; undefined if `cluster.json` does not give it. */
+export function ownerOf(view: FolderView, file: { readonly node: string }): string | undefined {
+  return view.shownNames.get(addressOfFile(file));
+}
+
+/** What a sentence calls the node that wrote the file: `node2`, or else `127.0.0.1_8001`. */
+export function nodeText(view: FolderView, file: { readonly node: string }): string {
+  return ownerOf(view, file) ?? file.node;
+}
+
+/** What a sentence calls the node at an address that was read from a file. */
+export function addressText(view: FolderView, address: string): string {
+  return view.shownNames.get(address) ?? shownText(address);
 }
 
 /** The log of a node, found by the name that accounts use, for example `node1`. */

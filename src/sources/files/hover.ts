@@ -4,6 +4,7 @@ import { accountHover } from "./account-hover.ts";
 import { howText } from "./committed-rule.ts";
 import { hoverOfLabLog } from "./dialects/hover.ts";
 import type { Document, LogDocument, StateDocument, StorageDocument } from "./documents.ts";
+import { addressText, nodeText, ownerOf, type FolderView } from "./folder-view.ts";
 import type { Judgement } from "./judgement.ts";
 import { entryOf } from "./log-shape.ts";
 import { wholeLine } from "./log-lines-rule.ts";
@@ -23,7 +24,7 @@ export function hoverAt(document: Document, place: Position, judgement: Judgemen
     case "account":
       return accountHover(document, place.line, judgement);
     case "storage":
-      return storageHover(document, place);
+      return storageHover(document, place, judgement.view);
     case "stateMachine":
       return stateHover(document, place, judgement);
     case "labLog":
@@ -42,13 +43,20 @@ function entryHover(document: LogDocument, line: number, judgement: Judgement): 
   const index = document.shape.firstIndex + line;
   const command = shownText(commandText(document, line), 200);
   const isNoOp = entry.writes.length === 0;
+  const owner = ownerOf(judgement.view, document);
   return {
     range: wholeLine(document, line),
     lines: [
-      [text(`Entry ${index} of term ${entry.term}`)],
+      [
+        text(
+          `Entry ${index} of term ${entry.term}${owner === undefined ? "" : `, in ${owner}'s log`}`,
+        ),
+      ],
       isNoOp
         ? [
-            text("An empty entry: a leader appends one when its term begins, so as to commit. "),
+            text(
+              "A no-op entry. A new leader appends one, so that it can commit the entries from earlier terms. ",
+            ),
             section("8"),
           ]
         : [text("Sets "), { kind: "code", text: command }],
@@ -61,23 +69,28 @@ function entryHover(document: LogDocument, line: number, judgement: Judgement): 
 /**
  * Tells which other nodes hold the same entry, which hold another entry at its index, and which hold none.
  */
-function whereElse(log: LogDocument, index: number, { comparison }: Judgement): readonly string[] {
+function whereElse(
+  log: LogDocument,
+  index: number,
+  { comparison, view }: Judgement,
+): readonly string[] {
   const entry = entryOf(log.shape, index);
   const others = comparison.logs.filter((other) => other !== log);
   if (entry === undefined || others.length === 0) return [];
   const same: string[] = [];
   const different: string[] = [];
   const missing: string[] = [];
-  for (const { node, shape } of others) {
-    const theirs = entryOf(shape, index);
+  for (const other of others) {
+    const node = nodeText(view, other);
+    const theirs = entryOf(other.shape, index);
     if (theirs === undefined) missing.push(node);
     else if (theirs.term === entry.term && theirs.hash === entry.hash) same.push(node);
-    else if (theirs.term === entry.term) different.push(`${node} (another command)`);
-    else different.push(`${node} (of term ${theirs.term})`);
+    else if (theirs.term === entry.term) different.push(`${node} (different command)`);
+    else different.push(`${node} (term ${theirs.term})`);
   }
   return [
-    same.length > 0 ? `The same on ${listed(same)}.` : "",
-    different.length > 0 ? `Another on ${listed(different)}.` : "",
+    same.length > 0 ? `Same entry on ${listed(same)}.` : "",
+    different.length > 0 ? `Different entry on ${listed(different)}.` : "",
     missing.length > 0 ? `Not on ${listed(missing)}.` : "",
   ].filter((each) => each !== "");
 }
@@ -89,18 +102,20 @@ function standingLine(log: LogDocument, index: number, judgement: Judgement): Li
     case "committed": {
       const { witness } = known ?? {};
       const how =
-        witness === undefined ? "" : `, as ${witness.log.node} shows: ${howText(witness)}. `;
+        witness === undefined
+          ? ""
+          : `, as ${nodeText(judgement.view, witness.log)} shows: ${howText(witness)}. `;
       return [text(`Committed${how}`), section("5.3")];
     }
     case "stale":
       return [
-        text("Another entry of this index is committed, so a leader will replace this one. "),
+        text("A different entry is committed at this index, so a leader will overwrite this one. "),
         section("5.3"),
       ];
     case "conflict":
       return [
         text(
-          "Not known to be committed, and another log holds another entry here: the next leader's will stay. ",
+          "The files do not show that it is committed, and another log has a different entry here. The next leader's entry will win. ",
         ),
         section("5.3"),
       ];
@@ -123,14 +138,16 @@ function copiesText(log: LogDocument, index: number, { comparison }: Judgement):
     const theirs = entryOf(shape, index);
     return theirs?.term === entry?.term && theirs?.hash === entry?.hash;
   }).length;
-  const copies = `On ${count} of ${counted(logs.length, "node's disk", "nodes' disks")} at hand; not known to be committed. `;
+  const copies = `In ${count} of ${counted(logs.length, "log", "logs")} in this folder. The files do not show that it is committed. `;
   return count * 2 > logs.length
-    ? `${copies}An entry of an earlier term may stand on a majority and be replaced all the same. `
+    ? `${copies}An entry from an earlier term can be stored on a majority and still be overwritten. `
     : copies;
 }
 
-function storageHover({ text: content, storage }: StorageDocument, place: Position): Hover | null {
+function storageHover(document: StorageDocument, place: Position, view: FolderView): Hover | null {
+  const { text: content, storage } = document;
   if (storage === undefined) return null;
+  const node = ownerOf(view, document) ?? "this node";
   const { term, termAt, votedFor, votedForAt } = storage;
   const isVote =
     votedForAt !== termAt && offsetAt(content, place) >= offsetAt(content, votedForAt.start);
@@ -139,10 +156,10 @@ function storageHover({ text: content, storage }: StorageDocument, place: Positi
       range: termAt,
       lines: [
         [
-          text(`currentTerm: the newest term that this node has seen is ${term}. `),
+          text(`currentTerm: the latest term that ${node} has seen is ${term}. `),
           section("Figure 2"),
         ],
-        [text("A node that was dead or cut off has an older one than the others.")],
+        [text("A node that was down or cut off may be in an older term than the others.")],
       ],
     };
   }
@@ -150,19 +167,22 @@ function storageHover({ text: content, storage }: StorageDocument, place: Positi
     votedFor === null
       ? [
           text(
-            `votedFor: no vote is saved for term ${term}. Raftos forgets its vote when it starts or steps down. `,
+            `votedFor: ${node} has no vote saved for term ${term}. Raftos forgets its vote when it starts or steps down. `,
           ),
         ]
       : [
-          text(`votedFor: in term ${term} the vote went to `),
-          { kind: "code", text: shownText(votedFor) },
+          text(`votedFor: in term ${term}, ${node} voted for `),
+          {
+            kind: view.shownNames.has(votedFor) ? "text" : "code",
+            text: addressText(view, votedFor),
+          },
           text(". "),
         ];
   return {
     range: votedForAt,
     lines: [
       [...vote, section("Figure 2")],
-      [text("It need not be the leader: others may have voted for another.")],
+      [text("This vote does not show who leads: the majority may have voted differently.")],
     ],
   };
 }
@@ -176,13 +196,14 @@ function stateHover(document: StateDocument, place: Position, judgement: Judgeme
   );
   const explained = judgement.explanations.get(file);
   const log = judgement.view.logOf.get(node);
-  const lines: Line[] = [];
+  const owner = ownerOf(judgement.view, document);
+  const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
   if (explained !== undefined && log !== undefined) {
     const { least, most } = explained;
     const upTo = least === most ? `${least}` : `${least} to ${most}`;
     lines.push([
       text(
-        `This is the state after the first ${upTo} of ${counted(log.shape.entries.length, "entry", "entries")} of the log. `,
+        `The state after applying the first ${upTo} of ${counted(log.shape.entries.length, "entry", "entries")} in the log. `,
       ),
       section("5.3"),
     ]);

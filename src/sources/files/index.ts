@@ -1,6 +1,6 @@
 export { leadershipsIn, type Leadership, type Reign } from "./dialects/leadership.ts";
 export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./answers.ts";
-export { exampleNames, kindOf, looksLike, nodeOf, type FileKind } from "./file-kind.ts";
+export { addressOf, exampleNames, kindOf, looksLike, nodeOf, type FileKind } from "./file-kind.ts";
 export type { AccountDocument, LogDocument } from "./documents.ts";
 export type { FolderView } from "./folder-view.ts";
 export { runIn, type LoggedRun } from "./dialects/run.ts";
@@ -8,7 +8,13 @@ export { tellsOfRaft, unreadIn, type LabLog } from "./dialects/document.ts";
 export { meanings, neededPlace, type LineForm, type Meaning } from "./dialects/line-form.ts";
 export { readTemplate } from "./dialects/line-template.ts";
 export { LabFolder, type StoredLog } from "./lab-folder.ts";
-export { isMembersFile, membersFileName } from "./members-file.ts";
+export {
+  isMembersFile,
+  membersFileName,
+  membersLengthLimit,
+  namesByAddress,
+  readMembers,
+} from "./members-file.ts";
 export { copiesAmong, isHidden, isSameOriginal } from "./original-name.ts";
 export type { Place, Position, Range } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";

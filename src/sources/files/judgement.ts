@@ -7,7 +7,7 @@ import { judgeLabLogs } from "./dialects/judge.ts";
 import type { LabLogs } from "./dialects/messages.ts";
 import type { Document } from "./documents.ts";
 import { Findings } from "./findings.ts";
-import { viewOf, type FolderView } from "./folder-view.ts";
+import { ownerOf, viewOf, type FolderView } from "./folder-view.ts";
 import { judgeLines } from "./log-lines-rule.ts";
 import { judgeLogs } from "./logs-rule.ts";
 import { judgeMembers } from "./members-rule.ts";
@@ -34,7 +34,7 @@ export function* judge(
   before: Judgement | undefined,
 ): Generator<void, Judgement> {
   const view = viewOf(documents);
-  const found = new Findings();
+  const found = new Findings(ownersIn(view));
   for (const log of view.logs) {
     judgeLines(log, found);
     yield;
@@ -44,7 +44,7 @@ export function* judge(
   const commitment = commitmentOf(view, explanations);
   yield;
   const known = { explanations, commitment };
-  yield* judgeLogs(comparison, commitment, found);
+  yield* judgeLogs(comparison, { view, commitment }, found);
   yield;
   judgeCommitted(view, commitment, found);
   yield;
@@ -64,4 +64,14 @@ export function* judge(
     commitment,
     problems: new Map(documents.map(({ file }) => [file, found.of(file)])),
   };
+}
+
+/** The name of the node behind each file that is named after an address, if `cluster.json` gives it. */
+function ownersIn(view: FolderView): ReadonlyMap<string, string> {
+  return new Map(
+    [...view.logs, ...view.storages, ...view.states].flatMap((document) => {
+      const owner = ownerOf(view, document);
+      return owner === undefined ? [] : [[document.file, owner]];
+    }),
+  );
 }

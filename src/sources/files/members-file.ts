@@ -12,7 +12,7 @@ export function isMembersFile(fileName: string): boolean {
  * The same limit as in src/sources/live/cluster-file.ts. The file can become long, because it also keeps the nodes
  * that have left the cluster.
  */
-const lengthLimit = 1024 * 1024;
+export const membersLengthLimit = 1024 * 1024;
 
 /**
  * The address of each node name. Includes nodes that have left the cluster, because their files are still in
@@ -29,8 +29,25 @@ export function readMembers(text: string): ReadonlyMap<string, string> {
   return addresses;
 }
 
+/**
+ * The name of the node at each address, to show to users. Leaves out names that Raft Lab never gives, because
+ * other programs have a `cluster.json`, too, and addresses that two nodes claim.
+ */
+export function namesByAddress(
+  addresses: ReadonlyMap<string, string>,
+): ReadonlyMap<string, string> {
+  const names = new Map<string, string>();
+  const claimed = new Set<string>();
+  for (const [name, address] of addresses) {
+    if (claimed.has(address)) names.delete(address);
+    else if (/^node\d{1,4}$/.test(name)) names.set(address, name);
+    claimed.add(address);
+  }
+  return names;
+}
+
 function membersIn(text: string): readonly unknown[] {
-  if (text.length > lengthLimit) return [];
+  if (text.length > membersLengthLimit) return [];
   try {
     const value: unknown = JSON.parse(text.replace(/^\ufeff/, ""));
     if (typeof value !== "object" || value === null || !("members" in value)) return [];

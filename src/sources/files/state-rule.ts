@@ -3,7 +3,7 @@ import { isReplay, explain, type Explained } from "./state-from-log.ts";
 import type { Commitment, Explanations } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "./documents.ts";
 import type { Findings, ProblemKind } from "./findings.ts";
-import type { FolderView } from "./folder-view.ts";
+import { nodeText, type FolderView } from "./folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
 import { positionAt, rangeIn, wholeRange, type ObjectFile } from "./object-file.ts";
 import { rangeInLine, type Range } from "./place.ts";
@@ -29,7 +29,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "empty") {
     found.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
-      text: "This file is empty, so term and vote are lost: the node starts with term 0 again, and may vote twice in a term. Raftos empties the file before it writes to it, and a crash came in between; a new file that is then renamed would not be lost.",
+      text: "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term. Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
     }));
     return;
   }
@@ -37,7 +37,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "object" && storage === undefined) {
     found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
-      text: 'This is no storage of raftos, which is {"term": 1, "voted_for": "HOST:PORT" or null}, with a term from 0 on.',
+      text: 'This is not a raftos storage file. It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
     }));
   }
   const log = view.logOf.get(document.node);
@@ -46,7 +46,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (storage.term >= lastTerm) return;
   found.add(file, kinds.behind, () => ({
     range: storage.termAt,
-    text: `The term saved here is ${storage.term}, but the log of ${log.node} holds an entry of term ${lastTerm}. A node must save its term before it takes entries of it: with the older one it could vote again in a term that it has been in.`,
+    text: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}. A node must save a new term before it accepts entries from that term. Otherwise, after a restart, it could vote twice in the same term.`,
     because: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
   }));
 }
@@ -105,7 +105,7 @@ export function* judgeState(
   if (isReplay(object.members, log.shape.entries)) {
     found.add(file, kinds.replay, () => ({
       range: wholeRange(text),
-      text: `Applying the log of ${node} from its first entry on never gives this state. Raftos leaves it on the way when it starts anew, because it applies its log to the state that it had before: some names are set back, others not yet.`,
+      text: `Applying this node's log from the start never gives this state. Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.`,
     }));
     return;
   }
@@ -117,27 +117,28 @@ export function* judgeState(
         ? undefined
         : explain(object.members, other.shape.entries);
     if (explained === undefined) continue;
-    related.push(lineOf(other, explained.most - 1, explanation(other, explained)));
+    related.push(lineOf(other, explained.most - 1, explanation(other, explained, view)));
   }
   const entries = counted(log.shape.entries.length, "entry", "entries");
   const others = otherLogsText(
     view.logs.filter((each) => related.some(({ file: name }) => name === each.file)),
+    view,
   );
   found.add(file, kinds.notFromLog, () => ({
     range: wholeRange(text),
-    text: `Applying the log of ${node}, which has ${entries}, from the first on never gives this state. A node applies only what stands in its log, so the log has lost entries since, or one of the two files was changed or is of another run.${others}`,
+    text: `Applying this node's log (${entries}) from the start never gives this state. A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
     because: related,
   }));
 }
 
-function otherLogsText(logs: readonly LogDocument[]): string {
+function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   if (logs.length === 0) return "";
-  const [those, verb] = logs.length === 1 ? ["The log", "gives it"] : ["The logs", "give it"];
-  return ` ${those} of ${listed(logs.map(({ node }) => node))} ${verb}: it seems that entries were applied here that are gone from this log.`;
+  const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
+  return ` ${those} of ${listed(logs.map((log) => nodeText(view, log)))} ${verb} give this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
 function judgeEmptyState(
-  { file, node, text }: StateDocument,
+  { file, text }: StateDocument,
   log: LogDocument | undefined,
   commitment: Commitment,
   found: Findings,
@@ -149,7 +150,7 @@ function judgeEmptyState(
   const isSure = count > 1 || commitment.known.has(log);
   found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
     range: wholeRange(text),
-    text: `This file is empty, though the log of ${node} has ${counted(count, "entry", "entries")}. Raftos empties it before it writes to it, so a crash in between leaves this. It is written anew from the log when the node starts.`,
+    text: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}. Raftos empties the file before it writes to it, so a crash in between leaves it empty. The node rebuilds it from the log when it starts.`,
     because: [lineOf(log, count - 1, "The last entry of the log.")],
   }));
 }
@@ -166,7 +167,7 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
       if (object.isStrict) return;
       found.add(file, kinds.odd, () => ({
         range: wholeRange(text),
-        text: "This file holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.",
+        text: "This file contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the file. Submit an ordinary number or a string instead.",
       }));
       return;
     case "empty":
@@ -174,20 +175,20 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
     case "messagePack":
       found.add(file, kinds.packed, () => ({
         range: wholeRange(text),
-        text: "This file is written with MessagePack, the default of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
+        text: "This file is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
       }));
       return;
     case "long":
       found.add(file, kinds.long, () => ({
         range: rangeInLine(0, 0, 80),
-        text: `This file has ${text.length} characters, too many to be read here.`,
+        text: `This file has ${text.length} characters, too many for Raft Lab to read.`,
       }));
       return;
     case "cut":
       malformed(
         file,
         rangeAtEnd(text),
-        `This file is cut off: its writer was stopped, or is still writing. ${form}`,
+        `This file is incomplete: the node was stopped while writing it, or is still writing. ${form}`,
         found,
       );
       return;
@@ -195,12 +196,12 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
       malformed(
         file,
         rangeIn(text, object.at, object.at + 1),
-        `This file is not JSON from here on. ${form}`,
+        `This file is not valid JSON at this point. ${form}`,
         found,
       );
       return;
     case "notAnObject":
-      malformed(file, wholeRange(text), `This file is no JSON object. ${form}`, found);
+      malformed(file, wholeRange(text), `This file is not a JSON object. ${form}`, found);
       return;
     default:
       unreachable(object);
@@ -216,11 +217,12 @@ function rangeAtEnd(text: string): Range {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation({ node, shape }: LogDocument, { least, most }: Explained): string {
-  const last = shape.firstIndex + most - 1;
+function explanation(log: LogDocument, { least, most }: Explained, view: FolderView): string {
+  const node = nodeText(view, log);
+  const last = log.shape.firstIndex + most - 1;
   return least === most
-    ? `The first ${counted(last, "entry", "entries")} of ${node} give this state.`
-    : `The first ${least} to ${last} entries of ${node} give this state.`;
+    ? `Applying the log of ${node} up to entry ${last} gives this state.`
+    : `Applying the log of ${node} up to any entry from ${least} to ${last} gives this state.`;
 }
 
 function lineOf(log: LogDocument, line: number, message: string): RelatedPlace {

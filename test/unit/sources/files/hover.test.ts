@@ -10,15 +10,18 @@ test("an entry tells its index, its term, what it sets and where else it stands"
   });
   assert.equal(
     hovered(folder, one.log, 2),
-    'Entry 2 of term 1\nSets {"x": 2}\nThe same on 127.0.0.1_8001.\nNot on 127.0.0.1_8002.\n' +
-      "On 2 of 3 nodes' disks at hand; not known to be committed. An entry of an earlier term may stand on a majority and be replaced all the same. [5.4.2]",
+    'Entry 2 of term 1\nSets {"x": 2}\nSame entry on 127.0.0.1_8001.\nNot on 127.0.0.1_8002.\n' +
+      "In 2 of 3 logs in this folder. The files do not show that it is committed. An entry from an earlier term can be stored on a majority and still be overwritten. [5.4.2]",
   );
-  assert.match(hovered(folder, one.log, 3), /^Another on 127\.0\.0\.1_8001 \(of term 2\)\.$/m);
+  assert.match(hovered(folder, one.log, 3), /^Different entry on 127\.0\.0\.1_8001 \(term 2\)\.$/m);
 });
 
 test("an entry of the same term with another command says so", () => {
   const folder = lab({ [one.log]: log("1:1"), [two.log]: log("1:2") });
-  assert.match(hovered(folder, one.log, 1), /Another on 127\.0\.0\.1_8001 \(another command\)/);
+  assert.match(
+    hovered(folder, one.log, 1),
+    /Different entry on 127\.0\.0\.1_8001 \(same term, different command\)/,
+  );
 });
 
 test("letters that the file escapes are shown as letters, and nothing else is", () => {
@@ -33,7 +36,10 @@ test("letters that the file escapes are shown as letters, and nothing else is", 
 
 test("an entry on a minority is not said to be on a majority", () => {
   const folder = lab({ [one.log]: log("1:1"), [two.log]: "", [three.log]: "" });
-  assert.match(hovered(folder, one.log, 1), /On 1 of 3 nodes' disks at hand; not known/);
+  assert.match(
+    hovered(folder, one.log, 1),
+    /In 1 of 3 logs in this folder\. The files do not show/,
+  );
   assert.doesNotMatch(hovered(folder, one.log, 1), /majority/);
 });
 
@@ -52,7 +58,7 @@ test("an entry is committed if a state holds it, and it says whose", () => {
       );
     }
   }
-  assert.match(hovered(folder, one.log, 3), /not known to be committed/);
+  assert.match(hovered(folder, one.log, 3), /do not show that it is committed/);
 });
 
 test("an entry is committed if an account says so", () => {
@@ -65,19 +71,19 @@ test("an entry is committed if an account says so", () => {
     hovered(folder, one.log, 1),
     /^Committed, as .* shows: its output says that all entries up to 1 are committed\./m,
   );
-  assert.match(hovered(folder, one.log, 2), /not known to be committed/);
+  assert.match(hovered(folder, one.log, 2), /do not show that it is committed/);
 });
 
 test("an entry that another one beats is said to be replaced only if that one is committed", () => {
   const logs = { [one.log]: log("1:1 2:2"), [two.log]: log("1:1 3:3") };
-  assert.match(hovered(lab(logs), one.log, 2), /Not known to be committed, and another log/);
+  assert.match(hovered(lab(logs), one.log, 2), /do not show that it is committed, and another log/);
   const known = lab({ ...logs, [two.state]: '{"x": 3}' });
-  assert.match(hovered(known, one.log, 2), /is committed, so a leader will replace this one/);
+  assert.match(hovered(known, one.log, 2), /is committed, so a leader will overwrite this one/);
 });
 
 test("an empty entry is told for what it is", () => {
   const folder = lab({ [one.log]: '{"term": 2, "command": {}}\n' });
-  assert.match(hovered(folder, one.log, 1), /An empty entry.*\[8\]/);
+  assert.match(hovered(folder, one.log, 1), /A no-op entry.*\[8\]/);
 });
 
 test("nothing is told of a line that cannot be read, nor of those after it", () => {
@@ -98,8 +104,11 @@ test("a saved term and a saved vote are told as Figure 2 names them", () => {
   const folder = lab({ [one.storage]: text, [two.storage]: '{"term": 7, "voted_for": null}' });
   assert.match(hovered(folder, one.storage, 1), /^currentTerm: .* is 7\. \[Figure 2\]/);
   const vote = text.indexOf("127");
-  assert.match(hovered(folder, one.storage, 1, vote), /^votedFor: in term 7 .* 127\.0\.0\.1:8002/);
-  assert.match(hovered(folder, two.storage, 1, vote), /^votedFor: no vote is saved for term 7/);
+  assert.match(hovered(folder, one.storage, 1, vote), /^votedFor: in term 7, .* 127\.0\.0\.1:8002/);
+  assert.match(
+    hovered(folder, two.storage, 1, vote),
+    /^votedFor: this node has no vote saved for term 7/,
+  );
 });
 
 test("a value of a state tells which entry set it, and how far the state goes", () => {
@@ -110,7 +119,7 @@ test("a value of a state tells which entry set it, and how far the state goes", 
   });
   assert.equal(
     hovered(folder, one.state, 1, 2),
-    "Set by entry 2 of term 1.\nThis is the state after the first 3 of 4 entries of the log. [5.3]",
+    "Set by entry 2 of term 1.\nThe state after applying the first 3 of 4 entries in the log. [5.3]",
   );
   assert.match(hovered(folder, one.state, 1, text.indexOf("y")), /^Set by entry 3 of term 2\./);
 });
@@ -131,7 +140,7 @@ test("a line of an account is told in words, and what names no term is only a be
     /127\.0\.0\.1:8001 is the leader\. That is node2\./,
   );
   assert.doesNotMatch(hovered(folder, "node1.log", 2), /believed/);
-  assert.match(hovered(folder, "node1.log", 3), /from 4 on/);
+  assert.match(hovered(folder, "node1.log", 3), /from index 4 onwards/);
   assert.match(hovered(folder, "task2_node1.txt", 1), /believed when it was last asked/);
-  assert.match(hovered(folder, "task2_node1.txt", 2), /knows no leader/);
+  assert.match(hovered(folder, "task2_node1.txt", 2), /does not know of a leader/);
 });

@@ -50,7 +50,7 @@ test("another term at the same index is a warning, and it says which nodes agree
   const problem = only(folder, two.log, "logs-diverge");
   assert.match(
     problem.text,
-    /of term 2 here, but of term 3 on 127\.0\.0\.1_8000 and 127\.0\.0\.1_8002/,
+    /has term 2 here, but term 3 on 127\.0\.0\.1_8000 and 127\.0\.0\.1_8002/,
   );
   assert.deepEqual(
     problem.because.map(({ file, range }) => `${file}:${range.start.line + 1}`),
@@ -65,7 +65,7 @@ test("logs that meet again after they differed contradict the property of log ma
     "3 log-matching error",
   ]);
   const { text: message } = only(folder, one.log, "log-matching");
-  assert.match(message, /both hold entry 3 of term 4, yet their entries 2 differ/);
+  assert.match(message, /both have entry 3 of term 4, yet they differ at index 2/);
 });
 
 test("what follows from another command in the same term is not told again, however many logs", () => {

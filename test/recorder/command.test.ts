@@ -81,7 +81,7 @@ test("record saves the run that breaks a rule, and the file can be opened", asyn
 test("record leaves no files behind when it is stopped", async (t) => {
   const folder = await emptyFolder(t);
   const words = [lab, "--run", "TestRestart2C", "--until-failure", "1000"];
-  const ended = await run(folder, words, { until: "run 1 of 1000 has passed" });
+  const ended = await run(folder, words, { until: "run 1 of 1000 passed" });
   assert.equal(ended.code, 130);
   assert.deepEqual(await readdir(folder), []);
 });

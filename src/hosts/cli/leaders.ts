@@ -16,14 +16,14 @@ const leadersHelp = `Usage: raft-lab leaders FILE_OR_FOLDER…
 
 leaders reads the logs of etcd, TiKV, CockroachDB, Consul, Nomad, Vault, rqlite, Kafka, NATS,
 RabbitMQ, MongoDB, or of your own Raft for MIT 6.5840, and prints who led when, how each
-leadership ended, how many elections there were, and why votes were refused. It reads the files
-of a folder that end with .log, .txt or .out. Name the logs of all nodes of a cluster. A - is the
-standard input:
+leadership ended, how many elections there were, and why votes were refused. In a folder, it
+reads the files that end in .log, .txt or .out. Give it the logs of all nodes of a cluster. Use -
+for standard input:
 
   kubectl logs --prefix -l component=etcd | raft-lab leaders -
 
-Ends with 0, with 2 if the command is wrong or nothing can be read, and with 3 if no log
-tells of an election.
+The exit code is 0 on success, 2 if the command is wrong or nothing can be read, and 3 if no
+log mentions an election.
 `;
 
 /** Runs `raft-lab leaders` with the arguments after it. Returns the exit code. */
@@ -52,8 +52,8 @@ export async function leaders(words: readonly string[], terminal: Terminal): Pro
     const unread = documents.find((document) => document.unread !== null)?.unread;
     terminal.err(
       unread == null
-        ? `raft-lab: no log in ${named} tells of an election.\n`
-        : `raft-lab: no log in ${named} tells of an election. Raft Lab does not read the logs of ${unread}.\n`,
+        ? `raft-lab: no log in ${named} mentions an election.\n`
+        : `raft-lab: no log in ${named} mentions an election. Raft Lab does not read the logs of ${unread}.\n`,
     );
     return 3;
   }

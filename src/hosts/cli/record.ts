@@ -186,7 +186,7 @@ async function recordRuns(
     last = { result, chapters, run: kept };
     if (isWrong(result) || round === times) write(output);
     if (isWrong(result)) break;
-    if (times > 1) terminal.err(`run ${round} of ${times} has passed\n`);
+    if (times > 1) terminal.err(`run ${round} of ${times} passed\n`);
   }
   return last;
 }

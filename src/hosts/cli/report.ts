@@ -26,7 +26,7 @@ export function textReport({ findings, files, folders }: Report, folder: string)
     .map((severity) => counted(countOf(findings, severity), severity))
     .join(", ");
   // "0 errors" would read as if all were well.
-  const said = files === 0 ? "nothing was judged" : counts;
+  const said = files === 0 ? "nothing was checked" : counts;
   const looked = `${counted(files, "file")}${folders === undefined ? "" : ` in ${counted(folders, "folder")}`}`;
   return [...lines, `${looked}: ${said}.`, ""].join("\n");
 }

@@ -23,21 +23,21 @@ const help = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text
        raft-lab mark FOLDER
        raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.md
 
-check judges the files that the nodes of one Raft cluster left in FOLDER: their logs
-(127.0.0.1_8000.log), their storage, their state machines, and what they printed. It also
-judges the logs of etcd, Consul and other programs, whatever their names are. You can name
-the files themselves, in any folders, or - for the standard input.
+check looks for problems in the files that the nodes of one Raft cluster left in FOLDER:
+their logs (127.0.0.1_8000.log), their storage, their state machines and their output. It
+also checks the logs of etcd, Consul and other programs, whatever their names. You can also
+name single files, from any folders, or - for standard input.
 
-  --recursive    judge each folder below FOLDER, too, by itself; not hidden ones
-                 and not node_modules
+  --recursive    also check each folder below FOLDER, separately; hidden folders
+                 and node_modules are skipped
   --format FORM  text (one line for each finding) or json (a list of findings)
-  --help         show this
+  --help         show this help
   --version      show the version
 
-checks says of each check of a running cluster whether it holds by what the files
-in FOLDER tell, is broken, or cannot be judged by them.
+checks lists the Raft properties that are checked on a running cluster. For each, it says
+whether the files in FOLDER show that it holds, show that it is broken, or cannot decide.
 
-leaders tells from the logs of other programs, such as etcd, who led when. See
+leaders shows who was leader when, from the logs of other programs such as etcd. See
 raft-lab leaders --help.
 
 record runs the tests of MIT 6.5840 on your own Raft, and reports which rules of Raft
@@ -46,14 +46,14 @@ it breaks. See raft-lab record --help.
 mark marks a class: each submission in FOLDER gets points for what its nodes did.
 See raft-lab mark --help.
 
-report writes a lab report about a saved run or about the files of nodes. See
+report writes a lab report from a saved run or from node files. See
 raft-lab report --help.
 
-Files of nodes are known by their names: ${exampleNames.join(", ")}.
+Node files are recognised by name: ${exampleNames.join(", ")}.
 A renamed copy such as "127.0.0.1_8000 (1).log" counts as the original.
 
-Ends with 0 if there is no error, with 1 if there is one, and with 2 if the command
-is wrong or a folder cannot be read. check ends with 3 if it found nothing to judge.
+The exit code is 0 if there is no error, 1 if there is one, and 2 if the command is wrong
+or a folder cannot be read. check exits with 3 if it found nothing to check.
 `;
 
 /** The exit code of the process. `record` returns that of `go test`, which may be any number. */
@@ -113,9 +113,9 @@ async function read(words: readonly string[]): Promise<Asked> {
   if (values.help) return { kind: "help" };
   if (values.version) return { kind: "version" };
   const [command, folder, ...more] = positionals;
-  if (command === undefined) return { kind: "wrong", reason: "there is no command" };
+  if (command === undefined) return { kind: "wrong", reason: "name a command" };
   if (command !== "check" && command !== "checks") {
-    return { kind: "wrong", reason: `there is no command ${command}` };
+    return { kind: "wrong", reason: `unknown command ${command}` };
   }
   if (folder === undefined || folder === "") return { kind: "wrong", reason: "name a FOLDER" };
   const oneFolder = { kind: "wrong", reason: "name one FOLDER only" } as const;
@@ -125,7 +125,8 @@ async function read(words: readonly string[]): Promise<Asked> {
     return { kind: "wrong", reason: "checks takes a FOLDER and no options" };
   }
   const format = formats.find((each) => each === values.format);
-  if (format === undefined) return { kind: "wrong", reason: `there is no format ${values.format}` };
+  if (format === undefined)
+    return { kind: "wrong", reason: `--format must be text or json, not ${values.format}` };
   const paths = [folder, ...more];
   const folders = await Promise.all(paths.map(isFolderAt));
   if (more.length > 0 && folders.includes(true)) return oneFolder;
@@ -198,16 +199,16 @@ async function check(
   return countOf(findings, "error") > 0 ? 1 : 0;
 }
 
-/** Why nothing was judged, and what to do about it. */
+/** Why nothing was checked, and what to do about it. */
 function nothingJudged(findings: readonly PrintedFinding[], below: readonly string[]): string {
   const why =
     findings.length > 0
-      ? "nothing was judged, for the reasons above."
-      : `nothing was judged: no log here has lines about Raft that Raft Lab knows, and no file has a name of this kind: ${exampleNames.join(", ")}.`;
+      ? "nothing was checked, for the reasons above."
+      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleNames.join(", ")}.`;
   if (below.length === 0) return why;
   const [first = ""] = below;
   const others = below.length === 1 ? "" : ` and ${below.length - 1} more`;
-  return `${why} There are such files below, in ${visible(first)}${others}: add --recursive.`;
+  return `${why} There are such files in ${visible(first)}${others}: add --recursive.`;
 }
 
 async function tellChecks(folder: string, terminal: Terminal): Promise<ExitCode> {

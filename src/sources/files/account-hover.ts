@@ -41,7 +41,7 @@ function meaningOf(
       if (said.address === null) {
         return [
           [
-            text("It knows no leader: an election is about to start or in progress. "),
+            text("It does not know of a leader: an election is about to start or in progress. "),
             section("5.2"),
           ],
         ];

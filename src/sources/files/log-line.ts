@@ -48,7 +48,7 @@ export class LogLineReader {
   /** Reads the line between two places of the text, without the newline. Never throws. */
   read(text: string, from: number, to: number): LogLine {
     const length = to - from;
-    if (length > lineLimit) return broken("long", "is too long to be read", 0, length, length);
+    if (length > lineLimit) return broken("long", "is too long to read", 0, length, length);
     this.#fields = noFields();
     if (this.#writes.length > 0) this.#writes = [];
     const scan = this.#scanner.scan(text, from, to);
@@ -56,7 +56,7 @@ export class LogLineReader {
       case "cut":
         if (text.slice(from, to).search(notBlank) === -1)
           return broken("blank", "is blank", 0, length, length);
-        return broken("cut", "is cut off", 0, length, length);
+        return broken("cut", "is incomplete", 0, length, length);
       case "bad":
         return badLine(text, from, to, scan.at);
       case "value": {
@@ -77,13 +77,13 @@ export class LogLineReader {
       return broken("malformed", `has no "${missing}"`, 0, length, length);
     }
     const termNumber = countIn(text, term);
-    if (termNumber === undefined) return this.#wrong(text, from, to, term, "no term");
+    if (termNumber === undefined) return this.#wrong(text, from, to, term, "not a term");
     const indexNumber = index === undefined ? null : countIn(text, index);
     if (index !== undefined && indexNumber === undefined) {
-      return this.#wrong(text, from, to, index, "no index");
+      return this.#wrong(text, from, to, index, "not an index");
     }
     if (text[command.valueStart] !== "{") {
-      return this.#wrong(text, from, to, command, "no command, which is an object");
+      return this.#wrong(text, from, to, command, "not a command, which must be an object");
     }
     return {
       kind: "entry",
@@ -108,7 +108,7 @@ export class LogLineReader {
     what: string,
   ): BrokenLine {
     const shown = shownText(text.slice(valueStart, Math.min(valueEnd, valueStart + 40)), 24);
-    const reason = `is no entry: ${shown} is ${what}`;
+    const reason = `is not an entry: ${shown} is ${what}`;
     return broken("malformed", reason, valueStart - from, valueEnd - from, to - from);
   }
 
@@ -188,7 +188,7 @@ function badLine(text: string, from: number, to: number, at: number): BrokenLine
     return broken("malformed", "is not JSON", 0, length, length);
   }
   const found = shownText(String.fromCodePoint(text.codePointAt(at) ?? 0), 8);
-  const reason = `is not JSON from column ${column + 1} on, where ${quoted(found)} stands`;
+  const reason = `is not valid JSON: ${quoted(found)} is unexpected in column ${column + 1}`;
   return broken("malformed", reason, column, length, length);
 }
 
@@ -196,7 +196,7 @@ function moreOnLine(text: string, from: number, to: number, at: number): BrokenL
   const reason =
     text[at] === "{"
       ? "holds more than one record: a newline is missing between them"
-      : "goes on after its entry";
+      : "has extra text after its entry";
   return broken("malformed", reason, at - from, to - from, to - from);
 }
 

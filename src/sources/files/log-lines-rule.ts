@@ -26,7 +26,7 @@ export function judgeLines(document: LogDocument, found: Findings): void {
   if (first !== undefined && first.kind !== "entry" && isNoLog(document)) {
     found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
-      text: `None of the ${lines.lines.length} lines of this file is an entry of a log, so it was not compared with other nodes. Line 1 ${first.reason}. ${entryForm}`,
+      text: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs. Line 1 ${first.reason}. ${entryForm}`,
     }));
     return;
   }
@@ -39,7 +39,7 @@ export function judgeLines(document: LogDocument, found: Findings): void {
     if (!read.isStrict) {
       found.add(file, kinds.odd, () => ({
         range: commandRange(document, line, read),
-        text: `Line ${line + 1} holds NaN or Infinity, which Python writes but JSON does not have, so other programs cannot read it. Submit an ordinary number or a string instead.`,
+        text: `Line ${line + 1} contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.`,
       }));
     }
     if (before !== undefined) judgePair(document, { line, entry: read, before }, found);
@@ -65,7 +65,7 @@ function isNoLog({ lines: { lines } }: LogDocument): boolean {
 const entryForm = 'An entry is one line: {"term": 1, "command": {"NAME": VALUE}}.';
 
 const packedText =
-  "This log is written with MessagePack, the default of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.";
+  "This log is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.";
 
 interface Pair {
   readonly line: number;
@@ -83,12 +83,12 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
   if (termFell) {
     found.add(file, kinds.falling, () => ({
       range: termRange(document, line, entry),
-      text: `The term falls from ${before.entry.term} to ${entry.term}, but terms in a log never fall: a leader appends only entries of its own term, and a node refuses leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
+      text: `The term decreases from ${before.entry.term} to ${entry.term}, but terms in a log never decrease: a leader appends only entries of its own term, and a node rejects leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
       because: [
         {
           file,
           range: termRange(document, before.line, before.entry),
-          message: `The entry before is of term ${before.entry.term}.`,
+          message: `The previous entry has term ${before.entry.term}.`,
         },
       ],
     }));
@@ -96,7 +96,7 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
   if (isGap) {
     found.add(file, kinds.gap, () => ({
       range: wholeLine(document, line),
-      text: `Index ${entry.index} stands after index ${before.entry.index}. A log has no gaps: AppendEntries must be refused if the entry at prevLogIndex is missing.`,
+      text: `Index ${entry.index} follows index ${before.entry.index}. A log has no gaps: a follower must reject AppendEntries if it has no entry at prevLogIndex.`,
     }));
   }
 }
@@ -115,14 +115,14 @@ function judgeBroken(
     case "long":
       found.add(file, kinds.long, () => ({
         range: rangeInLine(line, 0, 80),
-        text: `Line ${line + 1} has ${read.length} characters, too many to be read here. Raftos could not send such an entry, since a message holds about 48,000: store something shorter.`,
+        text: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read. Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.`,
       }));
       return;
     case "cut":
       if (isLast) {
         found.add(file, kinds.torn, () => ({
           range,
-          text: `The last line is cut off: its writer was stopped, or is still writing. If it stays so, delete what is left of line ${line + 1}, or raftos does not start from this log; a leader that has the entry sends it again.`,
+          text: `The last line is incomplete: the node was stopped while writing it, or is still writing. If it stays that way, delete line ${line + 1}, or raftos will not start from this log. A leader that has the entry will send it again.`,
         }));
         return;
       }
@@ -134,7 +134,7 @@ function judgeBroken(
   }
   const advice =
     read.kind === "blank"
-      ? "Raftos does not start from a log with a blank line: delete it."
+      ? "Raftos will not start from a log with a blank line: delete it."
       : entryForm;
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
   found.add(file, kinds.malformed, () => ({
@@ -143,7 +143,7 @@ function judgeBroken(
   }));
 }
 
-const notCompared = " The entries after it are not compared with other nodes until it is mended.";
+const notCompared = " The entries after it are not compared with the other logs until you fix it.";
 
 /** The last character of a line. It marks that something is missing after the line. */
 function lineEnd(document: LogDocument, line: number): Range {

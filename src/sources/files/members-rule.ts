@@ -17,7 +17,7 @@ export function judgeMembers(view: FolderView, found: Findings): void {
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
   found.add(members.file, unreadable, () => ({
     range,
-    text: `This file is not JSON from line ${range.start.line + 1} on. It should say which account belongs to which log and storage, so those were not compared. Look for a comma too many, or for a comma or a bracket that is missing.`,
+    text: `This file is not valid JSON at line ${range.start.line + 1}. It says which files belong to which node, so the node output was not compared with the logs and storage files. Look for an extra comma, or a missing comma or bracket.`,
   }));
 }
 

@@ -56,11 +56,11 @@ const memberSchema = v.strictObject({
 });
 
 const membersSchema = v.array(
-  v.pipe(memberSchema, v.check(isNamedAlike, "a node is called by its number: n1 is node1")),
+  v.pipe(memberSchema, v.check(isNamedAlike, "a node's name must match its id: n1 is node1")),
 );
 
 const fileSchema = v.strictObject({
-  version: v.literal(1, "this version of Raft Lab knows version 1 only"),
+  version: v.literal(1, "this release of Raft Lab reads only version 1"),
   cluster: v.pipe(v.string(), v.regex(/^[\w-]{8,64}$/, "a cluster's id is 8 to 64 letters")),
   members: v.pipe(
     membersSchema,
@@ -108,7 +108,7 @@ export function decodeClusterFile(text: string): ClusterFileContents {
     return { kind: "cluster", file: { cluster, members, founders, departed, departing } };
   }
   const [issue] = decoded.issues;
-  return { kind: "bad", reason: `${v.getDotPath(issue) ?? "the whole"}: ${issue.message}` };
+  return { kind: "bad", reason: `${v.getDotPath(issue) ?? "the file"}: ${issue.message}` };
 }
 
 /**
@@ -138,9 +138,9 @@ function isNamedAlike({ id, name }: Member): boolean {
  */
 function problemOf(known: readonly Member[], founders: readonly NodeId[]): string | undefined {
   const ids = new Set(known.map(({ id }) => id));
-  if (ids.size < known.length) return "members: no two nodes have the same id";
+  if (ids.size < known.length) return "members: two nodes have the same id";
   const ports = new Set(known.map(({ address }) => portOf(address)));
-  if (ports.size < known.length) return "members: no two nodes share a port";
+  if (ports.size < known.length) return "members: two nodes share a port";
   const isKnown = founders.length > 0 && founders.every((founder) => ids.has(founder));
   return isKnown ? undefined : "founders: each founder must be a member, or a node that has left";
 }

@@ -233,7 +233,7 @@ async function look(folder: string): Promise<Contents> {
   const wal = await strayWal(folder);
   if (wal !== undefined) {
     const reason =
-      "this file holds what a node stored, but cluster.json is missing, which names its cluster";
+      "this file holds a node's data, but the cluster.json that describes its cluster is missing";
     return unusable({ file: wal, line: null, reason });
   }
   const raftos = await readRaftosFolder(folder);

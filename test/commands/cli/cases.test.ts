@@ -48,8 +48,8 @@ test("files that a browser or a file manager renamed are the files of their node
     "127.0.0.1_8001.log.txt:2 error log-matching",
     "127.0.0.1_8002 - Copy.log:2 error log-matching",
   ]);
-  assert.match(out, /another command on 127\.0\.0\.1_8001 and 127\.0\.0\.1_8002, /);
-  assert.match(out, /files of two runs/);
+  assert.match(out, /a different command on 127\.0\.0\.1_8001 and 127\.0\.0\.1_8002, /);
+  assert.match(out, /files from two different runs/);
   assert.equal(code, 1);
 });
 
@@ -70,7 +70,7 @@ test("UTF-16 is read, and that it is UTF-16 is said", async () => {
 test("a cluster.json with a comma too many is told, with what it hides", async () => {
   const { code, findings, out } = await checked("cluster-json-with-a-comma-too-many");
   assert.deepEqual(findings, ["cluster.json:7 warning malformed-file"]);
-  assert.match(out, /not JSON from line 7 on\. .* not compared/);
+  assert.match(out, /not valid JSON at line 7\. .* not compared/);
   assert.equal(code, 0);
 });
 
@@ -80,8 +80,8 @@ test("files in which no line is known are named, and are not counted as judged",
     "node1.log:1 information unknown-lines",
     "node2.log:1 information unknown-lines",
   ]);
-  assert.equal(summary, "0 files in 1 folder: nothing was judged.");
-  assert.match(err, /nothing was judged, for the reasons above/);
+  assert.equal(summary, "0 files in 1 folder: nothing was checked.");
+  assert.match(err, /nothing was checked, for the reasons above/);
   assert.equal(code, 3);
 });
 
@@ -101,7 +101,7 @@ test("a leader that counted the votes of an old term is named, with the lines th
   ]);
   assert.match(
     out,
-    /S1 and S0 both lead in term 2\. S1 never stood for term 2: it stood for term 1/,
+    /S1 and S0 both lead in term 2\. S1 was never a candidate in term 2: it was a candidate in term 1/,
   );
   assert.match(out, /it counted votes of term 1 as votes of term 2/);
   assert.equal(code, 1);
@@ -118,8 +118,8 @@ for (const trap of ["trap-term-in-copied-text", "trap-terms-begin-anew-with-each
 
 test("where no file is recognised, the names that are looked for are told, and where there are some", async () => {
   const { code, summary, err } = await checked("nothing-recognised");
-  assert.equal(summary, "0 files in 1 folder: nothing was judged.");
-  assert.match(err, /127\.0\.0\.1_8000\.log.* NAME\.storage.* below, in lab4: add --recursive/);
+  assert.equal(summary, "0 files in 1 folder: nothing was checked.");
+  assert.match(err, /127\.0\.0\.1_8000\.log.* NAME\.storage.* such files in lab4: add --recursive/);
   assert.equal(code, 3);
   const below = await checked("nothing-recognised", "--recursive");
   assert.deepEqual(below.findings, ["lab4/127.0.0.1_8000.log:2 error malformed-line"]);

@@ -143,7 +143,7 @@ test("what cannot be told is said, with an exit code of its own", async (context
   assert.deepEqual([nothing.code, nothing.out], [3, ""]);
   assert.match(
     nothing.err,
-    /no log in .* tells of an election\. .* not read the logs of ScyllaDB\./,
+    /no log in .* mentions an election\. .* not read the logs of ScyllaDB\./,
   );
   const missing = await leaders(join(dialects, "missing.log"));
   assert.equal(missing.code, 2);

@@ -213,8 +213,8 @@ test("of each check it is said whether it holds, is broken, or cannot be judged"
 test("a folder without files of nodes is no error, and does not pass for a good one", async (t) => {
   const folder = await folderWith(t, { "app.log": "hello\n" });
   const { out, err, code } = await run("check", folder);
-  assert.equal(out, "0 files in 1 folder: nothing was judged.\n");
-  assert.match(err, /^raft-lab: nothing was judged: .*127\.0\.0\.1_8000\.log.*\.\n$/);
+  assert.equal(out, "0 files in 1 folder: nothing was checked.\n");
+  assert.match(err, /^raft-lab: nothing was checked: .*127\.0\.0\.1_8000\.log.*\.\n$/);
   assert.equal(code, 3);
   const json = await run("check", folder, "--recursive", "--format", "json");
   assert.deepEqual([json.out, json.code], ["[]\n", 3]);
@@ -261,6 +261,20 @@ test("the output of another program can be piped into the command", async () => 
   assert.equal(code, 1);
 });
 
+test("a finding names the node of its file, also if only that file is given", async (t) => {
+  const members = [{ id: "n2", name: "node2", address: "127.0.0.1:8001" }];
+  const folder = await folderWith(t, {
+    "cluster.json": JSON.stringify({ members }),
+    "127.0.0.1_8001.log": `${good}{"te`,
+  });
+  for (const path of [folder, join(folder, "127.0.0.1_8001.log")]) {
+    const { out } = await run("check", path, "--format", "json");
+    const findings = v.parse(v.array(findingSchema), JSON.parse(out));
+    assert.equal(findings.length, 1);
+    assert.match(findings[0]?.message ?? "", /^node2: The last line is incomplete/);
+  }
+});
+
 test("of two copies of a file one is read, and the other is named", async (t) => {
   const folder = await folderWith(t, {
     "127.0.0.1_1.log": good,
@@ -304,11 +318,11 @@ test("what a file says cannot move the cursor of a terminal", async (t) => {
 test("a wrong command is told, and ends with 2", async (t) => {
   const folder = await folderWith(t, { "a.txt": "" });
   for (const [words, told] of [
-    [[], /there is no command/],
-    [["chekc", folder], /there is no command chekc/],
+    [[], /name a command/],
+    [["chekc", folder], /unknown command chekc/],
     [["check"], /name a FOLDER/],
     [["check", folder, folder], /one FOLDER only/],
-    [["check", folder, "--format", "xml"], /no format xml/],
+    [["check", folder, "--format", "xml"], /--format must be text or json, not xml/],
     [["check", folder, "--fast"], /--fast/],
     [["checks", folder, "--recursive"], /checks takes a FOLDER and no options/],
     [["checks", folder, "--format", "json"], /checks takes a FOLDER and no options/],

@@ -110,7 +110,7 @@ suite("faults at the user's hand", function () {
     await run("partition", { nodes: ["node1", "node2"] });
     const { cutLinks } = await run<NetworkStanding>("partition", { nodes: ["node3"] });
     assert.equal(cutLinks.length, 2 * (2 * 3 + 2));
-    assert.match(await refused("partition", { nodes: ["node3"] }), /cut off .* already/);
+    assert.match(await refused("partition", { nodes: ["node3"] }), /already cut off/);
   });
 
   test("a simulated cluster is parted and healed by the same commands", async function () {
@@ -151,7 +151,7 @@ suite("faults at the user's hand", function () {
 
     const alone = await run<NetworkStanding>("isolateNode", "node3");
     assert.equal(alone.cutLinks.length, 8);
-    assert.match(await refused("isolateNode", "n3"), /node3 is isolated already/);
+    assert.match(await refused("isolateNode", "n3"), /node3 is already isolated/);
     const healed = await run<NetworkStanding>("healEverything");
     assert.deepEqual(healed, { cutLinks: [], disturbances: [] });
   });

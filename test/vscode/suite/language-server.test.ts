@@ -72,7 +72,7 @@ suite("a language server that is killed", () => {
         const shown = await texts(center);
         return shown.find((text) => text.includes("crashed five times"));
       });
-      assert.match(told, /the files of nodes are not checked/);
+      assert.match(told, /Node files are not checked/);
       await screenshot("language-server-crashed");
       await click(`${center} .monaco-button:has-text("Start Now")`);
     } else await vscode.commands.executeCommand("raftLab.restartLanguageServer");

@@ -42,7 +42,7 @@ suite("Export Picture", function () {
     assert.deepEqual(size, [2 * painted.width, 2 * painted.height]);
 
     const answer = await executeCommand("raftLab.exportPicture", join(folder(), "cluster.txt"));
-    assert.deepEqual(answer, { refused: "The name of the file must end with .svg or .png." });
+    assert.deepEqual(answer, { refused: "The file name must end in .svg or .png." });
   });
 
   test("the menu of the logs exports the logs, and Open shows them", async function () {

@@ -46,7 +46,7 @@ suite("logs of other programs", () => {
     assert.deepEqual(played.files, [file]);
     const [finding, ...others] = played.findings;
     assert.deepEqual([finding?.check, others], ["election-safety", []]);
-    assert.match(finding?.text ?? "", /S1 never stood for term 2/);
+    assert.match(finding?.text ?? "", /S1 was never a candidate in term 2/);
     if (!hasWindow) return;
     await until("the finding on the panel", async () => {
       const chips = await texts(".status button");
@@ -132,8 +132,8 @@ suite("logs of other programs", () => {
       return vscode.commands.executeCommand<{ refused?: string }>("raftLab.playLogs", uri);
     };
     const { refused: ofFile = "" } = await refused(join(folder, "large.log"));
-    assert.match(ofFile, /has 6000 MB of logs, and the panel can play 50 MB/);
+    assert.match(ofFile, /has 6000 MB of logs, but the panel can play at most 50 MB/);
     const { refused: ofFolder = "" } = await refused(logs);
-    assert.match(ofFolder, /has 60 MB of logs, and the panel can play 50 MB/);
+    assert.match(ofFolder, /has 60 MB of logs, but the panel can play at most 50 MB/);
   });
 });

@@ -60,6 +60,6 @@ export async function checkCluster(
 /** Tells when a changed file is written anew. Until then, the user can look at the change. */
 function whatFollows(): string {
   return l10n.t(
-    "A .log, .storage or .state_machine that somebody has changed stays as it is until its node next writes to it. Then that version is kept under a name with .differs at its end, and the file is written anew.",
+    "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.",
   );
 }

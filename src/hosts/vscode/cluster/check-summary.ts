@@ -44,19 +44,19 @@ export function checkSummary(
     more > 0 ? l10n.t("{0} (And {1} more.)", text, more) : text;
   const [finding] = findings;
   if (finding !== undefined) {
-    const text = withMore(l10n.t("A property of Raft is violated: {0}", finding));
+    const text = withMore(l10n.t("A Raft property is violated: {0}", finding));
     return { severity: "error", text, offers: [offerOutput()] };
   }
   const [difference] = differences;
   if (difference === undefined) {
     const text = l10n.t(
-      "{0} events without a finding; the files of {1} agree.",
+      "No violation in {0} events, and the files of {1} agree.",
       events,
       nodesText(nodes),
     );
     return { severity: "information", text, offers: [] };
   }
-  const held = l10n.t("The checks hold: {0} events without a finding.", events);
+  const held = l10n.t("No Raft property was violated in {0} events.", events);
   return {
     severity: differences.some(isTruth) ? "error" : "warning",
     text: `${withMore(fileText(difference, words))} ${held}`,

@@ -42,7 +42,7 @@ async function askSpeed(running: RunningCluster): Promise<number | undefined> {
   const { slowest, fastest } = speedRange;
   const answer = await askText({
     title: l10n.t("Set Speed"),
-    prompt: l10n.t("From {0} to {1}; 1 is the speed of the timing.", slowest, fastest),
+    prompt: l10n.t("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
     placeholder: "0.5",
     value: "",
     judge: (text) => judgementOf(text, running),

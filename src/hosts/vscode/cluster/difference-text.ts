@@ -9,7 +9,7 @@ export function differenceText(difference: Difference, { nameOf }: Words): strin
     case "unreadable":
       return l10n.t("cannot be read: {0}", difference.error);
     case "gone":
-      return l10n.t("is gone.");
+      return l10n.t("is missing.");
     case "foreign":
       return l10n.t("belongs to {0}.", ownerText(difference.owner));
     case "damaged":
@@ -19,26 +19,26 @@ export function differenceText(difference: Difference, { nameOf }: Words): strin
     case "otherVote": {
       const { term, votedFor } = difference;
       return votedFor === null
-        ? l10n.t("should say term {0} and no vote.", term)
-        : l10n.t("should say term {0} and a vote for {1}.", term, votedFor);
+        ? l10n.t("should hold term {0} and no vote.", term)
+        : l10n.t("should hold term {0} and a vote for {1}.", term, votedFor);
     }
     case "noState":
       return l10n.t("holds values that do not come from the log.");
     case "oldState":
-      return l10n.t("does not hold what the node has applied.");
+      return l10n.t("does not match the entries that the node has applied.");
     case "lacksEntry":
-      return l10n.t("lacks the committed entry {0}.", difference.index);
+      return l10n.t("is missing committed entry {0}.", difference.index);
     case "otherEntry": {
       const { index, than } = difference;
-      return l10n.t("has another committed entry {0} than {1}.", index, nameOf(than));
+      return l10n.t("disagrees with {1} about committed entry {0}.", index, nameOf(than));
     }
     case "otherBeginning":
       return l10n.t(
-        "is not what the node wrote: a line up to entry {0} was changed.",
+        "is not what the node wrote: one of the first {0} entries was changed.",
         difference.upTo,
       );
     case "noSnapshot":
-      return l10n.t("is gone, or does not stand for all up to entry {0}.", difference.upTo);
+      return l10n.t("is missing, or does not cover the log up to entry {0}.", difference.upTo);
     default:
       return unreachable(difference);
   }

@@ -12,13 +12,13 @@ export function folderFailureText(error: unknown, folder: string): string | unde
     // Node.js gives this code, too, if it cannot make a folder on a read-only disk.
     case "ENOENT":
       return l10n.t(
-        "The folder {0} cannot be written. Allow writing there, or choose another folder in the settings.",
+        "The folder {0} is not writable. Change its permissions, or choose another folder in the settings.",
         folder,
       );
     case "EEXIST":
     case "ENOTDIR":
       return l10n.t(
-        "The folder {0} cannot be made, because a file has that name. Rename the file, or choose another folder in the settings.",
+        "The folder {0} cannot be created, because a file has that name. Rename the file, or choose another folder in the settings.",
         folder,
       );
     case "ENOSPC":

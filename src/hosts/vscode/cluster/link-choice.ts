@@ -86,6 +86,6 @@ export async function pickWay({
       ways: [way],
     })),
   ];
-  const placeholder = l10n.t("Which way?");
+  const placeholder = l10n.t("Which direction?");
   return (await pickOne({ title, placeholder, items, active: items[0] }))?.ways;
 }

@@ -60,12 +60,12 @@ function chosenStanding(): Promise<"voter" | "learner" | undefined> {
   const items = [
     {
       label: l10n.t("As a voter"),
-      description: l10n.t("it catches up, then it counts for majorities"),
+      description: l10n.t("catches up, then counts towards majorities"),
       as: "voter",
     },
     {
       label: l10n.t("As a learner"),
-      description: l10n.t("it receives the log and counts for nothing"),
+      description: l10n.t("receives the log, but does not vote"),
       as: "learner",
     },
   ] as const;
@@ -77,12 +77,10 @@ function chosenStanding(): Promise<"voter" | "learner" | undefined> {
 function isMeant(node: NodeId, { words, watch }: RunningCluster): Promise<boolean> {
   const leader = leaderIn(watch.view);
   const stays = l10n.t(
-    "It is stopped for good. Its files stay in the folder, and its name is not given again.",
+    "The node is stopped for good. Its files stay in the folder, and its name is never reused.",
   );
-  const elected = l10n.t("It leads now, so another node is elected afterwards.");
-  const fragile = l10n.t(
-    "Afterwards the cluster survives no crash: after one more, no majority is up.",
-  );
+  const elected = l10n.t("It is the leader, so the others will elect a new one.");
+  const fragile = l10n.t("Without it, a single crash would leave the cluster without a majority.");
   const detail = [
     stays,
     ...(leader?.id === node ? [elected] : []),

@@ -58,7 +58,9 @@ async function chosenMessage(
   // The user chose this message in the past. It is no longer on its way.
   if (!hasJustReturned(raw)) return named;
   return refuse(
-    l10n.t("Now live. That message belongs to the past. Choose one that is on its way now."),
+    l10n.t(
+      "The panel is live again, and that message is in the past. Choose one that is in flight now.",
+    ),
   );
 }
 
@@ -77,7 +79,9 @@ async function pickMessage(
     id,
   }));
   if (items.length === 0) {
-    return refuse(l10n.t("No message is on its way. Pause the cluster while one is."));
+    return refuse(
+      l10n.t("No message is in flight. Pause the cluster when you see one, then try again."),
+    );
   }
   const placeholder = l10n.t("Which message? Pause the cluster to have time to choose.");
   return (await pickOne({ title, placeholder, items, active: items[0] }))?.id;

@@ -43,7 +43,7 @@ export async function partition(raw: unknown, running: RunningCluster): Answer {
   const actions = cutsAround(nodes, running);
   return actions.length > 0
     ? change(actions, running)
-    : refuse(l10n.t("These nodes are cut off from the others already."));
+    : refuse(l10n.t("These nodes are already cut off from the others."));
 }
 
 /** Cuts all links of a node. The other links stay as they are. */
@@ -61,7 +61,7 @@ export async function isolateNode(raw: unknown, running: RunningCluster): Answer
   return refuse(
     running.cluster.members.length === 1
       ? l10n.t("{0} is the only node, so there is nothing to cut it off from.", name)
-      : l10n.t("{0} is isolated already.", name),
+      : l10n.t("{0} is already isolated.", name),
   );
 }
 
@@ -83,7 +83,7 @@ export function cutLink(raw: unknown, running: RunningCluster): Answer {
   return changeLink(raw, running, {
     kind: "cutLink",
     title: l10n.t("Cut Link"),
-    none: l10n.t("Every link is cut already."),
+    none: l10n.t("Every link is already cut."),
     wish: (name) => l10n.t("Cut {0}", name),
   });
 }

@@ -48,7 +48,7 @@ export async function crashMidWrite(
     title: l10n.t("Crash Node in the Middle of a Write"),
     among: runningNodes,
     none: l10n.t("No node is running. Restart one first."),
-    wish: (name) => l10n.t("Crash {0} in Its Next Write", name),
+    wish: (name) => l10n.t("Crash {0} During Its Next Write", name),
   });
   if (typeof node !== "string") return node;
   const name = running.words.nameOf(node);
@@ -56,7 +56,9 @@ export async function crashMidWrite(
   const refused = await performAction(running, action, l10n.t("Crashing {0}", name));
   if (refused !== undefined) return refused;
   if (running.watch.view.nodes.get(node)?.life.kind === "running") {
-    sayDone(l10n.t("{0} will crash in its next write. Submit an entry to make it write.", name));
+    sayDone(
+      l10n.t("{0} will crash during its next write. Submit an entry to make it write.", name),
+    );
   }
   return { node };
 }
@@ -74,7 +76,7 @@ export async function timeOutNode(
     wish: (name) => l10n.t("Time Out {0}", name),
   });
   if (typeof node !== "string") return node;
-  const title = l10n.t("Ending the election timeout of {0}", running.words.nameOf(node));
+  const title = l10n.t("Forcing an election timeout on {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "timeOut", node }, title)) ?? { node };
 }
 
@@ -91,7 +93,7 @@ export async function transferLeadership(
     wish: (name) => l10n.t("Make {0} the Leader", name),
   });
   if (typeof node !== "string") return node;
-  const title = l10n.t("Handing the leadership over to {0}", running.words.nameOf(node));
+  const title = l10n.t("Transferring leadership to {0}", running.words.nameOf(node));
   return (await performAction(running, { kind: "transfer", to: node }, title)) ?? { node };
 }
 
@@ -112,7 +114,7 @@ export async function takeSnapshot(
   if (refused !== undefined) return refused;
   const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
   const said = l10n.t(
-    "{0} has a snapshot; its log begins after entry {1}.",
+    "{0} took a snapshot. Its log now begins after entry {1}.",
     running.words.nameOf(node),
     start,
   );

@@ -47,7 +47,7 @@ async function openFile(
   const node = await chosenNode(raw, running, { title, among: allNodes, none });
   if (typeof node !== "string") return node;
   const { cluster, files } = running;
-  if (files === null) return refuse(l10n.t("A simulated cluster keeps no files."));
+  if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
   // The files of a node that has left the cluster are still there.
   if (cluster.known.every(({ id }) => id !== node)) {
     return refuse(l10n.t("The cluster has no node {0}.", node));

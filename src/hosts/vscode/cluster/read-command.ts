@@ -31,7 +31,7 @@ export async function readValue(
   const wish = await askWish(raw, running);
   if (wish === undefined) return undefined;
   const { node, name } = wish;
-  const title = l10n.t("Reading: waiting for a leader to confirm the newest value");
+  const title = l10n.t("Reading: waiting for the leader to confirm the latest value");
   const outcome = await withProgressIfLong(title, (signal) =>
     running.perform({ kind: "read", node, name }, signal),
   );
@@ -58,7 +58,7 @@ async function askWish(raw: unknown, running: RunningCluster): Promise<Wish | un
       : l10n.t("Read Value from {0}", running.words.nameOf(named));
   const choice = await pickOrType<NameItem>({
     title,
-    placeholder: l10n.t("Which name? Choose one, or type another."),
+    placeholder: l10n.t("Which key? Choose one, or type another."),
     items: [...namesIn(running), { label: l10n.t("All values"), name: null }],
     typed: (name) => ({ label: name, name }),
   });

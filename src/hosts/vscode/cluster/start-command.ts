@@ -129,8 +129,8 @@ async function start(
 
 function progressText(share: number): string {
   return share < 1
-    ? l10n.t("{0} % of the saved entries read", Math.round(100 * share))
-    : l10n.t("comparing the other files with what was read");
+    ? l10n.t("{0} % of the stored entries read", Math.round(100 * share))
+    : l10n.t("checking the other files against these entries");
 }
 
 interface Choice {
@@ -193,7 +193,7 @@ function refuseFiles(
         )
       : l10n.t("The files in {0} cannot be used. {1}", shown, what);
   const anew: Offer = {
-    label: l10n.t("Start Anew"),
+    label: l10n.t("Start Over"),
     command: "raftLab.startCluster",
     argument: { startAnew: true },
   };
@@ -236,7 +236,7 @@ function refuseUsed(
   if (host !== null) {
     return refuse(
       l10n.t(
-        "The cluster in {0} runs on another computer or in a container ({1}). Stop it there. If it was switched off, try again in a minute.",
+        "The cluster in {0} is running on another computer or in a container ({1}). Stop it there. If that computer was switched off, try again in a minute.",
         shown,
         host,
       ),
@@ -245,7 +245,7 @@ function refuseUsed(
   if (!isUncertain) {
     return refuse(
       l10n.t(
-        "Another window runs the cluster in {0} (process {1}). Stop it there.",
+        "Another window is running the cluster in {0} (process {1}). Stop it there.",
         shown,
         processId,
       ),
@@ -253,7 +253,7 @@ function refuseUsed(
   }
   return refuse(
     l10n.t(
-      "Another window runs the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
+      "Another window is running the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
       shown,
       processId,
       file,
@@ -265,7 +265,7 @@ function refuseUsed(
 function refuseHeld(error: FileIsHeld, channel: LogOutputChannel): Refused {
   channel.error(error);
   const text = l10n.t(
-    "Another program keeps {0} open, so it cannot be replaced. Close that program, then try again.",
+    "Another program has {0} open, so it cannot be replaced. Close that program, then try again.",
     error.file,
   );
   return refuse(text, offerOutput());
@@ -303,7 +303,7 @@ function lostText({ shown }: LabFolder, { loss }: FolderLost): string {
 
 function tellOfWaiting(file: string, channel: LogOutputChannel): void {
   const text = l10n.t(
-    "Another program keeps {0} open. Raft Lab tries to replace it for a minute.",
+    "Another program has {0} open. Raft Lab will keep trying to replace it for a minute.",
     file,
   );
   channel.warn(text);
@@ -313,9 +313,9 @@ function tellOfWaiting(file: string, channel: LogOutputChannel): void {
 function tellOfWal(file: string, keptAs: string | null, channel: LogOutputChannel): void {
   const text =
     keptAs === null
-      ? l10n.t("{0} was deleted while its node runs. The node has written it again.", file)
+      ? l10n.t("{0} was deleted while its node was running. The node has written it again.", file)
       : l10n.t(
-          "{0} was changed by another program while its node runs. The node has written it again; the other version is kept as {1}.",
+          "{0} was changed by another program while its node was running. The node has written it again, and the changed version is kept as {1}.",
           file,
           keptAs,
         );

@@ -67,13 +67,13 @@ async function askEntry(
   for (;;) {
     const given = await askText({
       title: titleOf(to, running),
-      prompt: l10n.t("An entry gives a value to a name: x=1, city=Bern or list=[1, 2]."),
+      prompt: l10n.t("An entry sets a key to a value: x=1, city=Bern or list=[1, 2]."),
       placeholder: "x=1",
       value,
       judge: judgementOf,
       button: {
         iconPath: new ThemeIcon("server"),
-        tooltip: l10n.t("Give It to a Chosen Node"),
+        tooltip: l10n.t("Choose the Node to Submit To"),
       },
     });
     if (given === undefined) return undefined;
@@ -121,9 +121,9 @@ type NoCommand = Exclude<ReturnType<typeof commandOf>, { readonly kind: "command
 function problemText(problem: NoCommand): string {
   switch (problem.kind) {
     case "empty":
-      return l10n.t("An entry needs a text, such as x=1.");
+      return l10n.t("An entry cannot be empty. Type something like x=1.");
     case "tooLong":
-      return l10n.t("The entry is too long: at most {0} characters.", problem.limit);
+      return l10n.t("The entry is too long. The limit is {0} characters.", problem.limit);
     case "tooDeep":
       return l10n.t("The value is nested too deeply.");
     default:
@@ -150,13 +150,13 @@ function answer(
       if (leaderId === null) {
         const toLeader = submitAgain(l10n.t("Submit to the Leader"), { text });
         return refuse(
-          l10n.t("{0} does not lead, and does not know who does.", words.nameOf(node)),
+          l10n.t("{0} is not the leader, and does not know who is.", words.nameOf(node)),
           toLeader,
         );
       }
       const label = l10n.t("Submit to {0}", words.nameOf(leaderId));
       const said = l10n.t(
-        "{0} does not lead; {1} does.",
+        "{0} is not the leader; {1} is.",
         words.nameOf(node),
         words.nameOf(leaderId),
       );
@@ -167,7 +167,7 @@ function answer(
     case "unanswered":
       return refuse(
         l10n.t(
-          "{0} stopped before it could answer, and no other node leads yet. The entry may still be committed later, or never. Look at the logs before you submit it again.",
+          "{0} stopped before it could answer, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
           words.nameOf(submitted.node),
         ),
         { label: l10n.t("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
@@ -175,18 +175,18 @@ function answer(
     case "nothingYet":
       return refuse(
         l10n.t(
-          "The entry is not committed yet. It will be once a majority of the nodes has stored it, unless another leader's entry takes its place.",
+          "The entry is not committed yet. The leader commits it once a majority has stored it, unless a new leader overwrites it first.",
         ),
       );
     case "stopped":
       return refuse(
         l10n.t(
-          "The cluster was stopped before the entry was committed. It may still be committed when the cluster is started again, or never.",
+          "The cluster was stopped before the entry was committed. It may or may not be committed when you start the cluster again.",
         ),
       );
     case "noLeaderWhilePaused":
       return refuse(
-        l10n.t("No node leads, and none will be elected while the cluster is paused."),
+        l10n.t("There is no leader, and none will be elected while the cluster is paused."),
         { label: l10n.t("Resume"), command: "raftLab.resumeCluster" },
       );
     case "noLeader":

@@ -26,7 +26,7 @@ export async function chosenTrouble(
   const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
   const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
   const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
-  const later = ({ min, max }: Trouble["delay"]) => l10n.t("{0} to {1} ms later", min, max);
+  const later = ({ min, max }: Trouble["delay"]) => l10n.t("delayed by {0} to {1} ms", min, max);
   const items: readonly TroubleItem[] = [
     { label: l10n.t("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
     {
@@ -36,22 +36,22 @@ export async function chosenTrouble(
     },
     {
       label: l10n.t("Lossy"),
-      description: l10n.t("1 of 5 messages is lost"),
+      description: l10n.t("one message in five is lost"),
       trouble: { delay: none, loss: 0.2 },
     },
     {
       label: l10n.t("Very lossy"),
-      description: l10n.t("every second message is lost"),
+      description: l10n.t("half of the messages are lost"),
       trouble: { delay: none, loss: 0.5 },
     },
     {
-      label: l10n.t("As usual again"),
+      label: l10n.t("Back to normal"),
       description: l10n.t("no delay and no loss"),
       trouble: { delay: none, loss: 0 },
     },
-    { label: l10n.t("Other Delay and Loss…"), trouble: null },
+    { label: l10n.t("Custom Delay and Loss…"), trouble: null },
   ];
-  const placeholder = l10n.t("What should happen to messages on this way from now on?");
+  const placeholder = l10n.t("What should happen to these messages from now on?");
   const choice = await pickOne({ title, placeholder, items, active: items[0] });
   return choice?.trouble === null ? askTrouble(title, running) : choice?.trouble;
 }
@@ -59,7 +59,7 @@ export async function chosenTrouble(
 async function askTrouble(title: string, running: RunningCluster): Promise<Trouble | undefined> {
   const delay = await askText({
     title,
-    prompt: l10n.t("The extra delay of messages in ms: one number, or a lower and an upper end."),
+    prompt: l10n.t("The extra delay in milliseconds: one number, or a range such as 200-800."),
     placeholder: "200-800",
     value: "",
     judge: (text) => {
@@ -72,7 +72,7 @@ async function askTrouble(title: string, running: RunningCluster): Promise<Troub
   if (longer === undefined) return undefined;
   const loss = await askText({
     title,
-    prompt: l10n.t("How many of 100 messages are lost."),
+    prompt: l10n.t("The percentage of messages that are lost."),
     placeholder: "20",
     value: "0",
     judge: (text) =>

@@ -120,7 +120,7 @@ export class LanguageClient implements Disposable {
     this.#server = undefined;
     this.#pause = setTimeout(() => this.#seeAll(), pauseMillis);
     const text = l10n.t(
-      "The language server of Raft Lab crashed five times in a row. Until it starts again, in a minute, the files of nodes are not checked.",
+      "The Raft Lab language server crashed five times in a row. Node files are not checked until it restarts in a minute.",
     );
     this.#channel.warn(text);
     if (this.#isTold) return;

@@ -16,12 +16,12 @@ export async function checkLogs(
   if (folder === undefined) return undefined;
   if (folder.scheme !== "file") return refuse(l10n.t("Only a folder on disk can be checked."));
   const name = workspace.asRelativePath(folder);
-  const title = l10n.t("Checking the files of nodes in {0}", name);
+  const title = l10n.t("Checking the node files in {0}", name);
   const checked = await withProgressIfLong(title, () => language.checkFolder(folder.toString()));
   const { files, errors, warnings } = checked;
-  if (files === 0) return refuse(l10n.t("There are no files of nodes in {0}.", name));
+  if (files === 0) return refuse(l10n.t("There are no node files in {0}.", name));
   const text = l10n.t(
-    "{0}: files: {1}, errors: {2}, warnings: {3}.",
+    "Checked {0}. Files: {1}, errors: {2}, warnings: {3}.",
     name,
     files,
     errors,

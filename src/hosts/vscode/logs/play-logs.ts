@@ -33,7 +33,7 @@ export async function playLogs(
   if (megabytes > mostMegabytes) {
     return refuse(
       l10n.t(
-        "{0} has {1} MB of logs, and the panel can play {2} MB. Choose fewer logs, or judge them with raft-lab check in a terminal.",
+        "{0} has {1} MB of logs, but the panel can play at most {2} MB. Choose fewer logs, or check them with raft-lab check in a terminal.",
         name,
         megabytes,
         mostMegabytes,
@@ -56,7 +56,7 @@ export async function playLogs(
   if (played === null) {
     return refuse(
       l10n.t(
-        "No line of {0} says what a Raft node does, in a form that Raft Lab knows. It reads logs of MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.",
+        "Raft Lab recognises no Raft events in {0}. It reads logs from MIT 6.5840, etcd, TiKV, CockroachDB, hashicorp/raft, Kafka, NATS, RabbitMQ and MongoDB.",
         name,
       ),
       { label: l10n.t("Describe My Log Format"), command: "raftLab.teachForm" },

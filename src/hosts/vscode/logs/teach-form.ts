@@ -26,7 +26,9 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   const at = given === null ? placeInFront() : uriOf(given);
   if (at?.scheme !== "file") {
     return refuse(
-      l10n.t("Open the folder with your Raft first. Raft Lab reads there how it prints."),
+      l10n.t(
+        "Open the folder with your Raft code first. Raft Lab finds the log format in its print calls.",
+      ),
     );
   }
   const folder = workspace.getWorkspaceFolder(at)?.uri ?? (await folderAt(at));
@@ -53,7 +55,7 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   if (given === null && existing !== null && lines === 0) {
     sayDone(
       l10n.t(
-        "There is nothing to teach: Raft Lab can already read the lines that your program prints.",
+        "There is nothing to add: Raft Lab can already read the lines that your program prints.",
       ),
     );
   }

@@ -62,7 +62,7 @@ export class FollowView implements Disposable {
       isVisible: () => view.visible,
       failed: (error) => {
         this.#channel.error(error instanceof Error ? error : String(error));
-        const text = l10n.t("The accounts came to a stop. Close their view and open it again.");
+        const text = l10n.t("The node output view stopped working. Close it and open it again.");
         notify("error", text, [offerOutput()]);
       },
       now: () => performance.now(),

@@ -26,5 +26,5 @@ async function offerCopy(text: string): Promise<void> {
   const question = l10n.t("You can copy this explanation and paste it into a question.");
   if ((await choose("information", question, [{ label: l10n.t("Copy") }])) === undefined) return;
   await env.clipboard.writeText(text);
-  sayDone(l10n.t("The explanation is copied"));
+  sayDone(l10n.t("Explanation copied"));
 }

@@ -104,7 +104,7 @@ function go(bookmark: Bookmark, session: PanelSession, panel: ClusterPanel): Boo
 async function askNote(seq: number, session: PanelSession): Promise<string | undefined> {
   const answer = await askText({
     title: l10n.t("Set Bookmark"),
-    prompt: l10n.t("A note for the bookmark at {0}; you can leave it empty.", timeOf(seq, session)),
+    prompt: l10n.t("An optional note for the bookmark at {0}.", timeOf(seq, session)),
     placeholder: l10n.t("Note"),
     value: session.bookmarks.at(seq)?.text ?? "",
     judge: () => ({ isAcceptable: true, message: undefined }),
@@ -115,7 +115,7 @@ async function askNote(seq: number, session: PanelSession): Promise<string | und
 
 async function chosenBookmark(title: string, session: PanelSession): Promise<Bookmark | undefined> {
   const items = session.bookmarks.items.map((bookmark) => ({
-    label: bookmark.text === "" ? l10n.t("Without a note") : bookmark.text,
+    label: bookmark.text === "" ? l10n.t("No note") : bookmark.text,
     description: session.isKept(bookmark.seq)
       ? timeOf(bookmark.seq, session)
       : l10n.t("its events are no longer kept"),
@@ -145,9 +145,9 @@ export function refuseWithoutRun(): Refused {
 
 function refuseWithoutBookmark(): Refused {
   const offer: Offer = { label: l10n.t("Set Bookmark"), command: "raftLab.addBookmark" };
-  return refuse(l10n.t("This run has no bookmark yet."), offer);
+  return refuse(l10n.t("This run has no bookmarks yet."), offer);
 }
 
 function refuseUnknown(seq: number): Refused {
-  return refuse(l10n.t("The run that is shown does not hold event {0}.", seq));
+  return refuse(l10n.t("The run on the panel has no event {0}.", seq));
 }

@@ -63,7 +63,7 @@ export function conditionText(condition: Condition, members: readonly Member[]):
       return l10n.t("term {0} begins", condition.term);
     case "role": {
       const member = members.find(({ id }) => id === condition.node);
-      return l10n.t("the role of {0} changes", member?.name ?? condition.node);
+      return l10n.t("{0} changes its role", member?.name ?? condition.node);
     }
     default:
       return unreachable(condition);
@@ -98,7 +98,7 @@ export async function chosenCondition(
     ...simple.map((condition) => itemOf(condition)),
     { label: l10n.t("A term begins…"), condition: null, asks: "term" } as const,
     ...(node === undefined
-      ? [{ label: l10n.t("The role of a node changes…"), condition: null, asks: "node" } as const]
+      ? [{ label: l10n.t("A node changes its role…"), condition: null, asks: "node" } as const]
       : []),
   ];
   const choice = await pickOne({

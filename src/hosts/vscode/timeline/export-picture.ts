@@ -42,7 +42,7 @@ export async function exportPicture(
   if (uri === undefined) return undefined;
   const format = formatOf(uri);
   if (format === undefined) {
-    return refuse(l10n.t("The name of the file must end with .svg or .png."));
+    return refuse(l10n.t("The file name must end in .svg or .png."));
   }
   const title = titleOf(kind, opened.picture.clock.time);
   const request: PictureRequest = {
@@ -58,7 +58,9 @@ export async function exportPicture(
   const bytes = format === "svg" ? Buffer.from(picture.svg) : await pngOf(picture, panel);
   if (bytes === undefined) {
     return refuse(
-      l10n.t("The cluster panel did not paint the picture. Keep it in sight, or save an SVG."),
+      l10n.t(
+        "The cluster panel could not draw the picture. Keep the panel visible and try again, or save it as SVG.",
+      ),
     );
   }
   await workspace.fs.writeFile(uri, bytes);
@@ -86,7 +88,7 @@ async function chosenKind(): Promise<PictureKind | undefined> {
     {
       picture: "time",
       label: l10n.t("Space-Time Diagram"),
-      description: l10n.t("the part of the run that the lanes below show"),
+      description: l10n.t("the part of the run that is visible below the timeline"),
     },
   ];
   const [title, placeholder] = [l10n.t("Export Picture"), l10n.t("What should the picture show?")];
@@ -103,10 +105,10 @@ async function chosenFile(kind: PictureKind): Promise<Uri | undefined> {
     {
       format: "png",
       label: l10n.t("PNG"),
-      description: l10n.t("for programs that do not know SVG"),
+      description: l10n.t("for programs that cannot open SVG"),
     },
   ];
-  const [title, placeholder] = [l10n.t("Export Picture"), l10n.t("In which file format?")];
+  const [title, placeholder] = [l10n.t("Export Picture"), l10n.t("Which file format?")];
   const format = (await pickOne({ title, placeholder, items, active: undefined }))?.format;
   if (format === undefined) return undefined;
   const folder = workspace.workspaceFolders?.[0]?.uri;
@@ -144,7 +146,7 @@ async function pngOf({ svg }: DrawnPicture, panel: ClusterPanel): Promise<Buffer
 }
 
 async function offerToOpen(uri: Uri): Promise<void> {
-  const text = l10n.t("The picture is saved in {0}.", workspace.asRelativePath(uri));
+  const text = l10n.t("The picture was saved as {0}.", workspace.asRelativePath(uri));
   const chosen = await choose("information", text, [{ label: l10n.t("Open") }]);
   // An SVG would open as text otherwise.
   const editor = "imagePreview.previewEditor";

@@ -46,7 +46,7 @@ export async function runUntil(
   if (typeof condition === "string") return refuse(condition);
   const text = conditionText(condition, members);
   if (holdsAlready(condition, moment)) {
-    return refuse(l10n.t("This has happened already: {0}.", text));
+    return refuse(l10n.t("This has already happened: {0}.", text));
   }
   current?.abort();
   const stopping = (current = new AbortController());
@@ -110,7 +110,7 @@ async function wait(waiting: Waiting): Promise<Reached | Refused | undefined> {
   // The wait must begin before the cluster goes on. Otherwise it could miss an event.
   const ending = endOf(waiting);
   if (wasPaused) await running.perform({ kind: "resume" }, never);
-  const title = l10n.t("The cluster runs until this happens: {0}", text);
+  const title = l10n.t("Running until {0}", text);
   const end = await withProgress(title, (signal) => {
     signal.addEventListener("abort", () => stopping.abort());
     return ending;

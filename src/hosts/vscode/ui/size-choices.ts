@@ -37,10 +37,10 @@ export function sizeChoices(
   const others = sizes.map((size) => ({
     label:
       hasFiles || present.length > 0
-        ? l10n.t("Start anew with {0}", nodesText(size))
+        ? l10n.t("Start over with {0}", nodesText(size))
         : nodesText(size),
     description: hasFiles
-      ? l10n.t("the present files move to {0}", `${folder}/earlier/`)
+      ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
       : crashesText(size),
     size,
     startAnew: hasFiles,
@@ -77,7 +77,7 @@ function presentChoice(contents: FolderContents, folder: string): readonly SizeC
     case "raftosFiles": {
       const { size } = contents;
       const label = l10n.t("Import {0}", nodesText(size));
-      const description = l10n.t("the files of raftos in {0}", folder);
+      const description = l10n.t("the raftos files in {0}", folder);
       return [{ label, description, size, startAnew: false }];
     }
     default:
@@ -93,8 +93,8 @@ function continued(size: number, folder: string): SizeChoice {
 /** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
 export function crashesText(size: number): string {
   const crashes = Math.floor((size - 1) / 2);
-  if (crashes === 0) return l10n.t("survives no crash");
+  if (crashes === 0) return l10n.t("cannot survive a crash");
   return crashes === 1
-    ? l10n.t("survives the crash of 1 node")
-    : l10n.t("survives the crash of {0} nodes", crashes);
+    ? l10n.t("survives 1 crashed node")
+    : l10n.t("survives {0} crashed nodes", crashes);
 }

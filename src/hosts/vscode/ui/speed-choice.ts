@@ -16,13 +16,13 @@ export function pickSpeed(
   const items = speeds.map((speed): SpeedItem => ({
     label: l10n.t("{0} ×", speed),
     description: [
-      ...(speed === 1 ? [l10n.t("as the timing says")] : []),
+      ...(speed === 1 ? [l10n.t("normal speed")] : []),
       ...(speed === now ? [l10n.t("now")] : []),
     ].join(", "),
     speed,
   }));
   const title = l10n.t("Set Speed");
-  const placeholder = l10n.t("How fast should the cluster run, messages included?");
+  const placeholder = l10n.t("How fast should timers and messages run?");
   const active = items.find(({ speed }) => speed === now);
   return pickOne({ title, placeholder, items: [...items, ...others], active });
 }

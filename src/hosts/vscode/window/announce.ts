@@ -21,7 +21,7 @@ export function announce(lab: Lab): Disposable {
   });
   lab.onDidFind(({ running, what }) => {
     const told = inNames(what.text, running.words);
-    announcer.tell("error", l10n.t("A property of Raft is violated: {0}", told));
+    announcer.tell("error", l10n.t("A Raft property is violated: {0}", told));
   });
   return { dispose: () => announcer.clear() };
 }

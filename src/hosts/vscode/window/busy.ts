@@ -4,10 +4,10 @@ import type { Parts } from "./parts.ts";
 
 export function refuseBusy({ lab }: Pick<Parts, "lab">): Refused {
   if (lab.started.kind !== "running") {
-    return refuse(l10n.t("A cluster is being started or stopped. Wait until that is done."));
+    return refuse(l10n.t("A cluster is still starting or stopping. Try again in a moment."));
   }
   return refuse(
-    l10n.t("A cluster is running already. Stop it first."),
+    l10n.t("A cluster is already running. Stop it first."),
     { label: l10n.t("Show Cluster Panel"), command: "raftLab.showPanel" },
     { label: l10n.t("Stop Raft Cluster"), command: "raftLab.stopCluster" },
   );

@@ -29,7 +29,9 @@ export function keepRun(
     about: { members: cluster.members, date: Date.now(), run: { kind: "live" } },
     failed: (error) => {
       const reason = error instanceof Error ? error.message : String(error);
-      channel.warn(l10n.t("This run is not kept any more, but the cluster goes on. {0}", reason));
+      channel.warn(
+        l10n.t("This run is no longer being saved, but the cluster keeps running. {0}", reason),
+      );
     },
   });
   // The file of the run before must be complete before it makes room for this one.

@@ -60,7 +60,7 @@ export function changedNodes(
 
 /** Tells whether the cluster is paused, or its speed. No row tells this, because it is true of all nodes. */
 export function clusterText(view: ClusterView): string {
-  if (view.paused) return l10n.t("The cluster is paused: clocks and messages stand still.");
+  if (view.paused) return l10n.t("The cluster is paused: timers and messages are frozen.");
   return view.speed === 1 ? "" : l10n.t("Speed: {0} ×", view.speed);
 }
 
@@ -130,8 +130,8 @@ function tooltipOf(
   const nobody = l10n.t("nobody");
   line("currentTerm", node.currentTerm);
   line("votedFor", node.votedFor === null ? nobody : words.nameOf(node.votedFor));
-  line(l10n.t("Its leader"), node.leaderId === null ? nobody : words.nameOf(node.leaderId));
-  line(l10n.t("Entries in its log"), lastIndex(node.log));
+  line(l10n.t("Known leader"), node.leaderId === null ? nobody : words.nameOf(node.leaderId));
+  line(l10n.t("Last log index"), lastIndex(node.log));
   line("commitIndex", node.commitIndex);
   const { voters } = node.configuration;
   if (voters.length > 0) {

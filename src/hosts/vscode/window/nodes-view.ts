@@ -110,7 +110,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
 
   #showFindings(): void {
     const count = this.#lab.running?.watch.findings.length ?? 0;
-    const tooltip = l10n.t("Findings of the checks: {0}", count);
+    const tooltip = l10n.t("Violations found: {0}", count);
     this.#view.badge = count === 0 ? undefined : { value: count, tooltip };
   }
 

@@ -25,11 +25,7 @@ type Output = Pick<LogOutputChannel, "logLevel" | "trace" | "debug" | "info" | "
 /** Names the files that a removed node has left in the folder. Nothing else tells the user about them. */
 function filesText(node: NodeId, { files, words }: RunningCluster): string {
   const names = files?.fileNamesOf(node) ?? [];
-  return l10n.t(
-    "What {0} has written stays in the folder: {1}",
-    words.nameOf(node),
-    names.join(", "),
-  );
+  return l10n.t("{0}'s files stay in the folder: {1}", words.nameOf(node), names.join(", "));
 }
 
 function write(channel: Output, level: Level, text: string): void {

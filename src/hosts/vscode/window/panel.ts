@@ -76,7 +76,7 @@ export class ClusterPanel implements Disposable {
       isUnattended: () => this.#isUnattended,
       failed: (error) => {
         channel.error(error instanceof Error ? error : String(error));
-        const text = l10n.t("The cluster panel came to a stop. Close it and open it again.");
+        const text = l10n.t("The cluster panel stopped working. Close it and open it again.");
         notify("error", text, [offerOutput()]);
       },
       now: () => performance.now(),

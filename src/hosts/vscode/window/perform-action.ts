@@ -62,7 +62,9 @@ export function refusedBy(outcome: Outcome, { words }: RunningCluster): Refused 
     }
     case "nothingYet":
       return refuse(
-        l10n.t("The cluster is still working on this. Raft Lab no longer waits for the result."),
+        l10n.t(
+          "The cluster is still working on this, but Raft Lab has stopped waiting for the result.",
+        ),
       );
     case "answered":
       return refuse(answerText(outcome.answer, words));
@@ -71,7 +73,7 @@ export function refusedBy(outcome: Outcome, { words }: RunningCluster): Refused 
     case "membersNotChanged":
       return refuse(membershipText(outcome.why, words));
     case "unanswered":
-      return refuse(l10n.t("{0} stopped before it had answered.", words.nameOf(outcome.node)));
+      return refuse(l10n.t("{0} stopped before it could answer.", words.nameOf(outcome.node)));
     default:
       return unreachable(outcome);
   }

@@ -32,8 +32,8 @@ export function statusOf({ view, leader, words }: StatusSource): Status {
       : "raftlab-crown";
   const told = [
     leader === undefined
-      ? l10n.t("Raft: no node leads")
-      : l10n.t("Raft: {0} leads in term {1}", words.nameOf(leader.id), leader.currentTerm),
+      ? l10n.t("Raft: no leader")
+      : l10n.t("Raft: {0} is the leader in term {1}", words.nameOf(leader.id), leader.currentTerm),
     l10n.t("{0} of {1} nodes are running", running.length, view.nodes.size),
     ...(view.paused ? [l10n.t("the cluster is paused")] : []),
     ...(view.speed === 1 ? [] : [l10n.t("the speed is {0}", view.speed)]),

@@ -13,7 +13,7 @@ export function writeFinding(channel: ErrorOutput, finding: Finding, words: Word
   const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
   const told = inNames(text, words);
   const head = l10n.t("Finding ({0}): {1} The events that prove it:", code, told);
-  const consequence = l10n.t("What it leads to ({0}): {1}", section, detailsOf(finding));
+  const consequence = l10n.t("Why it matters ({0}): {1}", section, detailsOf(finding));
   channel.error(`${head}${proof}\n    ${consequence}`);
 }
 

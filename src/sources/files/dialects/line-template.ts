@@ -41,11 +41,11 @@ export function readTemplate(text: string): Template | string {
       return `${found[0]} is not known. Allowed are ${placeNames.map((name) => `{${name}}`).join(", ")}.`;
     }
     const isTwice = pieces.some((piece) => typeof piece === "object" && piece.place === place);
-    if (isTwice && place !== "*") return `${found[0]} stands there twice. Use {*} for the other.`;
+    if (isTwice && place !== "*") return `${found[0]} appears twice. Use {*} for the other.`;
     if (found.index > end) pieces.push(line.slice(end, found.index));
     const before = pieces.at(-1);
     if (typeof before === "object" && isFree(before) === isFree({ place })) {
-      return `Between {${before.place}} and ${found[0]} there must be a text or a space.`;
+      return `Between {${before.place}} and ${found[0]} there must be some text or a space.`;
     }
     pieces.push({ place });
     end = found.index + found[0].length;
@@ -54,7 +54,7 @@ export function readTemplate(text: string): Template | string {
   const texts = pieces.filter((piece) => typeof piece === "string");
   const mark = texts.reduce((one, other) => (other.length > one.length ? other : one), "");
   if (!/[\p{L}\p{N}]/u.test(texts.join(""))) {
-    return "The line needs a word of its own beside the places. Otherwise it fits every line.";
+    return "The line needs at least one word besides the placeholders. Otherwise it matches every line.";
   }
   return { pieces, mark };
 }

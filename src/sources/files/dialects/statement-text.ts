@@ -19,7 +19,7 @@ export function statementText(
   const inTerm = term === null ? "" : ` in term ${term}`;
   switch (said.kind) {
     case "stands":
-      return `${node} stands for election${inTerm}.`;
+      return `${node} starts an election${inTerm}.`;
     case "votes":
       return `${node} votes for ${shownText(said.candidate)}${inTerm}.`;
     case "counts":
@@ -37,7 +37,7 @@ export function statementText(
       return `${node} ${said.isGranted ? "gives" : "refuses"} its vote.`;
     case "knowsLeader":
       return said.leader === null
-        ? `${node} knows no leader${inTerm}.`
+        ? `${node} does not know of a leader${inTerm}.`
         : `${node} follows ${shownText(said.leader)}${inTerm}.`;
     case "names":
       return `${node} knows these members of its cluster: ${listed(said.nodes.map((each) => shownText(each)))}.`;

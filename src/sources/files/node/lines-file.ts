@@ -70,7 +70,7 @@ export function readLines(text: string): LinesFile {
   if (root === undefined || error !== undefined) {
     wrong(
       error ?? { offset: 0, length: 1 },
-      "Here the text is not JSON: look for a missing comma, quote or brace.",
+      "This is not valid JSON: look for a missing comma, quote or brace.",
     );
     return { forms: [], problems };
   }
@@ -82,7 +82,7 @@ export function readLines(text: string): LinesFile {
   const children = lines.children ?? [];
   const beyond = children[mostForms];
   if (beyond !== undefined)
-    wrong(beyond, `From here on lines are left out: ${mostForms} is the most.`);
+    wrong(beyond, `The remaining lines are ignored: the limit is ${mostForms}.`);
   return { forms: children.slice(0, mostForms).flatMap((each) => formIn(each, wrong)), problems };
 }
 
@@ -96,7 +96,7 @@ function formIn(each: Node, wrong: Wrong): readonly LineForm[] {
   if (line === undefined || typeof written !== "string") {
     return wrong(
       line ?? each,
-      `"line" is missing: a line of your log, with places such as {node}.`,
+      `"line" is missing: a line of your log, with placeholders such as {node}.`,
     );
   }
   const meaning = meanings.find((known) => known === says?.value);

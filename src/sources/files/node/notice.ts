@@ -48,15 +48,15 @@ export function noticeText(notice: Notice): string {
     case "unreadable":
       return `This file cannot be read (${notice.error}), so it is not compared with the other nodes.`;
     case "tooMany":
-      return `This folder has very many files of nodes. Only the first ${notice.limit} are read; this one is not.`;
+      return `This folder has too many node files. Only the first ${notice.limit} are read; this one is not.`;
     case "copy":
-      return `By its name this file is a copy of ${visible(notice.instead)}. Only that one is read. To have this one read, move the other out of the folder.`;
+      return `Judging by its name, this file is a copy of ${visible(notice.instead)}. Only that file is read. To check this one instead, move the other out of the folder.`;
     case "utf16":
       return "This file is in UTF-16, as Windows PowerShell writes it. It was read, but raftos and many other programs read UTF-8 only.";
     case "torn":
-      return "This compressed file is not whole. It was read up to the place where it breaks off.";
+      return "This compressed file is incomplete. It was read up to the point where it breaks off.";
     case "cut":
-      return `This log has too many lines about Raft. Only its lines up to ${notice.line} were read and judged.`;
+      return `This log has too many lines about Raft. Only its lines up to ${notice.line} were read and checked.`;
     case "notCompared": {
       const { logs, unseen } = notice;
       const others = unseen === 0 ? [] : [counted(unseen, "file", "files")];

@@ -7,8 +7,8 @@ import { visible } from "./texts.ts";
 export function newLinesFile(suggested: readonly SuggestedLine[]): string {
   const lines = suggested.length === 0 ? example : entriesOf(suggested);
   return `{
-  // How your program prints what its nodes do. The first line that fits counts.
-  // Correct this and save the file. Then Raft Lab reads your logs by it.
+  // How your program prints what its nodes do. The first matching line is used.
+  // Correct the lines and save the file. Raft Lab then uses them to read your logs.
   "lines": [
 ${lines}
   ]
@@ -16,7 +16,7 @@ ${lines}
 `;
 }
 
-const example = `    // Write a line of your log, with places for what changes:
+const example = `    // Write a line of your log, with placeholders for the parts that change:
     // {time} {node} {term} {other} {index} {command}, and {*} for any text.
     // peer 3 won the vote of term 7
     { "line": "peer {node} won the vote of term {term}", "says": "leads" }`;
@@ -57,7 +57,7 @@ function entriesOf(suggested: readonly SuggestedLine[]): string {
   });
   if (open.length > 0) {
     entries.push(
-      "    // What do these say? Take those that matter out of the comment, and correct them.",
+      "    // What do these lines mean? Uncomment the ones that matter, and correct them.",
     );
   }
   for (const each of open) entries.push(`    // ${entryOf(each)}, // ${placeIn(each)}`);

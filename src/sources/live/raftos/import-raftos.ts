@@ -140,7 +140,7 @@ async function readNode(reading: Reading): Promise<ReadNode> {
   } else if (votedFor !== null && !addresses.includes(votedFor)) {
     tell(`it voted for ${votedFor}, but the folder has no files of that node`);
   } else if (problems.length === before && term < lastTerm) {
-    tell(`its term is ${term}, but the last entry of its log is of term ${lastTerm}`);
+    tell(`its term is ${term}, but its last log entry has term ${lastTerm}`);
   }
   return { address, logName, storage, entries };
 }
@@ -197,7 +197,9 @@ function decodeEntry(bytes: Uint8Array, isLast: boolean, lastTerm: Term): Decode
   const decoded = decodeLogLine(text.endsWith("\r") ? text.slice(0, -1) : text);
   if (decoded.kind === "bad") {
     // Raftos ends every line with a newline. So if the last line has none, it was cut off in the middle.
-    return isLast ? { kind: "bad", reason: `torn at its end: ${decoded.reason}` } : decoded;
+    return isLast
+      ? { kind: "bad", reason: `the last line is incomplete: ${decoded.reason}` }
+      : decoded;
   }
   const { term } = decoded.value;
   if (term >= lastTerm) return decoded;
@@ -207,7 +209,7 @@ function decodeEntry(bytes: Uint8Array, isLast: boolean, lastTerm: Term): Decode
 /** In bytes. We write a command in Python's way, which may make it shorter, but never by this much. */
 const lineLimit = 4 * commandLimit;
 
-const binary = "binary, as raftos writes unless it is told to use its JSONSerializer";
+const binary = "a binary file; raftos writes text only if it is configured with its JSONSerializer";
 
 /** The bytes as text, without a byte order mark; undefined if they are not text. */
 function textOf(bytes: Uint8Array): string | undefined {
@@ -255,7 +257,7 @@ async function mismatches(nodes: readonly ReadNode[]): Promise<readonly RaftosPr
       if (pace.isOver) await pace.rest();
       if (index === undefined) continue;
       const term = node.entries[index - 1]?.term;
-      const reason = `entry ${index} of term ${term} is not the same in ${other.logName}`;
+      const reason = `entry ${index} of term ${term} is different in ${other.logName}`;
       problems.push({ file: node.logName, line: index, reason });
       break;
     }

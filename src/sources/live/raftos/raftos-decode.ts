@@ -17,11 +17,11 @@ export function decodeLogLine(line: string): Decoded<Entry> {
   if (members.kind === "bad") return members;
   const [termText, command] = [members.value.get("term"), members.value.get("command")];
   if (termText === undefined || command === undefined || members.value.size !== 2) {
-    return bad("not an entry of raftos, which has a term and a command");
+    return bad("not a raftos entry, which needs a term and a command");
   }
   const term = countIn(termText);
-  if (term === undefined || term === 0) return bad(`no term: ${shown(termText)}`);
-  if (!command.startsWith("{")) return bad(`no command: ${shown(command)} is not an object`);
+  if (term === undefined || term === 0) return bad(`not a term: ${shown(termText)}`);
+  if (!command.startsWith("{")) return bad(`not a command: ${shown(command)} is not an object`);
   if (command === "{}") return { kind: "good", value: { kind: "noOp", term } };
   if (command.length > commandLimit)
     return bad(`a command of more than ${commandLimit} characters`);
@@ -39,12 +39,12 @@ export function decodeStorage(text: string): Decoded<Storage> {
   fields.delete("term");
   fields.delete("voted_for");
   if (termText === undefined || fields.size > 0) {
-    return bad("no storage of raftos, which is a term and a vote");
+    return bad("not a raftos storage file, which needs a term and a vote");
   }
   const term = countIn(termText);
-  if (term === undefined) return bad(`no term: ${shown(termText)}`);
+  if (term === undefined) return bad(`not a term: ${shown(termText)}`);
   const votedFor: unknown = JSON.parse(vote);
-  if (votedFor !== null && typeof votedFor !== "string") return bad(`no vote: ${shown(vote)}`);
+  if (votedFor !== null && typeof votedFor !== "string") return bad(`not a vote: ${shown(vote)}`);
   return { kind: "good", value: { term, votedFor } };
 }
 
@@ -54,10 +54,12 @@ function readMembers(text: string): Decoded<ReadonlyMap<string, string>> {
   if (!isJson(text)) {
     // Python writes NaN, Infinity and -Infinity, but JSON has no such numbers.
     const hasOnlyOddNumbers = isJson(text.replace(/-?\b(?:NaN|Infinity)\b/g, "0"));
-    return bad(hasOnlyOddNumbers ? "NaN or Infinity is in it, which is not JSON" : "not JSON");
+    return bad(
+      hasOnlyOddNumbers ? "contains NaN or Infinity, which is not valid JSON" : "not JSON",
+    );
   }
   const isObject = text.trimStart().startsWith("{");
-  return bad(isObject ? "nested too deep, or with too large a number" : "not a JSON object");
+  return bad(isObject ? "nested too deeply, or a number is too large" : "not a JSON object");
 }
 
 /** Reads a whole number from 0 on that JavaScript can hold exactly. Does not accept `1.0` or `"1"`. */

@@ -20,7 +20,7 @@ test("an entry of the same term with another command says so", () => {
   const folder = lab({ [one.log]: log("1:1"), [two.log]: log("1:2") });
   assert.match(
     hovered(folder, one.log, 1),
-    /Different entry on 127\.0\.0\.1_8001 \(same term, different command\)/,
+    /Different entry on 127\.0\.0\.1_8001 \(different command\)/,
   );
 });
 
@@ -78,7 +78,10 @@ test("an entry that another one beats is said to be replaced only if that one is
   const logs = { [one.log]: log("1:1 2:2"), [two.log]: log("1:1 3:3") };
   assert.match(hovered(lab(logs), one.log, 2), /do not show that it is committed, and another log/);
   const known = lab({ ...logs, [two.state]: '{"x": 3}' });
-  assert.match(hovered(known, one.log, 2), /is committed, so a leader will overwrite this one/);
+  assert.match(
+    hovered(known, one.log, 2),
+    /is committed at this index, so a leader will overwrite this one/,
+  );
 });
 
 test("an empty entry is told for what it is", () => {
@@ -140,7 +143,7 @@ test("a line of an account is told in words, and what names no term is only a be
     /127\.0\.0\.1:8001 is the leader\. That is node2\./,
   );
   assert.doesNotMatch(hovered(folder, "node1.log", 2), /believed/);
-  assert.match(hovered(folder, "node1.log", 3), /from index 4 onwards/);
+  assert.match(hovered(folder, "node1.log", 3), /from 4 on/);
   assert.match(hovered(folder, "task2_node1.txt", 1), /believed when it was last asked/);
   assert.match(hovered(folder, "task2_node1.txt", 2), /does not know of a leader/);
 });

@@ -141,5 +141,5 @@ test("a file that is no log says so once, and not for each of its lines", () => 
   const text = "2025/03/02 10:15:04 [node1] starting election\n".repeat(77);
   const folder = lab({ [one.log]: text });
   const { text: message } = only(folder, one.log, "malformed-line");
-  assert.match(message, /^None of the 77 lines of this file is an entry of a log, /);
+  assert.match(message, /^None of the 77 lines of this file is a log entry, /);
 });

@@ -224,14 +224,14 @@ test("a node whose term is behind its own log is refused", async (t) => {
 
 const badStorages: Readonly<Record<string, RegExp>> = {
   '{"term": 1, "voted_for": "127.0.0.1:8009"}': /voted for 127.0.0.1:8009/,
-  '{"term": -1, "voted_for": null}': /no term: -1/,
-  '{"term": 1.5, "voted_for": null}': /no term: 1.5/,
-  '{"term": "1", "voted_for": null}': /no term: "1"/,
-  '{"term": 9007199254740993, "voted_for": null}': /no term/,
+  '{"term": -1, "voted_for": null}': /not a term: -1/,
+  '{"term": 1.5, "voted_for": null}': /not a term: 1.5/,
+  '{"term": "1", "voted_for": null}': /not a term: "1"/,
+  '{"term": 9007199254740993, "voted_for": null}': /not a term/,
   '{"term": NaN, "voted_for": null}': /NaN/,
-  '{"term": 1, "voted_for": 1}': /no vote: 1/,
-  '{"term": 1, "voted_for": null, "x": 1}': /no storage of raftos/,
-  "{}": /no storage of raftos/,
+  '{"term": 1, "voted_for": 1}': /not a vote: 1/,
+  '{"term": 1, "voted_for": null, "x": 1}': /not a raftos storage file/,
+  "{}": /not a raftos storage file/,
   "[1]": /not a JSON object/,
   '{"term": 1, "vo': /not JSON/,
 };
@@ -250,7 +250,7 @@ test("a storage in MessagePack is refused for what it is", async (t) => {
   const packed = Buffer.from("82a47465726d01a9766f7465645f666f72c0", "hex");
   const folder = await read(t, { "8000.storage": packed });
   assert(folder.kind === "bad");
-  assert.match(folder.problems[0]?.reason ?? "", /^binary/);
+  assert.match(folder.problems[0]?.reason ?? "", /^a binary file/);
 });
 
 // Tests of logs.
@@ -290,16 +290,16 @@ const badLogs: readonly (readonly [
   ["-Infinity", line(2, '{"a": [-Infinity, "NaN"]}') + good, 1, /NaN or Infinity/],
   ["a blank line", `${good}\n${good}`, 2, /blank/],
   ["a blank line at the end", `${good}\n`, 2, /blank/],
-  ["a torn last line", good + good.slice(0, 12), 2, /^torn at its end: not JSON/],
+  ["a torn last line", good + good.slice(0, 12), 2, /^the last line is incomplete: not JSON/],
   ["a line cut in the middle of the file", `${good.slice(0, 12)}\n${good}`, 1, /^not JSON/],
   ["two entries in a line", `${good.trim()}${good}`, 1, /not JSON/],
   ["a term that falls", good + line(1, '{"a": 1}'), 2, /term 1 comes after term 2/],
-  ["term 0", line(0, '{"a": 1}'), 1, /no term: 0/],
-  ["a negative term", line(-1, '{"a": 1}'), 1, /no term: -1/],
-  ["a broken term", line(1.5, '{"a": 1}'), 1, /no term: 1.5/],
-  ["no command", '{"term": 1}\n', 1, /not an entry of raftos/],
-  ["a command that is no object", line(1, '"a"'), 1, /no command: "a"/],
-  ["something more", '{"term": 1, "command": {}, "index": 1}\n', 1, /not an entry of raftos/],
+  ["term 0", line(0, '{"a": 1}'), 1, /not a term: 0/],
+  ["a negative term", line(-1, '{"a": 1}'), 1, /not a term: -1/],
+  ["a broken term", line(1.5, '{"a": 1}'), 1, /not a term: 1.5/],
+  ["no command", '{"term": 1}\n', 1, /not a raftos entry/],
+  ["a command that is no object", line(1, '"a"'), 1, /not a command: "a"/],
+  ["something more", '{"term": 1, "command": {}, "index": 1}\n', 1, /not a raftos entry/],
   ["other text", "LEADER => None\n", 1, /not JSON/],
   ["deep nesting", line(1, `{"a": ${"[".repeat(100)}${"]".repeat(100)}}`), 1, /too deep/],
   ["a number out of range", line(1, '{"a": 1e999}'), 1, /too large/],
@@ -309,9 +309,9 @@ const badLogs: readonly (readonly [
     "MessagePack",
     Buffer.from("82a47465726d01a7636f6d6d616e6481a16101 0a".replace(" ", ""), "hex"),
     1,
-    /^binary/,
+    /^a binary file/,
   ],
-  ["zeros", `${good}\0\0\0\n`, 2, /^binary/],
+  ["zeros", `${good}\0\0\0\n`, 2, /^a binary file/],
 ];
 
 for (const [name, text, at, reason] of badLogs) {
@@ -336,7 +336,7 @@ test("an entry of the same index and term has to be the same in all logs (Figure
     "8001.log": line(1, '{"a":1}') + line(2, '{"a": 3}'),
     "8001.storage": storage,
   });
-  const reason = "entry 2 of term 2 is not the same in 127.0.0.1_8000.log";
+  const reason = "entry 2 of term 2 is different in 127.0.0.1_8000.log";
   assert.deepEqual(folder, {
     kind: "bad",
     problems: [{ file: "127.0.0.1_8001.log", line: 2, reason }],

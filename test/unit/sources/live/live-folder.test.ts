@@ -165,7 +165,7 @@ test("a cluster.json that says something else is refused with the reason", async
     ],
     [clusterJson([member(1), member(1, 8001)]), /same id/],
     [clusterJson([member(1), member(2)]), /share a port/],
-    [clusterJson([{ ...member(1), name: "node2" }]), /called by its number/],
+    [clusterJson([{ ...member(1), name: "node2" }]), /name must match its id/],
     [clusterJson([member(1)], { departed: [member(2)] }), /share a port/],
     [clusterJson([member(1)], { founders: ["n2"] }), /founders/],
     [clusterJson([member(1)], { founders: [] }), /founders/],

@@ -30,7 +30,7 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     told.add(pair);
     found.add(log.file, clocks, () => ({
       range: placeOf(statement).range,
-      text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Look whether both hosts synchronise their clocks (NTP).`,
+      text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).`,
     }));
   }
 }

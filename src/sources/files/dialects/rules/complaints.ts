@@ -74,7 +74,7 @@ function wayOf(command: string, statements: readonly NodeStatement[], test: stri
   const first = statements[start];
   if (first?.said.kind !== "appends") {
     return {
-      text: `No line of ${shownText(test)} says that a node stored command ${shown}. Either no node took itself for the leader, or storing an entry is not printed.`,
+      text: `No line of ${shownText(test)} says that a node stored command ${shown}. Either no node considered itself the leader, or storing an entry is not printed.`,
       lines: [],
     };
   }
@@ -88,7 +88,7 @@ function wayOf(command: string, statements: readonly NodeStatement[], test: stri
   const text = [
     `Command ${shown} is entry ${index}, stored by ${nodesOf(stored)}.`,
     committed.length === 0
-      ? "No line says that it was committed: look whether a majority stored it, and whether its leader was told so."
+      ? "No line says that it was committed: check whether a majority stored it, and whether the leader received their replies."
       : `${nodesOf(committed)} committed it.`,
     committed.length > 0 && applied.length === 0 ? "No line says that it was applied." : "",
     applied.length > 0 ? `${nodesOf(applied)} applied it.` : "",

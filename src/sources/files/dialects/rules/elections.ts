@@ -145,7 +145,7 @@ function tell(
       ].map(({ at, term, hasLeader }) =>
         related(
           at,
-          `${shownText(at.node)} stands for term ${term}${hasLeader ? ", which has a leader" : ""}.`,
+          `${shownText(at.node)} is a candidate in term ${term}${hasLeader ? ", which has a leader" : ""}.`,
         ),
       ),
     };

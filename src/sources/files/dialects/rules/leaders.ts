@@ -86,14 +86,14 @@ function oldVotesText({ statement, before: { stood, since } }: Leader, term: Ter
       ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineText(since, statement)})`
       : "";
   return (
-    `never stood for term ${term}: it stood for term ${stood.term} (${lineText(stood.at, statement)})${came}. ` +
+    `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineText(stood.at, statement)})${came}. ` +
     `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`
   );
 }
 
 function proofOf({ statement: { node }, before: { stood, since } }: Leader) {
   return [
-    ...(stood === null ? [] : [related(stood.at, `${node} stands for term ${stood.term}.`)]),
+    ...(stood === null ? [] : [related(stood.at, `${node} is a candidate in term ${stood.term}.`)]),
     ...(since?.said.kind === "votes"
       ? [related(since, `${node} votes for ${since.said.candidate}, in the newer term.`)]
       : []),

@@ -118,7 +118,7 @@ function reasonIn(refusals: ReturnType<typeof refusalsOf>, node: string, isAlone
   }
   if (reasons.length > 0) return "The others refuse it.";
   if (isAlone) {
-    return `Look whether ${node} reaches the others. If it does, their logs tell why they refuse it: put them into the same folder.`;
+    return `Check whether ${node} reaches the others. If it does, their logs show why they refuse it: put them into the same folder.`;
   }
-  return `No line shows an answer. Look whether ${node} reaches the others, and whether a majority of them is up.`;
+  return `No line shows an answer. Check whether ${node} reaches the others, and whether a majority of them is up.`;
 }

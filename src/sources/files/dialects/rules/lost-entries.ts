@@ -25,7 +25,7 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
         range: placeOf(statement).range,
-        text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
+        text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
       }));
     }
     // An address may get a new node, but an id of etcd stays with its data.

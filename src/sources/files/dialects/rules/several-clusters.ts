@@ -22,7 +22,7 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       if (other === undefined || other.cluster.group === cluster.group) continue;
       found.add(leader.log.file, kind, () => ({
         range: placeOf(leader).range,
-        text: `These logs are of clusters that have no node in common, so they were judged apart: ${shownText(other.cluster.group, 100)}; ${shownText(cluster.group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
+        text: `These logs are of clusters that have no node in common, so they were checked separately: ${shownText(other.cluster.group, 100)}; ${shownText(cluster.group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
         because: [related(other.leader, `${other.leader.node} leads in term ${term}, too.`)],
       }));
       return;

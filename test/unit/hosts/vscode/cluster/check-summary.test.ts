@@ -32,7 +32,7 @@ const edited = told("log", { kind: "otherLine", line: 3 });
 
 test("a check that finds nothing says what it has looked at", () => {
   const { severity, text, labels } = summary([]);
-  assert.equal(text, "451 events without a finding; the files of 3 nodes agree.");
+  assert.equal(text, "No violation in 451 events, and the files of 3 nodes agree.");
   assert.deepEqual([severity, labels], ["information", []]);
 });
 
@@ -40,7 +40,7 @@ test("an edited log is told with its file and line, and a button that goes there
   const { severity, text, labels, offers } = summary([], edited);
   assert.equal(
     text,
-    "node2: 127.0.0.1_8001.log is not what the node wrote: see line 3. The checks hold: 451 events without a finding.",
+    "node2: 127.0.0.1_8001.log is not what the node wrote: see line 3. No Raft property was violated in 451 events.",
   );
   assert.deepEqual([severity, labels], ["warning", ["Open Line 3", "Show Output"]]);
   assert.equal(offers[0]?.command, "raftLab.openReplicatedLog");
@@ -56,17 +56,17 @@ test("a log that begins after entry 9 is opened at the entry that stands in the 
 test("of several files the first is named, and how many others there are", () => {
   const vote = told("storage", { kind: "otherVote", term: 2, votedFor: null });
   const { text, labels } = summary([], vote, edited, edited);
-  assert.match(text, /^node2: 127\.0\.0\.1_8001\.storage should say term 2 and no vote\. \(And 2 /);
+  assert.match(
+    text,
+    /^node2: 127\.0\.0\.1_8001\.storage should hold term 2 and no vote\. \(And 2 /,
+  );
   assert.deepEqual(labels, ["Show Output"]);
 });
 
 test("a violated property comes before any file", () => {
   const { severity, text } = summary(["node1 and node3 lead in term 2."], edited);
   assert.equal(severity, "error");
-  assert.equal(
-    text,
-    "A property of Raft is violated: node1 and node3 lead in term 2. (And 1 more.)",
-  );
+  assert.equal(text, "A Raft property is violated: node1 and node3 lead in term 2. (And 1 more.)");
 });
 
 test("a damaged wal is an error, for its node does not start again", () => {
@@ -77,6 +77,6 @@ test("a damaged wal is an error, for its node does not start again", () => {
 
 test("a file that is gone cannot be opened", () => {
   const { text, labels } = summary([], told("log", { kind: "gone" }));
-  assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is gone\. The checks hold/);
+  assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is missing\. No Raft property was violated/);
   assert.deepEqual(labels, ["Show Output"]);
 });

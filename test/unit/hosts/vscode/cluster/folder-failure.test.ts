@@ -16,10 +16,10 @@ function failure(code: string): Error {
 
 test("a folder that cannot be used is told in words, with what to do", () => {
   const codes: readonly (readonly [string, RegExp])[] = [
-    ["EACCES", /^The folder raft-lab cannot be written\. Allow writing there, or choose another/],
+    ["EACCES", /^The folder raft-lab is not writable\. Change its permissions, or choose another/],
     // On a read-only disk, Node may report this error when it makes a folder.
-    ["ENOENT", /^The folder raft-lab cannot be written/],
-    ["EROFS", /^The folder raft-lab cannot be written/],
+    ["ENOENT", /^The folder raft-lab is not writable/],
+    ["EROFS", /^The folder raft-lab is not writable/],
     ["ENOTDIR", /a file has that name\. Rename the file, or/],
     ["ENOSPC", /is full\. Free some space/],
     ["ENAMETOOLONG", /is too long\. Choose a shorter one/],

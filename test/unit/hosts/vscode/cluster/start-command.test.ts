@@ -73,7 +73,7 @@ test(
     await Reflect.apply(startCluster, undefined, [undefined, parts]);
     assert.deepEqual(calls.shown.at(-1)?.choices.slice(0, 2), [
       "Continue with 1 node",
-      "Start anew with 1 node",
+      "Start over with 1 node",
     ]);
     assert.equal(folderInUse(), join(root, "renamed"));
     assert.deepEqual(await readdir(root), ["renamed"]);

@@ -82,11 +82,11 @@ test("what cannot be done is refused, with words that say why", async () => {
     assert(typeof answer === "object" && answer !== null && "refused" in answer, name);
     return answer.refused;
   };
-  assert.equal(await refused("nextBookmark"), "This run has no bookmark yet.");
+  assert.equal(await refused("nextBookmark"), "This run has no bookmarks yet.");
   assert.equal(await refused("removeBookmark", 7), "There is no bookmark at event 7.");
   assert.equal(
     await refused("addBookmark", { seq: 1e9, text: "" }),
-    "The run that is shown does not hold event 1000000000.",
+    "The run on the panel has no event 1000000000.",
   );
   const none = panelOf(false);
   assert.match(JSON.stringify(await none.run("addBookmark", "x")), /no run to look at yet/);

@@ -141,6 +141,6 @@ test("what cannot be waited for is refused, with what could be", async (context)
   await reached({ until: "leader" });
   assert.match(
     String(await refused({ until: "term", term: 1 })),
-    /^This has happened already: term 1/,
+    /^This has already happened: term 1/,
   );
 });

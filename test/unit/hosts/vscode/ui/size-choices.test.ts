@@ -13,10 +13,10 @@ test("an empty folder offers one to nine nodes, and says how many crashes each s
     [1, 2, 3, 4, 5, 6, 7, 8, 9],
   );
   assert(choices.every(({ startAnew }) => !startAnew));
-  assert.equal(choices[0]?.description, "survives no crash");
-  assert.equal(choices[1]?.description, "survives no crash");
-  assert.equal(choices[3]?.description, "survives the crash of 1 node");
-  assert.equal(choices[4]?.description, "survives the crash of 2 nodes");
+  assert.equal(choices[0]?.description, "cannot survive a crash");
+  assert.equal(choices[1]?.description, "cannot survive a crash");
+  assert.equal(choices[3]?.description, "survives 1 crashed node");
+  assert.equal(choices[4]?.description, "survives 2 crashed nodes");
 });
 
 test("a cluster that is there comes first; anything else moves its files, and says so", () => {
@@ -36,7 +36,7 @@ test("if the folder is empty, a cluster elsewhere in the workspace comes first, 
   assert.equal(choices[0]?.label, "Continue with 5 nodes");
   assert.equal(choices[0]?.description, "the cluster in monday");
   assert.equal(choices[0]?.elsewhere, found);
-  assert.equal(choices[5]?.label, "Start anew with 5 nodes");
+  assert.equal(choices[5]?.label, "Start over with 5 nodes");
   assert(choices.every(({ startAnew }) => !startAnew));
 });
 

@@ -62,5 +62,8 @@ test("where nothing can be written that is told once, and the run goes on", asyn
   await kept.close();
   await kept.close();
   assert.equal(told.length, 1);
-  assert.match(told[0] ?? "", /^This run is not kept any more, but the cluster goes on\. EEXIST/);
+  assert.match(
+    told[0] ?? "",
+    /^This run is no longer being saved, but the cluster keeps running\. EEXIST/,
+  );
 });

@@ -125,7 +125,7 @@ test("the output tells where the files are of a node that has left", async (cont
   const remove = () => running.perform({ kind: "removeNode", node }, patience);
   while ((await remove()).kind !== "done") assert(!patience.aborted, "it was not removed");
   await running.watch.until(({ nodes }) => !nodes.has(node), soon());
-  const told = lines.find((line) => line.startsWith("What node3 has written stays")) ?? "";
+  const told = lines.find((line) => line.startsWith("node3's files stay")) ?? "";
   assert.match(told, /: node3\.log, /);
   assert(told.includes(`${member.address.replace(":", "_")}.wal`), told);
 });

@@ -425,7 +425,10 @@ test("a message of the past is not taken for one that is on its way now", async 
     const { run, done, calls, isLive } = extension("past");
     await run(id, { webviewSection: "message", message: 7 });
     assert(isLive());
-    assert.match(calls.shown[0]?.text ?? "", /^Now live\. That message belongs to the past\./);
+    assert.match(
+      calls.shown[0]?.text ?? "",
+      /^The panel is live again, and that message is in the past\./,
+    );
     assert.deepEqual(done, []);
   }
 });

@@ -187,7 +187,7 @@ test("the status bar tells leader and term", () => {
   assert.equal(statusIn(viewOf()).text, "$(raftlab-crown) node2 · term 3");
   assert.equal(
     statusIn(viewOf()).accessibleLabel,
-    "Raft: node2 leads in term 3, 3 of 3 nodes are running",
+    "Raft: node2 is the leader in term 3, 3 of 3 nodes are running",
   );
 });
 

@@ -15,7 +15,7 @@ test("a finding is written with the events that prove it, one line each, and wha
   const text = "n1 and n2 both lead term 1.";
   writeFinding(channel, findingOf("election-safety", text, second, [first]), words);
   const [head, ...proof] = lines.join("\n").split("\n");
-  assert.match(proof.pop() ?? "", /leads to \(§5\.2\): Two leaders would /);
+  assert.match(proof.pop() ?? "", /Why it matters \(§5\.2\): Two leaders would /);
   assert.match(head ?? "", /election-safety.*node1 and node2 both lead term 1/);
   assert.equal(proof.length, 2);
   assert.match(proof[0] ?? "", new RegExp(`event ${first.seq}, at [\\d.]+ s: node\\d becomes`));

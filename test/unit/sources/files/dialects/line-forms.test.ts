@@ -78,9 +78,9 @@ test("a template with a mistake is refused with a sentence that says what is all
   };
   assert.match(refused("{nod} wins"), /\{nod\} is not known.*\{node\}/);
   assert.match(refused("{node}{term} wins"), /Between \{node\} and \{term\}/);
-  assert.match(refused("{node} beats {node}"), /\{node\} stands there twice/);
-  assert.match(refused("{node} {*}"), /a word of its own/);
-  assert.match(refused(""), /a word of its own/);
+  assert.match(refused("{node} beats {node}"), /\{node\} appears twice/);
+  assert.match(refused("{node} {*}"), /at least one word/);
+  assert.match(refused(""), /at least one word/);
   assert.match(refused("x".repeat(501)), /too long/);
   // Braces that belong to a command are normal text.
   assert.equal(refused('{"term": {term}, {Cmd}}'), "");

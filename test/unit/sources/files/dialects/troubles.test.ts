@@ -94,7 +94,7 @@ test("the log of that node alone is enough", () => {
   assert.deepEqual(others, []);
   assert.match(
     found?.message ?? "",
-    /Look whether 10\.0\.0\.3:8300 reaches the others\. .* their logs tell why/,
+    /Check whether 10\.0\.0\.3:8300 reaches the others\. .* their logs show why/,
   );
 });
 

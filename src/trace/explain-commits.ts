@@ -40,15 +40,15 @@ export function explainCommit(step: SeenStep): readonly Explanation[] {
   if (after.commitIndex > commitIndex) {
     const index = after.commitIndex;
     const term = termAt(log, index) ?? 0;
-    const which = index === commitIndex + 1 ? "it" : "the last";
-    const own = term === currentTerm ? "its own term" : "term";
-    const text = `${id} commits ${entriesText(commitIndex + 1, index)}: ${which} is of ${own} ${term}, and saved on ${shareOf(index)}.`;
+    const which = index === commitIndex + 1 ? "it" : `entry ${index}`;
+    const own = term === currentTerm ? `its own term ${term}` : `term ${term}`;
+    const text = `${id} commits ${entriesText(commitIndex + 1, index)}: ${which} is from ${own} and is stored on ${shareOf(index)}.`;
     return [byRule("majority-commits", text), ...earlierTerms(step, term)];
   }
   const held = indexOfQuorum(configuration, indexOf);
   const term = termAt(log, held) ?? currentTerm;
   if (held <= commitIndex || term === currentTerm || !hasLearnt(step)) return [];
-  const text = `${id} holds back entry ${held}, which is saved on ${shareOf(held)}: it is of term ${term}, and ${id} leads term ${currentTerm}.`;
+  const text = `${id} does not commit entry ${held} yet, although it is stored on ${shareOf(held)}: it is from term ${term}, and ${id} is the leader of term ${currentTerm}.`;
   return [byRule("own-term-commits", text)];
 }
 
@@ -60,7 +60,7 @@ function earlierTerms({ before }: SeenStep, term: number): readonly Explanation[
   const first = before.commitIndex + 1;
   const earlier = termAt(before.log, first) ?? term;
   if (term !== before.currentTerm || earlier === term) return [];
-  const text = `Entries of earlier terms, from ${first} on, are committed with it: by themselves they would not be.`;
+  const text = `This also commits the entries from earlier terms, starting at entry ${first}. Counting their copies would not have been enough.`;
   return [byRule("own-term-commits", text)];
 }
 
@@ -84,12 +84,12 @@ export function strayReply(
   const { kind, from, term } = reply;
   if (term < currentTerm) return [tooLate(step, reply)];
   if (term > currentTerm) return [];
-  const nothing = `The ${kind} of ${from} changes nothing`;
+  const nothing = `${id} ignores the ${kind} from ${from}`;
   if (role.kind !== "leader") {
-    return [bySection("§5.3", `${nothing}: ${id} leads no more.`)];
+    return [bySection("§5.3", `${nothing}: ${id} is no longer the leader.`)];
   }
   if (progressOf(role, from) !== undefined) return undefined;
-  return [bySection("§6", `${nothing}: ${from} takes no part any more.`)];
+  return [bySection("§6", `${nothing}: ${from} is no longer a member.`)];
 }
 
 /** Explains a reply in which a peer confirms that the log up to `index` is on its disk. */
@@ -104,12 +104,12 @@ export function explainAcknowledgement(
   // `explainCommit` has explained it already.
   if (index <= knownBefore(step)(from)) return [];
   if (after.commitIndex > commitIndex || explainCommit(step).length > 0) return [];
-  const holds = `${from} holds the log of ${id} up to entry ${index}`;
-  if (index <= commitIndex) return [bySection("§5.3", `${holds}, which is committed already.`)];
+  const holds = `${from}'s log now matches ${id}'s up to entry ${index}`;
+  if (index <= commitIndex) return [bySection("§5.3", `${holds}, which is already committed.`)];
   const configuration = newestConfiguration(before);
   const indexOf = knownNow(step);
   const share = shareText(configuration, (node) => indexOf(node) >= index);
-  const text = `${holds}, which is saved on ${share} now, and committed once it is on ${majorityText(configuration)}.`;
+  const text = `${holds}. That entry is stored on ${share}; committing it takes ${majorityText(configuration)}.`;
   return [byRule("majority-commits", text)];
 }
 
@@ -128,7 +128,7 @@ function explainRefusal(
   const { id, log } = before;
   const next = progressOf(after.role, from)?.nextIndex ?? 1;
   if (next === progressOf(before.role, from)?.nextIndex) {
-    const text = `The refusal of ${from} changes nothing: it is late, and ${id} has asked for something else since.`;
+    const text = `${id} ignores the rejection from ${from}: it answers an outdated request.`;
     return [bySection("§5.3", text)];
   }
   // If the entry was removed from the log, its term may be unknown, too.
@@ -137,11 +137,11 @@ function explainRefusal(
   const why =
     conflictTerm === null
       ? `${from} lacks entry ${prevLogIndex}`
-      : `Entry ${prevLogIndex} is of term ${conflictTerm} on ${from}, and of ${own} here`;
+      : `Entry ${prevLogIndex} is from term ${conflictTerm} on ${from} but from ${own} on ${id}`;
   const then =
     next > log.start
-      ? "sends what stands from there on"
-      : "sends its snapshot, for that is gone from its log";
+      ? "retries from there"
+      : "sends its snapshot, because that entry is no longer in its log";
   const text = `${why}, so ${id} goes back to entry ${next} and ${then}.`;
   return [byRule("previous-entry-matches", text)];
 }
@@ -151,18 +151,18 @@ export function explainProposal({ before, after }: SeenStep): readonly Explanati
   const { id, role, log } = before;
   if (after.log !== log) {
     const entries = entriesText(lastIndex(log) + 1, lastIndex(after.log));
-    const text = `${id} appends ${entries} to its log, and promises nothing before that is committed.`;
+    const text = `${id} appends ${entries} to its log. The client gets its answer only after the commit.`;
     return [bySection("§5.3", text)];
   }
   if (role.kind !== "leader") {
-    return [bySection("§8", `${id} takes no commands: ${whoLeads(before)}.`)];
+    return [bySection("§8", `${id} accepts no commands: ${whoLeads(before)}.`)];
   }
   if (role.transfer !== null) {
-    const text = `${id} takes no commands while it hands its leadership to ${role.transfer.to}: its log must stop growing.`;
+    const text = `${id} accepts no commands while it transfers leadership to ${role.transfer.to}: its log must stop growing.`;
     return [bySection("dissertation §3.10", text)];
   }
   const { uncommittedCharacters } = before.limits;
-  const text = `${id} takes no more commands for now: commands of ${role.uncommitted} characters wait to be committed, and with this it would be more than ${uncommittedCharacters}.`;
+  const text = `${id} accepts no more commands for now: ${role.uncommitted} characters are waiting to be committed, and more would exceed the limit of ${uncommittedCharacters}.`;
   return [bySection("", text)];
 }
 

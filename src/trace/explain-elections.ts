@@ -36,22 +36,22 @@ export function explainElection(step: SeenStep): readonly Explanation[] {
 
 function standingText({ before, input, after, now }: SeenStep): string {
   const { id, leaderHeard } = before;
-  const stands = `${id} stands for election in term ${after.currentTerm}`;
+  const stands = `${id} starts an election for term ${after.currentTerm}`;
   if (input.kind === "receive" && input.message.kind === "TimeoutNow") {
-    return `${stands} without waiting: ${input.message.from} hands its leadership over.`;
+    return `${stands} without waiting: ${input.message.from} is transferring leadership to it.`;
   }
-  if (input.kind === "timeOut") return `${stands}: a user ended its election timeout.`;
+  if (input.kind === "timeOut") return `${stands}: the user forced it to time out.`;
   if (input.kind === "receive") {
     const answers = shareText(newestConfiguration(before), preVoters(before, input.message.from));
     return `${stands}: ${answers} would vote for it.`;
   }
   if (before.role.kind === "candidate") {
-    return `${stands}: it found no majority in term ${before.currentTerm} in time.`;
+    return `${stands}: it timed out without a majority in term ${before.currentTerm}.`;
   }
   const leader = leaderOf(before);
   return leader === null || leaderHeard === null
-    ? `${stands}: its election timeout is over, and it has heard no leader.`
-    : `${stands}: it has not heard ${leader}, its leader, for ${millisText(now - leaderHeard)}.`;
+    ? `${stands}: its election timeout elapsed without a message from a leader.`
+    : `${stands}: it has not heard from its leader, ${leader}, for ${millisText(now - leaderHeard)}.`;
 }
 
 /**
@@ -62,18 +62,18 @@ function nextTimeout({ before, after, now }: SeenStep): readonly Explanation[] {
   if (before.role.kind !== "candidate") return [];
   const timeout = millisText(after.electionDeadline - now);
   const text = ignores(before, "random-timeouts")
-    ? `It waits for ${timeout}, as every other node does, so that votes may be split again.`
-    : `It has drawn a new election timeout, of ${timeout}, so that two nodes seldom stand at the same time.`;
+    ? `It waits ${timeout}, like every other node, so the vote may be split again.`
+    : `It picks a new random election timeout, ${timeout}, so that another split vote is unlikely.`;
   return [byRule("random-timeouts", text)];
 }
 
 function victory({ before, input, after }: SeenStep): readonly Explanation[] {
   const { id } = before;
   const share = shareText(newestConfiguration(before), voters(before, voterIn(input, id)));
-  const won = `${id} leads term ${after.currentTerm}: it has the votes of ${share}.`;
+  const won = `${id} wins the election for term ${after.currentTerm}: it has votes from ${share}.`;
   const first = lastIndex(before.log) + 1;
   if (entryAt(after.log, first)?.kind !== "noOp") return [byRule("majority-elects", won)];
-  const text = `It begins with entry ${first}, which is empty (a no-op). When it is committed, all entries before it are committed, too.`;
+  const text = `It starts its term with an empty entry (a no-op) at index ${first}. Committing that entry also commits all earlier ones.`;
   return [byRule("majority-elects", won), byRule("no-op-first", text)];
 }
 
@@ -85,17 +85,17 @@ export function explainTimeout(step: SeenStep): readonly Explanation[] {
   if (role.kind === "leader" || (electionDeadline > now && !isByUser)) return [];
   if (after.currentTerm > before.currentTerm) return [];
   if (isByUser && !hasDrawnTimeout(step)) {
-    const text = `${id} does not stand for election: its leader answers reads alone for as long as ${id} has promised to vote for nobody else.`;
+    const text = `${id} does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.`;
     return [bySection("dissertation §6.4.1", text)];
   }
   if (!mayStand(before)) {
-    const text = `${id} does not stand for election, though it hears no leader: it has no vote in this cluster.`;
+    const text = `${id} does not start an election, although it has not heard from a leader: it has no vote in this cluster.`;
     return [bySection("§6", text)];
   }
   const why = isByUser
-    ? `A user ended the election timeout of ${id}, which`
-    : `${id} has heard no leader for its election timeout, and`;
-  const text = `${why} asks who would vote for it before it stands.`;
+    ? `The user forced ${id} to time out.`
+    : `${id} timed out without hearing from a leader.`;
+  const text = `${why} Before it starts an election, it asks who would vote for it.`;
   return [bySection("dissertation §9.6", text)];
 }
 
@@ -106,7 +106,7 @@ export function explainDisconnect(
 ): readonly Explanation[] {
   if (after.electionDeadline === before.electionDeadline) return [];
   const left = millisText(after.electionDeadline - now);
-  const text = `${before.id} no longer waits for ${from}, which is down, but only for the random part of its election timeout: ${left}. So two nodes seldom stand at the same time.`;
+  const text = `${before.id} knows that ${from} is down, so it waits only for the random part of its election timeout: ${left}. That makes a split vote unlikely.`;
   return [byRule("random-timeouts", text)];
 }
 
@@ -119,8 +119,8 @@ export function explainOwnVote(step: SeenStep): readonly Explanation[] {
   const { id, role } = before;
   if (role.kind !== "candidate" || role.votes.has(id)) return [];
   if (after.role.kind === "candidate" && !after.role.votes.has(id)) return [];
-  const text = `${id} counts its own vote of term ${before.currentTerm} now that it is on its disk.`;
-  return [byRule("save-before-answering", text), ...tally(step, `${id} has the votes`)];
+  const text = `${id} counts its own vote in term ${before.currentTerm}, now that the vote is on disk.`;
+  return [byRule("save-before-answering", text), ...tally(step, `${id} has`)];
 }
 
 export function explainVoteReply(
@@ -131,16 +131,17 @@ export function explainVoteReply(
   const { from, term, voteGranted } = reply;
   if (term < currentTerm) return [tooLate(step, reply)];
   if (term > currentTerm) return [];
-  const what = voteGranted ? `The vote of ${from}` : `The refusal of ${from}`;
+  const what = voteGranted ? `The vote from ${from}` : `The refusal from ${from}`;
   if (role.kind !== "candidate") {
-    const why = role.kind === "leader" ? `leads term ${term} already` : "stands no longer";
+    const why =
+      role.kind === "leader" ? `has already won term ${term}` : "is no longer a candidate";
     return [bySection("§5.2", `${what} changes nothing: ${id} ${why}.`)];
   }
   if (role.votes.has(from)) {
-    return [bySection("§5.2", `${what} changes nothing: ${id} has counted its vote before.`)];
+    return [bySection("§5.2", `${what} changes nothing: ${id} has already counted its vote.`)];
   }
   const whose = voteGranted ? "With" : "Without";
-  return tally(step, `${whose} the vote of ${from}, ${id} has those`);
+  return tally(step, `${whose} ${from}'s vote, ${id} has`);
 }
 
 export function explainPreVoteReply(
@@ -154,12 +155,14 @@ export function explainPreVoteReply(
   if (term > currentTerm || after.currentTerm > currentTerm) return [];
   const section = "dissertation §9.6";
   if (role.kind !== "follower" || role.preVotes === undefined) {
-    return [bySection(section, `The answer of ${from} changes nothing: ${id} asks no longer.`)];
+    return [
+      bySection(section, `The answer from ${from} changes nothing: ${id}'s pre-vote is over.`),
+    ];
   }
   const configuration = newestConfiguration(before);
   const share = shareText(configuration, preVoters(before, voteGranted ? from : id));
   const would = voteGranted ? `${from} would vote` : `${from} would not vote`;
-  const text = `${would} for ${id}. So far ${share} would, and it stands once ${majorityText(configuration)} would.`;
+  const text = `${would} for ${id}. So far ${share} would; ${id} needs ${majorityText(configuration)} to start an election.`;
   return [bySection(section, text)];
 }
 
@@ -175,9 +178,9 @@ export function explainTimeoutNow(
   if (request.term < before.currentTerm) return [tooLate(step, request)];
   const { id, role, currentTerm } = metBy(step, request);
   if (after.currentTerm > currentTerm) return [];
-  const stands = `it stands in term ${currentTerm} already`;
+  const stands = `it is already a candidate in term ${currentTerm}`;
   const why = role.kind === "follower" ? "it has no vote in this cluster" : stands;
-  const text = `${id} does not stand for election, though ${request.from} asked it to: ${why}.`;
+  const text = `${id} does not start an election, although ${request.from} asked it to: ${why}.`;
   return [bySection("dissertation §3.10", text)];
 }
 
@@ -186,7 +189,7 @@ function tally({ before, input, after }: SeenStep, has: string): readonly Explan
   if (after.role.kind !== "candidate") return [];
   const configuration = newestConfiguration(before);
   const share = shareText(configuration, voters(before, voterIn(input, before.id)));
-  const text = `${has} of ${share}, and leads once it has ${majorityText(configuration)}.`;
+  const text = `${has} votes from ${share}. It needs ${majorityText(configuration)} to win.`;
   return [byRule("majority-elects", text)];
 }
 

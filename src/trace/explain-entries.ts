@@ -46,7 +46,7 @@ export function refusedAsOld(
 ): Explanation | undefined {
   const { id, currentTerm } = step.before;
   if (term >= currentTerm || hasDrawnTimeout(step)) return undefined;
-  const text = `${id} refuses the ${kind} of ${from}: it is of term ${term}, and ${id} is in term ${currentTerm}, so ${from} leads no more.`;
+  const text = `${id} rejects the ${kind} from ${from}: it is from term ${term} and ${id} is in term ${currentTerm}, so ${from} is a stale leader.`;
   return byRule("old-terms-are-refused", text);
 }
 
@@ -69,8 +69,8 @@ export function explainLeaderHeard(
   if (met.role.kind === "leader" || leaderOf(met) === from) return [];
   const text =
     met.role.kind === "candidate"
-      ? `${met.id} stands no longer: ${from} has won the election of term ${term}.`
-      : `${met.id} follows ${from}, which leads term ${term}.`;
+      ? `${met.id} gives up its election: ${from} has won term ${term}.`
+      : `${met.id} follows ${from}, the leader of term ${term}.`;
   return [bySection("§5.2", text)];
 }
 
@@ -85,11 +85,11 @@ function mismatchIn({ before }: SeenStep, request: Request): Explanation | undef
   // A snapshot has only committed entries, and every leader has those.
   if (prevLogIndex < log.start || term === prevLogTerm) return undefined;
   if (term !== undefined && ignores(before, "previous-entry-matches")) return undefined;
-  const refusal = `${id} refuses what ${from} sends behind entry ${prevLogIndex}`;
+  const refusal = `${id} rejects the AppendEntries from ${from}`;
   const text =
     term === undefined
-      ? `${refusal}, for it lacks that one: its log ${endText(lastIndex(log), lastTerm(log))}.`
-      : `${refusal}: that one is of term ${term} here, and of term ${prevLogTerm} in the log of ${from}.`;
+      ? `${refusal}: it lacks the preceding entry, ${prevLogIndex}. Its log ${endText(lastIndex(log), lastTerm(log))}.`
+      : `${refusal}: the preceding entry, ${prevLogIndex}, is from term ${term} in its log but from term ${prevLogTerm} in ${from}'s.`;
   return byRule("previous-entry-matches", text);
 }
 
@@ -103,10 +103,10 @@ function heldAlready({ before }: SeenStep, request: Request): readonly Explanati
     return index <= log.start || termAt(log, index) === term;
   });
   if (entries.length === 0 || !isHeld) return [];
-  const held = `${id} has ${entriesText(prevLogIndex + 1, last)} already`;
+  const held = `${id} already has ${entriesText(prevLogIndex + 1, last)}`;
   const text =
     last < lastIndex(log)
-      ? `${held}, and keeps what follows, up to entry ${lastIndex(log)}: nothing conflicts.`
+      ? `${held}, and keeps the rest of its log, up to entry ${lastIndex(log)}: nothing conflicts.`
       : `${held}: the request changes nothing.`;
   return [byRule("only-conflicts-truncate", text)];
 }
@@ -123,8 +123,8 @@ function logChange({ before, after }: SeenStep, { from }: Request): readonly Exp
   const term = termAt(after.log, first - 1) ?? 0;
   const text =
     first === 1
-      ? `${added}, the first of the log.`
-      : `${added}: the entry before, ${first - 1}, is of term ${term} here and in the log of ${from}.`;
+      ? `${added} at the start of its log.`
+      : `${added}: the preceding entry, ${first - 1}, is from term ${term} both in its log and in ${from}'s.`;
   return [...found, byRule("previous-entry-matches", text)];
 }
 
@@ -135,11 +135,11 @@ function dropText(
 ): string {
   const last = lastIndex(before.log);
   const [own, other] = [termAt(before.log, first), termAt(after.log, first)];
-  const dropped = `${before.id} drops ${entriesText(first, last)}`;
+  const dropped = `${before.id} deletes ${entriesText(first, last)}`;
   // If the node ignores the rule `only-conflicts-truncate`, it drops entries without any conflict.
   if (other === undefined || own === other) return `${dropped}.`;
   const which = first === last ? "it" : `entry ${first}`;
-  return `${dropped}: ${which} is of term ${own} here, and of term ${other} in the log of ${leader}.`;
+  return `${dropped}: ${which} is from term ${own} in its log but from term ${other} in ${leader}'s.`;
 }
 
 /**
@@ -152,10 +152,10 @@ function explainFollowersCommit(
 ): readonly Explanation[] {
   const { commitIndex } = after;
   if (commitIndex === before.commitIndex) return [];
-  const committed = `${before.id} takes ${entriesText(before.commitIndex + 1, commitIndex)} to be committed`;
+  const committed = `${before.id} advances its commit index to ${commitIndex}`;
   const text =
     commitIndex < leaderCommit
-      ? `${committed}: ${from} has committed up to ${leaderCommit}, but this request vouches for no more.`
-      : `${committed}: ${from} has committed up to there.`;
+      ? `${committed}: ${from} has committed up to entry ${leaderCommit}, but this request shows only that their logs match up to entry ${commitIndex}.`
+      : `${committed}: ${from} has committed that far.`;
   return [bySection("§5.3", text)];
 }

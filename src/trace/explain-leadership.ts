@@ -28,18 +28,18 @@ export function explainNewerTerm({ before, input, after }: SeenStep): readonly E
   const { id, currentTerm, role } = before;
   const { kind, from, term } = input.message;
   if (term <= currentTerm || after.currentTerm < term) return [];
-  const because = `the ${kind} of ${from} is of term ${term}`;
+  const because = `the ${kind} from ${from} carries term ${term}`;
   if (role.kind === "follower") {
     const text = `${id} moves from term ${currentTerm} to term ${term}: ${because}.`;
     return [byRule("newer-terms-are-adopted", text)];
   }
   const text =
     role.kind === "leader"
-      ? `${id} no longer leads: ${because}, and ${id} led term ${currentTerm}.`
-      : `${id} is no longer a candidate: ${because}, and ${id} stood in term ${currentTerm}.`;
+      ? `${id} steps down: ${because}, and ${id} was the leader of term ${currentTerm}.`
+      : `${id} gives up its election for term ${currentTerm}: ${because}.`;
   const ended = byRule("newer-terms-are-adopted", text);
   if (role.kind !== "leader" || role.transfer === null) return [ended];
-  const wanted = `Its handover to ${role.transfer.to} ends with that: the votes decide who leads now.`;
+  const wanted = `That ends the transfer to ${role.transfer.to}: the election decides who leads next.`;
   return [ended, bySection("dissertation §3.10", wanted)];
 }
 
@@ -54,12 +54,12 @@ export function explainLeadersDeadline(step: SeenStep): readonly Explanation[] {
     node === id || (progressOf(role, node)?.heard ?? -Infinity) >= now - timeout;
   if (extensions.checkQuorum && !isQuorum(configuration, isHeard)) {
     const share = shareText(configuration, isHeard);
-    const text = `${id} no longer leads: within ${millisText(timeout)} it has heard of ${share}, itself among them, and needs ${majorityText(configuration)}.`;
+    const text = `${id} steps down: in the last ${millisText(timeout)} it has heard from only ${share}, counting itself, and it needs ${majorityText(configuration)}.`;
     return [bySection("dissertation §6.2", text)];
   }
   const isGivenUp = after.role.kind === "leader" && after.role.transfer === null;
   if (role.transfer === null || !isGivenUp) return [];
-  const text = `${id} leads on: ${role.transfer.to}, to which it was handing over, did not stand within ${millisText(timeout)}.`;
+  const text = `${id} gives up the transfer and stays leader: ${role.transfer.to} did not start an election within ${millisText(timeout)}.`;
   return [bySection("dissertation §3.10", text)];
 }
 
@@ -70,15 +70,15 @@ export function explainTransfer(step: SeenStep, to: NodeId): readonly Explanatio
 
 function transferText({ before, after }: SeenStep, to: NodeId): string {
   const { id, role } = before;
-  if (role.kind !== "leader") return `${id} cannot hand over the leadership: ${whoLeads(before)}.`;
-  if (to === id) return `${id} leads already.`;
+  if (role.kind !== "leader") return `${id} cannot transfer leadership: ${whoLeads(before)}.`;
+  if (to === id) return `${id} is already the leader.`;
   if (!isVoter(newestConfiguration(before), to)) {
-    return `${id} does not hand its leadership to ${to}, which has no vote in this cluster.`;
+    return `${id} does not transfer leadership to ${to}, which has no vote in this cluster.`;
   }
   const missing = missingFrom(after, to);
   return missing === null
-    ? `${id} tells ${to} to stand for election at once: it has the whole log.`
-    : `${id} hands its leadership to ${to} once ${to} has ${missing}, and takes no commands until then.`;
+    ? `${id} tells ${to} to start an election at once: ${to}'s log is up to date.`
+    : `${id} will transfer leadership once ${to} has ${missing}, and accepts no commands until then.`;
 }
 
 /** Explains the end of a transfer: the next leader has the whole log now, so it can win an election. */
@@ -87,7 +87,7 @@ export function explainHandOver({ input, after }: SeenStep): readonly Explanatio
   const { kind, from } = input.message;
   const isReply = kind === "AppendEntriesReply" || kind === "InstallSnapshotReply";
   if (!isReply || after.role.transfer?.to !== from || missingFrom(after, from) !== null) return [];
-  const text = `${after.id} tells ${from} to stand for election at once: it has the whole log now.`;
+  const text = `${after.id} tells ${from} to start an election at once: ${from}'s log is now up to date.`;
   return [bySection("dissertation §3.10", text)];
 }
 

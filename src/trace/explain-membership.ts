@@ -31,12 +31,15 @@ export function explainMembershipRequest(
   if (role.kind !== "leader") return [bySection("§6", `${refused}: ${whoLeads(before)}.`)];
   const newest = newestConfiguration(before);
   if (role.transfer !== null) {
-    return [bySection("§6", `${refused} while it hands its leadership over.`)];
+    return [bySection("§6", `${refused} while it transfers leadership.`)];
   }
   const isCommitted = (configurations.at(-1)?.index ?? 0) <= commitIndex;
   if (role.change !== null || isJoint(newest) || !isCommitted) {
     return [
-      bySection("§6", `${refused}: another change is under way, and there is one at a time.`),
+      bySection(
+        "§6",
+        `${refused}: another change is in progress, and only one is allowed at a time.`,
+      ),
     ];
   }
   const isLeft = (node: string) =>
@@ -47,7 +50,7 @@ export function explainMembershipRequest(
   }
   const isSame = after.role.kind === "leader" && after.role.change === null;
   if (!isSame) return [];
-  return [bySection("§6", `${id} has nothing to change: the cluster has these members already.`)];
+  return [bySection("§6", `${id} has nothing to change: the cluster already has these members.`)];
 }
 
 /** Explains why the node now uses another configuration, and how a change of the members ended. */
@@ -69,7 +72,7 @@ function leadersStep({ before, after }: SeenStep, index: LogIndex): Explanation 
   const { id } = after;
   const [old, next] = [newestConfiguration(before), newestConfiguration(after)];
   if (isJoint(next)) {
-    const text = `From entry ${index} on ${id} needs a majority of the new members, ${listed(next.voters)}, and one of the old, ${listed(next.outgoing)}.`;
+    const text = `From entry ${index} on, ${id} needs a majority of the new members (${listed(next.voters)}) and a majority of the old (${listed(next.outgoing)}).`;
     return byRule("both-configurations-agree", text);
   }
   if (isJoint(old)) {
@@ -77,13 +80,13 @@ function leadersStep({ before, after }: SeenStep, index: LogIndex): Explanation 
     return byRule("both-configurations-agree", text);
   }
   if (!sameNodes(old.voters, next.voters)) {
-    return bySection("§6", `${id} changes at once to ${listed(next.voters)}.`);
+    return bySection("§6", `${id} switches directly to ${listed(next.voters)}.`);
   }
   const isMember = (configuration: Configuration) => (node: string) =>
     membersIn(configuration).includes(node);
   const come = next.learners.filter((node) => !isMember(old)(node));
   if (come.length > 0) {
-    const text = `${id} sends its log to ${listed(come)} first. A new member gets its vote once it has the whole log, so that it delays no commit.`;
+    const text = `${id} sends its log to ${listed(come)} first. A new member may vote only once it has caught up, so that it does not delay commits.`;
     return bySection("dissertation §4.2.1", text);
   }
   const gone = old.learners.filter((node) => !isMember(next)(node));
@@ -99,12 +102,12 @@ function followersStep({ before, after }: SeenStep, replaced: LogIndex): Explana
   const index = configurations.at(-1)?.index ?? 0;
   const members = listed(newestConfiguration(after).voters);
   if (snapshot !== null && snapshot !== before.snapshot) {
-    return bySection("§7", `${id} uses the members that the snapshot names: ${members}.`);
+    return bySection("§7", `${id} uses the members listed in the snapshot: ${members}.`);
   }
   const why =
     index <= replaced
-      ? `entry ${replaced}, which named others, is no longer in its log`
-      : `entry ${index} of its log names them, and counts even before it is committed`;
+      ? `entry ${replaced}, which listed other members, is no longer in its log`
+      : `entry ${index} of its log lists them, and takes effect even before it is committed`;
   return bySection("§6", `${id} uses ${members} as the voters from now on: ${why}.`);
 }
 
@@ -115,10 +118,10 @@ function explainEnd({ before, after }: SeenStep): readonly Explanation[] {
   const isCommitted = newest !== undefined && newest.index <= after.commitIndex;
   if (after.role.kind !== "leader") {
     if (!isCommitted || isVoter(newest.configuration, id)) return [];
-    const text = `${id} no longer leads: the configuration without it, entry ${newest.index}, is committed.`;
+    const text = `${id} steps down: the configuration without it, entry ${newest.index}, is committed.`;
     return [bySection("§6", text)];
   }
   if (role.change === null || after.role.change !== null || !isCommitted) return [];
-  const text = `The change of the members is done: the new configuration, entry ${newest.index}, is committed.`;
+  const text = `The membership change is complete: the new configuration, entry ${newest.index}, is committed.`;
   return [bySection("§6", text)];
 }

@@ -34,8 +34,8 @@ export function explainReadRequest(
   const leader = leaderOf(after);
   const text =
     from !== after.id || leader === null
-      ? `${after.id} cannot say how far the log is committed: ${whoLeads(after)}.`
-      : `${after.id} asks ${leader}, its leader, how far it must have applied the log before it answers.`;
+      ? `${after.id} cannot serve the read: ${whoLeads(after)}.`
+      : `${after.id} asks its leader, ${leader}, which entries it must apply before it answers.`;
   return [bySection(section, text)];
 }
 
@@ -45,10 +45,10 @@ function leadersAnswer({ after }: SeenStep, ids: readonly string[]): Explanation
   const read = pendingOf(after).find((each) => ids.includes(each.id));
   if (read === undefined) return bySection(section, `${id} answers at once: ${whyAtOnce(after)}.`);
   if (read.index === null) {
-    const text = `${id} lets the read wait until an entry of term ${currentTerm} is committed: before that, it does not know how far earlier leaders had committed.`;
+    const text = `${id} delays the read until an entry from term ${currentTerm} is committed: until then, it does not know which entries earlier leaders committed.`;
     return byRule("reads-wait-for-own-term", text);
   }
-  const text = `${id} lets the read wait until a majority has answered what it sends from now on: another may lead by now.`;
+  const text = `${id} delays the read until a majority has answered its next heartbeats: there may be a newer leader by now.`;
   return byRule("reads-confirm-the-leader", text);
 }
 
@@ -57,8 +57,8 @@ function whyAtOnce(state: RaftState): string {
     return "it is a majority by itself";
   }
   return state.extensions.lease === undefined
-    ? "it asks nobody whether it still leads"
-    : "it has heard a majority so lately that nobody else can lead yet";
+    ? "it does not check whether it is still the leader"
+    : "it has heard from a majority so recently that there cannot be a newer leader yet";
 }
 
 /** Explains what happened to waiting reads in this step. This can happen after any kind of input. */
@@ -70,7 +70,7 @@ export function explainReads(step: SeenStep): readonly Explanation[] {
   const open = [...pending.filter(({ from }) => from === id), ...forwarded];
   if (lost) {
     if (open.length === 0) return [];
-    const text = `${id} gives up ${readsText(open.length)}: whoever leads now must be asked.`;
+    const text = `${id} gives up on ${readsText(open.length)}: the client must ask the current leader.`;
     return [bySection(section, text)];
   }
   const told = toldBy(step.input);
@@ -79,7 +79,7 @@ export function explainReads(step: SeenStep): readonly Explanation[] {
   });
   if (late.length > 0) {
     const timeout = millisText(before.timing.electionTimeoutMillis.max);
-    const text = `${id} gives up ${readsText(late.length)}: for ${timeout} it was not confirmed who leads.`;
+    const text = `${id} gives up on ${readsText(late.length)}: no leader was confirmed within ${timeout}.`;
     return [bySection(section, text)];
   }
   return [...indexFound(step, pending), ...answered(step, pending)];
@@ -90,7 +90,7 @@ function indexFound({ after }: SeenStep, pending: Pending): readonly Explanation
   const waited = pending.filter(({ index }) => index === null).length;
   const isKnown = pendingOf(after).every(({ index }) => index !== null);
   if (waited === 0 || !isKnown) return [];
-  const text = `An entry of term ${after.currentTerm} is committed, so ${after.id} knows how far ${readsText(waited)} must see: up to entry ${after.commitIndex}.`;
+  const text = `An entry from term ${after.currentTerm} is committed, so ${after.id} knows that ${readsText(waited)} must see everything up to entry ${after.commitIndex}.`;
   return [byRule("reads-wait-for-own-term", text)];
 }
 
@@ -98,7 +98,7 @@ function answered({ after }: SeenStep, pending: Pending): readonly Explanation[]
   const left = new Set(pendingOf(after).map(({ id }) => id));
   const { length } = pending.filter(({ id }) => !left.has(id));
   if (length === 0) return [];
-  const text = `${after.id} answers ${readsText(length)}: a majority has answered what it has sent since, so it still leads.`;
+  const text = `${after.id} answers ${readsText(length)}: a majority has answered its new heartbeats, so it is still the leader.`;
   return [byRule("reads-confirm-the-leader", text)];
 }
 
@@ -112,12 +112,14 @@ export function explainReadReply(
   if (term < currentTerm) return [tooLate(step, reply)];
   if (term > currentTerm) return [];
   if (!forwarded.some((read) => read.id === reply.id)) {
-    return [bySection(section, `The answer of ${from} is for nobody: ${id} gave the read up.`)];
+    return [
+      bySection(section, `The answer from ${from} comes too late: ${id} has given up on the read.`),
+    ];
   }
   const text =
     index === null
-      ? `${id} cannot answer the read: ${from} does not lead.`
-      : `${id} answers the read once it has applied entry ${index}, which is how far ${from} had committed.`;
+      ? `${id} cannot answer the read: ${from} is not the leader.`
+      : `${id} answers the read once it has applied entry ${index}, which was ${from}'s commit index.`;
   return [bySection(section, text)];
 }
 

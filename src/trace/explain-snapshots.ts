@@ -21,15 +21,15 @@ export function explainCompaction(
 ): readonly Explanation[] {
   const { id, snapshot, log } = before;
   if (after.snapshot === snapshot) {
-    const text = `${id} keeps the snapshot that it has, up to entry ${snapshot?.index ?? 0}: this one, up to entry ${index}, tells nothing more.`;
+    const text = `${id} keeps its snapshot up to entry ${snapshot?.index ?? 0}: the new one, up to entry ${index}, adds nothing.`;
     return [bySection("§7", text)];
   }
-  const kept = `From now on a snapshot stands for what ${id} has applied up to entry ${index}`;
+  const kept = `${id} now has a snapshot of its state up to entry ${index}`;
   const { start } = after.log;
   const text =
     start === log.start
-      ? `${kept}. Its log stays as it is, for followers that lag.`
-      : `${kept}, and its log begins after entry ${start}.`;
+      ? `${kept}. It keeps its log for followers that lag behind.`
+      : `${kept}, and its log starts at entry ${start + 1}.`;
   return [bySection("§7", text)];
 }
 
@@ -44,14 +44,14 @@ export function explainInstallSnapshot(step: SeenStep, request: Request): readon
   const { lastIncludedIndex: index } = request;
   if (after.snapshot !== snapshot) return [...followed, installed(step, request)];
   if (index <= commitIndex) {
-    const text = `${id} ignores the snapshot up to entry ${index}: it has committed up to ${commitIndex}, and going back would undo that.`;
+    const text = `${id} ignores the snapshot up to entry ${index}: its commit index is already ${commitIndex}, and the snapshot would set it back.`;
     return [...followed, byRule("old-snapshots-are-ignored", text)];
   }
   const has = charactersOf(after, request);
   const part =
     has === request.offset + request.data.length
       ? `${id} has ${has} characters of the snapshot up to entry ${index}, and waits for the rest.`
-      : `${id} wants the snapshot up to entry ${index} from character ${has} on, and this part begins at ${request.offset}.`;
+      : `${id} needs the snapshot up to entry ${index} from character ${has} on, but this chunk starts at ${request.offset}.`;
   return [...followed, bySection("§7", part)];
 }
 
@@ -66,20 +66,20 @@ function charactersOf({ role }: RaftState, request: Request): number {
 function installed({ before }: SeenStep, request: Request): Explanation {
   const { id, log } = before;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
-  const taken = `${id} takes the snapshot up to entry ${index}`;
+  const taken = `${id} installs the snapshot up to entry ${index}`;
   const own = entryAt(log, index)?.term;
   if (own === term) {
     const text =
       lastIndex(log) === index
         ? `${taken} in place of its log, which ends with the same entry.`
-        : `${taken} in place of its entries until there, and keeps ${entriesText(index + 1, lastIndex(log))}: entry ${index} is of term ${term} in its log, too.`;
+        : `${taken} and keeps ${entriesText(index + 1, lastIndex(log))}: its own entry ${index} is also from term ${term}.`;
     return bySection("§7", text);
   }
   const why =
     own === undefined
       ? `its log ended with entry ${lastIndex(log)}`
-      : `entry ${index} was of term ${own} there, and of term ${term} in the snapshot`;
-  return bySection("§7", `${taken} in place of its whole log: ${why}.`);
+      : `entry ${index} is from term ${own} in its log but from term ${term} in the snapshot`;
+  return bySection("§7", `${taken} and discards its whole log: ${why}.`);
 }
 
 /** Explains a follower's reply that says how much of a snapshot it has. */

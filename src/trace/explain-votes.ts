@@ -47,28 +47,28 @@ export function explainPreVote(step: SeenStep, request: PreVoteRequest): readonl
   const met = metBy(step, request);
   if (term > met.currentTerm) return [];
   if (term < met.currentTerm) {
-    const text = `${refusal}, which is in term ${term} still: ${id} is in term ${met.currentTerm}.`;
+    const text = `${refusal}: ${from} is still in term ${term}, and ${id} is in term ${met.currentTerm}.`;
     return [byRule("old-terms-are-refused", text)];
   }
   if (isBehind(request, met)) {
     return [byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.`)];
   }
-  const text = `${id} would vote for ${from} in term ${term + 1}: it hears no leader, and the log of ${from}, which ${endOfTheirs(request)}, is not behind its own.`;
+  const text = `${id} would vote for ${from} in term ${term + 1}: it has not heard from a leader, and ${from}'s log, which ${endOfTheirs(request)}, is at least as up to date as its own.`;
   return [bySection("dissertation §9.6", text)];
 }
 
 /** Why the node is sure that there is a leader, as text. Undefined if it is not sure. */
 function faithInLeader({ before, now }: SeenStep): string | undefined {
   const { role, currentTerm, leaderHeard, timing } = before;
-  if (role.kind === "leader") return `it leads term ${currentTerm}`;
+  if (role.kind === "leader") return `it is the leader of term ${currentTerm}`;
   if (leaderHeard === null) return undefined;
   const since = now - leaderHeard;
   if (since >= timing.electionTimeoutMillis.min) return undefined;
   const leader = leaderOf(before);
   // With leases, a node also refuses its vote directly after its start: it may have forgotten a leader.
   return leader === null
-    ? `it may have heard a leader ${agoText(since)}`
-    : `it heard ${leader}, its leader, ${agoText(since)}`;
+    ? `it may have heard from a leader ${agoText(since)}`
+    : `it heard from its leader, ${leader}, ${agoText(since)}`;
 }
 
 function agoText(millis: Millis): string {
@@ -81,7 +81,7 @@ function disregarded(step: SeenStep, request: VoteRequest): Explanation | undefi
   const { from, term } = request;
   const faith = request.isTransfer === true ? undefined : faithInLeader(step);
   if (faith === undefined) return undefined;
-  const text = `${before.id} does not answer ${from}, which asks for its vote in term ${term}: ${faith}`;
+  const text = `${before.id} ignores ${from}'s request for a vote in term ${term}: ${faith}`;
   const isMember = openConfigurations(before).some((each) => isVoter(each, from));
   if (!isMember && !ignores(before, "who-has-left-is-ignored")) {
     return byRule("who-has-left-is-ignored", `${text}, and ${from} has no vote in this cluster.`);
@@ -101,36 +101,36 @@ function grounds(met: RaftState, request: VoteRequest): readonly Explanation[] {
   const given = `${id} votes for ${from} in term ${term}`;
   const first =
     votedFor === null
-      ? `${given}: it has voted for nobody else in it.`
+      ? `${given}: it has not voted in this term yet.`
       : votedFor === from
-        ? `${given} once more: it is the same vote.`
-        : `${given}, though it has voted for ${selfOr(votedFor, id)} in it.`;
+        ? `${given} again: it only repeats its earlier vote.`
+        : `${given}, although it has already voted for ${selfOr(votedFor, id)} in this term.`;
   const vote = byRule("one-vote-per-term", first);
   if (isBehind(request, met)) return [vote];
   const [own, theirs] = [endOfOwn(met), endOfTheirs(request)];
   const text =
     own === theirs
-      ? `The log of ${from} ${theirs}, like that of ${id}.`
-      : `The log of ${from} ${theirs}, and is not behind that of ${id}, which ${own}.`;
+      ? `${from}'s log ${theirs}, just like ${id}'s.`
+      : `${from}'s log ${theirs}, so it is more up to date than ${id}'s, which ${own}.`;
   return [vote, byRule("up-to-date-log", text)];
 }
 
 function refusals(met: RaftState, request: VoteRequest): readonly Explanation[] {
   const { id, currentTerm, votedFor } = met;
   const { from, term } = request;
-  const refusal = `${id} refuses ${from} its vote`;
+  const refusal = `${id} refuses to vote for ${from}`;
   if (term < currentTerm) {
-    const text = `${refusal}: ${from} stands in term ${term}, and ${id} is in term ${currentTerm}.`;
+    const text = `${refusal}: ${from} is a candidate in term ${term}, and ${id} is in term ${currentTerm}.`;
     return [byRule("old-terms-are-refused", text)];
   }
   const found: Explanation[] = [];
   if (votedFor !== null && votedFor !== from) {
-    const text = `${refusal}: it has voted for ${selfOr(votedFor, id)} in term ${currentTerm}.`;
+    const text = `${refusal}: it has already voted for ${selfOr(votedFor, id)} in term ${currentTerm}.`;
     found.push(byRule("one-vote-per-term", text));
   }
   if (isBehind(request, met)) {
     // The node voted for this candidate before, and has received entries from it since.
-    const since = votedFor === from ? " It voted for it before its log had come so far." : "";
+    const since = votedFor === from ? " When it first voted, its log was shorter." : "";
     found.push(byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.${since}`));
   }
   return found;
@@ -154,9 +154,7 @@ function isBehind(
 
 /** Call this only if `isBehind` is true. Then the node's own log cannot be empty. */
 function behindText(request: VoteRequest | PreVoteRequest, own: RaftState): string {
-  const { from, lastLogIndex, lastLogTerm } = request;
-  const end = lastLogIndex === 0 ? "is empty" : `with entry ${lastLogIndex} of term ${lastLogTerm}`;
-  return `its log ${endOfOwn(own)}, that of ${from} ${end}`;
+  return `its own log ${endOfOwn(own)}, but ${request.from}'s ${endOfTheirs(request)}`;
 }
 
 function endOfOwn({ log }: RaftState): string {

@@ -67,14 +67,14 @@ export function hasDrawnTimeout({ before, after }: SeenStep): boolean {
 /** Explains a message that came too late: the node is in a newer term already. */
 export function tooLate({ before }: SeenStep, { kind, from, term }: Message): Explanation {
   const { id, currentTerm } = before;
-  const text = `The ${kind} of ${from} changes nothing: it is of term ${term}, and ${id} is in term ${currentTerm}.`;
+  const text = `${id} ignores the ${kind} from ${from}: it is from term ${term}, and ${id} is in term ${currentTerm}.`;
   return bySection("§5.1", text);
 }
 
 /** For a node that does not lead: tells which node does, if it knows. */
 export function whoLeads(state: RaftState): string {
   const leader = leaderOf(state);
-  return leader === null ? "it does not lead, and knows nobody who does" : `${leader} leads`;
+  return leader === null ? "it is not the leader and knows of none" : `${leader} is the leader`;
 }
 
 /** For example `ends with entry 7 of term 3`. */
@@ -107,7 +107,7 @@ export function shareText(
   const { voters, outgoing, learners } = configuration;
   const count = (nodes: readonly NodeId[]) => nodes.filter(isCounted).length;
   if (isJoint(configuration)) {
-    const old = `${count(outgoing)} of ${outgoing.length} old ones`;
+    const old = `${count(outgoing)} of ${outgoing.length} old members`;
     return `${count(voters)} of ${voters.length} new members and ${old}`;
   }
   const what = learners.length === 0 ? "node" : "voter";

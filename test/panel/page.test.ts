@@ -315,7 +315,7 @@ test("an update that it cannot understand is told, and the page stays", async ()
 
 test("a refused vote says why: its request, and its event, also to who hears the page", async () => {
   await atRefusal(async ({ page, tell, errors }) => {
-    const why = /^node\d refuses node\d its vote: /;
+    const why = /^node\d refuses to vote for node\d: /;
     const made = await page.locator(".inspector .why li").last().innerText();
     assert.match(made.replace(/^\d+\s*/, ""), why);
     const id = await page.locator(".event[aria-current]").getAttribute("aria-describedby");

@@ -79,14 +79,14 @@ test("a node, an entry and the cluster are told what will change them, and when"
   assert.match(await text({ kind: "node", node: "n1" }), /^What happens next\n.*node1/);
   assert.match(
     await text({ kind: "entry", index: 1 }),
-    /^What happens next\nNothing: entry 1 is committed, and stays/,
+    /^What happens next\nNothing: entry 1 is committed, so it is permanent/,
   );
 });
 
 test("in the past one goes to the time at which something is foretold, and sees it", async () => {
   await withPage("normal-past", null, 1600, async ({ page }, act) => {
     const foretold = page.locator(".outlook li", { has: page.locator("button") }).first();
-    const [, node] = /(node\d) leads term 5/.exec(await foretold.innerText()) ?? [];
+    const [, node] = /(node\d) wins term 5/.exec(await foretold.innerText()) ?? [];
     assert(node !== undefined, await foretold.innerText());
     await act(() => foretold.locator("button").click());
     assert.match(await page.locator(".say").innerText(), new RegExp(`^${node} leads`));

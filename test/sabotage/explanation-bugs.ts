@@ -34,8 +34,8 @@ export const explanationBugs: readonly Bug[] = [
     name: "a log that is too short is explained as one that conflicts",
     id: "",
     file: "trace/explain-entries.ts",
-    find: "    term === undefined\n      ? `${refusal}, for it lacks",
-    replace: "    term !== undefined\n      ? `${refusal}, for it lacks",
+    find: "    term === undefined\n      ? `${refusal}: it lacks",
+    replace: "    term !== undefined\n      ? `${refusal}: it lacks",
     caughtBy: [seeds("entries are refused for the one reason that is told")],
   },
   {

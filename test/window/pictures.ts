@@ -213,7 +213,7 @@ async function scenarioScenes(): Promise<void> {
   await take("scenario-text");
   await workbench.page.locator('.title [aria-label*="Play Scenario"]').click();
   const panel = await workbench.panel();
-  await told(panel, /stands for/);
+  await told(panel, /is a candidate in|are candidates in/);
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
   await take("scenario-under-way");
   await panel.locator('.toolbar [data-command="playOrPause"]').click();

@@ -19,30 +19,34 @@ export function ruleGroups(say: Say): readonly RuleGroup[] {
     {
       title: say("Receivers of RequestVote"),
       rules: [
-        of("refuse-old-candidate", "§5.1", say("Refuses a candidate of an older term.")),
+        of("refuse-old-candidate", "§5.1", say("Reject a candidate from an older term.")),
         of(
           "vote-once-and-up-to-date",
           "§5.2, §5.4",
-          say("Votes once in a term, and only for a log that is not behind its own."),
+          say("Vote once per term, and only for a candidate whose log is at least as up to date."),
         ),
       ],
     },
     {
       title: say("Receivers of AppendEntries"),
       rules: [
-        of("refuse-old-leader", "§5.1", say("Refuses a leader of an older term.")),
+        of("refuse-old-leader", "§5.1", say("Reject a leader from an older term.")),
         of(
           "previous-entry-matches",
           "§5.3",
-          say("Refuses entries if it lacks the one before them, of the same term."),
+          say("Reject new entries unless the preceding entry matches in index and term."),
         ),
         of(
           "remove-conflicts",
           "§5.3",
-          say("Removes an entry whose term differs from the leader's, and all entries after it."),
+          say("Delete an entry that conflicts with the leader's, and all that follow it."),
         ),
-        of("append-missing", "§5.3", say("Appends the entries that it lacks.")),
-        of("follow-commit", "§5.3", say("Raises its commitIndex to the leader's.")),
+        of("append-missing", "§5.3", say("Append any entries that are not in the log yet.")),
+        of(
+          "follow-commit",
+          "§5.3",
+          say("Advance commitIndex to the leader's, but not past the last new entry."),
+        ),
       ],
     },
     {
@@ -52,18 +56,20 @@ export function ruleGroups(say: Say): readonly RuleGroup[] {
         of(
           "adopt-newer-term",
           "§5.1",
-          say("Adopt a newer term when they hear of one, and become followers."),
+          say("On seeing a newer term, adopt it and become a follower."),
         ),
       ],
     },
     {
       title: say("Followers"),
       rules: [
-        of("answer-requests", "§5.2", say("Answer candidates and leaders.")),
+        of("answer-requests", "§5.2", say("Respond to candidates and leaders.")),
         of(
           "stand-on-timeout",
           "§5.2",
-          say("Become candidates if they hear no leader for an election timeout."),
+          say(
+            "Become a candidate if the election timeout elapses without hearing from a leader or granting a vote.",
+          ),
         ),
       ],
     },
@@ -73,15 +79,11 @@ export function ruleGroups(say: Say): readonly RuleGroup[] {
         of(
           "begin-election",
           "§5.2",
-          say("Begin a new term, vote for themselves, and ask all others for their votes."),
+          say("Start a new term, vote for self, and request votes from all other nodes."),
         ),
-        of("win-by-majority", "§5.2", say("Lead once they have the votes of a majority.")),
-        of(
-          "give-way-to-leader",
-          "§5.2",
-          say("Become followers if another node already leads the term."),
-        ),
-        of("stand-again", "§5.2", say("Begin another election if the timeout ends first.")),
+        of("win-by-majority", "§5.2", say("Become leader on receiving votes from a majority.")),
+        of("give-way-to-leader", "§5.2", say("Become a follower on hearing from the new leader.")),
+        of("stand-again", "§5.2", say("Start a new election if the election timeout elapses.")),
       ],
     },
     {
@@ -90,28 +92,32 @@ export function ruleGroups(say: Say): readonly RuleGroup[] {
         of(
           "send-heartbeats",
           "§5.2",
-          say("Send heartbeats, so that no other node stands for election."),
+          say("Send heartbeats, so that no other node starts an election."),
         ),
         of(
           "take-commands",
           "§5.3",
-          say("Append commands of clients, and answer once they are applied."),
+          say("Append each client command, and respond once it is applied."),
         ),
         of(
           "send-from-next-index",
           "§5.3",
-          say("Send each follower the entries from its nextIndex on."),
+          say("Send each follower the entries starting at its nextIndex."),
         ),
         of(
           "note-agreement",
           "§5.3",
-          say("Raise a follower's nextIndex and matchIndex when it agrees."),
+          say("Update a follower's nextIndex and matchIndex when it accepts entries."),
         ),
-        of("go-back-on-refusal", "§5.3", say("Lower its nextIndex and try again when it refuses.")),
+        of(
+          "go-back-on-refusal",
+          "§5.3",
+          say("Decrease nextIndex and retry when a follower rejects entries."),
+        ),
         of(
           "commit-own-term",
           "§5.3, §5.4",
-          say("Commit an entry of their own term once a majority has stored it."),
+          say("Commit an entry from the current term once a majority has stored it."),
         ),
       ],
     },

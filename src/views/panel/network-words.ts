@@ -54,13 +54,13 @@ export function deafnessOf(
     const isDeaf = wayOf(picture, { from: leader.id, to: id }).isCut;
     const isUnheard = wayOf(picture, { from: id, to: leader.id }).isCut;
     if (isDeaf)
-      return [say("{0} cannot hear {1}, so its election timeout runs out", nameOf(id), leading)];
+      return [say("{0} gets no messages from {1}, so it will time out", nameOf(id), leading)];
     // If the node lags, `laggardsOf` already names this as the reason.
     return isUnheard && !isLagging(node, leader)
-      ? [say("{0} cannot hear {1}", leading, nameOf(id))]
+      ? [say("{0} gets no replies from {1}", leading, nameOf(id))]
       : [];
   });
-  return told.length > 2 ? [say("{0} nodes lack a link to {1}", told.length, leading)] : told;
+  return told.length > 2 ? [say("{0} nodes have a cut link to {1}", told.length, leading)] : told;
 }
 
 /** Says where messages are late or lost; empty if nowhere. */
@@ -95,20 +95,20 @@ export function disturbedText(picture: Picture, say: Say): string {
 export function strandedText(stranding: Stranding, picture: Picture, say: Say): string {
   if (stranding.kind === "reaches") {
     const { counted, of } = stranding;
-    return say("it reaches only {0} of {1} voters and can commit nothing more.", counted, of);
+    return say("it reaches only {0} of {1} voters, so it cannot commit anything new.", counted, of);
   }
   const others = joined(stranding.others.map(nameIn(picture)), say);
   return others === ""
-    ? say("cut off from all others, it can commit nothing more.")
-    : say("cut off with {0}, it can commit nothing more.", others);
+    ? say("it is cut off from all other nodes, so it cannot commit anything new.")
+    : say("it is cut off with {0}, so it cannot commit anything new.", others);
 }
 
 /** The same for a leader of an older term. The text follows `node1 still believes it leads`. */
 export function staleText(node: NodePicture, picture: Picture, say: Say): string {
   const stranding = strandingOf(node, picture);
-  if (stranding?.kind !== "apart") return say("but can commit nothing.");
+  if (stranding?.kind !== "apart") return say("but cannot commit anything.");
   const others = joined(stranding.others.map(nameIn(picture)), say);
   return others === ""
-    ? say("but is cut off from all others and can commit nothing.")
-    : say("but is cut off with {0} and can commit nothing.", others);
+    ? say("but is cut off from all other nodes and cannot commit anything.")
+    : say("but is cut off with {0} and cannot commit anything.", others);
 }

@@ -35,7 +35,7 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
     return [
       ...broken,
       strong(say("The cluster has stopped.")),
-      plain(say("Its past is still here.")),
+      plain(say("You can still explore its timeline.")),
     ];
   }
   if (picture.members.length === 0) {
@@ -122,7 +122,13 @@ function majorityPieces(picture: Picture, leader: NodePicture, say: Say): readon
   const spare = spareNodes(picture, configuration);
   const stranding = strandingOf(leader, picture);
   const joint = isJoint(configuration)
-    ? [plain(say("Old and new members count together: a majority of each is needed."))]
+    ? [
+        plain(
+          say(
+            "The membership is changing: majorities of both the old and the new members are needed.",
+          ),
+        ),
+      ]
     : [];
   return [
     ...(stranding === undefined
@@ -133,20 +139,19 @@ function majorityPieces(picture: Picture, leader: NodePicture, say: Say): readon
 }
 
 function spareText(spare: number, say: Say): string {
-  if (spare < 0) return say("no majority is up, so nothing more can commit.");
-  if (spare === 0) return say("no further node may be lost.");
+  if (spare < 0) return say("without a majority running, it cannot commit anything new.");
+  if (spare === 0) return say("cannot lose another node.");
   return spare === 1 ? say("can lose 1 more node.") : say("can lose {0} more nodes.", spare);
 }
 
 /** Says what can happen next if cut links keep the leader from a majority. */
 function successionText(spare: number, say: Say): string {
   return spare < 0
-    ? say("No majority is connected, so nobody else can be elected.")
+    ? say("No other node can reach a majority, so no new leader can be elected.")
     : say("The others can elect another leader.");
 }
 
 function withoutLeader(picture: Picture, say: Say): readonly Piece[] {
-  const nameOf = nameIn(picture);
   const running = picture.nodes.filter(({ life }) => life === "running");
   const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, say) : null;
   if (lacking !== null) return [strong(say("No leader.")), plain(lacking)];
@@ -157,20 +162,41 @@ function withoutLeader(picture: Picture, say: Say): readonly Piece[] {
   if (candidates.length === 0) {
     return [
       strong(say("No leader.")),
-      plain(say("The node whose election timeout ends first becomes a candidate.")),
+      plain(say("The first node to time out becomes a candidate.")),
     ];
   }
-  const names = candidates.map(({ id }) => nameOf(id));
-  const counts = candidates.map((node) => votesText(node, picture, say));
+  return [strong(say("No leader.")), ...electionPieces(candidates, newest, picture, say)];
+}
+
+/** Names the candidates of a term, and counts their votes. The sentence goes on after the term's chip. */
+function electionPieces(
+  candidates: readonly NodePicture[],
+  term: number,
+  picture: Picture,
+  say: Say,
+): readonly Piece[] {
+  const nameOf = nameIn(picture);
+  const names = joined(
+    candidates.map(({ id }) => nameOf(id)),
+    say,
+  );
+  const [first] = candidates;
+  if (first !== undefined && candidates.length === 1) {
+    return [
+      plain(say("{0} is a candidate in", names)),
+      { kind: "term", term },
+      plain(say("and has")),
+      strong(`${votesText(first, picture, say)}.`),
+    ];
+  }
+  const counts = candidates.map((node) =>
+    say("{0} has {1}", nameOf(node.id), votesText(node, picture, say)),
+  );
   return [
-    strong(say("No leader.")),
-    plain(
-      names.length === 1
-        ? say("{0} stands for", names[0] ?? "")
-        : say("{0} stand for", joined(names, say)),
-    ),
-    { kind: "term", term: newest },
-    strong(`${joined(counts, say)}.`),
+    plain(say("{0} are candidates in", names)),
+    { kind: "term", term },
+    plain(say("and may split the vote:")),
+    strong(`${counts.join(", ")}.`),
   ];
 }
 
@@ -185,35 +211,42 @@ function lackingMajority(
   const lacking = tallies.find(({ counted, needed }) => counted < needed);
   if (lacking === undefined) {
     return spareNodes(picture, configuration) < 0
-      ? say("No majority is connected, so nobody can be elected until links are healed.")
+      ? say("No node can reach a majority, so none can be elected until links are healed.")
       : null;
   }
   const { counted, of, needed } = lacking;
   if (of === picture.members.length) {
-    return say("Nodes that are up: {0} of {1}. An election needs {2}.", counted, of, needed);
+    return say(
+      "With {0} of {1} nodes up, none can be elected: a majority is {2}.",
+      counted,
+      of,
+      needed,
+    );
   }
   return lacking === tallies[1]
-    ? say("Old voters that are up: {0} of {1}. An election needs {2}.", counted, of, needed)
-    : say("Voters that are up: {0} of {1}. An election needs {2}.", counted, of, needed);
+    ? say(
+        "With {0} of {1} old voters up, none can be elected: a majority is {2}.",
+        counted,
+        of,
+        needed,
+      )
+    : say(
+        "With {0} of {1} voters up, none can be elected: a majority is {2}.",
+        counted,
+        of,
+        needed,
+      );
 }
 
 function votesText(node: NodePicture, picture: Picture, say: Say): string {
-  const name = nameIn(picture)(node.id);
   const [now, old] = ballotTallies(node, picture);
   if (!isMajorityKnown(picture)) {
-    return now.counted === 1
-      ? say("{0} has 1 vote", name)
-      : say("{0} has {1} votes", name, now.counted);
+    return now.counted === 1 ? say("1 vote") : say("{0} votes", now.counted);
   }
-  if (old === undefined) {
-    return now.needed === 1
-      ? say("{0} has {1} of 1 vote", name, now.counted)
-      : say("{0} has {1} of {2} votes", name, now.counted, now.needed);
-  }
+  if (old === undefined) return say("{0} of {1} required votes", now.counted, now.needed);
   const { counted, needed } = old;
   return say(
-    "{0} has {1} of {2} votes of the new members and {3} of {4} of the old",
-    name,
+    "{0} of {1} required votes from the new members and {2} of {3} from the old",
     now.counted,
     now.needed,
     counted,
@@ -241,10 +274,10 @@ function asidesOf(picture: Picture, leader: NodePicture | undefined, say: Say): 
       ? []
       : [
           learners.length === 1
-            ? say("{0} only learns", learners[0] ?? "")
-            : say("{0} only learn", joined(learners, say)),
+            ? say("{0} is a learner", learners[0] ?? "")
+            : say("{0} are learners", joined(learners, say)),
         ]),
-    ...(lagging.length > 3 ? [say("{0} nodes lag", lagging.length)] : lagging),
+    ...(lagging.length > 3 ? [say("{0} nodes lag behind", lagging.length)] : lagging),
     ...deafnessOf(picture, leader, say),
   ];
   return told.length === 0 ? "" : `${told.join("; ")}.`;
@@ -261,8 +294,13 @@ function laggardsOf(picture: Picture, leader: NodePicture, say: Say): readonly s
     const isUnheard = picture.cutLinks.some(({ from, to }) => from === node.id && to === leader.id);
     return [
       isUnheard
-        ? say("{0} lags by {1} and {2} cannot hear it", nameOf(node.id), behind, nameOf(leader.id))
-        : say("{0} lags by {1}", nameOf(node.id), behind),
+        ? say(
+            "{0} is {1} entries behind and cannot reach {2}",
+            nameOf(node.id),
+            behind,
+            nameOf(leader.id),
+          )
+        : say("{0} is {1} entries behind", nameOf(node.id), behind),
     ];
   });
 }

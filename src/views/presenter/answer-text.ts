@@ -9,26 +9,28 @@ export function answerText(answer: Answer, words: Words): string {
       return words.say("Entry {0} is committed in term {1}.", answer.index, answer.term);
     case "superseded":
       return words.say(
-        "The entry was not stored: another leader's entry stands in its place, {0}. Submit it again.",
+        "The command was not applied: another leader's entry {0} was committed instead. Submit it again.",
         answer.index,
       );
     case "notLeader":
       return answer.leaderId === null
-        ? words.say("It does not lead, and does not know who does.")
-        : words.say("It does not lead; {0} does.", words.nameOf(answer.leaderId));
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(answer.leaderId));
     case "sessionExpired":
       return words.say(
         "This command is too old: the cluster no longer remembers whether it was applied.",
       );
     case "busy":
-      return words.say("The leader takes no more entries for now. Submit it again in a moment.");
+      return words.say("The leader is not accepting entries right now. Try again in a moment.");
     case "read":
-      return words.say("Read with every entry up to {0} applied.", answer.index);
+      return words.say("The value was read as of entry {0}.", answer.index);
     case "readRefused":
       return answer.leaderId === null
-        ? words.say("Not read: the node knows no leader that could confirm the newest value.")
+        ? words.say(
+            "The read failed: the node knows of no leader that could confirm the latest value.",
+          )
         : words.say(
-            "Not read: {0} did not confirm the newest value in time.",
+            "The read failed: {0} did not confirm the latest value in time.",
             words.nameOf(answer.leaderId),
           );
     default:
@@ -41,22 +43,22 @@ export function transferText(outcome: TransferOutcome, words: Words): string {
   switch (outcome.kind) {
     case "steppedDown":
       return words.say(
-        "A newer term has begun, for which {0} was asked to stand.",
+        "{0} was asked to start an election, and a new term has begun.",
         words.nameOf(outcome.to),
       );
     case "timedOut":
       return words.say(
-        "{0} did not stand for election within an election timeout. The leader goes on.",
+        "{0} did not start an election in time, so the leader stays in office.",
         words.nameOf(outcome.to),
       );
     case "replaced":
-      return words.say("A newer transfer of leadership replaced this one.");
+      return words.say("A newer leadership transfer replaced this one.");
     case "notLeader":
       return outcome.leaderId === null
-        ? words.say("It does not lead, and does not know who does.")
-        : words.say("It does not lead; {0} does.", words.nameOf(outcome.leaderId));
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
     case "noPeer":
-      return words.say("{0} leads already.", words.nameOf(outcome.to));
+      return words.say("{0} is already the leader.", words.nameOf(outcome.to));
     default:
       return unreachable(outcome);
   }
@@ -74,13 +76,13 @@ export function membershipText(outcome: MembershipOutcome, words: Words): string
     case "timedOut":
       return words.say("{0} did not answer, so it was not added.", words.nameOf(outcome.node));
     case "busy":
-      return words.say("Another change is under way. Try again when it is over.");
+      return words.say("Another change is in progress. Try again when it has finished.");
     case "noVoters":
       return words.say("No voter would be left.");
     case "notLeader":
       return outcome.leaderId === null
-        ? words.say("It does not lead, and knows of no leader.")
-        : words.say("It does not lead; {0} does.", words.nameOf(outcome.leaderId));
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
     default:
       return unreachable(outcome);
   }

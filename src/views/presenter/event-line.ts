@@ -31,14 +31,18 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
     case "requested": {
       const [request] = event.requests;
       if (event.requests.length !== 1 || request === undefined) return eventText(event, words);
-      return words.say("{0} is given {1}", words.nameOf(event.node), commandText(request.command));
+      return words.say(
+        "{0} receives the command {1}",
+        words.nameOf(event.node),
+        commandText(request.command),
+      );
     }
     case "appended": {
       const [entry] = event.entries;
       if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
       const { node, first } = event;
       return words.say(
-        "{0} appends {1} at {2}",
+        "{0} appends {1} at index {2}",
         words.nameOf(node),
         entryText(entry, words),
         first,
@@ -48,18 +52,12 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
       const [entry] = event.entries;
       if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
       return words.say(
-        "{0} applies {1}, {2}",
+        "{0} applies entry {1}: {2}",
         words.nameOf(event.node),
         event.first,
         entryText(entry, words),
       );
     }
-    case "committed":
-      return words.say(
-        "{0} knows that the entries up to {1} are committed",
-        words.nameOf(event.node),
-        event.index,
-      );
     default:
       return eventText(event, words);
   }

@@ -120,15 +120,15 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
       if (event.midWrite === true) return words.say("{0} crashed in the middle of a write", node);
       return event.unsaved === 0
         ? words.say("{0} crashed", node)
-        : words.say("{0} crashed while it was saving", node);
+        : words.say("{0} crashed while saving", node);
     case "failed":
       return words.say("{0} stopped: {1}", node, failureText(event.failure, words));
     case "received":
       return words.say("{0} receives message {1}", node, event.id);
     case "woke":
-      return words.say("a timer of {0} has run out", node);
+      return words.say("{0}'s timer fires", node);
     case "timedOut":
-      return words.say("{0} is told that its election timeout is over", node);
+      return words.say("{0} is forced to time out", node);
     case "disconnected":
       return words.say(
         "{0} has lost the connection to {1}, its leader",
@@ -139,19 +139,19 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
       return words.say("{0} will crash in the middle of its next write", node);
     case "requested":
       return event.requests.length === 1
-        ? words.say("{0} is given 1 command", node)
-        : words.say("{0} is given {1} commands", node, event.requests.length);
+        ? words.say("{0} receives 1 command", node)
+        : words.say("{0} receives {1} commands", node, event.requests.length);
     case "saving":
-      return words.say("{0} saves what changed", node);
+      return words.say("{0} writes its changes to disk", node);
     case "saved":
       return words.say(
-        "{0} has saved term {1} and its log up to {2}",
+        "{0} has saved term {1} and its log up to entry {2}",
         node,
         event.currentTerm,
         event.index,
       );
     case "termChanged":
-      return words.say("{0} is in term {1}", node, event.term);
+      return words.say("{0} moves to term {1}", node, event.term);
     case "voted":
       return words.say(
         "{0} votes for {1} in term {2}",
@@ -169,21 +169,21 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
     case "leaderKnown":
       return event.leaderId === null
         ? words.say("{0} knows of no leader", node)
-        : words.say("{0} learns that {1} leads", node, words.nameOf(event.leaderId));
+        : words.say("{0} learns that {1} is the leader", node, words.nameOf(event.leaderId));
     case "truncated":
-      return words.say("{0} drops its entries from {1} on", node, event.from);
+      return words.say("{0} deletes entry {1} and all that follow it", node, event.from);
     case "appended":
       return words.say(
-        "{0} appends {1} at {2}",
+        "{0} appends {1} at index {2}",
         node,
         entriesText(event.entries.length, words),
         event.first,
       );
     case "committed":
-      return words.say("{0} knows that all entries up to {1} are committed", node, event.index);
+      return words.say("{0}'s commit index is now {1}", node, event.index);
     case "applied":
       return words.say(
-        "{0} applies {1} from {2} on",
+        "{0} applies {1}, starting at index {2}",
         node,
         entriesText(event.entries.length, words),
         event.first,
@@ -199,41 +199,45 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
         ? words.say("{0} is asked to read 1 value", node)
         : words.say("{0} is asked to read {1} values", node, event.reads.length);
     case "transferRequested":
-      return words.say(
-        "{0} is asked to hand its leadership over to {1}",
-        node,
-        words.nameOf(event.to),
-      );
+      return words.say("{0} is asked to transfer leadership to {1}", node, words.nameOf(event.to));
     case "transferEnded":
       return words.say(
-        "{0} answers the transfer of leadership: {1}",
+        "{0} reports on the leadership transfer: {1}",
         node,
         transferText(event.outcome, words),
       );
     case "noticed":
       return noticeText(event.notice, node, words);
     case "snapshotTaken":
-      return words.say("{0} takes a snapshot of its state machine at {1}", node, event.index);
-    case "compacted":
       return words.say(
-        "{0} has a snapshot up to {1}; its log begins after {2}",
+        "{0} takes a snapshot of its state machine up to entry {1}",
         node,
         event.index,
-        event.logStart,
+      );
+    case "compacted":
+      return words.say(
+        "{0} has a snapshot up to entry {1}; its log starts at entry {2}",
+        node,
+        event.index,
+        event.logStart + 1,
       );
     case "restored":
-      return words.say("{0} goes on from the snapshot up to {1}", node, event.index);
+      return words.say(
+        "{0} restores its state from the snapshot up to entry {1}",
+        node,
+        event.index,
+      );
     case "membershipRequested":
       return membershipRequestText(event, node, words);
     case "membershipEnded":
       return words.say(
-        "{0} answers the change of members: {1}",
+        "{0} reports on the membership change: {1}",
         node,
         membershipText(event.outcome, words),
       );
     case "configurationChanged":
       return words.say(
-        "{0} uses the configuration at {1}: {2}",
+        "{0} uses the configuration at index {1}: {2}",
         node,
         event.index,
         configurationText(event.configuration, words),
@@ -260,7 +264,7 @@ function clusterEventText(event: ClusterEvent, words: Words): string {
     case "dropped":
       return words.say("Message {0} is lost: {1}", event.id, dropText(causeOfLoss(event), words));
     case "duplicated":
-      return words.say("Message {0} is on its way again as {1}", event.id, event.copy);
+      return words.say("Message {0} is duplicated as message {1}", event.id, event.copy);
     case "linkCut":
       return words.say(
         "The link from {0} to {1} is cut",
@@ -275,24 +279,24 @@ function clusterEventText(event: ClusterEvent, words: Words): string {
       );
     case "partitioned": {
       const groups = event.groups.map((group) => group.map(words.nameOf).join(", "));
-      return words.say("The network is in parts: {0}", groups.join(" | "));
+      return words.say("The network is partitioned: {0}", groups.join(" | "));
     }
     case "allHealed":
       return words.say("All links are healed");
     case "disturbed":
       return disturbanceText(event, words);
     case "delayed":
-      return words.say("Message {0} is held back", event.id);
+      return words.say("Message {0} is delayed", event.id);
     case "paused":
       return words.say("The cluster is paused");
     case "resumed":
-      return words.say("The cluster goes on");
+      return words.say("The cluster resumes");
     case "speedSet":
-      return words.say("The speed is {0}", event.speed);
+      return words.say("The speed is now {0}×", event.speed);
     case "nodeAdded":
-      return words.say("{0} belongs to the cluster now", event.name);
+      return words.say("{0} is added to the cluster", event.name);
     case "nodeRemoved":
-      return words.say("{0} belongs to the cluster no more", words.nameOf(event.member));
+      return words.say("{0} is removed from the cluster", words.nameOf(event.member));
     case "testBegan":
       // The name is that of a test, or of a cluster whose logs are played.
       return words.say("Beginning of {0}", event.name);
@@ -319,7 +323,7 @@ function disturbanceText({ from, to, delay, loss }: Disturbance, words: Words): 
   const name = (node: NodeId | null): string =>
     node === null ? words.say("all nodes") : words.nameOf(node);
   if (delay.max === 0 && loss === 0) {
-    return words.say("Messages from {0} to {1} are as usual again", name(from), name(to));
+    return words.say("Messages from {0} to {1} are back to normal", name(from), name(to));
   }
   return words.say(
     "Messages from {0} to {1} take {2} to {3} ms longer, and {4} % are lost",

@@ -122,10 +122,10 @@ function leadersText(
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
     if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
     const time = timeText(event.time, 10);
-    return [say("{0} in term {1} from {2} on", nameOf(event.node), event.term, time)];
+    return [say("{0} in term {1}, elected at {2}", nameOf(event.node), event.term, time)];
   });
-  if (leaders.length === 0) return [say("No node had been the leader until then.")];
-  return [`${say("Leaders until then:")} ${leaders.slice(-mostLeaders).join("; ")}.`];
+  if (leaders.length === 0) return [say("No leader had been elected by then.")];
+  return [`${say("Leaders so far:")} ${leaders.slice(-mostLeaders).join("; ")}.`];
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */

@@ -9,25 +9,25 @@ import type { Words } from "./words.ts";
 export function failureText(failure: Failure, words: Words): string {
   switch (failure.kind) {
     case "invariant":
-      return words.say("its program contradicts itself: {0}. This is a bug.", failure.claim);
+      return words.say("an internal check failed: {0}. This is a bug.", failure.claim);
     case "disk":
       // A node writes a missing file anew, so what is missing is the folder.
       if (failure.error.startsWith("ENOENT")) {
         return words.say(
-          "{0} could not be written, because its folder was moved or deleted. Put the folder back and restart the node, or stop the cluster and start it anew.",
+          "{0} could not be written, because its folder was moved or deleted. Put the folder back and restart the node, or stop the cluster and start it again.",
           failure.file,
         );
       }
       return words.say("{0} could not be written: {1}", failure.file, failure.error);
     case "damagedWal":
       return words.say(
-        "{0} is damaged at line {1}, before its end, so entries that were acknowledged may be lost.",
+        "{0} is damaged in the middle, at line {1}, so acknowledged entries may be lost.",
         failure.file,
         failure.line,
       );
     case "unsupportedWal":
       return words.say(
-        "{0} was written by another version of Raft Lab, as its line {1} says. Update the extension.",
+        "{0} was written by another version of Raft Lab (line {1}). Update the extension.",
         failure.file,
         failure.line,
       );
@@ -35,11 +35,11 @@ export function failureText(failure: Failure, words: Words): string {
       return words.say("{0} belongs to {1}.", failure.file, ownerText(failure.owner));
     case "missingWal":
       return words.say(
-        "{0} is missing. Without it, the node does not know its vote and could vote twice.",
+        "{0} is missing. Without it, the node does not know how it voted and could vote twice.",
         failure.file,
       );
     case "socket":
-      return words.say("no socket could be opened on {0}: {1}", failure.address, failure.error);
+      return words.say("it cannot listen on {0}: {1}", failure.address, failure.error);
     case "missingSnapshot":
       return words.say(
         "{0} is missing, or is an older version. Only this file held the entries up to {1}.",

@@ -6,7 +6,7 @@ import type { Words } from "./words.ts";
 export function messageText(message: Message, id: number, words: Words): string {
   const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
   return words.say(
-    "{0} → {1}, message {2} of term {3}: {4}",
+    "{0} → {1}, message {2} in term {3}: {4}",
     from,
     to,
     id,
@@ -20,15 +20,15 @@ function gist(message: Message, words: Words): string {
   switch (message.kind) {
     case "RequestVote":
       return words.say(
-        "asks for a vote; its log ends at {0}, of term {1}",
+        "asks for a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
     case "RequestVoteReply":
-      return message.voteGranted ? words.say("grants its vote") : words.say("refuses its vote");
+      return message.voteGranted ? words.say("grants its vote") : words.say("denies its vote");
     case "PreVote":
       return words.say(
-        "asks whether it would get a vote; its log ends at {0}, of term {1}",
+        "asks whether it would get a vote; its log ends at index {0}, term {1}",
         message.lastLogIndex,
         message.lastLogTerm,
       );
@@ -37,23 +37,23 @@ function gist(message: Message, words: Words): string {
         ? words.say("would vote for it")
         : words.say("would not vote for it");
     case "TimeoutNow":
-      return words.say("hands the leadership over");
+      return words.say("transfers leadership");
     case "InstallSnapshot":
       return message.done
-        ? words.say("the last part of a snapshot up to {0}", message.lastIncludedIndex)
-        : words.say("a part of a snapshot up to {0}", message.lastIncludedIndex);
+        ? words.say("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
+        : words.say("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
-        ? words.say("has the snapshot up to {0}", message.lastIncludedIndex)
+        ? words.say("has the snapshot up to entry {0}", message.lastIncludedIndex)
         : words.say(
-            "wants the snapshot up to {0} from character {1} on",
+            "needs the snapshot up to entry {0} from character {1} on",
             message.lastIncludedIndex,
             message.outcome.offset,
           );
     case "AppendEntries": {
       const { entries, prevLogIndex, leaderCommit } = message;
       return entries.length === 0
-        ? words.say("a heartbeat; entries up to {0} are committed", leaderCommit)
+        ? words.say("a heartbeat; the commit index is {0}", leaderCommit)
         : words.say(
             "{0} to append after entry {1}",
             entriesText(entries.length, words),
@@ -63,15 +63,15 @@ function gist(message: Message, words: Words): string {
     case "AppendEntriesReply": {
       const { outcome } = message;
       return outcome.success
-        ? words.say("our logs agree up to {0}", outcome.matchIndex)
-        : words.say("our logs do not agree at {0}", outcome.prevLogIndex);
+        ? words.say("the logs match up to index {0}", outcome.matchIndex)
+        : words.say("the logs do not match at index {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
       return words.say("asks which entries it must apply before it reads");
     case "ReadIndexReply":
       return message.index === null
-        ? words.say("does not lead, so it cannot confirm the read")
-        : words.say("may read once it has applied entry {0}", message.index);
+        ? words.say("is not the leader, so it cannot confirm the read")
+        : words.say("allows the read once entry {0} is applied", message.index);
     default:
       return unreachable(message);
   }
@@ -89,13 +89,13 @@ export function messageLabel(message: Message, words: Words): string {
     case "PreVoteReply":
       return message.voteGranted ? words.say("would vote") : words.say("would not vote");
     case "TimeoutNow":
-      return words.say("stand now");
+      return words.say("time out now");
     case "InstallSnapshot":
       return words.say("snapshot up to {0}", message.lastIncludedIndex);
     case "InstallSnapshotReply":
       return message.outcome.kind === "installed"
         ? words.say("match {0}", message.lastIncludedIndex)
-        : words.say("from {0} on", message.outcome.offset);
+        : words.say("needs offset {0}", message.outcome.offset);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       const first = prevLogIndex + 1;
@@ -192,7 +192,7 @@ function fields(
 export function dropText(reason: LossCause, words: Words): string {
   switch (reason) {
     case "lost":
-      return words.say("on the way");
+      return words.say("the network dropped it");
     case "cut":
       return words.say("the link is cut");
     case "down":

@@ -14,7 +14,7 @@ export function nodeText(node: NodePicture, words: Words): string {
     words.say("{0}: {1}", words.nameOf(node.id), what),
     `currentTerm  ${node.currentTerm}`,
     `votedFor     ${name(node.votedFor)}`,
-    `log[]        ${words.say("{0}, the last of term {1}", entriesText(node.lastLogIndex, words), node.lastLogTerm)}`,
+    `log[]        ${words.say("{0}, the last from term {1}", entriesText(node.lastLogIndex, words), node.lastLogTerm)}`,
     `commitIndex  ${inMemory(node.commitIndex)}`,
     `lastApplied  ${inMemory(node.lastApplied)}`,
     ...peers.map(([id, { nextIndex, matchIndex }]) => {

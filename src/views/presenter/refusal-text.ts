@@ -10,25 +10,25 @@ export function refusalText(reason: Refusal, words: Words): string {
     case "notRunning":
       return words.say("{0} is not running. Restart it first.", words.nameOf(reason.node));
     case "alreadyRunning":
-      return words.say("{0} is running already.", words.nameOf(reason.node));
+      return words.say("{0} is already running.", words.nameOf(reason.node));
     case "noLeader":
       return words.say(
-        "No node leads, so nobody can take an entry. A leader is elected once a majority of the nodes is running.",
+        "There is no leader to accept the entry. A leader can be elected once a majority of the nodes is running.",
       );
     case "tooLong":
       return words.say("The entry is too long: at most {0} characters.", reason.limit);
     case "badCommand":
       return words.say("The entry is not a JSON object, so no state machine can apply it.");
     case "alreadyPaused":
-      return words.say("The cluster is paused already.");
+      return words.say("The cluster is already paused.");
     case "notPaused":
       return words.say("The cluster is not paused.");
     case "badSpeed":
-      return words.say("The speed must be from {0} to {1}.", reason.slowest, reason.fastest);
+      return words.say("The speed must be between {0} and {1}.", reason.slowest, reason.fastest);
     case "linkIsCut": {
       const { from, to } = reason;
       return words.say(
-        "The link from {0} to {1} is cut already.",
+        "The link from {0} to {1} is already cut.",
         words.nameOf(from),
         words.nameOf(to),
       );
@@ -44,23 +44,23 @@ export function refusalText(reason: Refusal, words: Words): string {
     case "stopped":
       return words.say("The cluster was stopped.");
     case "tooMany":
-      return words.say("A cluster here has at most {0} nodes.", reason.limit);
+      return words.say("A cluster can have at most {0} nodes.", reason.limit);
     case "inTwoGroups":
-      return words.say("{0} is named twice. Put it into one group.", words.nameOf(reason.node));
+      return words.say("{0} is named twice. Put it in only one group.", words.nameOf(reason.node));
     case "notInFlight":
-      return words.say("The message is no longer on its way: it has arrived or was lost.");
+      return words.say("The message is no longer in flight: it has arrived or was lost.");
     case "isLeader":
       return words.say(
-        "{0} leads. Only the other nodes have an election timeout.",
+        "{0} is the leader, and a leader has no election timeout.",
         words.nameOf(reason.node),
       );
     case "badDelay":
       return words.say(
-        "The delay must be from 0 to {0} ms, and its lower end must not be above its upper end.",
+        "The delay must be between 0 and {0} ms, and its minimum must not exceed its maximum.",
         reason.longest,
       );
     case "badLoss":
-      return words.say("The loss must be from 0 to 1.");
+      return words.say("The loss rate must be between 0 and 1.");
     default:
       return unreachable(reason);
   }

@@ -45,7 +45,7 @@ function observedTexts({ index, entry, copies, verdict }: Standing, words: Words
   );
   const commit =
     verdict.kind === "committed"
-      ? words.say("The nodes that know of the commit: {0}.", listed(verdict.knownBy, words))
+      ? words.say("Nodes that know it is committed: {0}.", listed(verdict.knownBy, words))
       : words.say("The recording does not show that the entry is committed.");
   const others = copies.filter(({ what }) => what.kind === "lacks" || what.kind === "conflicts");
   return [
@@ -64,7 +64,7 @@ function whereTexts(standing: Standing, words: Words): readonly Why[] {
   if (count === 0) {
     return [
       {
-        text: words.say("Entry {0}, of term {1}, is on no disk yet.", index, entry.term),
+        text: words.say("Entry {0} of term {1} is not on any disk yet.", index, entry.term),
         section: "§5.3",
       },
     ];
@@ -73,7 +73,7 @@ function whereTexts(standing: Standing, words: Words): readonly Why[] {
   const text =
     count >= needed
       ? words.say(
-          "Entry {0}, of term {1}, is saved on {2} of {3}, a majority: {4}.",
+          "Entry {0} of term {1} is stored on {2} of {3} nodes, a majority: {4}.",
           index,
           entry.term,
           count,
@@ -81,7 +81,7 @@ function whereTexts(standing: Standing, words: Words): readonly Why[] {
           names,
         )
       : words.say(
-          "Entry {0}, of term {1}, is saved on {2} of {3}: {5}. A majority is {4}.",
+          "Entry {0} of term {1} is stored on {2} of {3} nodes: {5}. A majority is {4}.",
           index,
           entry.term,
           count,
@@ -101,7 +101,7 @@ function jointText(
   words: Words,
 ): Why {
   const text = words.say(
-    "Entry {0}, of term {1}, is saved on {2} of {3} new members ({4} needed) and on {5} of {6} old members ({7} needed): {8}.",
+    "Entry {0} of term {1} is stored on {2} of {3} new members ({4} needed) and on {5} of {6} old members ({7} needed): {8}.",
     index,
     term,
     incoming.held,
@@ -118,7 +118,7 @@ function jointText(
 /** What the leader of a joint configuration still waits for. */
 function jointVerdict(leader: NodeId, words: Words): readonly Why[] {
   const text = words.say(
-    "It is not committed yet: {0} leads, and needs to hear of a majority of the new members and one of the old.",
+    "It is not committed yet: the leader, {0}, needs majorities of both the new and the old members.",
     words.nameOf(leader),
   );
   return [{ text, section: "§6" }];
@@ -127,13 +127,13 @@ function jointVerdict(leader: NodeId, words: Words): readonly Why[] {
 function verdictTexts(verdict: Verdict, standing: Standing, words: Words): readonly Why[] {
   switch (verdict.kind) {
     case "committed":
-      return committedTexts(verdict.knownBy, verdict.how, standing.entry?.term ?? 0, words);
+      return committedTexts(verdict.knownBy, verdict.how, words);
     case "spreading":
       if (standing.joint !== null) return jointVerdict(verdict.leader, words);
       return [
         {
           text: words.say(
-            "It is not committed: {0} leads, has {1} of the {2} copies it needs, and goes on sending.",
+            "It is not committed: the leader, {0}, has counted {1} of the {2} copies it needs and keeps replicating it.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
             standing.needed,
@@ -146,7 +146,7 @@ function verdictTexts(verdict: Verdict, standing: Standing, words: Words): reado
       return [
         {
           text: words.say(
-            "It is not committed yet: {0} leads, and has heard of {1} of the {2} copies it needs.",
+            "It is not committed yet: the leader, {0}, has acknowledgements for {1} of the {2} copies it needs.",
             words.nameOf(verdict.leader),
             verdict.acknowledged.length,
             standing.needed,
@@ -165,7 +165,7 @@ function verdictTexts(verdict: Verdict, standing: Standing, words: Words): reado
       return [
         {
           text: words.say(
-            "{0} leads and has no entry {1}: what others hold there was never committed, and will be replaced.",
+            "The leader, {0}, has no entry {1}. The entry that other nodes have there is not committed, and the leader's next entries can replace it.",
             words.nameOf(verdict.leader),
             standing.index,
           ),
@@ -176,7 +176,7 @@ function verdictTexts(verdict: Verdict, standing: Standing, words: Words): reado
       return [
         {
           text: words.say(
-            "No node leads, so nobody can commit it now. The next leader may hold it, or may replace it.",
+            "There is no leader to commit it. The next leader may keep it or replace it.",
           ),
           section: "§5.2",
         },
@@ -191,17 +191,16 @@ function verdictTexts(verdict: Verdict, standing: Standing, words: Words): reado
 function committedTexts(
   knownBy: readonly NodeId[],
   how: HowCommitted | null,
-  term: Term,
   words: Words,
 ): readonly Why[] {
   const known = {
-    text: words.say("The nodes that know of the commit: {0}.", listed(knownBy, words)),
+    text: words.say("Nodes that know it is committed: {0}.", listed(knownBy, words)),
     section: "§5.3",
   };
   const lasting = {
+    // Not every leader after the entry's own term: one may have been elected before the commit (Figure 8).
     text: words.say(
-      "Every leader after term {0} holds it: a candidate without it gets no majority of votes.",
-      term,
+      "Every future leader will have it: a candidate without it cannot win a majority.",
     ),
     section: "§5.4.1",
   };
@@ -212,7 +211,7 @@ function howText({ kind, by, term, index }: HowCommitted, words: Words): Why {
   return kind === "counted"
     ? {
         text: words.say(
-          "It is committed: {0}, leader of term {1}, counted a majority for an entry of its own term.",
+          "It is committed: {0} created it as leader of term {1} and replicated it on a majority.",
           words.nameOf(by),
           term,
         ),
@@ -220,7 +219,7 @@ function howText({ kind, by, term, index }: HowCommitted, words: Words): Why {
       }
     : {
         text: words.say(
-          "It is committed: {0}, leader of term {1}, counted a majority for its own entry {2}, and all before that are committed with it.",
+          "It is committed: {0}, leader of term {1}, replicated its own entry {2} on a majority, which also commits all earlier entries.",
           words.nameOf(by),
           term,
           index,
@@ -237,7 +236,7 @@ function olderTermTexts(
   words: Words,
 ): readonly Why[] {
   const rule = words.say(
-    "It is not committed: it is of term {0}, and {1} leads term {2}. A leader counts copies of entries of its own term only.",
+    "It is not committed: it is from term {0}, and {1} is the leader of term {2}. A leader counts copies only for entries from its own term.",
     term,
     leader,
     leaderTerm,
@@ -245,11 +244,11 @@ function olderTermTexts(
   const remedy =
     ownEntry === null
       ? words.say(
-          "{0} has no entry of its own term yet; the first will commit this one, too.",
+          "{0} has no entry from its own term yet. Committing the first one will commit this entry too.",
           leader,
         )
       : words.say(
-          "It is committed as soon as a majority has entry {0}, the first of term {1}.",
+          "It is committed as soon as a majority has entry {0}, the first from term {1}.",
           ownEntry,
           leaderTerm,
         );
@@ -281,9 +280,9 @@ function copiesTexts(copies: readonly Copy[], words: Words): readonly Why[] {
 function commonText(reason: CommonReason, names: string, words: Words): Why {
   switch (reason) {
     case "down":
-      return { text: words.say("{0} lack it, and are down.", names), section: "§5.5" };
+      return { text: words.say("{0} are down and do not have it.", names), section: "§5.5" };
     case "cut": {
-      const text = words.say("{0} lack it: the links from the leader are cut.", names);
+      const text = words.say("{0} do not have it: their links from the leader are cut.", names);
       return { text, section: "§5.3" };
     }
     case "coming":
@@ -303,29 +302,31 @@ function copyTexts({ node, isUp, what }: Copy, words: Words): readonly Why[] {
         {
           text: isUp
             ? words.say("{0} is still saving it, so its copy does not count yet.", name)
-            : words.say("{0} went down before it was saved there.", name),
+            : words.say("{0} went down before saving it.", name),
           section: "§5.3",
         },
       ];
     case "conflicts":
       return [
         {
-          text: words.say("{0} holds another entry there, of term {1}.", name, what.term),
+          text: words.say("{0} has a different entry there, from term {1}.", name, what.term),
           section: "§5.3",
         },
       ];
     case "lacks": {
       const { isCut, isComing, nextIndex } = what;
-      if (!isUp) return [{ text: words.say("{0} lacks it, and is down.", name), section: "§5.5" }];
+      if (!isUp)
+        return [{ text: words.say("{0} is down and does not have it.", name), section: "§5.5" }];
       if (isCut) {
-        const text = words.say("{0} lacks it: the link from the leader is cut.", name);
+        const text = words.say("{0} does not have it: its link from the leader is cut.", name);
         return [{ text, section: "§5.3" }];
       }
       if (isComing) return [{ text: words.say("It is on its way to {0}.", name), section: "§5.3" }];
-      if (nextIndex === null) return [{ text: words.say("{0} lacks it.", name), section: "§5.3" }];
+      if (nextIndex === null)
+        return [{ text: words.say("{0} does not have it.", name), section: "§5.3" }];
       return [
         {
-          text: words.say("{0} lacks it; nextIndex for it is {1}.", name, nextIndex),
+          text: words.say("{0} does not have it yet; its nextIndex is {1}.", name, nextIndex),
           section: "§5.3",
         },
       ];

@@ -62,7 +62,7 @@ test("it is told why the timeout is short", () => {
   const node = following();
   const random = node.state.electionDeadline - now - min;
   assert.deepEqual(told(node, disconnect), [
-    `§5.2 A no longer waits for B, which is down, but only for the random part of its election timeout: ${random} ms. So two nodes seldom stand at the same time.`,
+    `§5.2 A knows that B is down, so it waits only for the random part of its election timeout: ${random} ms. That makes a split vote unlikely.`,
   ]);
   assert.deepEqual(told(node, disconnect), []);
 });

@@ -85,13 +85,13 @@ test("a leader that has a lease keeps it: the node has promised to vote for nobo
 
 test("it is told that a user did it", () => {
   assert.deepEqual(told(following(), timeOut), [
-    "§5.2 A stands for election in term 3: a user ended its election timeout.",
+    "§5.2 A starts an election for term 3: the user forced it to time out.",
   ]);
   assert.deepEqual(told(following({ extensions: careful }), timeOut), [
-    "dissertation §9.6 A user ended the election timeout of A, which asks who would vote for it before it stands.",
+    "dissertation §9.6 The user forced A to time out. Before it starts an election, it asks who would vote for it.",
   ]);
   const extensions = { preVote: false, checkQuorum: true, lease: { clockDrift: 0.1 } };
   assert.deepEqual(told(following({ extensions }), timeOut), [
-    "dissertation §6.4.1 A does not stand for election: its leader answers reads alone for as long as A has promised to vote for nobody else.",
+    "dissertation §6.4.1 A does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.",
   ]);
 });

@@ -53,7 +53,7 @@ test("dissertation §6.2: a leader that hears no majority for an election timeou
   const node = RaftNode.at({ ...state, extensions });
   receive(node, acknowledgement("B", 2, 2), now + max);
   assert.deepEqual(told(node, { kind: "wake" }, now + max + 1), [
-    "dissertation §6.2 A no longer leads: within 300 ms it has heard of 2 of 5 nodes, itself among them, and needs 3.",
+    "dissertation §6.2 A steps down: in the last 300 ms it has heard from only 2 of 5 nodes, counting itself, and it needs 3.",
   ]);
 });
 
@@ -62,19 +62,19 @@ test("dissertation §3.10: a leadership is handed over once the other has the wh
   propose(node, "x");
   const transfer = { kind: "transfer", to: "C" } as const;
   assert.deepEqual(told(node, transfer), [
-    "dissertation §3.10 A hands its leadership to C once C has entry 3, and takes no commands until then.",
+    "dissertation §3.10 A will transfer leadership once C has entry 3, and accepts no commands until then.",
   ]);
   const caughtUp = toldOf(node, acknowledgement("C", 2, 3));
   assert.equal(
     caughtUp.at(-1),
-    "dissertation §3.10 A tells C to stand for election at once: it has the whole log now.",
+    "dissertation §3.10 A tells C to start an election at once: C's log is now up to date.",
   );
   assert.equal(
     toldOf(node, voteRequest("C", 3, "1 2 2"))[1],
-    "dissertation §3.10 Its handover to C ends with that: the votes decide who leads now.",
+    "dissertation §3.10 That ends the transfer to C: the election decides who leads next.",
   );
   assert.deepEqual(told(settledLeader("1", 2), transfer), [
-    "dissertation §3.10 A tells C to stand for election at once: it has the whole log.",
+    "dissertation §3.10 A tells C to start an election at once: C's log is up to date.",
   ]);
 });
 
@@ -82,16 +82,16 @@ test("dissertation §3.10: why a leadership is not handed over", () => {
   const reason = (node: RaftNode, to: string) => told(node, { kind: "transfer", to })[0];
   const follows = follower("1", 2, { role: { kind: "follower", leaderId: "B" } });
   const start = "dissertation §3.10 A";
-  assert.equal(reason(follows, "C"), `${start} cannot hand over the leadership: B leads.`);
-  assert.equal(reason(settledLeader("1", 2), "A"), `${start} leads already.`);
+  assert.equal(reason(follows, "C"), `${start} cannot transfer leadership: B is the leader.`);
+  assert.equal(reason(settledLeader("1", 2), "A"), `${start} is already the leader.`);
   assert.equal(
     reason(settledLeader("1", 2), "X"),
-    `${start} does not hand its leadership to X, which has no vote in this cluster.`,
+    `${start} does not transfer leadership to X, which has no vote in this cluster.`,
   );
   const node = settledLeader("1", 2);
   reason(node, "C");
   assert.deepEqual(told(node, { kind: "wake" }, now + max), [
-    `${start} leads on: C, to which it was handing over, did not stand within 300 ms.`,
+    `${start} gives up the transfer and stays leader: C did not start an election within 300 ms.`,
   ]);
 });
 
@@ -99,27 +99,27 @@ test("§6: a node is added by way of a joint configuration, and each step says w
   const node = settledLeader("1", 2);
   const add = { kind: "changeMembership", add: ["D"], remove: [], as: "voters" } as const;
   assert.deepEqual(told(node, add), [
-    "dissertation §4.2.1 A sends its log to D first. A new member gets its vote once it has the whole log, so that it delays no commit.",
+    "dissertation §4.2.1 A sends its log to D first. A new member may vote only once it has caught up, so that it does not delay commits.",
   ]);
   assert.deepEqual(told(node, add), [
-    "§6 A does not change the membership: another change is under way, and there is one at a time.",
+    "§6 A does not change the membership: another change is in progress, and only one is allowed at a time.",
   ]);
   toldOfCommit(node);
   const joint = toldOf(node, acknowledgement("D", 2, lastIndex(node.state.log)));
   assert.equal(
     joint.at(-1),
-    "§6 From entry 4 on A needs a majority of the new members, A, B, C and D, and one of the old, A, B and C.",
+    "§6 From entry 4 on, A needs a majority of the new members (A, B, C and D) and a majority of the old (A, B and C).",
   );
   assert.deepEqual(toldOfCommit(node, "B", "C", "D"), [
-    "§5.3 A commits entry 4: it is of its own term 2, and saved on 3 of 4 new members and 3 of 3 old ones.",
+    "§5.3 A commits entry 4: it is from its own term 2 and is stored on 3 of 4 new members and 3 of 3 old members.",
     "§6 The joint configuration is committed, so A uses only the new one from now on: A, B, C and D.",
   ]);
   assert.equal(
     toldOfCommit(node, "B", "C", "D").at(-1),
-    "§6 The change of the members is done: the new configuration, entry 5, is committed.",
+    "§6 The membership change is complete: the new configuration, entry 5, is committed.",
   );
   assert.deepEqual(told(node, add), [
-    "§6 A has nothing to change: the cluster has these members already.",
+    "§6 A has nothing to change: the cluster already has these members.",
   ]);
 });
 
@@ -129,7 +129,7 @@ test("§6: a leader that is removed goes once the configuration without it is co
   toldOfCommit(node);
   assert.equal(
     toldOfCommit(node).at(-1),
-    "§6 A no longer leads: the configuration without it, entry 4, is committed.",
+    "§6 A steps down: the configuration without it, entry 4, is committed.",
   );
 });
 
@@ -147,11 +147,11 @@ test("§6: why the membership is not changed", () => {
     told(node, { kind: "changeMembership", add: [], remove, as: "voters" })[0];
   const start = "§6 A does not change the membership";
   const follows = follower("1", 2, { role: { kind: "follower", leaderId: "B" } });
-  assert.equal(reason(follows, ["C"]), `${start}: B leads.`);
+  assert.equal(reason(follows, ["C"]), `${start}: B is the leader.`);
   assert.equal(reason(settledLeader("1", 2), members(3)), `${start}: no voter would be left.`);
   const node = settledLeader("1", 2);
   step(node, { kind: "transfer", to: "C" });
-  assert.equal(reason(node, ["C"]), `${start} while it hands its leadership over.`);
+  assert.equal(reason(node, ["C"]), `${start} while it transfers leadership.`);
 });
 
 test("§6: a follower goes by the newest configuration in its log, and back when that is gone", () => {
@@ -171,12 +171,12 @@ test("§6: a follower goes by the newest configuration in its log, and back when
   };
   assert.equal(
     toldOf(node, request).at(-1),
-    "§6 A uses A and B as the voters from now on: entry 2 of its log names them, and counts even before it is committed.",
+    "§6 A uses A and B as the voters from now on: entry 2 of its log lists them, and takes effect even before it is committed.",
   );
   const other: Message = { ...request, from: "C", term: 3, entries: [{ kind: "noOp", term: 3 }] };
   assert.equal(
     toldOf(node, other).at(-1),
-    "§6 A uses A, B and C as the voters from now on: entry 2, which named others, is no longer in its log.",
+    "§6 A uses A, B and C as the voters from now on: entry 2, which listed other members, is no longer in its log.",
   );
 });
 
@@ -203,22 +203,22 @@ test("§7: what a node makes of a snapshot that its leader sends", () => {
   const made = (written: string, message: Message) =>
     toldOf(follower(written, 3, { role: { kind: "follower", leaderId: "B" } }), message);
   assert.deepEqual(made("1 1", part(4, 0, "all.")), [
-    "§7 A takes the snapshot up to entry 4 in place of its whole log: its log ended with entry 2.",
+    "§7 A installs the snapshot up to entry 4 and discards its whole log: its log ended with entry 2.",
   ]);
   assert.deepEqual(made("1 1 1", part(2, 0, "all.")), [
-    "§7 A takes the snapshot up to entry 2 in place of its whole log: entry 2 was of term 1 there, and of term 2 in the snapshot.",
+    "§7 A installs the snapshot up to entry 2 and discards its whole log: entry 2 is from term 1 in its log but from term 2 in the snapshot.",
   ]);
   assert.deepEqual(made("1 2 2 2", part(2, 0, "all.")), [
-    "§7 A takes the snapshot up to entry 2 in place of its entries until there, and keeps entries 3 and 4: entry 2 is of term 2 in its log, too.",
+    "§7 A installs the snapshot up to entry 2 and keeps entries 3 and 4: its own entry 2 is also from term 2.",
   ]);
   assert.deepEqual(made("1", part(4, 0, "half")), [
     "§7 A has 4 characters of the snapshot up to entry 4, and waits for the rest.",
   ]);
   assert.deepEqual(made("1", part(4, 9, "half")), [
-    "§7 A wants the snapshot up to entry 4 from character 0 on, and this part begins at 9.",
+    "§7 A needs the snapshot up to entry 4 from character 0 on, but this chunk starts at 9.",
   ]);
   assert.deepEqual(made("1", part(4, 0, "all.", 2)), [
-    "§5.1 A refuses the InstallSnapshot of B: it is of term 2, and A is in term 3, so B leads no more.",
+    "§5.1 A rejects the InstallSnapshot from B: it is from term 2 and A is in term 3, so B is a stale leader.",
   ]);
 });
 
@@ -226,20 +226,20 @@ test("§7: a snapshot of what is committed already is ignored", () => {
   const role = { kind: "follower", leaderId: "B" } as const;
   const node = follower("1 2 2", 3, { commitIndex: 3, role });
   assert.deepEqual(toldOf(node, part(2, 0, "all.")), [
-    "§7 A ignores the snapshot up to entry 2: it has committed up to 3, and going back would undo that.",
+    "§7 A ignores the snapshot up to entry 2: its commit index is already 3, and the snapshot would set it back.",
   ]);
 });
 
 test("§7: a node's own snapshot shortens its log, and is sent where entries are gone", () => {
   const node = settledLeader("1 1 1", 2);
   const compact = { kind: "compact", index: 3, data: "abc", keep: 1 } as const;
-  const start = "From now on a snapshot stands for what A has applied up to entry";
-  assert.deepEqual(told(node, compact), [`§7 ${start} 3, and its log begins after entry 2.`]);
+  const start = "A now has a snapshot of its state up to entry";
+  assert.deepEqual(told(node, compact), [`§7 ${start} 3, and its log starts at entry 3.`]);
   assert.deepEqual(told(node, compact), [
-    "§7 A keeps the snapshot that it has, up to entry 3: this one, up to entry 3, tells nothing more.",
+    "§7 A keeps its snapshot up to entry 3: the new one, up to entry 3, adds nothing.",
   ]);
   assert.deepEqual(told(settledLeader("1 1 1", 2), { ...compact, keep: 9 }), [
-    `§7 ${start} 3. Its log stays as it is, for followers that lag.`,
+    `§7 ${start} 3. It keeps its log for followers that lag behind.`,
   ]);
 });
 
@@ -247,24 +247,24 @@ test("§8: a leader answers reads once it knows what is committed, and that it s
   const node = leader("1", 2);
   const ask = (id: string) => told(node, { kind: "read", ids: [id] });
   assert.deepEqual(ask("a"), [
-    "§8 A lets the read wait until an entry of term 2 is committed: before that, it does not know how far earlier leaders had committed.",
+    "§8 A delays the read until an entry from term 2 is committed: until then, it does not know which entries earlier leaders committed.",
   ]);
   saved(node);
   assert.equal(
     toldOf(node, acknowledgement("B", 2, 2)).at(-1),
-    "§8 An entry of term 2 is committed, so A knows how far a read must see: up to entry 2.",
+    "§8 An entry from term 2 is committed, so A knows that a read must see everything up to entry 2.",
   );
   assert.deepEqual(ask("b"), [
-    "§8 A lets the read wait until a majority has answered what it sends from now on: another may lead by now.",
+    "§8 A delays the read until a majority has answered its next heartbeats: there may be a newer leader by now.",
   ]);
   const reply = acknowledgement("B", 2, 2);
   assert(reply.kind === "AppendEntriesReply");
   assert.deepEqual(toldOf(node, { ...reply, round: 1 }), [
-    "§8 A answers a read: a majority has answered what it has sent since, so it still leads.",
+    "§8 A answers a read: a majority has answered its new heartbeats, so it is still the leader.",
   ]);
   assert.equal(
     told(node, { kind: "wake" }, now + max).at(-1),
-    "dissertation §6.4 A gives up a read: for 300 ms it was not confirmed who leads.",
+    "dissertation §6.4 A gives up on a read: no leader was confirmed within 300 ms.",
   );
 });
 
@@ -280,30 +280,30 @@ test("dissertation §6.4: a follower asks its leader how far it must have applie
   const node = follower("1", 2);
   const read = { kind: "read", ids: ["a"] } as const;
   assert.deepEqual(told(node, read), [
-    "dissertation §6.4 A cannot say how far the log is committed: it does not lead, and knows nobody who does.",
+    "dissertation §6.4 A cannot serve the read: it is not the leader and knows of none.",
   ]);
   append(node, "1", "");
   assert.deepEqual(told(node, read), [
-    "dissertation §6.4 A asks B, its leader, how far it must have applied the log before it answers.",
+    "dissertation §6.4 A asks its leader, B, which entries it must apply before it answers.",
   ]);
   const reply: Message = { kind: "ReadIndexReply", from: "B", to: "A", term: 2, id: "a", index: 1 };
   assert.deepEqual(toldOf(node, reply), [
-    "dissertation §6.4 A answers the read once it has applied entry 1, which is how far B had committed.",
+    "dissertation §6.4 A answers the read once it has applied entry 1, which was B's commit index.",
   ]);
   assert.deepEqual(toldOf(node, reply), [
-    "dissertation §6.4 The answer of B is for nobody: A gave the read up.",
+    "dissertation §6.4 The answer from B comes too late: A has given up on the read.",
   ]);
   step(node, read);
   assert.deepEqual(toldOf(node, { ...reply, index: null }), [
-    "dissertation §6.4 A cannot answer the read: B does not lead.",
+    "dissertation §6.4 A cannot answer the read: B is not the leader.",
   ]);
   step(node, read);
   assert.equal(
     toldOf(node, voteRequest("C", 3, "1"), now + max).at(-1),
-    "dissertation §6.4 A gives up a read: whoever leads now must be asked.",
+    "dissertation §6.4 A gives up on a read: the client must ask the current leader.",
   );
   const asked: Message = { kind: "ReadIndex", from: "C", to: "A", term: 3, id: "b" };
   assert.deepEqual(toldOf(node, asked), [
-    "dissertation §6.4 A cannot say how far the log is committed: it does not lead, and knows nobody who does.",
+    "dissertation §6.4 A cannot serve the read: it is not the leader and knows of none.",
   ]);
 });

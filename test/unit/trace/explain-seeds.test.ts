@@ -146,7 +146,11 @@ longTest(
       const { replies } = stepOf(seen);
       const says = (what: string) => seen.explanations.some(({ text }) => text.includes(what));
       assert.equal(says(` votes for ${seen.message.from} `), isVoteGiven(replies), seen.where);
-      assert.equal(says(" does not answer "), replies.length === 0, seen.where);
+      assert.equal(
+        says(` ignores ${seen.message.from}'s request `),
+        replies.length === 0,
+        seen.where,
+      );
       if (isVoteGiven(replies)) counts.given++;
       if (replies.length === 0) counts.silent++;
     }
@@ -180,7 +184,7 @@ test("entries are refused for the one reason that is told", () => {
   for (const seen of steps().entries) {
     const { before, message, explanations, where } = seen;
     const [reply] = stepOf(seen).replies;
-    const [refusal, ...more] = explanations.filter(({ text }) => text.includes(" refuses "));
+    const [refusal, ...more] = explanations.filter(({ text }) => text.includes(" rejects "));
     const isRefused = reply?.kind === "AppendEntriesReply" && !reply.outcome.success;
     assert.equal(refusal !== undefined, isRefused, where);
     assert.equal(more.length, 0, where);

@@ -35,38 +35,38 @@ function preVoteReply(from: string, term: number, voteGranted = true): Message {
 
 test("§5.2: a vote is given to the first who asks, if its log is not behind", () => {
   assert.deepEqual(toldOf(follower("1 1", 3), voteRequest("B", 3, "1 2")), [
-    "§5.2 A votes for B in term 3: it has voted for nobody else in it.",
-    "§5.4.1 The log of B ends with entry 2 of term 2, and is not behind that of A, which ends with entry 2 of term 1.",
+    "§5.2 A votes for B in term 3: it has not voted in this term yet.",
+    "§5.4.1 B's log ends with entry 2 of term 2, so it is more up to date than A's, which ends with entry 2 of term 1.",
   ]);
   assert.deepEqual(toldOf(follower("", 3, { votedFor: "B" }), voteRequest("B", 3, "")), [
-    "§5.2 A votes for B in term 3 once more: it is the same vote.",
-    "§5.4.1 The log of B is empty, like that of A.",
+    "§5.2 A votes for B in term 3 again: it only repeats its earlier vote.",
+    "§5.4.1 B's log is empty, just like A's.",
   ]);
 });
 
 test("§5.2: a vote that another has is refused, be it the node itself", () => {
   assert.deepEqual(toldOf(follower("1", 3, { votedFor: "C" }), voteRequest("B", 3, "1")), [
-    "§5.2 A refuses B its vote: it has voted for C in term 3.",
+    "§5.2 A refuses to vote for B: it has already voted for C in term 3.",
   ]);
   assert.deepEqual(toldOf(candidate("1", 3), voteRequest("B", 3, "1")), [
-    "§5.2 A refuses B its vote: it has voted for itself in term 3.",
+    "§5.2 A refuses to vote for B: it has already voted for itself in term 3.",
   ]);
 });
 
 test("§5.4.1: a vote is refused to who has an earlier last term, or a shorter log", () => {
   assert.deepEqual(toldOf(follower("1 1 3", 3), voteRequest("B", 3, "1 1 2 2")), [
-    "§5.4.1 A refuses B its vote: its log ends with entry 3 of term 3, that of B with entry 4 of term 2.",
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 3 of term 3, but B's ends with entry 4 of term 2.",
   ]);
   assert.deepEqual(toldOf(follower("1 2 2", 3), voteRequest("B", 3, "1 2")), [
-    "§5.4.1 A refuses B its vote: its log ends with entry 3 of term 2, that of B with entry 2 of term 2.",
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 3 of term 2, but B's ends with entry 2 of term 2.",
   ]);
 });
 
 test("a vote may be refused for two reasons at once", () => {
   const node = follower("1 2", 3, { votedFor: "C" });
   assert.deepEqual(toldOf(node, voteRequest("B", 3, "1")), [
-    "§5.2 A refuses B its vote: it has voted for C in term 3.",
-    "§5.4.1 A refuses B its vote: its log ends with entry 2 of term 2, that of B with entry 1 of term 1.",
+    "§5.2 A refuses to vote for B: it has already voted for C in term 3.",
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 2 of term 2, but B's ends with entry 1 of term 1.",
   ]);
 });
 
@@ -74,43 +74,40 @@ test("a request that comes late is refused by a log that its sender has lengthen
   const node = follower("1", 2, { votedFor: "B" });
   append(node, "1", "2");
   assert.deepEqual(toldOf(node, voteRequest("B", 2, "1")), [
-    "§5.4.1 A refuses B its vote: its log ends with entry 2 of term 2, that of B with entry 1 of term 1. It voted for it before its log had come so far.",
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 2 of term 2, but B's ends with entry 1 of term 1. When it first voted, its log was shorter.",
   ]);
 });
 
 test("§5.1: an older term gets no vote, a newer one is gone over to first", () => {
   assert.deepEqual(toldOf(follower("1", 3), voteRequest("B", 2, "1")), [
-    "§5.1 A refuses B its vote: B stands in term 2, and A is in term 3.",
+    "§5.1 A refuses to vote for B: B is a candidate in term 2, and A is in term 3.",
   ]);
   const [first, ...others] = toldOf(follower("1 2", 2, { votedFor: "C" }), voteRequest("B", 4, ""));
-  assert.equal(first, "§5.1 A moves from term 2 to term 4: the RequestVote of B is of term 4.");
+  assert.equal(first, "§5.1 A moves from term 2 to term 4: the RequestVote from B carries term 4.");
   assert.deepEqual(others, [
-    "§5.4.1 A refuses B its vote: its log ends with entry 2 of term 2, that of B is empty.",
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 2 of term 2, but B's is empty.",
   ]);
   const stands = toldOf(candidate("1", 3), voteRequest("B", 4, "1"));
-  assert.match(
-    stands[0] ?? "",
-    /^§5.1 A is no longer a candidate: .* of term 4, and A stood in term 3\.$/,
-  );
+  assert.match(stands[0] ?? "", /^§5.1 A gives up its election for term 3: .* carries term 4\.$/);
   const leads = toldOf(leader("1", 3), voteReply("B", 4, false));
-  assert.match(leads[0] ?? "", /^§5.1 A no longer leads: the RequestVoteReply of B is of term 4/);
+  assert.match(leads[0] ?? "", /^§5.1 A steps down: the RequestVoteReply from B carries term 4/);
 });
 
 test("end of §6: who hears a leader does not answer who has left, nor anybody with check-quorum", () => {
   const node = follower("1", 2);
   append(node, "1", "");
   assert.deepEqual(toldOf(node, voteRequest("X", 5, "1"), now + 40), [
-    "§6 A does not answer X, which asks for its vote in term 5: it heard B, its leader, 40 ms ago, and X has no vote in this cluster.",
+    "§6 A ignores X's request for a vote in term 5: it heard from its leader, B, 40 ms ago, and X has no vote in this cluster.",
   ]);
   const strict = RaftNode.at({ ...node.state, extensions: preVoting });
   assert.deepEqual(toldOf(strict, voteRequest("C", 3, "1")), [
-    "§6 A does not answer C, which asks for its vote in term 3: it heard B, its leader, just now.",
+    "§6 A ignores C's request for a vote in term 3: it heard from its leader, B, just now.",
   ]);
   const heard = toldOf(strict, voteRequest("C", 3, "1"), now + min);
   assert.equal(heard.length, 3, "after an election timeout it is not sure any more");
   const leads = RaftNode.at({ ...leader("1", 2).state, extensions: preVoting });
   assert.deepEqual(toldOf(leads, voteRequest("C", 3, "1")), [
-    "§6 A does not answer C, which asks for its vote in term 3: it leads term 2.",
+    "§6 A ignores C's request for a vote in term 3: it is the leader of term 2.",
   ]);
 });
 
@@ -119,20 +116,20 @@ test("dissertation §9.6: who is asked whether it would vote says why, or why no
   const node = follower("1 2", 3, { extensions: preVoting });
   assert.equal(
     asked(node, preVote("B", 3, "1 2")),
-    "dissertation §9.6 A would vote for B in term 4: it hears no leader, and the log of B, which ends with entry 2 of term 2, is not behind its own.",
+    "dissertation §9.6 A would vote for B in term 4: it has not heard from a leader, and B's log, which ends with entry 2 of term 2, is at least as up to date as its own.",
   );
   assert.equal(
     asked(node, preVote("B", 2, "1 2")),
-    "§5.1 A would not vote for B, which is in term 2 still: A is in term 3.",
+    "§5.1 A would not vote for B: B is still in term 2, and A is in term 3.",
   );
   assert.equal(
     asked(node, preVote("B", 3, "1")),
-    "§5.4.1 A would not vote for B: its log ends with entry 2 of term 2, that of B with entry 1 of term 1.",
+    "§5.4.1 A would not vote for B: its own log ends with entry 2 of term 2, but B's ends with entry 1 of term 1.",
   );
   append(node, "1 2", "", { from: "C" });
   assert.equal(
     asked(node, preVote("B", 3, "1 2")),
-    "dissertation §9.6 A would not vote for B: it heard C, its leader, just now.",
+    "dissertation §9.6 A would not vote for B: it heard from its leader, C, just now.",
   );
 });
 
@@ -143,37 +140,37 @@ test("a node that has leases keeps its vote back after a start, too", () => {
   const node = new RaftNode({ ...made, now, saved: nothing });
   assert.match(
     toldOf(node, preVote("B", 1, "1"), now + 20)[0] ?? "",
-    /heard a leader 20 ms ago\.$/,
+    /heard from a leader 20 ms ago\.$/,
   );
 });
 
 test("§5.2: a timeout makes a node stand, and one that was in vain draws another", () => {
   const node = follower("1", 2, { electionDeadline: now });
   assert.deepEqual(told(node, { kind: "wake" }), [
-    "§5.2 A stands for election in term 3: its election timeout is over, and it has heard no leader.",
+    "§5.2 A starts an election for term 3: its election timeout elapsed without a message from a leader.",
   ]);
   const { electionDeadline } = node.state;
   const again = told(node, { kind: "wake" }, electionDeadline);
   const timeout = node.state.electionDeadline - electionDeadline;
   assert.deepEqual(again, [
-    "§5.2 A stands for election in term 4: it found no majority in term 3 in time.",
-    `§5.2 It has drawn a new election timeout, of ${timeout} ms, so that two nodes seldom stand at the same time.`,
+    "§5.2 A starts an election for term 4: it timed out without a majority in term 3.",
+    `§5.2 It picks a new random election timeout, ${timeout} ms, so that another split vote is unlikely.`,
   ]);
   const follows = follower("1", 2);
   append(follows, "1", "");
   const { electionDeadline: end } = follows.state;
   assert.deepEqual(told(follows, { kind: "wake" }, end), [
-    `§5.2 A stands for election in term 3: it has not heard B, its leader, for ${end - now} ms.`,
+    `§5.2 A starts an election for term 3: it has not heard from its leader, B, for ${end - now} ms.`,
   ]);
 });
 
 test("§6: a node without a vote does not stand, whatever its timeout and its leader say", () => {
   const node = follower("1", 2, { members: ["B", "C"], electionDeadline: now });
   assert.deepEqual(told(node, { kind: "wake" }), [
-    "§6 A does not stand for election, though it hears no leader: it has no vote in this cluster.",
+    "§6 A does not start an election, although it has not heard from a leader: it has no vote in this cluster.",
   ]);
   assert.deepEqual(toldOf(node, { kind: "TimeoutNow", from: "B", to: "A", term: 2 }), [
-    "dissertation §3.10 A does not stand for election, though B asked it to: it has no vote in this cluster.",
+    "dissertation §3.10 A does not start an election, although B asked it to: it has no vote in this cluster.",
   ]);
 });
 
@@ -181,37 +178,37 @@ test("dissertation §9.6: who asks first stands once a majority would vote for i
   const extensions = preVoting;
   const node = follower("1", 2, { members: members(5), extensions, electionDeadline: now });
   assert.deepEqual(told(node, { kind: "wake" }), [
-    "dissertation §9.6 A has heard no leader for its election timeout, and asks who would vote for it before it stands.",
+    "dissertation §9.6 A timed out without hearing from a leader. Before it starts an election, it asks who would vote for it.",
   ]);
   assert.deepEqual(toldOf(node, preVoteReply("B", 2)), [
-    "dissertation §9.6 B would vote for A. So far 2 of 5 nodes would, and it stands once 3 would.",
+    "dissertation §9.6 B would vote for A. So far 2 of 5 nodes would; A needs 3 to start an election.",
   ]);
   assert.deepEqual(toldOf(node, preVoteReply("C", 2, false)), [
-    "dissertation §9.6 C would not vote for A. So far 2 of 5 nodes would, and it stands once 3 would.",
+    "dissertation §9.6 C would not vote for A. So far 2 of 5 nodes would; A needs 3 to start an election.",
   ]);
   assert.deepEqual(toldOf(node, preVoteReply("D", 2)), [
-    "§5.2 A stands for election in term 3: 3 of 5 nodes would vote for it.",
+    "§5.2 A starts an election for term 3: 3 of 5 nodes would vote for it.",
   ]);
   assert.deepEqual(toldOf(node, preVoteReply("E", 2)), [
-    "§5.1 The PreVoteReply of E changes nothing: it is of term 2, and A is in term 3.",
+    "§5.1 A ignores the PreVoteReply from E: it is from term 2, and A is in term 3.",
   ]);
 });
 
 test("Figure 2: its own vote counts once it is saved, and a majority makes a leader", () => {
   const node = candidate("1", 2, { members: members(5) });
   assert.deepEqual(told(node, { kind: "saved", currentTerm: 2, index: 1, term: 1 }), [
-    "Figure 2 A counts its own vote of term 2 now that it is on its disk.",
-    "§5.2 A has the votes of 1 of 5 nodes, and leads once it has 3.",
+    "Figure 2 A counts its own vote in term 2, now that the vote is on disk.",
+    "§5.2 A has votes from 1 of 5 nodes. It needs 3 to win.",
   ]);
   assert.deepEqual(toldOf(node, voteReply("B", 2)), [
-    "§5.2 With the vote of B, A has those of 2 of 5 nodes, and leads once it has 3.",
+    "§5.2 With B's vote, A has votes from 2 of 5 nodes. It needs 3 to win.",
   ]);
   assert.deepEqual(toldOf(node, voteReply("C", 2, false)), [
-    "§5.2 Without the vote of C, A has those of 2 of 5 nodes, and leads once it has 3.",
+    "§5.2 Without C's vote, A has votes from 2 of 5 nodes. It needs 3 to win.",
   ]);
   assert.deepEqual(toldOf(node, voteReply("D", 2)), [
-    "§5.2 A leads term 2: it has the votes of 3 of 5 nodes.",
-    "§8 It begins with entry 2, which is empty (a no-op). When it is committed, all entries before it are committed, too.",
+    "§5.2 A wins the election for term 2: it has votes from 3 of 5 nodes.",
+    "§8 It starts its term with an empty entry (a no-op) at index 2. Committing that entry also commits all earlier ones.",
   ]);
 });
 
@@ -219,18 +216,18 @@ test("votes that come late, or twice, change nothing", () => {
   const node = candidate("1", 3, { members: members(5) });
   vote(node, "B");
   assert.deepEqual(toldOf(node, voteReply("B", 3)), [
-    "§5.2 The vote of B changes nothing: A has counted its vote before.",
+    "§5.2 The vote from B changes nothing: A has already counted its vote.",
   ]);
   assert.deepEqual(toldOf(node, voteReply("C", 2)), [
-    "§5.1 The RequestVoteReply of C changes nothing: it is of term 2, and A is in term 3.",
+    "§5.1 A ignores the RequestVoteReply from C: it is from term 2, and A is in term 3.",
   ]);
   saved(node);
   vote(node, "C");
   assert.deepEqual(toldOf(node, voteReply("D", 3)), [
-    "§5.2 The vote of D changes nothing: A leads term 3 already.",
+    "§5.2 The vote from D changes nothing: A has already won term 3.",
   ]);
   assert.deepEqual(toldOf(follower("1", 3), voteReply("D", 3, false)), [
-    "§5.2 The refusal of D changes nothing: A stands no longer.",
+    "§5.2 The refusal from D changes nothing: A is no longer a candidate.",
   ]);
 });
 
@@ -238,13 +235,13 @@ test("dissertation §3.10: who is told to stand does so without waiting, if it c
   const message: Message = { kind: "TimeoutNow", from: "B", to: "A", term: 2 };
   const node = follower("1", 2);
   assert.deepEqual(toldOf(node, message), [
-    "§5.2 A stands for election in term 3 without waiting: B hands its leadership over.",
+    "§5.2 A starts an election for term 3 without waiting: B is transferring leadership to it.",
   ]);
   assert.deepEqual(toldOf(node, message), [
-    "§5.1 The TimeoutNow of B changes nothing: it is of term 2, and A is in term 3.",
+    "§5.1 A ignores the TimeoutNow from B: it is from term 2, and A is in term 3.",
   ]);
   assert.deepEqual(toldOf(node, { ...message, term: 3 }), [
-    "dissertation §3.10 A does not stand for election, though B asked it to: it stands in term 3 already.",
+    "dissertation §3.10 A does not start an election, although B asked it to: it is already a candidate in term 3.",
   ]);
 });
 

@@ -136,7 +136,7 @@ suite("faults at the user's hand", function () {
     assert.deepEqual(oneWay.cutLinks, [{ from: "n1", to: "n2" }]);
     assert.match(
       await refused("cutLink", { ...link, isOneWay: true }),
-      /from node1 to node2 is cut already/,
+      /from node1 to node2 is already cut/,
     );
     // This cuts the link both ways. One way is cut already, so only the other is new.
     assert.equal((await run<NetworkStanding>("cutLink", link)).cutLinks.length, 2);
@@ -147,7 +147,7 @@ suite("faults at the user's hand", function () {
     const slow = await run<NetworkStanding>("disturbNetwork", { delay: 20, loss: 0.1 });
     const trouble = { delay: { min: 20, max: 20 }, loss: 0.1 };
     assert.deepEqual(slow.disturbances, [{ from: null, to: null, ...trouble }]);
-    assert.match(await refused("disturbNetwork", { loss: 2 }), /from 0 to 1/);
+    assert.match(await refused("disturbNetwork", { loss: 2 }), /between 0 and 1/);
 
     const alone = await run<NetworkStanding>("isolateNode", "node3");
     assert.equal(alone.cutLinks.length, 8);
@@ -160,7 +160,10 @@ suite("faults at the user's hand", function () {
     await startCluster();
     const leader = await agreed();
     const follower = ids.find((id) => id !== leader) ?? assert.fail();
-    assert.match(await refused("timeOutNode", leader), /leads\. Only the other nodes/);
+    assert.match(
+      await refused("timeOutNode", leader),
+      /is the leader, and a leader has no election timeout/,
+    );
     const from = events.length;
     await run<NodeChanged>("timeOutNode", follower);
     await until(
@@ -180,7 +183,7 @@ suite("faults at the user's hand", function () {
     assert(crash.kind === "crashed" && crash.midWrite === true);
     await run<NodeChanged>("restartNode", follower);
     for (const command of ["dropMessage", "duplicateMessage", "holdMessage"]) {
-      assert.match(await refused(command, { message: 1 }), /no longer on its way/);
+      assert.match(await refused(command, { message: 1 }), /no longer in flight/);
     }
   });
 

@@ -86,7 +86,7 @@ export class AccountsView {
     this.#grid.style.setProperty("--columns", String(nodes.length));
     const longest = bareTimeText(model.lines.at(-1)?.time ?? 0).length;
     this.#grid.style.setProperty("--time-length", String(longest));
-    this.#title.textContent = say("Accounts of the nodes");
+    this.#title.textContent = say("Node output");
     this.#grid.setAttribute("aria-label", this.#title.textContent);
     const head = headRow(surroundings, arrangement, say, {
       arrange: (wanted) => this.#arrange(wanted),

@@ -24,7 +24,7 @@ export function closedPage(
 function textOf(why: NothingBecause, say: Say): string {
   switch (why) {
     case "noCluster":
-      return say("Here you follow what every node tells of itself, side by side.");
+      return say("The output of every node appears here, side by side.");
     case "starting":
       return say("The cluster is starting");
     case "stopping":

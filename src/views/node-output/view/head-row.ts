@@ -18,9 +18,7 @@ export function headRow(
   { arrange, open }: HeadActions,
 ): TemplateResult {
   const isMerged = arrangement === "merged";
-  const other = isMerged
-    ? say("Show the accounts side by side")
-    : say("Merge the accounts by time");
+  const other = isMerged ? say("Show the nodes side by side") : say("Merge the output by time");
   const icon = isMerged ? "split-horizontal" : "list-flat";
   return html`<div class="row head" role="row">
     <div class="time" role="columnheader">
@@ -49,7 +47,7 @@ function headOf(
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what} ${termClass(term)}`;
   if (!hasFile) return html`<div class=${look} role="columnheader"><span>${words}</span></div>`;
-  const title = say("Open the account of {0}", name);
+  const title = say("Open the output of {0}", name);
   return html`<div class=${look} role="columnheader">
     <button title=${title} data-node=${id} @click=${() => open(id)}>
       ${words} <i class="codicon codicon-go-to-file" aria-hidden="true"></i>

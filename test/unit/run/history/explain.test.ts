@@ -23,7 +23,7 @@ test("a refusal is explained by the step that it was decided in, however late it
       if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") continue;
       const { from, to, voteGranted } = event.message;
       const texts = textsOf(history, event);
-      const start = voteGranted ? `${from} votes for ${to} ` : `${from} refuses ${to} its vote`;
+      const start = voteGranted ? `${from} votes for ${to} ` : `${from} refuses to vote for ${to}`;
       const at = `${where}, event ${event.seq}: ${texts.join(" ")}`;
       assert(
         texts.some((text) => text.startsWith(start)),

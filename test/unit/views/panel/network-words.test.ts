@@ -45,11 +45,11 @@ test("a leader that is cut off with one other commits nothing, and the others ca
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   assert.equal(
     sentence(picture(nodes(), { cutLinks })),
-    "node1 leads term 4. 3 of 3 entries committed; cut off with node2, it can commit nothing more. The others can elect another leader.",
+    "node1 leads term 4. 3 of 3 entries committed; it is cut off with node2, so it cannot commit anything new. The others can elect another leader.",
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
-    /cut off from all others, it can commit nothing more\./,
+    /cut off from all other nodes, so it cannot commit anything new\./,
   );
 });
 
@@ -59,7 +59,7 @@ test("an old leader on the smaller side still believes that it leads, beside the
   const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
   assert.equal(
     sentence(picture(shown, { cutLinks })),
-    "node3 leads term 5. 3 of 3 entries committed; no further node may be lost. node1 still believes it leads term 4 but is cut off with node2 and can commit nothing.",
+    "node3 leads term 5. 3 of 3 entries committed; cannot lose another node. node1 still believes it leads term 4 but is cut off with node2 and cannot commit anything.",
   );
 });
 
@@ -67,11 +67,11 @@ test("where no side has a majority nobody can be elected", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4"], ["n5"]);
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /cut off with node2, it can commit nothing more\. No majority is connected, so nobody else can be elected\./,
+    /cut off with node2, so it cannot commit anything new\. No other node can reach a majority, so no new leader can be elected\./,
   );
   assert.equal(
     sentence(picture(nodes({}), { cutLinks })),
-    "No leader. No majority is connected, so nobody can be elected until links are healed.",
+    "No leader. No node can reach a majority, so none can be elected until links are healed.",
   );
 });
 
@@ -79,18 +79,18 @@ test("a leader that reaches too few, though the cluster is in one piece, is told
   const cutLinks = cuts("n1-n2", "n1-n3", "n1-n4");
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /; it reaches only 2 of 5 voters and can commit nothing more\. The others can elect/,
+    /; it reaches only 2 of 5 voters, so it cannot commit anything new\. The others can elect/,
   );
 });
 
 test("a link that is cut one way is told by who hears whom", () => {
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n1>n2") })),
-    /can lose 2 more nodes\. node2 cannot hear node1, so its election timeout runs out\.$/,
+    /can lose 2 more nodes\. node2 gets no messages from node1, so it will time out\.$/,
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n2>n1") })),
-    /node1 cannot hear node2\.$/,
+    /node1 gets no replies from node2\.$/,
   );
   assert.doesNotMatch(sentence(picture(nodes(), { cutLinks: cuts("n2>n3") })), /hear/);
 });

@@ -37,13 +37,13 @@ test("it names who is down and who lags", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 of 14 entries committed; no further node may be lost. node2 is down; node3 lags by 6.",
+    "node1 leads term 4. 12 of 14 entries committed; cannot lose another node. node2 is down; node3 is 6 entries behind.",
   );
 });
 
 test("of many that lag it says how many", () => {
   const lagging = ["n2", "n3", "n4", "n5"].map((id) => holding(id, 1, 1));
-  assert.match(sentence([holding("n1", 9, 9, leading), ...lagging]), /4 nodes lag\.$/);
+  assert.match(sentence([holding("n1", 9, 9, leading), ...lagging]), /4 nodes lag behind\.$/);
 });
 
 test("without a majority it says that nothing can commit", () => {
@@ -54,7 +54,7 @@ test("without a majority it says that nothing can commit", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 2 of 3 entries committed; no majority is up, so nothing more can commit. node2 and node3 are down.",
+    "node1 leads term 4. 2 of 3 entries committed; without a majority running, it cannot commit anything new. node2 and node3 are down.",
   );
 });
 
@@ -66,7 +66,7 @@ test("the smaller side of a partition is no reserve", () => {
   ]);
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 3 of 3 entries committed; no further node may be lost.",
+    "node1 leads term 4. 3 of 3 entries committed; cannot lose another node.",
   );
 });
 
@@ -75,7 +75,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   const cutLinks = [{ from: "n3", to: "n1" }];
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 12 of 14 entries committed; can lose 1 more node. node3 lags by 6 and node1 cannot hear it.",
+    "node1 leads term 4. 12 of 14 entries committed; can lose 1 more node. node3 is 6 entries behind and cannot reach node1.",
   );
 });
 
@@ -134,20 +134,35 @@ test("in an election it counts the votes of the newest term", () => {
     node("n2", { currentTerm: 5 }),
     node("n3", { role: "candidate", currentTerm: 4, ballots: { n3: "granted" } }),
   ];
-  assert.equal(sentence(nodes), "No leader. node1 stands for term 5. node1 has 2 of 2 votes.");
+  assert.equal(
+    sentence(nodes),
+    "No leader. node1 is a candidate in term 5 and has 2 of 2 required votes.",
+  );
+});
+
+test("with several candidates it counts the votes of each", () => {
+  const nodes = [
+    node("n1", { role: "candidate", currentTerm: 5, ballots: { n1: "granted" } }),
+    node("n2", { role: "candidate", currentTerm: 5, ballots: { n2: "none" } }),
+    node("n3"),
+  ];
+  assert.equal(
+    sentence(nodes),
+    "No leader. node1 and node2 are candidates in term 5 and may split the vote: node1 has 1 of 2 required votes, node2 has 0 of 2 required votes.",
+  );
 });
 
 test("before anyone stands it says what will happen", () => {
   assert.equal(
     sentence([node("n1"), node("n2"), node("n3")]),
-    "No leader. The node whose election timeout ends first becomes a candidate.",
+    "No leader. The first node to time out becomes a candidate.",
   );
 });
 
 test("with too few nodes it says how many an election needs", () => {
   assert.equal(
     sentence([node("n1"), node("n2", { life: "crashed" }), node("n3", { life: "crashed" })]),
-    "No leader. Nodes that are up: 1 of 3. An election needs 2. node2 and node3 are down.",
+    "No leader. With 1 of 3 nodes up, none can be elected: a majority is 2. node2 and node3 are down.",
   );
 });
 
@@ -157,7 +172,10 @@ test("a leader of an older term is told to be stale", () => {
     holding("n2", 2, 1, leading),
     holding("n3", 2, 1, { currentTerm: 4 }),
   ];
-  assert.match(sentence(nodes), /node1 still believes it leads term 3 but can commit nothing\./);
+  assert.match(
+    sentence(nodes),
+    /node1 still believes it leads term 3 but cannot commit anything\./,
+  );
   assert.equal(roleText(nodes[0] ?? node("n1"), picture(nodes), say), "leader (stale)");
 });
 
@@ -226,7 +244,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node. node4 and node5 only learn.",
+    "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
   const roles = nodes.map((each) => roleText(each, whole, say));
@@ -244,19 +262,19 @@ test("§6: while two configurations are joint a majority of each is needed, and 
   ];
   assert.match(
     sentence(nodes),
-    /no further node may be lost\. Old and new members count together: a majority of each is needed\./,
+    /cannot lose another node\. The membership is changing: majorities of both the old and the new members are needed\./,
   );
   const lost = nodes.map((each) =>
     each.id === "n4" ? each : { ...each, life: "crashed" as const },
   );
   const left = lost.map((each) => ({ ...each, configuration }));
-  assert.match(sentence(left), /Nodes that are up: 1 of 5\. An election needs 3\./);
+  assert.match(sentence(left), /With 1 of 5 nodes up, none can be elected: a majority is 3\./);
   const old = left.map((each) => ({
     ...each,
     life: /n[145]/.test(each.id) ? ("running" as const) : ("crashed" as const),
     role: "follower" as const,
   }));
-  assert.match(sentence(old), /Old voters that are up: 1 of 3\. An election needs 2\./);
+  assert.match(sentence(old), /With 1 of 3 old voters up, none can be elected: a majority is 2\./);
 });
 
 test("§6: the votes of a candidate are counted by its own configuration, of both while it is joint", () => {
@@ -268,7 +286,7 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   assert.equal(roleText(candidate, whole, say), "candidate · 1/2 and 2/2 votes");
   assert.match(
     sentenceText(sentenceOf(whole, say), say),
-    /node1 has 1 of 2 votes of the new members and 2 of 2 of the old\./,
+    /has 1 of 2 required votes from the new members and 2 of 2 from the old\./,
   );
 });
 

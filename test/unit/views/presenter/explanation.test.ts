@@ -63,7 +63,7 @@ test("an explanation names the test, its verdict, the broken rule, and the stude
   assert(text.includes("> expected one \\*leader\\*"), text);
   assert.match(text, /votes for node 1 and for node 0 in term 1\. \(Raft paper §5\.2\)/);
   assert.match(text, /- Raft\.RequestVote, node 1 → node 2, .*: Term 1, Candidate_Id 1\n/);
-  assert.match(text, /No node had been the leader until then\./);
+  assert.match(text, /No leader had been elected by then\./);
   assert.match(text, /The last events before this moment\n\n- .*\n/);
 });
 
@@ -84,14 +84,14 @@ test("one line is enough to say that the tester cuts off a node", () => {
     history.take({ seq: history.count, time: 10, node: null, kind: "linkCut", ...link });
   }
   const links = explain(history).match(/^- .*[Ll]ink.*$/gm);
-  assert.deepEqual(links, ["- 0.010 s: The links of node 2 are cut"]);
+  assert.deepEqual(links, ["- 0.010 s: The links to and from node 2 are cut"]);
 });
 
 test("the explanation of a long run fits into a question, and keeps the events that matter", () => {
   const text = explain(recorded(2000));
   assert(text.length <= explanationLimit, `${text.length}`);
   assert.match(text, /Raft\.RequestVote, node 0 → node 2/);
-  assert.match(text, /node 0 in term 2000 from/);
+  assert.match(text, /node 0 in term 2000, elected at/);
 });
 
 test("the explanation of a run without a finding or a verdict tells how the run ends", () => {

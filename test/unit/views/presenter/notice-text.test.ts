@@ -10,9 +10,12 @@ test("a notice tells what was found and what was done about it", () => {
     [{ kind: "fileDiffers", file: "a.log", keptAs: "a.log.differs" }, /kept as a\.log\.differs/],
     [
       { kind: "fileCompleted", file: "a.log" },
-      /a\.log was missing or lagged behind, and is complete again/,
+      /a\.log was missing or out of date, and has been brought up to date/,
     ],
-    [{ kind: "imported", entries: 1, term: 4 }, /from the files of raftos: 1 entry, up to term 4/],
+    [
+      { kind: "imported", entries: 1, term: 4 },
+      /imported 1 entry from the raftos files, up to term 4/,
+    ],
     [{ kind: "portMoved", address: "127.0.0.1:8000", port: 8003 }, /port 8003/],
     [
       { kind: "logFileBegins", file: "a.log", after: 7, keptAs: null },

@@ -68,7 +68,7 @@ test("links that the tester cuts in one go are one line, and each cut can still 
   const lines = pictureOf(session).events.filter(({ icon }) => icon === "cut");
   assert.deepEqual(
     lines.map(({ text }) => text),
-    ["The links of node 0 are cut"],
+    ["The links to and from node 0 are cut"],
   );
   const first = history.events(0, history.count).find(({ kind }) => kind === "linkCut");
   session.seek((first?.seq ?? 0) + 1);
@@ -85,8 +85,8 @@ test("for a recorded entry, the panel tells only what the logs show", () => {
     [
       "Entry 2 of term 1 is in 2 of 5 logs: node 0, node 1.",
       "The recording does not show that the entry is committed.",
-      "node 2 and node 4 lack it: the links from the leader are cut.",
-      "node 3 lacks it, and is down.",
+      "node 2 and node 4 do not have it: their links from the leader are cut.",
+      "node 3 is down and does not have it.",
     ],
   );
 });

@@ -54,7 +54,7 @@ function refusal(): Refusal {
       const request = asked?.kind === "received" ? history.journey(asked.id) : undefined;
       const isAnswer = request?.message.from === to && request.message.to === from;
       if (voteGranted || !isAnswer || request.message.kind !== "RequestVote") continue;
-      const start = `${from} refuses ${to} its vote: `.replaceAll("n", "server");
+      const start = `${from} refuses to vote for ${to}: `.replaceAll("n", "server");
       return { events, history, simulator, line: event.seq + 1, request, start };
     }
   }

@@ -55,16 +55,16 @@ const lines = [
 
 test("nothing is said of majorities if the log may name too few nodes", () => {
   const texts = textsOf(...lines);
-  assert.ok(texts.some((text) => text.includes("S1 has 2 votes")));
+  assert.ok(texts.some((text) => text.includes("S1 is a candidate in term 1 and has 2 votes.")));
   assert.ok(texts.some((text) => text.includes("candidate · 1 vote\n")));
   assert.ok(texts.at(-1)?.startsWith("S1 leads term 1. 0 of 1 entries committed."));
   const talk =
-    /majority: \d|majority (?:is|of)|node may be lost|can lose|of \d+ votes|\/\d|as soon as|up:/;
+    /majority: \d|majority (?:is|of)|cannot lose|can lose|required votes|\/\d|as soon as|more votes?|nodes up/;
   for (const text of texts) assert.doesNotMatch(text, talk);
 });
 
 test("majorities are counted if the tester says how many nodes there were", () => {
   const texts = textsOf(...lines, "  ... Passed --   3.0  2   58   16450    0");
-  assert.ok(texts.some((text) => text.includes("S1 has 1 of 2 votes")));
-  assert.ok(texts.at(-1)?.includes("no further node may be lost."));
+  assert.ok(texts.some((text) => text.includes("and has 1 of 2 required votes")));
+  assert.ok(texts.at(-1)?.includes("cannot lose another node."));
 });

@@ -25,9 +25,9 @@ test("§6: while two configurations are joint, both majorities are told", () => 
   };
   const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] } as const;
   const told = whyTexts({ ...standing(verdict), joint }, words);
-  assert.match(told[0]?.text ?? "", /saved on 2 of 5 new members \(3 needed\)/);
+  assert.match(told[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
   assert.match(told[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
-  assert.match(told[1]?.text ?? "", /a majority of the new members and one of the old/);
+  assert.match(told[1]?.text ?? "", /majorities of both the new and the old members/);
   assert.deepEqual(
     told.map(({ section }) => section),
     ["§6", "§6"],
@@ -37,32 +37,35 @@ test("§6: while two configurations are joint, both majorities are told", () => 
 test("why an entry is committed or not is told with the section that says so", () => {
   const counted = { kind: "counted", by: "n1", term: 2, index: 4 } as const;
   const committed = why({ kind: "committed", knownBy: ["n1", "n3"], how: counted });
-  assert.match(committed, /n1, leader of term 2, counted a majority .* own term\. §5\.3/);
-  assert.match(committed, /know of the commit: n1, n3\. §5\.3/);
-  assert.match(committed, /Every leader after term 2 holds it.* §5\.4\.1/);
+  assert.match(
+    committed,
+    /n1 created it as leader of term 2 and replicated it on a majority\. §5\.3/,
+  );
+  assert.match(committed, /know it is committed: n1, n3\. §5\.3/);
+  assert.match(committed, /Every future leader will have it.* §5\.4\.1/);
   const along = { kind: "takenAlong", by: "n2", term: 3, index: 6 } as const;
   assert.match(
     why({ kind: "committed", knownBy: ["n2"], how: along }),
-    /n2, leader of term 3, .* its own entry 6, .* committed with it\. §5\.4\.2/,
+    /n2, leader of term 3, .* its own entry 6 .* commits all earlier entries\. §5\.4\.2/,
   );
   assert.match(
     why({ kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: 7 }),
-    /not committed: it is of term 2, and n1 leads term 4\..* §5\.4\.2\nIt is committed as soon as a majority has entry 7/,
+    /not committed: it is from term 2, and n1 is the leader of term 4\..* §5\.4\.2\nIt is committed as soon as a majority has entry 7/,
   );
   assert.match(
     why({ kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: null }),
-    /n1 has no entry of its own term yet/,
+    /n1 has no entry from its own term yet/,
   );
   assert.match(
     why({ kind: "spreading", leader: "n1", acknowledged: ["n1"] }),
-    /saved on 1 of 1: n1\. A majority is 2\. §5\.3\n.*n1 leads, has 1 of the 2 copies/,
+    /stored on 1 of 1 nodes: n1\. A majority is 2\. §5\.3\n.*the leader, n1, has counted 1 of the 2 copies/,
   );
   assert.match(
     why({ kind: "uncounted", leader: "n1", acknowledged: [] }),
-    /n1 leads, and has heard of 0 of the 2/,
+    /the leader, n1, has acknowledgements for 0 of the 2/,
   );
-  assert.match(why({ kind: "leaderLacks", leader: "n2" }), /n2 leads and has no entry 4/);
-  assert.match(why({ kind: "noLeader" }), /No node leads, .* §5\.2/);
+  assert.match(why({ kind: "leaderLacks", leader: "n2" }), /The leader, n2, has no entry 4/);
+  assert.match(why({ kind: "noLeader" }), /There is no leader to commit it\..* §5\.2/);
   const nowhere = { ...standing({ kind: "nowhere" }, []), entry: null };
   assert.deepEqual(whyTexts(nowhere, words), [{ text: "No log has an entry 4.", section: "" }]);
 });
@@ -79,15 +82,15 @@ test("of each node without a durable copy it is told why", () => {
     { node: "n7", isUp: true, what: { ...lacks, nextIndex: 3 } },
     { node: "n8", isUp: true, what: { ...lacks, isCut: true, nextIndex: 3 } },
   ]);
-  assert.match(told, /on no disk yet/);
+  assert.match(told, /not on any disk yet/);
   assert.match(told, /n1 is still saving it/);
-  assert.match(told, /n2 went down before it was saved there/);
-  assert.match(told, /n3 holds another entry there, of term 1/);
-  assert.match(told, /n4 lacks it, and is down\. §5\.5/);
-  assert.match(told, /n5 lacks it\. /);
+  assert.match(told, /n2 went down before saving it/);
+  assert.match(told, /n3 has a different entry there, from term 1/);
+  assert.match(told, /n4 is down and does not have it\. §5\.5/);
+  assert.match(told, /n5 does not have it\. /);
   assert.match(told, /on its way to n6/);
-  assert.match(told, /n7 lacks it; nextIndex for it is 3/);
-  assert.match(told, /n8 lacks it: the link from the leader is cut\./);
+  assert.match(told, /n7 does not have it yet; its nextIndex is 3/);
+  assert.match(told, /n8 does not have it: its link from the leader is cut\./);
 });
 
 test("nodes that lack an entry for the same reason share a sentence", () => {
@@ -105,10 +108,10 @@ test("nodes that lack an entry for the same reason share a sentence", () => {
   ]);
   const lines = told.split("\n").filter((line) => /n[1-9]/.test(line));
   assert.deepEqual(lines, [
-    "n1, n2 and n3 lack it: the links from the leader are cut. §5.3",
-    "n4 and n5 lack it, and are down. §5.5",
+    "n1, n2 and n3 do not have it: their links from the leader are cut. §5.3",
+    "n4 and n5 are down and do not have it. §5.5",
     "It is on its way to n6 and n7. §5.3",
-    "n8 lacks it; nextIndex for it is 3. §5.3",
-    "n9 lacks it; nextIndex for it is 3. §5.3",
+    "n8 does not have it yet; its nextIndex is 3. §5.3",
+    "n9 does not have it yet; its nextIndex is 3. §5.3",
   ]);
 });

@@ -153,6 +153,8 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
     case "termChanged":
       return words.say("{0} moves to term {1}", node, event.term);
     case "voted":
+      if (event.candidate === event.node)
+        return words.say("{0} votes for itself in term {1}", node, event.term);
       return words.say(
         "{0} votes for {1} in term {2}",
         node,

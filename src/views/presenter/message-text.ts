@@ -64,7 +64,7 @@ function gist(message: Message, words: Words): string {
       const { outcome } = message;
       return outcome.success
         ? words.say("the logs match up to index {0}", outcome.matchIndex)
-        : words.say("the logs do not match at index {0}", outcome.prevLogIndex);
+        : words.say("rejects the request at index {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
       return words.say("asks which entries it must apply before it reads");
@@ -108,7 +108,7 @@ export function messageLabel(message: Message, words: Words): string {
       const { outcome } = message;
       return outcome.success
         ? words.say("match {0}", outcome.matchIndex)
-        : words.say("no match at {0}", outcome.prevLogIndex);
+        : words.say("rejected at {0}", outcome.prevLogIndex);
     }
     case "ReadIndex":
       return words.say("read?");

@@ -43,6 +43,8 @@ export type Submitted =
     }
   /** The given node does not lead. */
   | { readonly kind: "notLeader"; readonly node: NodeId; readonly leaderId: NodeId | null }
+  /** Another leader's entry has replaced the command in the log of this node, and no other node got it. */
+  | { readonly kind: "replaced"; readonly node: NodeId }
   /** The leader takes no more commands for now. */
   | { readonly kind: "busy" }
   /**
@@ -68,7 +70,8 @@ const lookAgainMillis = 100;
 /**
  * Submits a command until it is committed. If its leader stops, steps down or is cut off from the others,
  * the next leader gets the command. The client's session makes sure that it is stored only once (§8,
- * dissertation §6.3). If a given node does not lead, the submission ends and says so.
+ * dissertation §6.3). If a given node does not lead, or has lost the command to another leader's entry, the
+ * submission ends and says so.
  */
 export async function submit(target: SubmitTarget, submission: Submission): Promise<Submitted> {
   const client = new Client(target, submission);
@@ -91,6 +94,8 @@ class Client {
    * becomes known.
    */
   #doubt: Submitted | undefined;
+  /** Set when a node has answered that the command was replaced. That matters more than a later refusal. */
+  #replaced: Submitted | undefined;
   /** The time at which the wait for a leader ends, on the clock of `performance.now`. */
   #patienceEnd: number;
 
@@ -110,7 +115,7 @@ class Client {
     const { watch } = this.#target;
     for (;;) {
       const obstacle = this.#node === null ? await this.#withoutLeader() : undefined;
-      if (obstacle !== undefined) return this.#doubt ?? obstacle;
+      if (obstacle !== undefined) return this.#doubt ?? this.#replaced ?? obstacle;
       if (watch.isEnded) return this.#doubt ?? { kind: "refused", reason: { kind: "stopped" } };
       const end = await this.#after(await this.#ask());
       if (end !== undefined) return end;
@@ -167,9 +172,14 @@ class Client {
     if (answer.kind === "committed") return { ...answer, node };
     const next = afterAnswer(answer, this.#doubt !== undefined);
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
-    if (answer.kind === "superseded") this.#patienceEnd = this.#newPatienceEnd();
-    if (answer.kind === "notLeader" && this.#node !== null) return { ...answer, node };
-    if (next.kind === "end" || this.#isImpatient) return this.#doubt ?? submitted(answer);
+    if (answer.kind === "superseded") {
+      this.#replaced = { kind: "replaced", node };
+      this.#patienceEnd = this.#newPatienceEnd();
+    }
+    if (answer.kind === "notLeader" && this.#node !== null)
+      return this.#replaced ?? { ...answer, node };
+    if (next.kind === "end" || this.#isImpatient)
+      return this.#doubt ?? this.#replaced ?? submitted(answer);
     if (next.kind === "again") await this.#patiently((signal) => pause(lookAgainMillis, signal));
     return undefined;
   }

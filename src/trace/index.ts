@@ -72,6 +72,7 @@ export {
 export { observe } from "./observe.ts";
 export { isSameHappening } from "./same-happening.ts";
 export { Recorder } from "./recorder.ts";
+export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
 export { Replay, type ReplayOptions } from "./replay.ts";
 export { isIdenticalEntry } from "./stored-logs.ts";
 export {

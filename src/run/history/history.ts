@@ -2,6 +2,7 @@ import { invariant, type Message, type Millis, type NodeId } from "../../raft/in
 import type { Finding } from "../../rules/index.ts";
 import {
   beginning,
+  Replacements,
   type ClusterView,
   type Explanation,
   type FigureRule,
@@ -17,6 +18,7 @@ import { placeOf } from "./growing.ts";
 import type { Member } from "../../cluster/index.ts";
 import { Journeys, type Around, type Journey } from "./journeys.ts";
 import { Members } from "./members.ts";
+import { Replaced, type DatedReplacement } from "./replaced.ts";
 import {
   charactersIn,
   spareChunks,
@@ -49,6 +51,8 @@ interface Chunk extends Totals {
   readonly events: TraceEvent[];
   /** The state of the tape at the start of the chunk. */
   readonly cut: Cut;
+  /** The deleted commands whose fate was still open at the start of the chunk. */
+  readonly replacements: Replacements;
 }
 
 /**
@@ -67,6 +71,7 @@ export class History {
   #journeys: Journeys;
   #commits: Commits;
   #members: Members;
+  #replaced: Replaced;
   #rules = new FiredRules();
   #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
@@ -91,6 +96,7 @@ export class History {
     this.#journeys = new Journeys(from, landed);
     this.#commits = new Commits(clusterCommit(from));
     this.#members = Members.of(from);
+    this.#replaced = new Replaced(new Replacements(from));
     this.#newest = new Scene(from, () => this.#journeys.message(this.#copied));
     this.#chunks = [this.#chunkFrom(from)];
     this.#latest = from;
@@ -110,6 +116,7 @@ export class History {
     fork.#journeys = this.#journeys.upTo(from.seq);
     fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
     fork.#members = this.#members.upTo(from.seq);
+    fork.#replaced = this.#replaced.upTo(from.seq, chunk.replacements);
     fork.#rules = this.#rules.upTo(from.seq);
     fork.#findings = this.#findings.filter(({ at }) => at.seq < from.seq);
     fork.#chunks = [
@@ -174,6 +181,7 @@ export class History {
     this.#tape.take(event, before, view);
     if (!this.#newest.isObserved) this.#commits.take(event, view);
     this.#members.take(event);
+    this.#replaced.take(event, before, view);
     this.#latest = undefined;
   }
 
@@ -277,6 +285,11 @@ export class History {
     return this.#commits.of(index);
   }
 
+  /** The deleted commands whose fate became certain between two moments. */
+  replacedBetween(from: number, to: number): readonly DatedReplacement[] {
+    return this.#replaced.between(from, to);
+  }
+
   /** Whether the entry at an index is committed at a moment, and why or why not. */
   standingOf(index: number, moment: Moment): Standing {
     return standingOf(index, moment, this.commitOf(index));
@@ -370,7 +383,8 @@ export class History {
 
   #chunkFrom(from: Moment): Chunk {
     const cut = this.#tape.cut(from.seq);
-    return { from, events: [], cut, committed: clusterCommit(from), characters: this.#characters };
+    const totals = { committed: clusterCommit(from), characters: this.#characters };
+    return { from, events: [], cut, replacements: this.#replaced.cut(), ...totals };
   }
 
   #forget(): void {
@@ -382,6 +396,7 @@ export class History {
     if (this.#looked !== undefined && this.#looked.seq < from.seq) this.#looked = undefined;
     this.#tape.forgetBefore(from.time);
     this.#commits.forgetBefore(from.seq);
+    this.#replaced.forgetBefore(from.seq);
     this.#rules.forgetBefore(from.seq);
     this.#journeys.forgetBefore(from.seq, this.#retention.keepLanded, (id) =>
       from.inFlight.has(id),

@@ -12,14 +12,17 @@ import {
   type Configuration,
   lastIndex,
 } from "../../raft/index.ts";
-import type { ClientRead, ClientRequest, NodeEvent } from "../../trace/index.ts";
+import type { ClientRead, ClientRequest, Moment, NodeEvent } from "../../trace/index.ts";
 import { writtenLine, type AccountLine, type LineSign } from "./line.ts";
-import { counted, failureText, logStartText, noticeText, span } from "./words.ts";
+import { OwnReplacements } from "./own-replacements.ts";
+import { counted, failureText, logStartText, noticeText, replacedText, span } from "./words.ts";
 
 /** The term and the role of a node before the first event of its account. */
 export interface Standing {
   readonly term: Term;
   readonly role: Role["kind"];
+  /** The cluster at that time. Without it, the node reports no replaced commands until it starts again. */
+  readonly moment?: Moment;
 }
 
 /**
@@ -38,6 +41,7 @@ export class Account {
   readonly #reads = new Map<string, string>();
   /** The last entry that was sent to each peer. If an entry is sent again, it gets no second line. */
   readonly #toldUpTo = new Map<NodeId, LogIndex>();
+  readonly #replacements: OwnReplacements;
   #term: Term;
   #role: Role["kind"];
 
@@ -45,9 +49,10 @@ export class Account {
   constructor(
     self: NodeId,
     members: readonly Member[],
-    { term, role }: Standing = { term: 0, role: "follower" },
+    { term, role, moment }: Standing = { term: 0, role: "follower" },
   ) {
     this.#self = self;
+    this.#replacements = new OwnReplacements(self, moment);
     this.#term = term;
     this.#role = role;
     this.#members = new Map(members.map((member) => [member.id, member]));
@@ -68,7 +73,9 @@ export class Account {
   /** The lines of one event. Every event of the node must come here, in order. */
   tell(event: NodeEvent): readonly AccountLine[] {
     this.#follow(event);
-    const sentences = this.#sentences(event);
+    const own = this.#sentences(event);
+    const replaced = this.#replacements.take(event);
+    const sentences = replaced.length === 0 ? own : [...own, ...replaced.map(replacedText)];
     if (sentences.length === 0) return [];
     const { seq, time, node } = event;
     const term = this.#term;
@@ -80,7 +87,7 @@ export class Account {
       term,
       role,
       text,
-      sign: signOf(event, place),
+      sign: place < own.length ? signOf(event, place) : "lost",
     }));
   }
 

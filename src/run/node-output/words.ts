@@ -1,5 +1,6 @@
+import { typedCommand } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
-import type { Failure, Notice } from "../../trace/index.ts";
+import type { Failure, Notice, Replacement } from "../../trace/index.ts";
 
 /** `1 entry`, `3 entries`. */
 export function counted(entries: number): string {
@@ -14,6 +15,30 @@ export function span(first: number, count: number): string {
 /** What is left of a log after a snapshot. `start` is the last entry that it no longer has. */
 export function logStartText(start: number): string {
   return `its log starts at entry ${start + 1}`;
+}
+
+/**
+ * What became of commands that the node has deleted. The line must not begin with a command: its text could
+ * be taken for another kind of line.
+ */
+export function replacedText({ fate, commands }: Replacement): string {
+  const [first, ...others] = commands;
+  const command = typedCommand(first?.entry.command ?? "", 60);
+  const more = others.length === 0 ? "" : ` and ${others.length} more after it`;
+  const was = others.length === 0 ? "was" : "were";
+  const what = `entry ${first?.index}: ${command}${more} ${was}`;
+  switch (fate) {
+    case "neverCommitted":
+      return `${what} never committed, and ${was} replaced`;
+    case "resubmitted":
+      return `${what} replaced, but had been resent to a newer leader`;
+    case "committed":
+      return `${what} committed, but ${was} deleted`;
+    case "unknown":
+      return `${what} deleted`;
+    default:
+      return unreachable(fate);
+  }
 }
 
 /** Why a node stopped itself or did not start. */

@@ -275,12 +275,14 @@ const aids = {
     about: v.picklist(["cluster", "node", "entry"]),
     lines: list(v.object({ text, section: text, at: v.nullable(v.number()) })),
   }),
+  replaced: text,
 };
 
 const changedAids = {
   bookmarks: v.exactOptional(aids.bookmarks),
   rules: v.exactOptional(aids.rules),
   outlook: v.exactOptional(aids.outlook),
+  replaced: v.exactOptional(aids.replaced),
 };
 
 const momentParts = {

@@ -100,12 +100,13 @@ export function modelAfter(model: Model, update: PanelUpdate): Model {
 export function pictureAfter(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, ledger, tape } = change;
   const { events, event, reason, findings, detail, tour, runs } = change;
-  const { bookmarks, rules, outlook } = change;
+  const { bookmarks, rules, outlook, replaced } = change;
   return {
     ...picture,
     ...(bookmarks === undefined ? {} : { bookmarks }),
     ...(rules === undefined ? {} : { rules }),
     ...(outlook === undefined ? {} : { outlook }),
+    ...(replaced === undefined ? {} : { replaced }),
     ...(source === undefined ? {} : { source }),
     ...(clock === undefined ? {} : { clock }),
     ...(cutLinks === undefined ? {} : { cutLinks }),

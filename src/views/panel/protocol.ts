@@ -441,6 +441,8 @@ export interface ReadingAids {
   readonly bookmarks: readonly BookmarkPicture[];
   readonly rules: RulesPicture;
   readonly outlook: OutlookPicture;
+  /** What became of the commands that have just vanished from a log, in sentences; empty if none has. */
+  readonly replaced: string;
 }
 
 /** A moment that the user has marked. */

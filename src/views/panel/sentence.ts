@@ -55,7 +55,8 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
   const muted = [asides, troubles]
     .filter((text) => text !== "")
     .map((text): Piece => ({ kind: "muted", text }));
-  return [...broken, ...said, ...stale, ...muted];
+  const replaced = picture.replaced === "" ? [] : [strong(picture.replaced)];
+  return [...broken, ...said, ...stale, ...replaced, ...muted];
 }
 
 /**
@@ -83,7 +84,7 @@ function ended(text: string): string {
 export function happenedNow({ event }: Picture, pieces: readonly Piece[]): string | null {
   if (event === null) return null;
   const text = ended(event.text);
-  const isTold = pieces.some((piece) => piece.kind === "plain" && ended(piece.text) === text);
+  const isTold = pieces.some((piece) => piece.kind !== "term" && ended(piece.text) === text);
   return isTold ? null : event.text;
 }
 

@@ -10,10 +10,14 @@ import type { OutlookPicture, ReadingAids, Selection } from "../panel/index.ts";
 import type { Bookmarks } from "./bookmarks.ts";
 import { outlookTexts } from "./outlook-texts.ts";
 import type { Playhead } from "./playhead.ts";
+import { replacementText } from "./replacement-text.ts";
 import type { Words } from "./words.ts";
 
 /** While time goes on, a rule stays lit for this long after it was followed, in real time. */
 const litMillis = 400;
+
+/** The status names replaced commands for this long, in the cluster's time. */
+const replacedShownMillis = 15_000;
 
 export interface AidsOptions {
   readonly history: History;
@@ -22,7 +26,7 @@ export interface AidsOptions {
   readonly words: Words;
 }
 
-/** The reading aids of one panel: bookmarks, rules and outlook. */
+/** The reading aids of one panel: bookmarks, rules, outlook and replaced commands. */
 export class Aids {
   readonly #options: AidsOptions;
   /**
@@ -41,7 +45,19 @@ export class Aids {
       bookmarks: this.#bookmarks(),
       rules: this.#rules(),
       outlook: this.#outlookAt(moment, selection),
+      replaced: this.#replaced(moment),
     };
+  }
+
+  /** Several nodes may lose the same commands. The status has room for the newest news only. */
+  #replaced({ seq }: Moment): string {
+    const { history, playhead, words } = this.#options;
+    const since = history.seqAt(playhead.time - replacedShownMillis);
+    const recent = history.replacedBetween(since, seq);
+    return recent
+      .filter((replacement) => replacement.seq === recent.at(-1)?.seq)
+      .map((replacement) => replacementText(replacement, words))
+      .join(" ");
   }
 
   /**

@@ -1,4 +1,4 @@
-import { membersOf, shortened, valueText } from "../../cluster/index.ts";
+import { typedCommand } from "../../cluster/index.ts";
 import type { Configuration, Entry, NodeId } from "../../raft/index.ts";
 import type { Words } from "./words.ts";
 
@@ -31,22 +31,7 @@ export function entryText(entry: Entry, words: Words): string {
 
 /** A command as a user types it. A long command is cut to `most` characters. */
 export function commandText(command: string, most = entryTextLength): string {
-  const members = membersOf(command);
-  if (members === undefined || members.size === 0) return shortened(command, most);
-  const parts: string[] = [];
-  let length = 0;
-  for (const [name, value] of members) {
-    if (length > most) break;
-    const part = `${visible(shortened(name, most))}=${valueText(value, most)}`;
-    parts.push(part);
-    length += part.length;
-  }
-  return shortened(parts.join(", "), most);
-}
-
-/** Replaces control characters, because they would turn or hide the text around them. */
-function visible(text: string): string {
-  return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, "�");
+  return typedCommand(command, most);
 }
 
 /** `n1 n2 n3`, or `n1 n2 n3 → n1 n2` during a change of the members. Learners follow after a plus. */

@@ -5,6 +5,7 @@ import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { inNames, type Words } from "./words.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
+import { replacementText } from "./replacement-text.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
 const linesBefore = 60;
@@ -146,7 +147,12 @@ export class EventList {
     }
     const look = lookOf(event, this.#messageOf);
     if (look === null || this.#goesOn(event)) return [];
-    return [{ ...at, ...look, text: this.#textOf(event) }];
+    const replaced = this.#history
+      .replacedBetween(event.seq, at.seq)
+      .map((replacement) => replacementText(replacement, this.#words));
+    // The line of a deletion would only repeat this, without naming the commands.
+    const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
+    return [{ ...at, ...look, text: [...replaced, ...own].join(" ") }];
   }
 
   #readFindings(): void {

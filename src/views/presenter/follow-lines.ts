@@ -3,7 +3,7 @@ import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FollowedLine } from "../node-output/index.ts";
 import type { NodeId } from "../../raft/index.ts";
-import type { NodeView, TraceEvent } from "../../trace/index.ts";
+import type { Moment, TraceEvent } from "../../trace/index.ts";
 
 /** How many events are read before the clock is checked again. */
 const pieceSize = 128;
@@ -86,10 +86,10 @@ export class FollowLines {
     return this.start + low;
   }
 
-  #begin(members: readonly Member[], standing: ReadonlyMap<NodeId, NodeView> = new Map()): void {
+  #begin(members: readonly Member[], moment?: Moment): void {
     const accounts = members.map(({ id }): [NodeId, Account] => {
-      const node = standing.get(id);
-      const known = node && { term: node.currentTerm, role: node.role };
+      const node = moment?.view.nodes.get(id);
+      const known = moment && node && { term: node.currentTerm, role: node.role, moment };
       return [id, new Account(id, members, known)];
     });
     this.#accounts = new Map(accounts);
@@ -100,8 +100,7 @@ export class FollowLines {
    * the state at `seq`.
    */
   #skipTo(seq: number): void {
-    const { view } = this.#history.moment(seq);
-    this.#begin(this.#history.membersAt(seq, this.#members), view.nodes);
+    this.#begin(this.#history.membersAt(seq, this.#members), this.#history.moment(seq));
     this.#read = seq;
   }
 

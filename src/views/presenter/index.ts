@@ -14,6 +14,7 @@ export { messageLabel } from "./message-text.ts";
 export { answerText, membershipText, transferText } from "./answer-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { refusalText } from "./refusal-text.ts";
+export { replacementText } from "./replacement-text.ts";
 export { roleText } from "./node-text.ts";
 export { stepTexts } from "./why.ts";
 export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./words.ts";

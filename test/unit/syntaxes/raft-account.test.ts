@@ -61,6 +61,18 @@ const said: readonly (readonly [text: string, ...shown: readonly string[]])[] = 
     `x  ${name}`,
     `5  ${index}`,
   ],
+  [
+    "entry 4: x=1 was never committed, and was replaced",
+    `4  ${index}`,
+    `x=1  ${name}`,
+    `never committed  ${lost}`,
+  ],
+  [
+    "entry 4: x=1 was committed, but was deleted",
+    `4  ${index}`,
+    `x=1  ${name}`,
+    `committed  ${lost}`,
+  ],
   ["brought a.log up to date", `a.log  ${file}`],
   // From here on, some lines are in the wording of the first releases: their files keep their colours.
   ["completed a.log, which lagged behind", `a.log  ${file}`],

@@ -1,7 +1,7 @@
 import { InputBoxValidationSeverity, l10n, ThemeIcon } from "vscode";
 import { commandOf, valueText } from "../../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { answerText, refusalText } from "../../../views/presenter/index.ts";
+import { answerText, refusalText, replacementText } from "../../../views/presenter/index.ts";
 import type { Stored } from "../ui/api.ts";
 import { nodeArgument, submitArgument } from "../ui/arguments.ts";
 import { askText, type Judgement } from "../ui/ask.ts";
@@ -32,10 +32,11 @@ export async function submitEntry(
   const read = commandOf(text);
   if (read.kind !== "command") return refuse(problemText(read));
   const title = l10n.t("Submitting an entry: waiting for a leader and a majority of the nodes");
+  const since = running.history.count;
   const submitted = await withProgressIfLong(title, (signal) =>
     submit(running, { node, command: read.command, signal, patienceMillis }),
   );
-  const stored = answer(submitted, text, running);
+  const stored = answer(submitted, { text, command: read.command, since }, running);
   if (stored !== undefined && "index" in stored) {
     const said = l10n.t("Entry {0} is committed in term {1}.", stored.index, stored.term);
     sayDone(said);
@@ -131,13 +132,21 @@ function problemText(problem: NoCommand): string {
   }
 }
 
-/** Tells the user how the submission of `text` has ended, and makes the answer for programs. */
+/** What the user has submitted: as it was typed, as it is stored, and at which moment of the run. */
+interface Given {
+  readonly text: string;
+  readonly command: string;
+  readonly since: number;
+}
+
+/** Tells the user how a submission has ended, and makes the answer for programs. */
 function answer(
   submitted: Submitted,
-  text: string,
+  given: Given,
   running: RunningCluster,
 ): Stored | Refused | undefined {
   const { words } = running;
+  const { text } = given;
   switch (submitted.kind) {
     case "committed": {
       const { node, index, term } = submitted;
@@ -162,6 +171,11 @@ function answer(
       );
       return refuse(said, submitAgain(label, { text, node: leaderId }));
     }
+    case "replaced":
+      return refuse(
+        replacedText(submitted.node, given, running),
+        submitAgain(l10n.t("Submit to the Leader"), { text }),
+      );
     case "busy":
       return refuse(answerText(submitted, words), submitAgain(l10n.t("Submit Again"), { text }));
     case "unanswered":
@@ -196,6 +210,21 @@ function answer(
     default:
       return unreachable(submitted);
   }
+}
+
+/** The node knows only its own log. Whether another node had committed the entry is known from the run. */
+function replacedText(
+  node: NodeId,
+  { command, since }: Given,
+  { history, words }: RunningCluster,
+): string {
+  for (const replacement of history.replacedBetween(since, history.count)) {
+    const own = replacement.commands.find(({ entry }) => entry.command === command);
+    if (replacement.node === node && own !== undefined) {
+      return replacementText({ ...replacement, commands: [own] }, words);
+    }
+  }
+  return l10n.t("Another leader's entry has replaced this one on {0}.", words.nameOf(node));
 }
 
 /** Offers to restart a node, if one is down. */

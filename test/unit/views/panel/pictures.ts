@@ -81,6 +81,7 @@ export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = 
     bookmarks: [],
     rules: { followed: [], counts: {} },
     outlook: { about: "cluster", lines: [] },
+    replaced: "",
     ...more,
   };
 }

@@ -1,0 +1,22 @@
+import { membersOf } from "./python-json.ts";
+import { shortened, valueText } from "./value-text.ts";
+
+/** A command as a user types it: `x=1`. A long command is cut to `most` characters. */
+export function typedCommand(command: string, most: number): string {
+  const members = membersOf(command);
+  if (members === undefined || members.size === 0) return withoutControls(shortened(command, most));
+  const parts: string[] = [];
+  let length = 0;
+  for (const [name, value] of members) {
+    if (length > most) break;
+    const part = `${withoutControls(shortened(name, most))}=${valueText(value, most)}`;
+    parts.push(part);
+    length += part.length;
+  }
+  return shortened(parts.join(", "), most);
+}
+
+/** Replaces control characters, because they would turn or hide the text around them. */
+function withoutControls(text: string): string {
+  return text.replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu, "�");
+}

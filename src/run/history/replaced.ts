@@ -1,0 +1,50 @@
+import type { Millis } from "../../raft/index.ts";
+import type { ClusterView, Replacement, Replacements, TraceEvent } from "../../trace/index.ts";
+import { Growing, placeOf } from "./growing.ts";
+
+/** A replacement, and when its fate became certain. */
+export interface DatedReplacement extends Replacement {
+  /** The first moment at which it is certain. */
+  readonly seq: number;
+  readonly time: Millis;
+}
+
+/** Remembers which commands were replaced, for the part of the trace that is kept. */
+export class Replaced {
+  readonly #replacements: Replacements;
+  readonly #found: Growing<DatedReplacement>;
+
+  constructor(replacements: Replacements, found: readonly DatedReplacement[] = []) {
+    this.#replacements = replacements;
+    this.#found = new Growing(found);
+  }
+
+  /** What `upTo` needs to continue from the present moment. */
+  cut(): Replacements {
+    return this.#replacements.copy();
+  }
+
+  /** A copy as it was at the moment `seq`, at which `cut` was made. */
+  upTo(seq: number, cut: Replacements): Replaced {
+    return new Replaced(cut.copy(), this.between(0, seq));
+  }
+
+  take(event: TraceEvent, before: ClusterView, after: ClusterView): void {
+    for (const replacement of this.#replacements.take(event, before, after)) {
+      this.#found.push({ ...replacement, seq: event.seq + 1, time: event.time });
+    }
+  }
+
+  /** The replacements that the events between two moments have decided. */
+  between(from: number, to: number): readonly DatedReplacement[] {
+    return this.#found.items.slice(this.#countUpTo(from), this.#countUpTo(to));
+  }
+
+  forgetBefore(seq: number): void {
+    this.#found.forgetFirst(this.#countUpTo(seq));
+  }
+
+  #countUpTo(moment: number): number {
+    return placeOf(this.#found.items, ({ seq }) => seq > moment);
+  }
+}

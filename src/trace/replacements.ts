@@ -1,0 +1,213 @@
+import {
+  entryAt,
+  lastIndex,
+  lastTerm,
+  sameEntry,
+  slice,
+  termAt,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type NodeId,
+} from "../raft/index.ts";
+import type { NodeEvent, TraceEvent } from "./event.ts";
+import type { Moment } from "./moment.ts";
+import type { ClusterView } from "./view.ts";
+
+/** Commands of clients that a node has deleted from its log, and what became of them. */
+export interface Replacement {
+  readonly node: NodeId;
+  readonly fate: Fate;
+  /** In the order of the log. There is at least one. */
+  readonly commands: readonly DeletedCommand[];
+}
+
+export interface DeletedCommand {
+  readonly index: LogIndex;
+  readonly entry: Extract<Entry, { readonly kind: "command" }>;
+}
+
+export type Fate =
+  /** A conflicting entry is committed, so no node can ever commit this one. */
+  | "neverCommitted"
+  /** The same, but the client has sent the command to a newer leader, whose log has it. */
+  | "resubmitted"
+  /** The entry was committed. Only nodes that break a rule lose such an entry for good. */
+  | "committed"
+  /** The nodes break a rule, so nothing follows from what is committed. Any log may bring the entry back. */
+  | "unknown";
+
+/** A node had this log when its commitIndex was `index`. */
+interface CommittedLog {
+  readonly log: Log;
+  readonly index: LogIndex;
+}
+
+interface Deleted extends DeletedCommand {
+  readonly node: NodeId;
+}
+
+/**
+ * Follows the commands that nodes delete from their logs, until their fate is certain.
+ *
+ * The deletion alone decides nothing: another node may still hold the entry, win an election and commit it
+ * (Figure 8). So a deleted command waits here until a commit decides. If that commit includes the entry,
+ * nothing is reported, because the node will get the entry back.
+ *
+ * Nothing is reported about a recorded program: we do not know all of its commits.
+ */
+export class Replacements {
+  /** Undefined until one of our own nodes has started. */
+  #keepsRules: boolean | undefined;
+  /** Everything that was ever committed. There is more than one only if commits contradict each other. */
+  #committed: readonly CommittedLog[] = [];
+  #undecided: readonly Deleted[] = [];
+
+  /** `from` is the moment before the first event. */
+  constructor(from?: Pick<Moment, "view" | "states">) {
+    const [state] = from?.states.values() ?? [];
+    this.#keepsRules = state && state.ignoring.length === 0;
+    for (const { log, commitIndex } of from?.view.nodes.values() ?? []) {
+      this.#noteCommit(log, commitIndex);
+    }
+  }
+
+  /** A copy that continues on its own. */
+  copy(): Replacements {
+    const copy = new Replacements();
+    copy.#keepsRules = this.#keepsRules;
+    copy.#committed = this.#committed;
+    copy.#undecided = this.#undecided;
+    return copy;
+  }
+
+  /** The fates that this event decides. `before` and `after` are the views around the event. */
+  take(event: TraceEvent, before: ClusterView, after: ClusterView): readonly Replacement[] {
+    if (event.kind === "started") this.#keepsRules = (event.ignoring ?? []).length === 0;
+    if (event.node === null || this.#keepsRules === undefined || !changesLogs(event)) return none;
+    const { node } = event;
+    const [old, now] = [before.nodes.get(node), after.nodes.get(node)];
+    if (now === undefined) return none;
+    if (event.kind !== "truncated") this.#noteCommit(now.log, now.commitIndex);
+    const from = old && firstDeleted(event, old.log, old.commitIndex);
+    if (old !== undefined && from !== undefined) {
+      this.#undecided = [...this.#undecided, ...commandsIn(old.log, from, node)];
+    }
+    return this.#undecided.length === 0 ? none : this.#decide(after);
+  }
+
+  #noteCommit(log: Log, commitIndex: LogIndex): void {
+    const commit = { log, index: Math.min(commitIndex, lastIndex(log)) };
+    const known = this.#committed.find((other) => agree(other, commit));
+    // Of two equal commits the newer log is kept. The older one may hold entries that a snapshot has freed.
+    if (known !== undefined && known.index > commit.index) return;
+    this.#committed = [...this.#committed.filter((other) => other !== known), commit];
+  }
+
+  #decide(view: ClusterView): readonly Replacement[] {
+    const undecided: Deleted[] = [];
+    const found = new Map<string, Replacement & { readonly commands: DeletedCommand[] }>();
+    let resent: ReadonlySet<string> | undefined;
+    for (const deleted of this.#undecided) {
+      const { node, index, entry } = deleted;
+      let fate = this.#fateOf(deleted, view);
+      if (fate === "undecided") undecided.push(deleted);
+      if (fate === "undecided" || fate === null) continue;
+      if (fate === "neverCommitted") {
+        resent ??= sessionsInNewestLog(view, this.#undecided);
+        if (resent.has(sessionOf(entry) ?? "")) fate = "resubmitted";
+      }
+      const key = `${node} ${fate}`;
+      const replacement = found.get(key) ?? { node, fate, commands: [] };
+      replacement.commands.push({ index, entry });
+      found.set(key, replacement);
+    }
+    this.#undecided = undecided;
+    return [...found.values()];
+  }
+
+  /** Null if nothing is to be said about the entry, now or later. */
+  #fateOf(deleted: Deleted, view: ClusterView): Fate | "undecided" | null {
+    const own = view.nodes.get(deleted.node)?.log;
+    if (own === undefined || holds(own, deleted)) return null;
+    const [committed, rival] = this.#committed;
+    if (this.#keepsRules !== true || rival !== undefined) {
+      // The snapshot that has replaced the node's log may well include the entry.
+      if (deleted.index <= own.start) return null;
+      const isCommitted = ({ log, index }: CommittedLog) =>
+        deleted.index <= index && holds(log, deleted);
+      return this.#committed.some(isCommitted) ? "committed" : "unknown";
+    }
+    return committed === undefined ? "undecided" : fateBy(committed, deleted);
+  }
+}
+
+const none: readonly Replacement[] = [];
+
+/** `Replacements` needs only these events. */
+export function changesLogs({ kind }: TraceEvent): boolean {
+  return (
+    kind === "started" ||
+    kind === "appended" ||
+    kind === "truncated" ||
+    kind === "committed" ||
+    kind === "compacted"
+  );
+}
+
+/** The first entry that the event deletes. A snapshot that conflicts with a log deletes all of it (§7). */
+function firstDeleted(event: NodeEvent, log: Log, commitIndex: LogIndex): LogIndex | undefined {
+  if (event.kind === "truncated") return event.from;
+  const conflicts = event.kind === "compacted" && termAt(log, event.index) !== event.term;
+  return conflicts ? commitIndex + 1 : undefined;
+}
+
+function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly Deleted[] {
+  const first = Math.max(from, log.start + 1);
+  return slice(log, first).flatMap((entry, at) =>
+    entry.kind === "command" ? [{ node, index: first + at, entry }] : [],
+  );
+}
+
+/** Index and term identify an entry (§5.3), and terms never decrease along a log. */
+function fateBy(committed: CommittedLog, { index, entry }: Deleted): Fate | "undecided" | null {
+  const { log } = committed;
+  // The term at this index is no longer known. It is at most the first term that is.
+  if (index < log.start) return log.startTerm < entry.term ? "neverCommitted" : null;
+  if (index <= committed.index) return termAt(log, index) === entry.term ? null : "neverCommitted";
+  return (termAt(log, committed.index) ?? 0) > entry.term ? "neverCommitted" : "undecided";
+}
+
+function holds(log: Log, { index, entry }: DeletedCommand): boolean {
+  const held = entryAt(log, index);
+  return held !== undefined && sameEntry(held, entry);
+}
+
+/** False if the two have committed different entries at the last index that both have committed. */
+function agree(one: CommittedLog, other: CommittedLog): boolean {
+  const index = Math.min(one.index, other.index);
+  const [ours, theirs] = [entryAt(one.log, index), entryAt(other.log, index)];
+  return ours === undefined || theirs === undefined || sameEntry(ours, theirs);
+}
+
+/** The commands in the most up-to-date log that may be repetitions of the deleted ones. */
+function sessionsInNewestLog(view: ClusterView, deleted: readonly Deleted[]): ReadonlySet<string> {
+  const [newest] = [...view.nodes.values()]
+    .map(({ log }) => log)
+    .toSorted((one, other) => lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one));
+  const oldest = deleted.reduce((least, { entry }) => Math.min(least, entry.term), Infinity);
+  const sessions = new Set<string>();
+  if (newest === undefined) return sessions;
+  for (let index = lastIndex(newest); ; index--) {
+    const entry = entryAt(newest, index);
+    if (entry === undefined || entry.term <= oldest) return sessions;
+    const session = sessionOf(entry);
+    if (session !== undefined) sessions.add(session);
+  }
+}
+
+/** A command keeps its client and its number when it is sent again (dissertation §6.3). */
+function sessionOf(entry: Entry): string | undefined {
+  const session = entry.kind === "command" ? entry.session : undefined;
+  return session && `${session.sequence} ${session.client}`;
+}

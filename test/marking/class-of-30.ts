@@ -1,7 +1,12 @@
 import { readdir, readFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parseScenario, runScenario } from "../../src/sources/scenario/index.ts";
-import { beginning, TraceEncoder, type TraceEvent } from "../../src/trace/index.ts";
+import {
+  beginning,
+  TraceEncoder,
+  type TraceAbout,
+  type TraceEvent,
+} from "../../src/trace/index.ts";
 import { WrittenCluster, type Files } from "../logs/written-cluster.ts";
 import { zipOf, type Zipped } from "../support/zip-of.ts";
 
@@ -24,7 +29,7 @@ export interface Student {
   readonly wrong: readonly string[] | RegExp;
 }
 
-const lab = [
+export const lab = [
   'agree "x=1" "y=2" "z=3" on all within 9 s',
   "crash leader",
   "run 1 s",
@@ -32,7 +37,7 @@ const lab = [
 ];
 
 /** Runs the lab of one student. Each student has another seed, and worked at another time. */
-class Lab {
+export class Lab {
   readonly cluster: WrittenCluster;
   readonly events: TraceEvent[] = [];
 
@@ -56,11 +61,15 @@ class Lab {
 
   /** The same run as the text of a saved run. */
   get trace(): string {
+    return this.traceOf({ date: null, run: null });
+  }
+
+  traceOf(about: Pick<TraceAbout, "date" | "run">): string {
     const encoder = new TraceEncoder();
     const [started] = this.events;
     const ids = started?.kind === "started" ? started.members : [];
     const members = ids.map((id) => ({ id, name: id.replace("n", "node"), address: "" }));
-    const head = encoder.beginning({ members, date: null, run: null }, beginning);
+    const head = encoder.beginning({ members, ...about }, beginning);
     return [...head, ...this.events.flatMap((event) => [...encoder.event(event)]), ""].join("\n");
   }
 }
@@ -157,7 +166,7 @@ export async function classOf30(): Promise<readonly Student[]> {
       ["paxos.log", "accepted 1"],
       ["report.pdf", "%PDF"],
     ]),
-    /No file of a node is here.*holds main\.go, paxos\.log, report\.pdf/,
+    /^To be marked by hand: .* only report\.pdf\.$/,
   );
   add(
     "bose",
@@ -173,7 +182,7 @@ export async function classOf30(): Promise<readonly Student[]> {
   add(
     "dahl",
     linuxZip(new Lab(25, lab).files).subarray(0, 2000),
-    /^The zip is damaged, incomplete, or no zip\.$/,
+    /^The zip is damaged, incomplete, or not a zip\.$/,
     "dahl_1204_88004_lab.zip",
   );
   return students;

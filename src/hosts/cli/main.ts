@@ -2,18 +2,31 @@
 /** The command `raft-lab`: shows in a terminal what the editor says about the files of nodes. */
 import { readFile, realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { isMainThread } from "node:worker_threads";
+import { serveJobs } from "../../platform/node/index.ts";
+import { submissionsJob } from "../../teaching/marking/index.ts";
 import { run } from "./run.ts";
 
-// A program such as `head` closes our output when it has read enough. That is no error.
-process.stdout.on("error", () => process.exit());
-void run(process.argv.slice(2), {
-  out: (text) => process.stdout.write(text),
-  err: (text) => process.stderr.write(text),
-  version,
-  interrupted,
-}).then((code) => {
-  process.exitCode = code;
-});
+// The command is one file, so its thread runs this file, too.
+if (isMainThread) void main();
+else void serveJobs({ submissions: () => Promise.resolve(submissionsJob) });
+
+async function main(): Promise<void> {
+  // A program such as `head` closes our output when it has read enough. That is no error.
+  process.stdout.on("error", () => process.exit());
+  process.exitCode = await run(process.argv.slice(2), {
+    out: (text) => process.stdout.write(text),
+    err: (text) => process.stderr.write(text),
+    version,
+    interrupted,
+    markingThread: { module: await programFile(), job: "submissions" },
+  });
+}
+
+/** npm installs the command as a link to this file. */
+function programFile(): Promise<string> {
+  return realpath(process.argv[1] ?? ".");
+}
 
 /** From now on, Ctrl+C does not end the process. It aborts the signal, and the command ends by itself. */
 function interrupted(): AbortSignal {
@@ -24,7 +37,7 @@ function interrupted(): AbortSignal {
 
 /** Reads the version from the nearest package.json above this program. */
 async function version(): Promise<string> {
-  let folder = dirname(await realpath(process.argv[1] ?? "."));
+  let folder = dirname(await programFile());
   for (;;) {
     const text = await readFile(join(folder, "package.json"), "utf8").catch(() => undefined);
     const found = /"version": "([^"]*)"/.exec(text ?? "")?.[1];

@@ -1,4 +1,4 @@
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { visible } from "../../sources/files/node/index.ts";
@@ -18,11 +18,12 @@ import {
   singleText,
   tableText,
   usualTask,
+  writeResults,
   type MarkedClass,
   type MarkedSubmission,
   type Task,
 } from "../../teaching/marking/index.ts";
-import { errorName } from "../../cluster/index.ts";
+import { errorName, textOfBytes } from "../../cluster/index.ts";
 import type { Terminal } from "./terminal.ts";
 import { unreadText } from "./unread.ts";
 
@@ -30,21 +31,22 @@ const markHelp = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
        raft-lab mark --single SUBMISSION [--task FILE] [--out FILE] ...
        raft-lab mark --example > lab.jsonc
 
-mark compares each submission of a class with a task, and prints a table. A submission is
-a folder or a zip directly in FOLDER. It holds the files of the nodes, or a saved run.
+mark checks each submission of a class against a task, and prints a table. A submission is
+what one person has in FOLDER: an HTML lab report, a saved run, or a folder or zip with the
+files of the nodes. A submission with only a PDF or pictures is listed for marking by hand.
 
-  --task FILE  the task: what to show, and the points for it. Without it, mark takes
-               lab.jsonc in FOLDER, or else the usual lab: a leader writes, it crashes,
-               and another node follows it
-  --example    print a task to begin with
-  --out FILE   write the marks to FILE, too. Its ending says how: .csv, .json or .md.
-               You can repeat --out
+  --task FILE  the task: what students must show, and the points for it. The default is
+               lab.jsonc in FOLDER, or else the usual lab: a leader commits an entry and
+               crashes, and another node takes over
+  --example    print a task that you can edit
+  --out FILE   also write the marks to FILE, which ends in .csv, .json or .md. If FILE
+               exists and differs, it is kept under another name. You can repeat --out
   --single     mark one submission, as an autograder does. --out can then be
                results.json, for Gradescope, or result.json, for Classroom 50
 
-The exit code is 0 if all have full marks, and 1 if somebody has not. It is 2 if the
-command is wrong, a file cannot be written, or no submission can be judged. It is 3 if
-FOLDER has no submissions. With results.json or result.json it is 0 once that is written.
+The exit code is 0 if everybody has full marks, and 1 if not. It is 2 if the command is
+wrong, a file cannot be written, or no submission can be judged. It is 3 if FOLDER has no
+submissions. With results.json or result.json it is 0 once that file is written.
 `;
 
 const wrong = 2;
@@ -70,7 +72,7 @@ export async function mark(words: readonly string[], terminal: Terminal): Promis
     }
     const { task, folder } = await taskFor(asked, terminal);
     return asked.isSingle
-      ? await markOne(asked, task, terminal)
+      ? await markOne(asked, task, folder, terminal)
       : await markAll(asked, task, folder, terminal);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
@@ -102,7 +104,7 @@ function read(words: readonly string[]): Asked | "help" | "example" {
   if (values.example) return "example";
   const [path, ...more] = positionals;
   const what = values.single
-    ? "SUBMISSION, a folder or a zip"
+    ? "SUBMISSION: a folder, a zip or a report"
     : "FOLDER that holds the submissions";
   if (path === undefined || path === "") throw new Refusal(`name the ${what}`);
   if (more.length > 0) throw new Refusal("name one folder only");
@@ -121,7 +123,7 @@ function checkForm(file: string, isSingle: boolean): void {
   if (missing.length > 0) {
     const names = missing.join(", ");
     throw new Refusal(
-      `result.json is for Classroom 50, whose runner sets ${names}. Here they are not set`,
+      `result.json is for Classroom 50, whose runner sets ${names}. They are not set here`,
     );
   }
 }
@@ -130,18 +132,19 @@ function isForAutograder(name: string): boolean {
   return name === "results.json" || name === "result.json";
 }
 
-/** The task, and the folder to which its paths are relative. */
+/** The task, and the folder of its file; undefined for the usual task. */
 async function taskFor(
   { path, task: file, isSingle }: Asked,
   { err }: Terminal,
-): Promise<{ readonly task: Task; readonly folder: string }> {
+): Promise<{ readonly task: Task; readonly folder: string | undefined }> {
   const found =
     file === undefined
       ? isSingle
         ? undefined
         : await findTask(path)
-      : { path: file, text: await textOf(file) };
-  if (found === undefined) return { task: usualTask, folder: path };
+      : { path: file, text: await textOf(file), problem: null };
+  if (found === undefined) return { task: usualTask, folder: undefined };
+  if (found.problem !== null) throw new Refusal(found.problem);
   const result = readTask(found.text);
   if (result.kind === "problems") {
     const lines = result.problems.map(({ line, text }) => `${found.path}:${line}: ${text}`);
@@ -153,16 +156,17 @@ async function taskFor(
 
 async function textOf(file: string): Promise<string> {
   try {
-    return await readFile(file, "utf8");
+    return textOfBytes(await readFile(file));
   } catch (error) {
+    if (errorName(error) === "EISDIR") throw new Refusal(`${file} is a folder, not a task file`);
     throw new Refusal(unreadText(file, errorName(error)));
   }
 }
 
 async function markAll(
-  { path, out }: Asked,
+  { path, out, task: taskFile }: Asked,
   task: Task,
-  taskFolder: string,
+  taskFolder: string | undefined,
   terminal: Terminal,
 ): Promise<number> {
   if (!(await statOf(path)).isDirectory()) {
@@ -171,32 +175,40 @@ async function markAll(
   const begun = performance.now();
   let marked: MarkedClass;
   try {
-    marked = await markClass(path, task, { taskFolder });
+    const ownFiles = taskFile === undefined ? out : [taskFile, ...out];
+    marked = await markClass(path, task, { taskFolder, ownFiles, thread: terminal.markingThread });
   } catch (error) {
     throw new Refusal(unreadText(path, errorName(error)));
   }
-  const { submissions } = marked;
+  const { submissions, notes } = marked;
   if (submissions.length === 0) {
-    const hint = "A submission is a folder or a zip in it. For one submission, add --single.";
-    terminal.err(`raft-lab: ${visible(path)} has no submissions. ${hint}\n`);
+    const hint =
+      "A submission is a folder, a zip or a report in it. For one submission, add --single.";
+    const lines = [`${path} has no submissions. ${hint}`, ...notes];
+    terminal.err(`raft-lab: ${lines.map((line) => visible(line)).join("\n")}\n`);
     return nothingToMark;
   }
   terminal.out(tableText(marked));
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   terminal.err(`Marked in ${seconds} s.\n`);
-  for (const file of out) {
-    const text = file.endsWith(".csv") ? csvText : file.endsWith(".md") ? markdownText : jsonText;
-    await write(file, text(marked));
-  }
+  await write(out, path, (name) => classFile(name, marked), terminal);
   if (submissions.every(({ problem }) => problem !== null)) return wrong;
   return submissions.every(isFull) ? 0 : 1;
 }
 
-async function markOne({ path, out }: Asked, task: Task, terminal: Terminal): Promise<number> {
+async function markOne(
+  { path, out }: Asked,
+  task: Task,
+  taskFolder: string | undefined,
+  terminal: Terminal,
+): Promise<number> {
   await statOf(path);
-  const submission = await markSubmission(resolve(path), task);
+  const submission = await markSubmission(resolve(path), task, {
+    taskFolder,
+    thread: terminal.markingThread,
+  });
   terminal.out(singleText(submission));
-  for (const file of out) await write(file, singleFile(basename(file), submission, task));
+  await write(out, path, (name) => singleFile(name, submission, task), terminal);
   // Autograders read any other code as a failure of the autograder itself.
   if (out.some((file) => isForAutograder(basename(file)))) return 0;
   if (submission.problem !== null) return wrong;
@@ -206,7 +218,10 @@ async function markOne({ path, out }: Asked, task: Task, terminal: Terminal): Pr
 function singleFile(name: string, submission: MarkedSubmission, task: Task): string {
   if (name === "results.json") return gradescopeText(submission, task);
   if (name === "result.json") return classroom50Text(submission, task, process.env, new Date());
-  const marked = { task, submissions: [submission], likenesses: [], notes: [] };
+  return classFile(name, { task, submissions: [submission], likenesses: [], notes: [] });
+}
+
+function classFile(name: string, marked: MarkedClass): string {
   if (name.endsWith(".csv")) return csvText(marked);
   return name.endsWith(".md") ? markdownText(marked) : jsonText(marked);
 }
@@ -219,10 +234,21 @@ async function statOf(path: string) {
   }
 }
 
-async function write(file: string, text: string): Promise<void> {
-  try {
-    await writeFile(file, text);
-  } catch (error) {
-    throw new Refusal(`${file} cannot be written (${errorName(error)})`);
+/** Writes each file that can be written, and then refuses if some could not. */
+async function write(
+  files: readonly string[],
+  marked: string,
+  textFor: (name: string) => string,
+  { err }: Terminal,
+): Promise<void> {
+  const failures: string[] = [];
+  for (const file of files) {
+    const result = await writeResults(file, textFor(basename(file)), marked);
+    if (result.kind === "notWritten") failures.push(`${file} cannot be written: ${result.why}`);
+    else if (result.kept !== null) {
+      const old = result.wasLink ? `${file} was a link. It` : `The old ${file} was different. It`;
+      err(`${visible(`${old} is kept as ${result.kept}.`)}\n`);
+    }
   }
+  if (failures.length > 0) throw new Refusal(failures.join("\n"));
 }

@@ -1,3 +1,5 @@
+import type { Thread } from "../../platform/node/index.ts";
+
 /** What a command needs from the terminal in which it runs. */
 export interface Terminal {
   readonly out: (text: string) => void;
@@ -8,4 +10,6 @@ export interface Terminal {
    * ends the process, but aborts the signal.
    */
   readonly interrupted?: () => AbortSignal;
+  /** Where submissions are marked, so that none of them can end the process. */
+  readonly markingThread?: Thread;
 }

@@ -8,4 +8,5 @@ void serveJobs({
   recording: async () => (await import("./recording/recording-job.ts")).recordingJob,
   report: async () => (await import("./report/report-job.ts")).reportJob,
   scenario: async () => (await import("./scenarios/scenario-job.ts")).scenarioJob,
+  submissions: async () => (await import("../../teaching/marking/index.ts")).submissionsJob,
 } satisfies Record<JobName, JobLoader>);

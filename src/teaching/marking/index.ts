@@ -9,10 +9,12 @@ export {
   type SubmissionPlace,
   type Verdict,
 } from "./marked.ts";
-export { isZip, markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
+export { submissionsJob } from "./node/mark-apart.ts";
+export { markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
 export { readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
 export { isPassedOver } from "./node/folder-files.ts";
-export { pathsIn, readFileIn } from "./reading/submission.ts";
+export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
+export type { Stored } from "./reading/listing.ts";
 export { Unreadable } from "./reading/held-file.ts";
 export { judgeEvidence } from "./judge.ts";
 export { exampleTask, requirementText, usualTask, type RequirementId, type Task } from "./task.ts";
@@ -27,3 +29,4 @@ export { jsonText } from "./results/json.ts";
 export { markdownText } from "./results/markdown.ts";
 export { singleText, tableText } from "./results/table.ts";
 export { findTask } from "./node/find-task.ts";
+export { writeResults } from "./node/write-results.ts";

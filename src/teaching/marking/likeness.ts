@@ -1,36 +1,53 @@
 import type { LabFolder } from "../../sources/files/index.ts";
+import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Likeness } from "./marked.ts";
 
 /** Data by which a run can be recognised: the times of its events, and a value that the student wrote. */
 export interface Traits {
-  /** The times in the accounts, to the millisecond. */
+  /** The first times in the node output, to the millisecond. */
   readonly times: ReadonlySet<number>;
-  /** All entries of the log, if one of them holds a value that the student chose; null if none does. */
+  /** The entries of the log, if one of them holds a value that the student chose; null if none does. */
   readonly log: string | null;
   /** The value that the student chose, as it stands in the log. */
   readonly value: string;
+  /** When the saved run began and ended; null if there is none, or it has no date. */
+  readonly run: string | null;
 }
 
-export function traitsOf(lab: LabFolder): Traits {
-  const { accounts, logs } = lab.view();
+/** The traits of a whole class are in memory together, so those of one submission must be small. */
+const mostTimes = 6_000;
+const mostEntries = 1_000;
+
+export function traitsOf(lab: LabFolder | null, opened: OpenedRun | null = null): Traits {
+  const { accounts = [], logs = [] } = lab?.view() ?? {};
+  const run = opened?.kind === "run" ? spanOf(opened) : null;
   const times = new Set<number>();
   for (const { text, lines } of accounts) {
-    for (const [at, { term }] of lines.lines.entries()) {
+    for (const [at, { term }] of lines.lines.slice(0, mostTimes / accounts.length).entries()) {
       const start = lines.starts[at] ?? 0;
       if (term !== null)
         times.add(Date.parse(`${text.slice(start, start + 23).replace(" ", "T")}Z`));
     }
   }
   const longest = logs.toSorted((one, other) => endOf(other) - endOf(one))[0];
-  if (longest === undefined) return { times, log: null, value: "" };
+  if (longest === undefined) return { times, log: null, value: "", run };
   const { shape, text, lines } = longest;
-  const entries = shape.entries.map(({ term, hash }) => `${term} ${hash}`);
-  const commands = shape.entries.map(({ commandStart, commandEnd }, line) => {
+  const entries = shape.entries.slice(-mostEntries).map(({ term, hash }) => `${term} ${hash}`);
+  const commands = shape.entries.slice(0, mostEntries).map(({ commandStart, commandEnd }, line) => {
     const start = lines.starts[line] ?? 0;
     return text.slice(start + commandStart, start + commandEnd);
   });
   const value = commands.map(ownValueIn).find((found) => found !== undefined);
-  return { times, log: value === undefined ? null : entries.join(), value: value ?? "" };
+  const log = value === undefined ? null : [endOf(longest), ...entries].join();
+  return { times, log, value: value ?? "", run };
+}
+
+/** Everybody who opens a lesson gets the same run. So only a cluster or a simulation of one's own counts. */
+function spanOf({ about, history }: Extract<OpenedRun, { readonly kind: "run" }>): string | null {
+  const kind = about?.run?.kind;
+  if (!about?.date || (kind !== "live" && kind !== "simulation")) return null;
+  const [last] = history.events(history.count - 1, history.count);
+  return last === undefined ? null : `${about.date} ${last.seq} ${last.time}`;
 }
 
 function endOf({ shape }: { readonly shape: { readonly entries: readonly unknown[] } }): number {
@@ -48,7 +65,7 @@ function ownValueIn(command: string): string | undefined {
 
 /**
  * Two clocks may agree by chance. So two submissions count as the same run only if they share at least
- * `leastTimes` times, and these are at least the share `leastShare` of the shorter account.
+ * `leastTimes` times, and these are at least the share `leastShare` of the shorter node output.
  */
 const leastTimes = 10;
 const leastShare = 0.1;
@@ -58,17 +75,24 @@ const leastShare = 0.1;
  * of the class hands in does not count either, because it probably comes from the teacher, too.
  */
 export function likenessesIn(
-  submissions: ReadonlyMap<string, Traits>,
+  submissions: ReadonlyMap<string, readonly Traits[]>,
   handout: readonly Traits[],
 ): readonly Likeness[] {
   const known = new Set(handout.flatMap(({ times }) => [...times]));
-  const knownLogs = new Set(handout.map(({ log }) => log));
+  const knownMarks = new Set(handout.flatMap(marksOf).map(({ mark }) => mark));
   const most = Math.max(3, submissions.size / 2);
   const byTime = new Map<number, string[]>();
-  const byLog = new Map<string, string[]>();
-  for (const [folder, { times, log }] of submissions) {
+  const byMark = new Map<string, string[]>();
+  const reasons = new Map<string, string>();
+  const sizes = new Map<string, number>();
+  for (const [folder, traits] of submissions) {
+    const times = new Set(traits.flatMap((each) => [...each.times]));
+    sizes.set(folder, times.size);
     for (const time of times) if (!known.has(time)) add(byTime, time, folder);
-    if (log !== null && !knownLogs.has(log)) add(byLog, log, folder);
+    for (const { mark, reason } of traits.flatMap(marksOf)) {
+      if (!knownMarks.has(mark)) add(byMark, mark, folder);
+      reasons.set(mark, reason);
+    }
   }
   const shared = new Map<string, Map<string, number>>();
   for (const folders of byTime.values()) {
@@ -81,29 +105,37 @@ export function likenessesIn(
   }
   const pairs = [...shared].flatMap(([one, counts]) =>
     [...counts].flatMap(([other, count]) => {
-      const sizes = [one, other].map((each) => submissions.get(each)?.times.size ?? 0);
-      const isEnough = count >= leastTimes && count >= leastShare * Math.min(...sizes);
+      const shorter = Math.min(sizes.get(one) ?? 0, sizes.get(other) ?? 0);
+      const isEnough = count >= leastTimes && count >= leastShare * shorter;
       return isEnough ? [[one, other] as const] : [];
     }),
   );
   const alike = groupsOf(pairs).map((folders) => ({
     folders,
-    reason: "The accounts of their nodes have the same times, to the millisecond.",
+    reason: "Their node output has the same times, to the millisecond.",
   }));
   const isTold = (folders: readonly string[]) =>
     alike.some((group) => folders.every((folder) => group.folders.includes(folder)));
-  for (const folders of byLog.values()) {
+  for (const [mark, folders] of byMark) {
     if (folders.length < 2 || folders.length > most || isTold(folders)) continue;
-    const value = submissions.get(folders[0] ?? "")?.value ?? "";
-    alike.push({ folders, reason: `Their logs are the same, and hold the value ${value}.` });
+    alike.push({ folders, reason: reasons.get(mark) ?? "" });
   }
   return alike;
 }
 
+/** The traits that must be equal as a whole, each with the sentence that says so. */
+function marksOf({ log, value, run }: Traits): readonly { mark: string; reason: string }[] {
+  return [
+    { mark: run, reason: "Their saved runs begin and end in the same millisecond." },
+    { mark: log, reason: `Their logs are the same, and hold the value ${value}.` },
+  ].flatMap(({ mark, reason }) => (mark === null ? [] : [{ mark, reason }]));
+}
+
+/** The files and the report of one person may hold the same run. That person is added only once. */
 function add<Key>(lists: Map<Key, string[]>, key: Key, folder: string): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [folder]);
-  else list.push(folder);
+  else if (list.at(-1) !== folder) list.push(folder);
 }
 
 /** Joins pairs of similar submissions into groups. */

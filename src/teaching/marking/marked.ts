@@ -31,17 +31,27 @@ export type Shortfall =
   | { readonly kind: "fewSubmitted" }
   | { readonly kind: "down" | "behind"; readonly node: string };
 
+/** A file or folder in the class's folder that belongs to a submission. */
+export interface Upload {
+  readonly name: string;
+  /** Its path inside the submission; "" for the folder or zip that is the submission itself. */
+  readonly at: string;
+}
+
 export interface MarkedSubmission {
   /** The name of the person, or of the folder if the person is not known. */
   readonly name: string;
-  /** The name of the folder or zip in the class's folder. */
+  /** The name of the folder or file in the class's folder; of the first one, if there are several. */
   readonly folder: string;
+  readonly uploads: readonly Upload[];
   readonly points: number;
   readonly most: number;
   /** Empty if the submission could not be read. */
   readonly requirements: readonly MarkedRequirement[];
   /** Why the submission could not be read; null if it could. */
   readonly problem: string | null;
+  /** True if it holds only what a person must read, such as a PDF. Then `points` means nothing. */
+  readonly byHand: boolean;
   /** Notes for the teacher on how the submission was read, such as which of several folders was judged. */
   readonly remarks: readonly string[];
   /** Problems in the files that cost no points. */

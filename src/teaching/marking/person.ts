@@ -1,24 +1,23 @@
+import { isZip, stemOf } from "./file-types.ts";
+import { siteNamesIn, type SiteName } from "./site-names.ts";
+
 /**
- * Finds the name of each person in the names that course sites give to folders and zips:
- *
- * - Moodle: `Zoë Ito_12345_assignsubmission_file_`;
- * - Canvas: `itozoe_123_456_lab4.zip`, or `itozoe_LATE_123_456_lab4.zip`;
- * - GitHub Classroom and Classroom 50: `lab4-zoeito`, where all folders begin with the assignment.
- *
+ * Finds the name of each person in the names of submissions. Most course sites write it there (`sites`).
+ * GitHub Classroom and Classroom 50 write `lab4-zoeito`, where all folders begin with the assignment.
  * Gradescope's `submission_123456` contains no name. The names are in a list beside the folders (`listed`).
  */
 export function peopleIn(
   names: readonly string[],
   listed: ReadonlyMap<string, string> = new Map(),
+  sites: ReadonlyMap<string, SiteName> = siteNamesIn(names),
 ): ReadonlyMap<string, string> {
-  const assignment = assignmentIn(names);
+  // A loose file, such as the teacher's assignment.pdf, is no repository.
+  const assignment = assignmentIn(names.filter((name) => isZip(name) || stemOf(name) === name));
   return new Map(
     names.map((name) => {
-      const bare = name.replace(/\.(?:zip|rar|7z|tar|tgz|tar\.gz)$/i, "").normalize("NFC");
-      const [, moodle] = /^(.{1,200}?)_\d+_assignsubmission_/.exec(bare) ?? [];
-      const [, canvas] = /^([^_]{1,200})_(?:LATE_)?\d+_\d+_/.exec(bare) ?? [];
-      const github = assignment === "" ? undefined : bare.slice(assignment.length);
-      return [name, listed.get(name) ?? moodle ?? canvas ?? github ?? bare];
+      const bare = stemOf(name).normalize("NFC");
+      const own = bare.startsWith(assignment) ? bare.slice(assignment.length) : bare;
+      return [name, listed.get(name) ?? sites.get(name)?.person ?? (own || name)];
     }),
   );
 }

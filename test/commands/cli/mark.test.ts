@@ -1,9 +1,22 @@
 import assert from "node:assert/strict";
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { execFile } from "node:child_process";
+import {
+  cp,
+  lstat,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  rm,
+  symlink,
+  writeFile,
+} from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { run as runHere } from "../../../src/hosts/cli/run.ts";
+import { folderWith, fullMarks, prefixed, zipWith } from "../../marking/class-with.ts";
+import { longTest } from "../../support/long-test.ts";
 
 const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");
 const good = "b2_crash_task3_py39";
@@ -41,7 +54,7 @@ test("nothing to mark and nothing that can be read are told apart", async (t) =>
   const folder = await classWith(t);
   const none = await run(folder);
   assert.equal(none.code, 3);
-  assert.match(none.err, /has no submissions\. A submission is a folder or a zip/);
+  assert.match(none.err, /has no submissions\. A submission is a folder, a zip or a report/);
   await mkdir(join(folder, "empty"));
   const unread = await run(folder);
   assert.equal(unread.code, 2);
@@ -81,7 +94,7 @@ test("the task in the folder of the class counts, and its mistakes are told by l
   await writeFile(task, '{\n  "entry": 2\n}');
   const wrong = await run(folder);
   assert.equal(wrong.code, 2);
-  assert.match(wrong.err, /^\S*lab\.jsonc:2: "entry" is not known\. Allowed are/m);
+  assert.match(wrong.err, /^\S*lab\.jsonc:2: "entry" is unknown\. A task may have/m);
 });
 
 test("a wrong command says what is missing", async (t) => {
@@ -94,7 +107,10 @@ test("a wrong command says what is missing", async (t) => {
     [["--single", folder, "--out", "result.json"], /Classroom 50, whose runner sets CLASSROOM/],
     [[folder, "--task", join(folder, "none.jsonc")], /none\.jsonc does not exist/],
     [[join(folder, "none")], /none does not exist/],
-    [[folder, "--out", join(folder, "none/m.csv")], /m\.csv cannot be written \(ENOENT\)/],
+    [
+      [folder, "--out", join(folder, "none/m.csv")],
+      /m\.csv cannot be written: the folder .*none does not exist/,
+    ],
   ];
   for (const [words, reason] of cases) {
     const { code, err } = await run(...words);
@@ -112,7 +128,7 @@ test("the log of a student's own Raft counts by the forms that the student or th
   await writeFile(join(folder, "right", "out.log"), "peer 1 当选 term=2\npeer 2 当选 term=3\n");
   await writeFile(join(folder, "wrong", "out.log"), "peer 1 当选 term=2\npeer 2 当选 term=2\n");
   const unread = await run(folder);
-  assert.equal(unread.out.match(/No file of a node is here/g)?.length, 2);
+  assert.equal(unread.out.match(/The submission has no node files/g)?.length, 2);
   await writeFile(join(folder, "raft-lines.json"), forms);
   const { out } = await run(folder);
   assert.match(out, /^right +✓ +½ +– +– +✓ /m);
@@ -124,4 +140,94 @@ test("the log of a student's own Raft counts by the forms that the student or th
   await rm(join(folder, "raft-lines.json"));
   await writeFile(join(folder, "wrong", "raft-lines.json"), forms);
   assert.match((await run(folder)).out, /^wrong +✓ +½ +– +– +✗ /m);
+});
+
+test("the raft-lines.json beside the task is read, also for one submission", async (t) => {
+  const folder = await folderWith(t, {
+    "task/lab.jsonc": "{}",
+    "task/raft-lines.json":
+      '{ "lines": [{ "line": "peer {node} 当选 term={term}", "says": "leads" }] }',
+    "class/anna/out.log": "peer 1 当选 term=2\npeer 2 当选 term=2\n",
+  });
+  const task = ["--task", join(folder, "task/lab.jsonc")];
+  assert.match((await run(join(folder, "class"), ...task)).out, /^anna +✓ +½ +– +– +✗ /m);
+  assert.match((await run("--single", join(folder, "class/anna"), ...task)).out, /^✗ out\.log/m);
+  await writeFile(join(folder, "task/raft-lines.json"), "{\n,");
+  assert.match((await run(join(folder, "class"), ...task)).out, /raft-lines\.json:2:/);
+});
+
+test("if a student's raft-lines.json hides a second leader, the marks say so", async (t) => {
+  const lines = [
+    "S0 becomes leader in term 1",
+    "S1 becomes leader in term 2",
+    "S2 becomes leader in term 2",
+  ];
+  const folder = await folderWith(t, { "anna/out.log": `${lines.join("\n")}\n` });
+  assert.match((await run(folder)).out, /^anna +✓ +½ +– +– +✗ /m);
+  const hiding = '{ "lines": [{ "line": "S2 becomes leader {*}", "says": "nothing" }] }';
+  await writeFile(join(folder, "anna/raft-lines.json"), hiding);
+  const said = (await run(folder)).out.replace(/\s+/g, " ");
+  assert.match(
+    said,
+    /depend on the submission's own raft-lines\.json\. Without it: out\.log: .*term 2/,
+  );
+});
+
+test("a task that is a folder gets a sentence", async (t) => {
+  const folder = await folderWith(t, { "lab.jsonc/a.txt": "", ...prefixed("anna/", fullMarks) });
+  for (const words of [[], ["--task", join(folder, "lab.jsonc")]]) {
+    const { code, err } = await run(folder, ...words);
+    assert.equal(code, 2);
+    assert.match(err, /^raft-lab: .*lab\.jsonc .*a folder/);
+  }
+});
+
+test("an old file of marks that differs is kept, and the user is told", async (t) => {
+  const folder = await folderWith(t, { ...prefixed("anna/", fullMarks), "marks.md": "edited" });
+  const out = join(folder, "marks.md");
+  assert.match((await run(folder, "--out", out)).err, /is kept as .*marks\.old-1\.md\.$/m);
+  assert.doesNotMatch((await run(folder, "--out", out)).err, /is kept/);
+  await writeFile(out, "edited again");
+  await run(folder, "--out", out);
+  const names = (await readdir(folder)).filter((name) => name !== "anna").toSorted();
+  assert.deepEqual(names, ["marks.md", "marks.old-1.md", "marks.old-2.md"]);
+  const [now = "", ...old] = await Promise.all(
+    names.map((name) => readFile(join(folder, name), "utf8")),
+  );
+  assert.match(now, /10\/10/);
+  assert.deepEqual(old, ["edited", "edited again"]);
+});
+
+test("results are not written through a link in a submission", async (t) => {
+  if (process.platform === "win32")
+    return t.skip("Windows lets only administrators link to a file");
+  const folder = await folderWith(t, { ...prefixed("anna/", fullMarks), "own/notes.txt": "mine" });
+  const single = (out: string) => run("--single", join(folder, "anna"), "--out", join(folder, out));
+  await symlink("../own/notes.txt", join(folder, "anna/results.json"));
+  const replaced = await single("anna/results.json");
+  assert.equal(await readFile(join(folder, "own/notes.txt"), "utf8"), "mine");
+  assert.equal(replaced.code, 0);
+  assert.match(replaced.err, /results\.json was a link/);
+  assert((await lstat(join(folder, "anna/results.json"))).isFile());
+  await symlink("../own", join(folder, "anna/out"));
+  const refused = await single("anna/out/results.json");
+  assert.equal(refused.code, 2);
+  assert.match(refused.err, /cannot be written: .*out is a link/);
+  assert.deepEqual(await readdir(join(folder, "own")), ["notes.txt"]);
+  // The teacher's own link, outside the submission, is only a way to a folder.
+  await symlink("own", join(folder, "mine"));
+  assert.equal((await single("mine/results.json")).code, 0);
+});
+
+longTest("a submission that fills the memory costs no other its marks", async (t) => {
+  const folder = await folderWith(t, {
+    "anna.zip": zipWith({ "127.0.0.1_8000.log": '{"term":1,"command":{"x":1}}\n'.repeat(900_000) }),
+    "ben.zip": zipWith(fullMarks),
+  });
+  const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
+  const out = await new Promise<string>((resolve) => {
+    const words = ["--max-old-space-size=96", main, "mark", folder];
+    execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr));
+  });
+  assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);
 });

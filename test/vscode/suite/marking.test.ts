@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteTeardown, test } from "mocha";
 import * as vscode from "vscode";
@@ -33,13 +33,15 @@ suite("the marks of a class", () => {
     for (const [name = "", text = ""] of files) {
       await writeFile(join(folder, "Anna_1_assignsubmission_file_", name), text);
     }
+    await writeFile(join(folder, "Cem_3_assignsubmission_file_report.pdf"), "%PDF");
     const uri = vscode.Uri.file(folder);
     const { submissions } = await executeCommand<ClassMarked>("raftLab.markClass", uri);
     assert.deepEqual(
-      submissions.map(({ name, points, problem }) => [name, points, problem]),
+      submissions.map(({ name, points, problem, byHand }) => [name, points, byHand || problem]),
       [
         ["Anna", 8, null],
         ["Ben", 0, "The submission is empty."],
+        ["Cem", 0, true],
       ],
     );
     await until("the marks in an editor", async () => {
@@ -48,6 +50,10 @@ suite("the marks of a class", () => {
     });
     await writeFile(join(folder, "lab.jsonc"), '{\n  "points": { "luck": 1 }\n}');
     const wrong = await executeCommand<Refused>("raftLab.markClass", folder);
-    assert.match(wrong.refused, /lab\.jsonc has a mistake in line 2\. "luck" is no requirement/);
+    assert.match(wrong.refused, /lab\.jsonc has a mistake in line 2\. "luck" is not a requirement/);
+    await rm(join(folder, "lab.jsonc"));
+    await mkdir(join(folder, "lab.jsonc"));
+    const unread = await executeCommand<Refused>("raftLab.markClass", folder);
+    assert.match(unread.refused, /lab\.jsonc must be a file with the task/);
   });
 });

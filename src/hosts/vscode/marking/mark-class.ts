@@ -23,9 +23,11 @@ export async function markClass(
   if (marks === undefined || "refused" in marks) return marks;
   MarksPanel.show(marks, parts, () => marksOf(folder, parts));
   return {
-    submissions: marks.marked.submissions.map(({ name, folder: own, points, most, problem }) => {
-      return { name, folder: own, points, most, problem };
-    }),
+    submissions: marks.marked.submissions.map(
+      ({ name, folder: own, points, most, problem, byHand }) => {
+        return { name, folder: own, points, most, problem, byHand };
+      },
+    ),
   };
 }
 
@@ -46,6 +48,7 @@ async function marksOf(
     }),
   );
   if (marking === undefined) return undefined;
+  if (marking.kind === "unreadTask") return refuse(`${marking.problem}.`);
   if (marking.kind === "wrongTask") {
     const [problem] = marking.problems;
     return refuseTask(Uri.file(marking.task), problem?.line ?? 1, problem?.text ?? "");
@@ -53,10 +56,10 @@ async function marksOf(
   const { marked, task } = marking;
   if (marked.submissions.length === 0) {
     const text = l10n.t(
-      "{0} has no submissions. Choose the folder in which each submission is a folder or a zip.",
+      "{0} has no submissions. Choose the folder that holds a report, a folder or a zip for each student.",
       name,
     );
-    return refuse(text);
+    return refuse([text, ...marked.notes].join(" "));
   }
   return { folder, marked, task: task === null ? null : Uri.file(task) };
 }

@@ -1,5 +1,6 @@
 import { runInThread, type Thread } from "../../../platform/node/index.ts";
-import type { Marking, MarkingProgress } from "./mark-job.ts";
+import type { JobName } from "../ui/thread.ts";
+import type { ClassToMark, Marking, MarkingProgress } from "./mark-job.ts";
 
 /** Marks the class in a folder, in a thread of its own. Answers undefined if the signal stopped it. */
 export async function markInThread(
@@ -9,8 +10,10 @@ export async function markInThread(
   tell: (...progress: MarkingProgress) => void,
 ): Promise<Marking | undefined> {
   const hear = (progress: MarkingProgress) => tell(...progress);
+  const job: JobName = "submissions";
+  const asked: ClassToMark = { folder, thread: { ...thread, job } };
   try {
-    return await runInThread<MarkingProgress, Marking>(thread, folder, { signal, hear });
+    return await runInThread<MarkingProgress, Marking>(thread, asked, { signal, hear });
   } catch (error) {
     if (signal.aborted) return undefined;
     throw error;

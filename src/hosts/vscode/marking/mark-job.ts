@@ -1,4 +1,4 @@
-import type { Job } from "../../../platform/node/index.ts";
+import type { Job, Thread } from "../../../platform/node/index.ts";
 import {
   findTask,
   markClass,
@@ -8,12 +8,19 @@ import {
   type TaskProblem,
 } from "../../../teaching/marking/index.ts";
 
+export interface ClassToMark {
+  readonly folder: string;
+  /** The submissions are read in a further thread, so that none of them can end this one. */
+  readonly thread: Thread;
+}
+
 /** How many submissions are marked, of how many. */
 export type MarkingProgress = readonly [done: number, all: number];
 
 export type Marking =
   /** `task` is the path of its file; null for the usual task. */
   | { readonly kind: "marked"; readonly marked: MarkedClass; readonly task: string | null }
+  | { readonly kind: "unreadTask"; readonly problem: string }
   | {
       readonly kind: "wrongTask";
       readonly task: string;
@@ -21,14 +28,18 @@ export type Marking =
     };
 
 /** Marks the class in a folder, by the task that the folder has. */
-export const markJob: Job<string, MarkingProgress, Marking> = async (folder, link) => {
+export const markJob: Job<ClassToMark, MarkingProgress, Marking> = async (
+  { folder, thread },
+  link,
+) => {
   const file = await findTask(folder);
+  if (file?.problem) return { kind: "unreadTask", problem: file.problem };
   const read = file === undefined ? undefined : readTask(file.text);
   if (file !== undefined && read?.kind === "problems") {
     return { kind: "wrongTask", task: file.path, problems: read.problems };
   }
   const task = read?.kind === "task" ? read.task : usualTask;
   const progress = (...told: MarkingProgress) => link.say(told);
-  const marked = await markClass(folder, task, { progress });
+  const marked = await markClass(folder, task, { progress, thread });
   return { kind: "marked", marked, task: file?.path ?? null };
 };

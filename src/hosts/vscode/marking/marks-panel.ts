@@ -14,7 +14,9 @@ import {
   exampleTask,
   jsonText,
   markdownText,
+  writeResults,
   type MarkedClass,
+  type Stored,
 } from "../../../teaching/marking/index.ts";
 import {
   decodeMarksRequest,
@@ -102,7 +104,7 @@ export class MarksPanel {
       case "look": {
         const { name } = this.#submission(request.folder) ?? {};
         if (name === undefined) return;
-        const file = await chosenFileIn(this.#uri(request.folder), name);
+        const file = await chosenFileIn(this.#stored(request.folder), name);
         if (file !== undefined) await this.#openFile(request.folder, file, null);
         return;
       }
@@ -130,13 +132,13 @@ export class MarksPanel {
     return this.#marks.marked.submissions.find(({ folder }) => folder === name);
   }
 
-  #uri(folder: string): Uri {
-    return Uri.joinPath(this.#marks.folder, folder);
+  #stored(folder: string): Stored {
+    return { root: this.#marks.folder.fsPath, uploads: this.#submission(folder)?.uploads ?? [] };
   }
 
   /** Opens a file beside the marks, because the teacher goes through these row by row. */
   async #openFile(folder: string, file: string, line: number | null): Promise<void> {
-    const uri = await MarksPanel.#files?.uriOf(this.#uri(folder), file);
+    const uri = await MarksPanel.#files?.uriOf(this.#stored(folder), file);
     if (uri === undefined) return;
     if (uri.scheme === "file" && uri.path.endsWith(runExtension)) {
       await commands.executeCommand("raftLab.openRun", uri);
@@ -203,8 +205,24 @@ async function exportMarks({ folder, marked }: ClassMarks): Promise<void> {
     refuse(l10n.t("Give the file a name that ends in .csv, .json or .md."));
     return;
   }
-  await workspace.fs.writeFile(uri, new TextEncoder().encode(write(marked)));
-  notify("information", l10n.t("The marks are in {0}.", nameOf(uri)), []);
+  const name = nameOf(uri);
+  // In a remote window, the user can also save to the local computer.
+  if (uri.scheme !== "file") {
+    await workspace.fs.writeFile(uri, new TextEncoder().encode(write(marked)));
+    notify("information", l10n.t("The marks are in {0}.", name), []);
+    return;
+  }
+  const result = await writeResults(uri.fsPath, write(marked), folder.fsPath);
+  if (result.kind === "notWritten") {
+    refuse(l10n.t("{0} cannot be written: {1}.", name, result.why));
+    return;
+  }
+  const kept = result.kept === null ? null : nameOf(Uri.file(result.kept));
+  const text =
+    kept === null
+      ? l10n.t("The marks are in {0}.", name)
+      : l10n.t("The marks are in {0}. The old file is kept as {1}.", name, kept);
+  notify("information", text, []);
 }
 
 function nameOf({ path }: Uri): string {

@@ -1,16 +1,22 @@
-import { FileType, l10n, Uri, workspace, type Disposable } from "vscode";
-import { isZip, pathsIn, readFileIn, Unreadable } from "../../../teaching/marking/index.ts";
+import { l10n, Uri, workspace, type Disposable } from "vscode";
+import {
+  pathOnDisk,
+  pathsIn,
+  readFileIn,
+  Unreadable,
+  type Stored,
+} from "../../../teaching/marking/index.ts";
 import { pickOne } from "../ui/ask.ts";
 
-/** A file in a zip is not a file on disk, so VS Code shows it as a document of this scheme. */
+/** A file in a zip or a report is not a file on disk, so VS Code shows it as a document of this scheme. */
 const scheme = "raft-lab-submission";
 
 interface InZip {
-  readonly submission: string;
+  readonly submission: Stored;
   readonly file: string;
 }
 
-/** Lets VS Code open the files of submissions, also those in zips. */
+/** Lets VS Code open the files of submissions, also those in zips and reports. */
 export class SubmissionFiles implements Disposable {
   /**
    * The files in zips that the user has opened, by their URIs. Other URIs get no answer, because a link
@@ -30,22 +36,20 @@ export class SubmissionFiles implements Disposable {
   }
 
   /** The URI of a file in a submission. `file` is its path from there. */
-  async uriOf(submission: Uri, file: string): Promise<Uri> {
-    const onDisk = Uri.joinPath(submission, file);
-    const isThere = await workspace.fs.stat(onDisk).then(
-      ({ type }) => type === FileType.File,
-      () => false,
-    );
-    if (isThere) return onDisk;
-    const uri = Uri.from({ scheme, path: onDisk.path });
-    this.#inZips.set(uri.toString(), { submission: submission.fsPath, file });
+  async uriOf(submission: Stored, file: string): Promise<Uri> {
+    const onDisk = await pathOnDisk(submission, file);
+    if (onDisk !== null) return Uri.file(onDisk);
+    const { root, uploads } = submission;
+    const { path } = Uri.joinPath(Uri.file(root), uploads[0]?.name ?? "", file);
+    const uri = Uri.from({ scheme, path });
+    this.#inZips.set(uri.toString(), { submission, file });
     return uri;
   }
 
   async #read(asked: InZip | undefined): Promise<string> {
     if (asked === undefined) return "";
     try {
-      return await readFileIn(asked.submission, isZip(asked.submission), asked.file);
+      return await readFileIn(asked.submission, asked.file);
     } catch (error) {
       if (error instanceof Unreadable) return error.message;
       throw error;
@@ -54,8 +58,8 @@ export class SubmissionFiles implements Disposable {
 }
 
 /** Lets the user choose a file of a submission. */
-export async function chosenFileIn(submission: Uri, name: string): Promise<string | undefined> {
-  const paths = await pathsIn(submission.fsPath, isZip(submission.path));
+export async function chosenFileIn(submission: Stored, name: string): Promise<string | undefined> {
+  const paths = await pathsIn(submission);
   const chosen = await pickOne({
     title: l10n.t("Files of {0}", name),
     placeholder: l10n.t("Choose a file to open"),

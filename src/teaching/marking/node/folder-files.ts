@@ -1,38 +1,67 @@
 import { constants } from "node:fs";
-import { open, readdir, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { lstat, open, readdir } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { limits, Unreadable, type Budget, type HeldFile } from "../reading/held-file.ts";
+import type { Upload } from "../marked.ts";
+import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "../reading/held-file.ts";
+
+/** The files of a submission on disk, and what was left out. */
+export interface FilesOnDisk {
+  readonly files: readonly HeldFile[];
+  /** A sentence for each file or folder that could not be read. */
+  readonly problems: readonly string[];
+  readonly passedOver: readonly PassedOver[];
+}
+
+/** A link, or a file or folder with a name for which `isPassedOver` is true. */
+export interface PassedOver {
+  readonly path: string;
+  readonly why: "link" | "name";
+}
 
 /**
- * Lists the files of a folder and of all folders below it. Links are not followed, because they could lead
- * out of the submission.
+ * Lists the uploads in the folder `root`, with all files below them. Links are not followed,
+ * because they could lead out of the submission.
  *
- * @throws Unreadable
+ * @throws TooManyFiles
  */
-export async function filesBelow(root: string, budget: Budget): Promise<readonly HeldFile[]> {
+export async function uploadedFiles(
+  root: string,
+  uploads: readonly Upload[],
+  budget: Budget,
+): Promise<FilesOnDisk> {
   const files: HeldFile[] = [];
-  const visit = async (folder: string, depth: number): Promise<void> => {
-    const entries = await readdir(join(root, folder), { withFileTypes: true }).catch((error) => {
-      const name = folder === "" ? "The folder" : folder;
-      throw new Unreadable(`${name} cannot be read (${errorName(error)}).`);
-    });
-    for (const entry of entries) {
-      const path = folder === "" ? entry.name : `${folder}/${entry.name}`;
-      if (entry.isDirectory() && depth < limits.depth && !isPassedOver(entry.name)) {
-        await visit(path, depth + 1);
+  const problems: string[] = [];
+  const passedOver: PassedOver[] = [];
+  const visit = async (onDisk: string, path: string, depth: number): Promise<void> => {
+    const shown = path === "" ? basename(onDisk) : path;
+    try {
+      const found = await lstat(onDisk);
+      if (found.isSymbolicLink()) passedOver.push({ path: shown, why: "link" });
+      else if (found.isFile()) {
+        budget.takeFiles(shown, 1);
+        files.push({
+          path,
+          bytes: found.size,
+          onDisk,
+          read: () => readFrom(onDisk, shown, budget),
+        });
+      } else if (!found.isDirectory()) problems.push(`${shown} is not a regular file.`);
+      else if (depth > limits.depth) {
+        problems.push(`${shown} was not read: it is more than ${limits.depth} folders deep.`);
+      } else {
+        for (const name of await readdir(onDisk)) {
+          if (isPassedOver(name)) passedOver.push({ path: pathIn(path, name), why: "name" });
+          else await visit(join(onDisk, name), pathIn(path, name), depth + 1);
+        }
       }
-      if (!entry.isFile()) continue;
-      if (files.length === limits.files) {
-        throw new Unreadable(`The submission holds more than ${limits.files} files.`);
-      }
-      const onDisk = join(root, path);
-      const { size } = await stat(onDisk).catch(() => ({ size: 0 }));
-      files.push({ path, bytes: size, onDisk, read: () => readFrom(onDisk, path, budget) });
+    } catch (error) {
+      if (error instanceof Unreadable) throw error;
+      problems.push(`${shown} cannot be read (${errorName(error)}).`);
     }
   };
-  await visit("", 0);
-  return files;
+  for (const { name, at } of uploads) await visit(join(root, name), at, 0);
+  return { files, problems, passedOver };
 }
 
 /** True for hidden folders, packages, and the folder that macOS adds to a zip. They hold no node files. */

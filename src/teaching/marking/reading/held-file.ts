@@ -1,9 +1,9 @@
 /** A file of a submission that has not been read yet. */
 export interface HeldFile {
-  /** The path inside the submission, with slashes. A zip on the way counts as a folder. */
+  /** The path inside the submission, with slashes. A zip or a report on the way counts as a folder. */
   readonly path: string;
   readonly bytes: number;
-  /** The path on disk; null for a file inside a zip. */
+  /** The path on disk; null for a file inside a zip or a report. */
   readonly onDisk: string | null;
   /** @throws Unreadable if the file cannot be read */
   readonly read: () => Promise<Uint8Array>;
@@ -22,23 +22,72 @@ export const limits = {
   fileBytes: 50 * 1024 * 1024,
   /** The size of all files that are read from one submission, after unpacking. */
   submissionBytes: 200 * 1024 * 1024,
-  /** The number of files in one submission, of any kind. */
+  /** The lines of all node files and logs of one submission. Even an empty line takes memory. */
+  lines: 1_000_000,
+  /** The number of files in one submission, of any kind, with those in its zips. */
   files: 20_000,
   /** How deep folders may lie in folders. */
   depth: 16,
   /** How deep zips may lie in zips. */
   zips: 2,
+  /** How many zips of one submission are opened, and how many of its web pages. */
+  packs: 100,
 } as const;
 
-/** Counts the bytes that are read from one submission, and throws if they exceed a limit. */
+/**
+ * Counts what is read from one submission. Each method throws `Unreadable` if a limit would be exceeded. What
+ * is refused does not count, so smaller files can still be read after it.
+ */
 export class Budget {
   #bytes = 0;
+  #lines = 0;
+  #files = 0;
 
   take(path: string, bytes: number): void {
-    this.#bytes += bytes;
     if (bytes > limits.fileBytes) throw new Unreadable(`${path} is larger than 50 MB.`);
-    if (this.#bytes > limits.submissionBytes) {
-      throw new Unreadable("The node files of this submission are larger than 200 MB.");
+    if (this.#bytes + bytes > limits.submissionBytes) {
+      throw new Unreadable(`${path} was not read: the limit for one submission is 200 MB.`);
     }
+    this.#bytes += bytes;
   }
+
+  takeLines(path: string, text: Uint8Array): void {
+    let lines = this.#lines;
+    for (let at = text.indexOf(newline); at !== -1; at = text.indexOf(newline, at + 1)) {
+      if (++lines <= limits.lines) continue;
+      throw new Unreadable(
+        `${path} was not read: the limit for one submission is 1,000,000 lines.`,
+      );
+    }
+    this.#lines = lines;
+  }
+
+  /** `holder` is the zip or folder with these files. */
+  takeFiles(holder: string, count: number): void {
+    if (count > limits.files) {
+      throw new Unreadable(`${holder} holds more than ${limits.files} files.`);
+    }
+    if (this.#files + count > limits.files) {
+      throw new TooManyFiles(`The submission holds more than ${limits.files} files.`);
+    }
+    this.#files += count;
+  }
+}
+
+/** The files of a submission exceed the limit together, so it is no use to list more of them. */
+export class TooManyFiles extends Unreadable {}
+
+const newline = 0x0a;
+
+export function folderOf(file: HeldFile): string {
+  return file.path.slice(0, Math.max(0, file.path.length - nameOf(file).length - 1));
+}
+
+export function nameOf({ path }: HeldFile): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/** The path of a file in a folder of the submission; `folder` is "" for the submission itself. */
+export function pathIn(folder: string, name: string): string {
+  return folder === "" ? name : `${folder}/${name}`;
 }

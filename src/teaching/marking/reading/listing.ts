@@ -1,62 +1,104 @@
-import { filesBelow, isPassedOver } from "../node/folder-files.ts";
-import { Budget, limits, Unreadable, type HeldFile } from "./held-file.ts";
+import { isZip } from "../file-types.ts";
+import type { Upload } from "../marked.ts";
+import { isPassedOver, uploadedFiles, type PassedOver } from "../node/folder-files.ts";
+import { Budget, limits, nameOf, TooManyFiles, Unreadable, type HeldFile } from "./held-file.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
+
+/** Where a submission is on disk. */
+export interface Stored {
+  /** The folder that holds the uploads. */
+  readonly root: string;
+  readonly uploads: readonly Upload[];
+}
 
 /** The files in a submission. */
 export interface Listing {
   /** All files, including those in zips. */
   readonly files: readonly HeldFile[];
-  /** A sentence for each zip in the submission that cannot be opened. */
+  /** A sentence for each zip or folder in the submission that cannot be opened. */
   readonly problems: readonly string[];
+  readonly passedOver: readonly PassedOver[];
+  readonly budget: Budget;
 }
 
 /**
- * Opens a submission, which is a folder or a zip, and calls `use` with its files. They can be read only until
- * `use` is done.
+ * Opens a submission, and calls `use` with its files. They can be read only until `use` is done.
  *
- * @throws Unreadable if nothing of the submission can be read
+ * @throws Unreadable if its folders hold too many files
  */
 export async function listed<Result>(
-  path: string,
-  isZip: boolean,
+  stored: Stored,
   use: (listing: Listing) => Promise<Result> | Result,
 ): Promise<Result> {
-  const budget = new Budget();
-  const zips: OpenZip[] = [];
-  const problems: string[] = [];
-  const opened = async (source: string | Buffer, at: string): Promise<readonly HeldFile[]> => {
-    const zip = await openZip(source, at, budget);
-    zips.push(zip);
-    return zip.files;
-  };
+  const listing = new OpenListing();
   try {
-    let files = isZip ? await opened(path, "") : await filesBelow(path, budget);
-    for (let depth = isZip ? 1 : 0; depth < limits.zips; depth++) {
-      files = files.filter(isLookedAt);
-      const found: HeldFile[] = [];
-      for (const file of files) {
-        if (!/\.zip$/i.test(file.path)) {
-          found.push(file);
-          continue;
-        }
-        try {
-          found.push(...(await opened(file.onDisk ?? Buffer.from(await file.read()), file.path)));
-        } catch (error) {
-          if (!(error instanceof Unreadable)) throw error;
-          problems.push(error.message);
-        }
-      }
-      if (found.length > limits.files) {
-        throw new Unreadable(`The submission holds more than ${limits.files} files.`);
-      }
-      files = found;
-    }
-    return await use({ files: files.filter(isLookedAt), problems });
+    await listing.fill(stored);
+    return await use(listing);
   } finally {
-    for (const zip of zips) zip.close();
+    listing.close();
   }
 }
 
-function isLookedAt({ path }: HeldFile): boolean {
-  return !path.split("/").some(isPassedOver);
+class OpenListing implements Listing {
+  readonly files: HeldFile[] = [];
+  readonly problems: string[] = [];
+  readonly passedOver: PassedOver[] = [];
+  readonly budget = new Budget();
+  readonly #zips: OpenZip[] = [];
+  #triedZips = 0;
+
+  async fill({ root, uploads }: Stored): Promise<void> {
+    const onDisk = await uploadedFiles(root, uploads, this.budget);
+    this.problems.push(...onDisk.problems);
+    this.passedOver.push(...onDisk.passedOver);
+    let found = onDisk.files;
+    for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
+  }
+
+  close(): void {
+    for (const zip of this.#zips) zip.close();
+  }
+
+  /**
+   * Keeps the plain files, and answers the files in the zips among them. A file without a path is the zip
+   * that is the submission.
+   */
+  async #take(files: readonly HeldFile[], depth: number): Promise<readonly HeldFile[]> {
+    const zips: HeldFile[] = [];
+    for (const file of files) {
+      const { path } = file;
+      if (depth > 0 && path.split("/").some(isPassedOver)) {
+        this.passedOver.push({ path, why: "name" });
+      } else if (path === "" || isZip(nameOf(file))) zips.push(file);
+      else this.files.push(file);
+    }
+    const inside: HeldFile[] = [];
+    for (const zip of zips) {
+      if (this.#triedZips++ === limits.packs) {
+        this.problems.unshift(`The submission holds more than ${limits.packs} zips.`);
+      }
+      if (this.#triedZips > limits.packs) break;
+      try {
+        inside.push(...(await this.#open(zip, depth)));
+      } catch (error) {
+        if (!(error instanceof Unreadable)) throw error;
+        if (error instanceof TooManyFiles) {
+          this.problems.unshift(error.message);
+          break;
+        }
+        this.problems.push(error.message);
+      }
+    }
+    return inside;
+  }
+
+  async #open(file: HeldFile, depth: number): Promise<readonly HeldFile[]> {
+    const { path, onDisk } = file;
+    if (depth === limits.zips) {
+      throw new Unreadable(`${path} was not opened: it is a zip in a zip in a zip.`);
+    }
+    const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
+    this.#zips.push(zip);
+    return zip.files;
+  }
 }

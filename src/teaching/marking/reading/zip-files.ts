@@ -1,5 +1,5 @@
 import yauzl from "yauzl";
-import { limits, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
+import { pathIn, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
 import { pathInZip } from "./zip-names.ts";
 
 /** The path of a zip on disk, or the bytes of a zip that lies in another zip. */
@@ -26,15 +26,13 @@ export async function openZip(source: ZipSource, path: string, budget: Budget): 
       : yauzl.fromBufferPromise(source, options),
   );
   try {
-    if (zip.entryCount > limits.files) {
-      throw new Unreadable(`${at} holds more than ${limits.files} files.`);
-    }
+    budget.takeFiles(at, zip.entryCount);
     const files: HeldFile[] = [];
     await asked(at, async () => {
       for await (const entry of zip.eachEntry()) {
         const inside = pathInZip(entry.fileName, (entry.generalPurposeBitFlag & utf8Flag) !== 0);
         if (inside === undefined || inside.endsWith("/")) continue;
-        const full = path === "" ? inside : `${path}/${inside}`;
+        const full = pathIn(path, inside);
         const read = () => unpacked(zip, entry, full, budget);
         files.push({ path: full, bytes: entry.uncompressedSize, onDisk: null, read });
       }
@@ -56,7 +54,7 @@ async function unpacked(
 ): Promise<Uint8Array> {
   if (entry.isEncrypted()) throw new Unreadable(`${path} is encrypted with a password.`);
   if (!entry.canDecodeFileData()) {
-    throw new Unreadable(`${path} is compressed in a way that only its own program can read.`);
+    throw new Unreadable(`${path} uses a compression method that Raft Lab cannot read.`);
   }
   budget.take(path, entry.uncompressedSize);
   return asked(path, async () => {
@@ -72,6 +70,6 @@ async function asked<Result>(at: string, work: () => Promise<Result>): Promise<R
     return await work();
   } catch (error) {
     if (error instanceof Unreadable) throw error;
-    throw new Unreadable(`${at} is damaged, incomplete, or no zip.`, { cause: error });
+    throw new Unreadable(`${at} is damaged, incomplete, or not a zip.`, { cause: error });
   }
 }

@@ -7,22 +7,29 @@ import { jsonOf } from "./json.ts";
  * https://gradescope-autograders.readthedocs.io/en/latest/specs/
  */
 export function gradescopeText(submission: MarkedSubmission, task: Task): string {
+  const { byHand, problem } = submission;
+  const tests = testsOf(submission, task).map(({ name, found }) => ({
+    name,
+    score: found.points,
+    max_score: found.most,
+    status: found.verdict === "met" ? "passed" : "failed",
+    output: found.reason,
+    // Gradescope needs a score. But while a test is hidden, it shows the student no total.
+    ...(byHand && { visibility: "hidden" }),
+  }));
+  const notice = { name: byHandName, score: 0, max_score: 0, output: problem };
   return jsonOf({
-    output: [submission.problem ?? "", ...submission.remarks, ...submission.uncounted]
+    output: [problem ?? "", ...submission.remarks, ...submission.uncounted]
       .filter(Boolean)
       .join("\n"),
     output_format: "text",
     test_output_format: "text",
     test_name_format: "text",
-    tests: testsOf(submission, task).map(({ name, found }) => ({
-      name,
-      score: found.points,
-      max_score: found.most,
-      status: found.verdict === "met" ? "passed" : "failed",
-      output: found.reason,
-    })),
+    tests: byHand ? [notice, ...tests] : tests,
   });
 }
+
+const byHandName = "To be marked by hand";
 
 /** The environment variables in which Classroom 50 describes a submission to an autograder. */
 export type Surroundings = Readonly<Record<string, string | undefined>>;
@@ -46,6 +53,22 @@ export function classroom50Text(
 ): string {
   const owner = environment["OWNER"] ?? environment["USERNAME"];
   const type = environment["ASSIGNMENT_TYPE"];
+  const { byHand, problem } = submission;
+  const tests = testsOf(submission, task).map(({ name, found }) => ({
+    "test-name": name,
+    passed: found.verdict === "met",
+    score: found.points,
+    "max-score": found.most,
+    output: found.reason,
+  }));
+  // Classroom 50 itself writes 0 of 0 for a submission that nothing has graded.
+  const notice = {
+    "test-name": byHandName,
+    passed: false,
+    score: 0,
+    "max-score": 0,
+    output: problem,
+  };
   return jsonOf({
     schema: "classroom50/result/v1",
     classroom: environment["CLASSROOM"],
@@ -59,14 +82,8 @@ export function classroom50Text(
     review: environment["REVIEW_URL"] || environment["COMMIT_URL"],
     datetime: `${now.toISOString().slice(0, "2026-06-01T14:32:01".length)}Z`,
     score: submission.points,
-    "max-score": submission.most,
-    tests: testsOf(submission, task).map(({ name, found }) => ({
-      "test-name": name,
-      passed: found.verdict === "met",
-      score: found.points,
-      "max-score": found.most,
-      output: found.reason,
-    })),
+    "max-score": byHand ? 0 : submission.most,
+    tests: byHand ? [notice] : tests,
   });
 }
 

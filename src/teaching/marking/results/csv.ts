@@ -8,14 +8,16 @@ import { reasonsOf, type MarkedClass } from "../marked.ts";
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id);
   const rows = submissions.map((submission) => {
-    const { name, folder, points, most, requirements, remarks } = submission;
+    const { name, folder, points, most, requirements, remarks, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
+    // The teacher fills in these cells. A 0 could get into the grade book unnoticed.
+    const given = (earned: number) => (byHand ? "" : earned);
     return [
       name,
       folder,
-      points,
+      given(points),
       most,
-      ...heads.map((head) => requirements.find(({ id }) => id === head)?.points ?? 0),
+      ...heads.map((head) => given(requirements.find(({ id }) => id === head)?.points ?? 0)),
       reasonsOf(submission).join(" "),
       remarks.join(" "),
       alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),

@@ -1,6 +1,6 @@
 import { mainReason, type MarkedClass } from "../marked.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
-import { countsText, likenessText, namesIn, signOf } from "./summary.ts";
+import { countsText, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
 
 /** The table of marks as Markdown. Texts from submissions are escaped, so that they do not become markup. */
 export function markdownText(marked: MarkedClass): string {
@@ -8,7 +8,7 @@ export function markdownText(marked: MarkedClass): string {
   const names = namesIn(submissions);
   const heads = ["submission", ...task.requirements.map(({ id }) => id), "points", "reason"];
   const rows = submissions.map((submission) => {
-    const { folder, points, most, requirements, remarks } = submission;
+    const { folder, requirements, remarks } = submission;
     const cells = task.requirements.map(({ id }) => {
       const found = requirements.find((each) => each.id === id);
       return found === undefined ? "" : signOf(found);
@@ -17,7 +17,7 @@ export function markdownText(marked: MarkedClass): string {
     return [
       name,
       ...cells,
-      `${points}/${most}`,
+      pointsOf(submission),
       plain([mainReason(submission), ...remarks].join(" ")),
     ];
   });

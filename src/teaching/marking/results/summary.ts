@@ -13,6 +13,11 @@ export function signOf({ verdict, points }: MarkedRequirement): string {
 
 const signs = { met: "✓", missed: "✗", notJudged: "–" } as const;
 
+/** `8/10`. A submission that a person must mark has not got 0 points, so it shows none. */
+export function pointsOf({ points, most, byHand }: MarkedSubmission): string {
+  return byHand ? "by hand" : `${points}/${most}`;
+}
+
 /** A unique name for each submission: the person, or the folder if two people have the same name. */
 export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
@@ -22,13 +27,18 @@ export function namesIn(submissions: readonly MarkedSubmission[]): ReadonlyMap<s
   );
 }
 
-/** `30 submissions: 17 with full marks, 6 that cannot be read.` */
+/** `30 submissions: 17 with full marks, 1 to be marked by hand, 5 that cannot be judged.` */
 export function countsText({ submissions }: MarkedClass): string {
   const all = submissions.length;
   const full = submissions.filter(isFull).length;
-  const unread = submissions.filter(({ problem }) => problem !== null).length;
-  const unreadText = unread === 0 ? "" : `, ${unread} that cannot be judged`;
-  return `${all} ${all === 1 ? "submission" : "submissions"}: ${full} with full marks${unreadText}.`;
+  const byHand = submissions.filter((each) => each.byHand).length;
+  const unread = submissions.filter(({ problem }) => problem !== null).length - byHand;
+  const counts = [
+    `${full} with full marks`,
+    ...(byHand === 0 ? [] : [`${byHand} to be marked by hand`]),
+    ...(unread === 0 ? [] : [`${unread} that cannot be judged`]),
+  ];
+  return `${all} ${all === 1 ? "submission" : "submissions"}: ${counts.join(", ")}.`;
 }
 
 /** Asks the teacher to talk to these people. There may be a good reason, such as work in pairs. */

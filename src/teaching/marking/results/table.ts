@@ -5,31 +5,38 @@ import {
   type MarkedRequirement,
   type MarkedSubmission,
 } from "../marked.ts";
-import { countsText, likenessText, namesIn, signOf } from "./summary.ts";
+import { countsText, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
 
 const columns = 80;
 const indent = "    ";
 const longestName = 26;
+const pointsWidth = "by hand".length;
 
 /** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
 export function tableText(marked: MarkedClass): string {
   const { task, submissions, likenesses, notes } = marked;
   const names = namesIn(submissions);
   const heads = task.requirements.map(({ id }) => id);
-  const shown = submissions.map(({ folder }) => cut(visible(names.get(folder) ?? folder)));
+  const rest = ["", ...heads, " ".repeat(pointsWidth)].join("  ").length;
+  const room = Math.min(longestName, columns - rest);
+  const shown = submissions.map(({ folder }) => cut(visible(names.get(folder) ?? folder), room));
   const width = Math.max("submission".length, ...shown.map(widthOf));
   const lines = submissions.flatMap((submission, at) => {
     const cells = heads.map((head) => {
       const found = submission.requirements.find(({ id }) => id === head);
       return centred(found === undefined ? " " : signOf(found), head.length);
     });
-    const row = [padded(shown[at] ?? "", width), ...cells, pointsOf(submission).padStart(7)];
+    const row = [
+      padded(shown[at] ?? "", width),
+      ...cells,
+      pointsOf(submission).padStart(pointsWidth),
+    ];
     const said = [mainReason(submission), ...submission.remarks].filter(Boolean);
     return [row.join("  "), ...(said.length === 0 ? [] : reasonLines(submission, said, names))];
   });
   const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
   const paragraphs = said.flatMap((text) => ["", ...wrapped(visible(text).split(" "), "")]);
-  const head = [padded("submission", width), ...heads, " points"].join("  ");
+  const head = [padded("submission", width), ...heads, "points".padStart(pointsWidth)].join("  ");
   return [head, ...lines, ...paragraphs, "", countsText(marked), ""].join("\n");
 }
 
@@ -37,6 +44,7 @@ export function tableText(marked: MarkedClass): string {
 export function singleText({
   requirements,
   problem,
+  byHand,
   points,
   most,
   remarks,
@@ -47,17 +55,13 @@ export function singleText({
     ...(problem === null ? lines : [problem]),
     ...remarks,
     ...uncounted,
-    `${points} of ${most} points.`,
+    ...(byHand ? [] : [`${points} of ${most} points.`]),
   ];
   return `${all.flatMap((line) => wrapped(visible(line).split(" "), "")).join("\n")}\n`;
 }
 
 function pointsText({ points, most }: MarkedRequirement): string {
   return ` (${points} of ${most})`;
-}
-
-function pointsOf({ points, most }: MarkedSubmission): string {
-  return `${points}/${most}`;
 }
 
 /**
@@ -86,11 +90,11 @@ function wrapped(words: readonly string[], start = indent): readonly string[] {
   return [...lines, line];
 }
 
-function cut(name: string): string {
-  if (widthOf(name) <= longestName) return name;
+function cut(name: string, room: number): string {
+  if (widthOf(name) <= room) return name;
   let start = "";
   for (const character of name) {
-    if (widthOf(start + character) >= longestName) break;
+    if (widthOf(start + character) >= room) break;
     start += character;
   }
   return `${start}…`;

@@ -71,10 +71,10 @@ test("what lies outside any submission, and a hand-out that is not there, are to
   const { submissions, notes } = await markClass(other, task);
   assert.deepEqual(
     submissions.map(({ name }) => name),
-    ["roe"],
+    ["doejane", "roe"],
   );
   assert.deepEqual(notes, [
     `The task names a hand-out that cannot be read: ${join(other, "none")}.`,
-    "doejane_12_345_127.0.0.1_8000.log lies outside any submission. Put the files of each person into a folder.",
+    "Not part of any submission: a.csv.",
   ]);
 });

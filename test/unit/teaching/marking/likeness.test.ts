@@ -5,7 +5,7 @@ import { likenessesIn, traitsOf, type Traits } from "../../../../src/teaching/ma
 
 /** The logs that are alike, by the names of the students who handed them in. */
 function alike(logs: Readonly<Record<string, string>>, ...handout: readonly string[]) {
-  const submissions = new Map(Object.entries(logs).map(([name, text]) => [name, traits(text)]));
+  const submissions = new Map(Object.entries(logs).map(([name, text]) => [name, [traits(text)]]));
   return likenessesIn(submissions, handout.map(traits)).map(({ folders }) => folders.join());
 }
 

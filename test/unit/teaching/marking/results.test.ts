@@ -7,11 +7,13 @@ import {
   jsonText,
   markdownText,
   missingForClassroom50,
+  singleText,
   tableText,
   usualTask,
   type MarkedClass,
   type MarkedSubmission,
 } from "../../../../src/teaching/marking/index.ts";
+import { requirementIds } from "../../../../src/teaching/marking/task.ts";
 
 const bad = '=cmd|"/c calc"!A1 [x](command:a) <script>\u202e';
 
@@ -19,7 +21,15 @@ function submission(name: string, more: Partial<MarkedSubmission> = {}): MarkedS
   const met = { verdict: "met", points: 2, most: 2, reason: "So it was.", place: null } as const;
   const requirements = usualTask.requirements.map(({ id }) => ({ id, ...met }));
   const about = { name, folder: `${name}_1`, points: 10, most: 10, problem: null };
-  return { ...about, remarks: [], uncounted: [], requirements, ...more };
+  return {
+    ...about,
+    uploads: [],
+    byHand: false,
+    remarks: [],
+    uncounted: [],
+    requirements,
+    ...more,
+  };
 }
 
 const unread = submission(bad, { points: 0, requirements: [], problem: `${bad} is encrypted.` });
@@ -139,4 +149,43 @@ test("Classroom 50 gets what its contract asks for", () => {
     "max-score": 2,
     output: "So it was.",
   });
+});
+
+test("a submission to be marked by hand shows no points in any form", () => {
+  const problem = "To be marked by hand: a PDF.";
+  const anna = submission("Anna", { points: 0, requirements: [], problem, byHand: true });
+  const one = { task: usualTask, submissions: [anna], likenesses: [], notes: [] };
+  assert.match(tableText(one), /^Anna +by hand\n[^]*1 to be marked by hand\.\n$/m);
+  assert.match(markdownText(one), /^\| Anna (?:\| +){5}\| by hand \|/m);
+  assert.equal(singleText(anna), `${problem}\n`);
+  assert.equal(csvText(one).split("\r\n")[1], `Anna,Anna_1,,10,,,,,,${problem},,`);
+  assert.equal(JSON.parse(jsonText(one)).submissions[0].byHand, true);
+  const [notice, ...tests] = JSON.parse(gradescopeText(anna, usualTask)).tests;
+  assert.deepEqual(notice, {
+    name: "To be marked by hand",
+    score: 0,
+    max_score: 0,
+    output: problem,
+  });
+  assert.deepEqual(
+    tests.map((each: { visibility?: string }) => each.visibility),
+    usualTask.requirements.map(() => "hidden"),
+  );
+  const result = JSON.parse(classroom50Text(anna, usualTask, {}, new Date(0)));
+  assert.deepEqual([result["max-score"], result.tests[0]["test-name"]], [0, notice.name]);
+});
+
+test("every form has a column for each requirement of the task, and the table still fits", () => {
+  for (const ids of [requirementIds, ["rules"] as const]) {
+    const task = { ...usualTask, requirements: ids.map((id) => ({ id, points: 2 })) };
+    const met = { verdict: "met", points: 2, most: 2, reason: "So it was.", place: null } as const;
+    const anna = submission("A".repeat(40), { requirements: ids.map((id) => ({ id, ...met })) });
+    const one = { task, submissions: [anna], likenesses: [], notes: [] };
+    for (const text of [tableText(one), markdownText(one), singleText(anna)]) {
+      assert.equal(text.match(/✓/g)?.length, ids.length);
+    }
+    for (const line of tableText(one).split("\n")) assert(line.length <= 80, line);
+    assert(csvText(one).includes(`,of,${ids.join()},reason,`));
+    assert.equal(JSON.parse(gradescopeText(anna, task)).tests.length, ids.length);
+  }
 });

@@ -56,7 +56,7 @@ longTest("a zip cannot fill the memory", async (t) => {
   assert.equal(await problemOf(t, [{ name, content: large }]), `${name} is larger than 50 MB.`);
   // If a zip tells a wrong size, reading stops at that size.
   const lied = await problemOf(t, [{ name, content: large }], { saidBytes: 10 });
-  assert.equal(lied, `${name} is damaged, incomplete, or no zip.`);
+  assert.equal(lied, `${name} is damaged, incomplete, or not a zip.`);
   const path = join(await folder(t), "many.zip");
   const many = zipOf([{ name, content: entry }]);
   // The number of files is in the last 22 bytes.
@@ -72,7 +72,7 @@ test("zips in zips are opened, but not for ever", async (t) => {
   assert.equal(await problemOf(t, [{ name: "lab.zip", content: inner }]), null);
   assert.match(
     (await problemOf(t, [{ name: "two.zip", content: outer }])) ?? "",
-    /No file of a node/,
+    /^two\.zip\/one\.zip was not opened: it is a zip in a zip in a zip\.$/,
   );
 });
 
@@ -81,20 +81,24 @@ test("a zip that is damaged does not hide the files beside it", async (t) => {
   const path = join(await folder(t), "lab.zip");
   await writeFile(path, zipOf([broken, { name: "127.0.0.1_8000.log", content: entry }]));
   const { problem, remarks } = await markSubmission(path, usualTask);
-  const said = "screenshots.zip is damaged, incomplete, or no zip.";
+  const said = "screenshots.zip is damaged, incomplete, or not a zip.";
   assert.deepEqual([problem, remarks], [null, [said]]);
   assert.equal(await problemOf(t, [broken]), said);
 });
 
 test("a file in a zip can be read again by its path", async (t) => {
-  const path = join(await folder(t), "lab.zip");
-  await writeFile(path, zipOf([{ name: "a/127.0.0.1_8000.log", content: entry }]));
-  assert.equal(await readFileIn(path, true, "a/127.0.0.1_8000.log"), entry);
-  await assert.rejects(readFileIn(path, true, "b.log"), /b\.log is no longer there/);
+  const stored = { root: await folder(t), uploads: [{ name: "lab.zip", at: "" }] };
+  await writeFile(
+    join(stored.root, "lab.zip"),
+    zipOf([{ name: "a/127.0.0.1_8000.log", content: entry }]),
+  );
+  assert.equal(await readFileIn(stored, "a/127.0.0.1_8000.log"), entry);
+  await assert.rejects(readFileIn(stored, "b.log"), /b\.log is no longer there/);
 });
 
 test("a link does not lead out of a submission", async (t) => {
   const path = await folder(t);
   await symlink("/", join(path, "all")).catch(() => t.skip("no links here"));
-  assert.equal((await markSubmission(path, usualTask)).problem, "The submission is empty.");
+  const { problem } = await markSubmission(path, usualTask);
+  assert.match(problem ?? "", /^all is a link, and Raft Lab does not follow links\./);
 });

@@ -1,0 +1,30 @@
+export function isZip(name: string): boolean {
+  return /\.zip$/i.test(name);
+}
+
+/** An archive that Raft Lab recognises but cannot open. */
+export function isOtherArchive(name: string): boolean {
+  return /\.(?:rar|7z|tar|tgz|gz|bz2|xz|zst)$/i.test(name);
+}
+
+export function isRun(name: string): boolean {
+  return /\.rafttrace$/i.test(name);
+}
+
+/** A web page. It may be a lab report that carries its run. */
+export function isPage(name: string): boolean {
+  return /\.html?$/i.test(name);
+}
+
+/** A document, a picture or a video. Only a person can mark it. */
+export function isDocument(name: string): boolean {
+  return /\.(?:pdf|docx?|odt|rtf|pages|pptx?|odp|mhtml?|png|jpe?g|gif|webp|heic|bmp|tiff?|svg|mp4|mov|webm|mkv)$/i.test(
+    name,
+  );
+}
+
+/** A name without the ending of one of these types. */
+export function stemOf(name: string): string {
+  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument].some((is) => is(name));
+  return isKnown ? name.replace(/(?:\.tar)?\.\w{1,9}$/i, "") : name;
+}

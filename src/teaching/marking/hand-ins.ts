@@ -1,0 +1,117 @@
+import { isMembersFile, nodeOf } from "../../sources/files/index.ts";
+import { isDocument, isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
+import type { Upload } from "./marked.ts";
+import { peopleIn } from "./person.ts";
+import { siteNamesIn, type SiteName } from "./site-names.ts";
+
+/** A file, folder or link directly in the folder of a class. */
+export interface ClassEntry {
+  readonly name: string;
+  readonly kind: "folder" | "file" | "link";
+}
+
+/** Everything that one person handed in. */
+export interface HandIn {
+  /** The name of the person. */
+  readonly name: string;
+  /** The name of the first upload. It identifies the submission. */
+  readonly folder: string;
+  readonly uploads: readonly Upload[];
+}
+
+export interface SortedClass {
+  readonly handIns: readonly HandIn[];
+  /** The names of the entries that belong to nobody. */
+  readonly strays: readonly string[];
+}
+
+/**
+ * Sorts the entries of a class's folder by person. `listed` has the people for names that tell nothing. Each
+ * entry ends up in one hand-in, or among the strays.
+ */
+export function handInsAmong(
+  entries: readonly ClassEntry[],
+  listed: ReadonlyMap<string, string> = new Map(),
+): SortedClass {
+  const sites = siteNamesIn(entries.map(({ name }) => name));
+  const groups = new Map<string, Part[]>();
+  for (const entry of entries.toSorted((one, other) => compare(one.name, other.name))) {
+    const site = sites.get(entry.name);
+    const stem = entry.kind === "folder" ? entry.name : stemOf(entry.name);
+    const key = site === undefined ? stem.normalize("NFC") : `${site.site}/${site.key}`;
+    groups.set(key, [...(groups.get(key) ?? []), { ...entry, site }]);
+  }
+  const isOfPerson = (parts: readonly Part[]) =>
+    parts.some((part) => isHandedIn(part, sites.size > 0));
+  const all = [...groups.values()];
+  const uploads = all.filter(isOfPerson).map(uploadsOf);
+  const people = peopleIn(
+    uploads.map(([first]) => first?.name ?? ""),
+    listed,
+    sites,
+  );
+  return {
+    handIns: uploads.map((each) => {
+      const folder = each[0]?.name ?? "";
+      return { name: people.get(folder) ?? folder, folder, uploads: each };
+    }),
+    strays: all.flatMap((parts) => (isOfPerson(parts) ? [] : parts.map(({ name }) => name))),
+  };
+}
+
+interface Part extends ClassEntry {
+  readonly site: SiteName | undefined;
+}
+
+const { compare } = new Intl.Collator(undefined, { numeric: true });
+
+/** If a course site has named the uploads, a document without such a name is the site's or the teacher's. */
+function isHandedIn({ name, kind, site }: Part, isOfSite: boolean): boolean {
+  if (site !== undefined || kind !== "file") return true;
+  if (isZip(name) || isOtherArchive(name) || isRun(name)) return true;
+  if (isPage(name)) return !isOfSite || name !== "index.html";
+  return !isOfSite && isDocument(name);
+}
+
+/**
+ * Arranges the uploads of one person as one folder. The latest attempt comes first. Its folder or zip is the
+ * top, and its other uploads lie in there, under the names that the student gave them.
+ */
+function uploadsOf(parts: readonly Part[]): readonly Upload[] {
+  const inOrder = parts.toSorted(
+    (one, other) =>
+      (other.site?.attempt ?? 0) - (one.site?.attempt ?? 0) || rankOf(one) - rankOf(other),
+  );
+  const attempts = [...new Set(inOrder.map(({ site }) => site?.attempt))];
+  const wanted = inOrder.map((part, at) => {
+    if (at === 0 && isPack(part)) return "";
+    const attempt = attempts.length - attempts.indexOf(part.site?.attempt);
+    const own = part.kind === "file" && part.site?.file ? part.site.file : part.name;
+    return attempt === attempts.length ? own : `attempt ${attempt}/${own}`;
+  });
+  const originals = wanted.map(withoutCounter);
+  const isOnce = (path: string, paths: readonly string[]) =>
+    paths.indexOf(path) === paths.lastIndexOf(path);
+  return inOrder.map(({ name, site }, at) => {
+    const [path = name, original = name] = [wanted[at], originals[at]];
+    if (site?.site === "Canvas" && isOnce(original, originals)) return { name, at: original };
+    return { name, at: wanted.indexOf(path) === at ? path : name };
+  });
+}
+
+function isPack({ name, kind }: Part): boolean {
+  return kind === "folder" || (kind === "file" && isZip(name));
+}
+
+/** Uploads that can be judged come first. */
+function rankOf(part: Part): number {
+  const { name, site } = part;
+  if (site?.site === "Moodle" && !name.includes("_assignsubmission_file")) return 3;
+  return isPack(part) ? 0 : isRun(name) || isPage(name) ? 1 : 2;
+}
+
+/** Canvas calls a file `node1-2.log` if the student has uploaded a `node1.log` before. */
+function withoutCounter(name: string): string {
+  const original = name.replace(/-\d{1,3}(?=\.\w{1,20}$)/, "");
+  return nodeOf(original) !== null || isMembersFile(original) ? original : name;
+}

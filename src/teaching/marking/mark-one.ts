@@ -1,0 +1,170 @@
+import type { LineForm } from "../../sources/files/index.ts";
+import type { HandIn } from "./hand-ins.ts";
+import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
+import { traitsOf, type Traits } from "./likeness.ts";
+import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
+import { Unreadable, type HeldFile } from "./reading/held-file.ts";
+import { listed, type Listing } from "./reading/listing.ts";
+import { filesOfReport, pagesAmong } from "./reading/reports.ts";
+import { readFiles, type ReadFiles } from "./reading/submission.ts";
+import { linkProblems, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
+import type { Task } from "./task.ts";
+
+/** A hand-in, and the folder that holds its uploads. */
+export interface StoredHandIn extends HandIn {
+  readonly root: string;
+}
+
+/** What is the same for all submissions of a class. */
+export interface Standard {
+  readonly task: Task;
+  /** The forms of log lines that the teacher has taught. */
+  readonly forms: readonly LineForm[];
+  /** Whether saved runs are read even if they cannot add points. */
+  readonly readsAll?: true;
+}
+
+export interface MarkedOne {
+  readonly submission: MarkedSubmission;
+  /** One for the files of the submission, and one for each report that was read. */
+  readonly traits: readonly Traits[];
+}
+
+/** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
+export async function markOne(handIn: StoredHandIn, standard: Standard): Promise<MarkedOne> {
+  try {
+    return await listed(handIn, (listing) => markListed(handIn, listing, standard));
+  } catch (error) {
+    return unmarked(handIn, standard.task, problemText(error));
+  }
+}
+
+/** The result for a submission that could not be marked. */
+export function unmarked(handIn: HandIn, task: Task, problem: string): MarkedOne {
+  return { submission: rowOf(handIn, task, { problem, byHand: false, remarks: [] }), traits: [] };
+}
+
+export function problemText(error: unknown): string {
+  if (error instanceof Unreadable) return error.message;
+  const cause = error instanceof Error ? error.message : String(error);
+  return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
+}
+
+/** One way to judge a submission: by its files, or by one of its reports. */
+interface Candidate extends Judged {
+  /** The path of the report; null for the files. */
+  readonly report: string | null;
+  readonly remarks: readonly string[];
+  readonly traits: Traits;
+}
+
+/**
+ * Judges the files, and then each report by itself, because a report may be about another run. The best of
+ * them counts. So nobody loses points by handing in both.
+ */
+async function markListed(
+  handIn: HandIn,
+  listing: Listing,
+  { task, forms, readsAll }: Standard,
+): Promise<MarkedOne> {
+  const { files, budget } = listing;
+  const problems = [...listing.problems, ...linkProblems(listing)];
+  const candidates: Candidate[] = [];
+  const isEnough = (judged: Judged) => !readsAll && judged.requirements.every(isMet);
+  const needsRun = (evidence: Evidence) => !isEnough(judgeEvidence(evidence, task));
+  const consider = async (page: HeldFile | null): Promise<void> => {
+    try {
+      const held = page === null ? files : await filesOfReport(page, budget);
+      const read = await readFiles(held, { needsRun, forms, budget });
+      problems.push(...read.problems);
+      if (read.lab !== null || read.run !== null) candidates.push(candidateOf(read, page, task));
+    } catch (error) {
+      problems.push(problemText(error));
+    }
+  };
+  for (const page of [null, ...pagesAmong(files)]) {
+    if (!candidates.some(isEnough)) await consider(page);
+  }
+  const [best] = candidates.toSorted(
+    (one, other) => pointsOf(other) - pointsOf(one) || metIn(other) - metIn(one),
+  );
+  if (best === undefined) {
+    return { submission: rowOf(handIn, task, whyNothing(listing, problems)), traits: [] };
+  }
+  const remarks = [...fewOf(problems), ...best.remarks, ...hiddenBy(best, candidates)];
+  const { requirements, uncounted } = best;
+  const row = rowOf(handIn, task, { problem: null, byHand: false, remarks: [] });
+  return {
+    submission: { ...row, points: pointsOf(best), requirements, remarks, uncounted },
+    traits: candidates.map(({ traits }) => traits),
+  };
+}
+
+function rowOf(
+  { name, folder, uploads }: HandIn,
+  task: Task,
+  { problem, byHand, remarks }: Pick<MarkedSubmission, keyof WhyNothing>,
+): MarkedSubmission {
+  const most = task.requirements.reduce((sum, { points }) => sum + points, 0);
+  const nothing = { points: 0, requirements: [], uncounted: [] };
+  return { name, folder, uploads, most, ...nothing, problem, byHand, remarks: fewOf(remarks) };
+}
+
+function candidateOf(read: ReadFiles, page: HeldFile | null, task: Task): Candidate {
+  const judged = judgeEvidence(read, task);
+  return {
+    ...judged,
+    report: page?.path ?? null,
+    remarks: [...read.remarks, ...ownLinesRemarks(read, judged, task)],
+    traits: traitsOf(read.lab, read.run?.opened),
+  };
+}
+
+/** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */
+function ownLinesRemarks(read: ReadFiles, judged: Judged, task: Task): readonly string[] {
+  if (read.ownLines === null) return [];
+  const own = `the submission's own ${read.ownLines.file}`;
+  const lab = read.ownLines.without();
+  if (lab === null) return read.lab === null ? [] : [`The logs can be read only with ${own}.`];
+  const changed = judgeEvidence({ ...read, lab }, task).requirements.filter((each, at) => {
+    const { verdict, points } = judged.requirements[at] ?? each;
+    return verdict !== each.verdict || points !== each.points;
+  });
+  const shown = changed.find(isViolation) ?? changed[0];
+  return shown === undefined ? [] : [`The marks depend on ${own}. Without it: ${shown.reason}`];
+}
+
+/** Tells the teacher about a violation that costs no points, because something else was judged. */
+function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly string[] {
+  const isHidden = (each: MarkedRequirement) =>
+    isViolation(each) && !best.requirements.some((own) => own.id === each.id && isViolation(own));
+  const [hidden] = candidates.flatMap(({ requirements }) => requirements.filter(isHidden));
+  if (hidden === undefined) return [];
+  const judged = best.report ?? "the files outside the report";
+  return [`The points are for ${judged}. The rest shows a problem: ${hidden.reason}`];
+}
+
+function isViolation({ id, verdict }: MarkedRequirement): boolean {
+  return (id === "agree" || id === "rules") && verdict === "missed";
+}
+
+function isMet({ verdict }: MarkedRequirement): boolean {
+  return verdict === "met";
+}
+
+function metIn({ requirements }: Judged): number {
+  return requirements.filter(isMet).length;
+}
+
+function pointsOf({ requirements }: Judged): number {
+  return requirements.reduce((sum, { points }) => sum + points, 0);
+}
+
+const mostProblems = 5;
+
+/** A submission may have thousands of files that cannot be read. Its row must stay readable. */
+function fewOf(problems: readonly string[]): readonly string[] {
+  const all = [...new Set(problems)];
+  if (all.length <= mostProblems + 1) return all;
+  return [...all.slice(0, mostProblems), `${all.length - mostProblems} more files were not read.`];
+}

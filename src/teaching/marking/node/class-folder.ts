@@ -1,0 +1,69 @@
+import { readdir } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { readRegular } from "../../../platform/node/index.ts";
+import { nodeOf } from "../../../sources/files/index.ts";
+import { linesFileName } from "../../../sources/files/node/index.ts";
+import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
+import { peopleListed } from "../person.ts";
+import { siteNamesIn } from "../site-names.ts";
+import { isTaskFile } from "./find-task.ts";
+import { isPassedOver } from "./folder-files.ts";
+import { isKeptCopy } from "./write-results.ts";
+
+export interface ClassFolder {
+  readonly handIns: readonly HandIn[];
+  /** Names everything in the folder that is in no submission. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * Finds the submissions in the folder of a class. `known` are the teacher's own files and folders.
+ *
+ * @throws the error of the file system if the folder cannot be read
+ */
+export async function readClassFolder(
+  folder: string,
+  known: readonly string[],
+): Promise<ClassFolder> {
+  const isKnown = (name: string) => {
+    const path = resolve(folder, name);
+    return known.some((each) => path === each || isKeptCopy(path, each));
+  };
+  const entries = (await readdir(folder, { withFileTypes: true }))
+    .filter(({ name }) => !isOfSystem(name) && !isOfMarking(name) && !isKnown(name))
+    .map((entry): ClassEntry => ({
+      name: entry.name,
+      kind: entry.isSymbolicLink() ? "link" : entry.isDirectory() ? "folder" : "file",
+    }));
+  // Some course sites write a dot for a person without a first name.
+  const isHidden = ({ name }: ClassEntry) => isPassedOver(name) && siteNamesIn([name]).size === 0;
+  const shown = entries.filter((entry) => !isHidden(entry));
+  const { handIns, strays } = handInsAmong(shown, await listedPeople(folder));
+  const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
+  return { handIns, notes: unused.length === 0 ? [] : [straysText(unused)] };
+}
+
+/** What operating systems, git and VS Code put into any folder. */
+function isOfSystem(name: string): boolean {
+  return /^(?:\._|\.git)|^(?:\.DS_Store|\.vscode|__MACOSX|Thumbs\.db|desktop\.ini)$/.test(name);
+}
+
+function isOfMarking(name: string): boolean {
+  return isTaskFile(name) || name === linesFileName || name === listName;
+}
+
+function straysText(names: readonly string[]): string {
+  const hint = names.some((name) => nodeOf(name) !== null)
+    ? " Put the files of each person into a folder."
+    : "";
+  return `Not part of any submission: ${names.join(", ")}.${hint}`;
+}
+
+const listName = "submission_metadata.yml";
+const mostListBytes = 20 * 1024 * 1024;
+
+/** Without Gradescope's list, the rows have the names of the folders. */
+async function listedPeople(folder: string): Promise<ReadonlyMap<string, string>> {
+  const list = await readRegular(join(folder, listName), mostListBytes).catch(() => undefined);
+  return peopleListed(list?.toString("utf8") ?? "");
+}

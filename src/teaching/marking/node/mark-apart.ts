@@ -1,0 +1,79 @@
+import { errorName } from "../../../cluster/index.ts";
+import { runInThread, type Job, type Thread } from "../../../platform/node/index.ts";
+import {
+  markOne,
+  problemText,
+  unmarked,
+  type MarkedOne,
+  type Standard,
+  type StoredHandIn,
+} from "../mark-one.ts";
+
+interface Pile {
+  readonly handIns: readonly StoredHandIn[];
+  readonly standard: Standard;
+}
+
+/** Marks submissions in order, and says each result. The first word is null: the thread has started. */
+export const submissionsJob: Job<Pile, MarkedOne | null, void> = async (pile, link) => {
+  link.say(null);
+  for (const handIn of pile.handIns) {
+    // A result that still waits in this thread would be lost if the next submission ended the thread.
+    await link.rest();
+    link.say(await markOne(handIn, pile.standard));
+  }
+};
+
+export interface ApartOptions {
+  /** A thread that does `submissionsJob`. */
+  readonly thread: Thread;
+  readonly signal?: AbortSignal | undefined;
+  /** How long one submission may take. */
+  readonly mostSeconds?: number;
+}
+
+/**
+ * Marks submissions in a thread, and calls `hear` with each result, in order. No `catch` helps against a
+ * submission that fills the memory or never ends. Here it ends only the thread: it gets a row with the
+ * reason, and a new thread marks the rest.
+ */
+export async function markApart(
+  { handIns, standard }: Pile,
+  { thread, signal, mostSeconds = 60 }: ApartOptions,
+  hear: (marked: MarkedOne) => void,
+): Promise<void> {
+  let done = 0;
+  while (done < handIns.length) {
+    const late = new AbortController();
+    let timer: NodeJS.Timeout | undefined;
+    try {
+      await runInThread<MarkedOne | null, void>(
+        thread,
+        { handIns: handIns.slice(done), standard } satisfies Pile,
+        {
+          signal: AbortSignal.any([late.signal, ...(signal ? [signal] : [])]),
+          hear: (marked) => {
+            clearTimeout(timer);
+            timer = setTimeout(() => late.abort(), mostSeconds * 1000);
+            if (marked === null) return;
+            done++;
+            hear(marked);
+          },
+        },
+      );
+    } catch (error) {
+      signal?.throwIfAborted();
+      // If the thread has not even started, no submission is to blame.
+      if (timer === undefined) throw error;
+      const handIn = handIns[done++];
+      const problem = late.signal.aborted
+        ? `Raft Lab gave up on this submission after ${mostSeconds} seconds.`
+        : errorName(error) === "ERR_WORKER_OUT_OF_MEMORY"
+          ? "Raft Lab ran out of memory while it read this submission."
+          : problemText(error);
+      if (handIn !== undefined) hear(unmarked(handIn, standard.task, problem));
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+}

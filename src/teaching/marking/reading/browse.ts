@@ -1,0 +1,54 @@
+import { textOfBytes } from "../../../cluster/index.ts";
+import { nodeOf } from "../../../sources/files/index.ts";
+import { isDocument } from "../file-types.ts";
+import { nameOf, Unreadable, type HeldFile } from "./held-file.ts";
+import { listed, type Listing, type Stored } from "./listing.ts";
+import { filesOfReport, pagesAmong } from "./reports.ts";
+
+/** The paths of all files of a submission, with those that its reports carry. Node files come first. */
+export function pathsIn(stored: Stored): Promise<readonly string[]> {
+  return listed(stored, async (listing) => {
+    const files = [...listing.files, ...(await carriedIn(listing, () => true))];
+    const isOfNode = (file: HeldFile) => nodeOf(nameOf(file)) !== null;
+    const inOrder = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
+    return [...inOrder.filter(isOfNode), ...inOrder.filter((file) => !isOfNode(file))].map(
+      (file) => file.path,
+    );
+  });
+}
+
+/** Where a file of a submission is on disk; null if it is inside a zip or a report, or is gone. */
+export function pathOnDisk(stored: Stored, file: string): Promise<string | null> {
+  return listed(stored, ({ files }) => files.find(({ path }) => path === file)?.onDisk ?? null);
+}
+
+/**
+ * The text of one file of a submission. `file` is its path in a `SubmissionPlace`.
+ *
+ * @throws Unreadable
+ */
+export function readFileIn(stored: Stored, file: string): Promise<string> {
+  return listed(stored, async (listing) => {
+    const carried = await carriedIn(listing, ({ path }) => file.startsWith(`${path}/`));
+    const found = [...listing.files, ...carried].find(({ path }) => path === file);
+    if (found === undefined) throw new Unreadable(`${file} is no longer there.`);
+    if (isDocument(file)) throw new Unreadable(`Unpack the zip to open ${file}.`);
+    return textOfBytes(await found.read());
+  });
+}
+
+async function carriedIn(
+  { files, budget }: Listing,
+  isWanted: (page: HeldFile) => boolean,
+): Promise<readonly HeldFile[]> {
+  const carried: HeldFile[] = [];
+  for (const page of pagesAmong(files).filter(isWanted)) {
+    try {
+      carried.push(...(await filesOfReport(page, budget)));
+    } catch (error) {
+      // The marks say why this page cannot be read.
+      if (!(error instanceof Unreadable)) throw error;
+    }
+  }
+  return carried;
+}

@@ -1,0 +1,64 @@
+import { exampleNames, nodeOf } from "../../../sources/files/index.ts";
+import { isDocument, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
+import { nameOf, type HeldFile } from "./held-file.ts";
+import type { Listing } from "./listing.ts";
+
+export interface WhyNothing {
+  readonly problem: string;
+  readonly byHand: boolean;
+  readonly remarks: readonly string[];
+}
+
+/** Says why nothing in a submission can be judged. `problems` are about the files that could not be read. */
+export function whyNothing(listing: Listing, problems: readonly string[]): WhyNothing {
+  const { files, passedOver } = listing;
+  const archives = files.filter(({ path }) => isOtherArchive(path));
+  const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
+  const documents = files.filter(isForPeople).map(({ path }) => path);
+  if (documents.length > 0) {
+    const problem = `To be marked by hand: Raft Lab finds no run or node files that it can read, only ${someOf(documents)}.`;
+    return { problem, byHand: true, remarks: causes };
+  }
+  const [cause, ...remarks] = causes;
+  if (cause !== undefined) return { problem: cause, byHand: false, remarks };
+  const paths = files.map(({ path }) => path);
+  const link = passedOver.find(({ why }) => why === "link");
+  const problem =
+    paths.length > 0
+      ? `The submission has no node files, such as ${exampleNames[0]}. It holds ${someOf(paths)}.`
+      : link !== undefined
+        ? linkText(link.path)
+        : passedOver.length > 0
+          ? `The submission holds only files that Raft Lab skips: ${someOf(passedOver.map(({ path }) => path))}.`
+          : "The submission is empty.";
+  return { problem, byHand: false, remarks };
+}
+
+/** A sentence for each link that has the name of a file that could be judged. Other links do not matter. */
+export function linkProblems({ passedOver }: Listing): readonly string[] {
+  return passedOver.flatMap(({ path, why }) => {
+    const name = path.slice(path.lastIndexOf("/") + 1);
+    const matters = nodeOf(name) !== null || isRun(name) || isZip(name) || isPage(name);
+    return why === "link" && matters ? [linkText(path)] : [];
+  });
+}
+
+/** A report can be in Markdown. But a README may come with the teacher's template, so it is no report. */
+function isForPeople(file: HeldFile): boolean {
+  const name = nameOf(file);
+  return isDocument(name) || isPage(name) || /^(?!readme\.).*\.md$/i.test(name);
+}
+
+function linkText(path: string): string {
+  return `${path} is a link, and Raft Lab does not follow links. Put a copy in its place.`;
+}
+
+function archiveText(name: string): string {
+  const ending = name.slice(name.lastIndexOf(".")).toLowerCase();
+  return `${name} cannot be read, because it is a ${ending} file. Unpack it here, or ask for a zip.`;
+}
+
+export function someOf(names: readonly string[]): string {
+  const shown = names.slice(0, 3).join(", ");
+  return names.length <= 3 ? shown : `${shown} and ${names.length - 3} more`;
+}

@@ -1,0 +1,17 @@
+/** The thread for submissions, but it never gets past a person called "endless", and dies at "fatal". */
+import { serveJobs } from "../../src/platform/node/index.ts";
+import { submissionsJob } from "../../src/teaching/marking/index.ts";
+
+const failingJob: typeof submissionsJob = (pile, link) =>
+  submissionsJob(pile, {
+    signal: link.signal,
+    rest: () => link.rest(),
+    say: (marked) => {
+      const name = marked?.submission.name;
+      if (name === "fatal") process.exit(1);
+      if (name === "endless") Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+      link.say(marked);
+    },
+  });
+
+void serveJobs({ submissions: () => Promise.resolve(failingJob) });

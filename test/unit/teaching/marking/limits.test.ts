@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { markClass, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { limits } from "../../../../src/teaching/marking/reading/held-file.ts";
+import {
+  folderWith,
+  fullMarks,
+  prefixed,
+  rowsOf,
+  zipWith,
+  type Contents,
+} from "../../../marking/class-with.ts";
+import { longTest } from "../../../support/long-test.ts";
+
+/** The row of a submission with these files. Another submission beside it must keep its marks. */
+async function rowWith(t: TestContext, files: Contents) {
+  const folder = await folderWith(t, {
+    ...prefixed("anna/", files),
+    "ben.zip": zipWith(fullMarks),
+  });
+  const marked = await markClass(folder, usualTask);
+  assert.equal(rowsOf(marked)[1], "ben: 10");
+  return marked.submissions[0] ?? assert.fail();
+}
+
+function copies(count: number, name: string, content: string | Buffer): Contents {
+  return Object.fromEntries(Array.from({ length: count }, (_, at) => [at + name, content]));
+}
+
+test("too many lines are refused, and the other files still count", async (t) => {
+  const long = { "127.0.0.1_8000.log": "\n".repeat(1_000_001) };
+  const said = "127.0.0.1_8000.log was not read: the limit for one submission is 1,000,000 lines.";
+  assert.equal((await rowWith(t, long)).problem, said);
+  const { points, remarks } = await rowWith(t, { ...long, ...fullMarks });
+  assert.deepEqual([points, remarks], [10, [said]]);
+});
+
+test("only so many zips are opened", async (t) => {
+  const zips = zipWith(copies(120, ".zip", zipWith({ "a.txt": "" })));
+  const { problem } = await rowWith(t, { "lab.zip": zips });
+  assert.equal(problem, "The submission holds more than 100 zips.");
+});
+
+longTest("the files of all zips count together, before they are listed", async (t) => {
+  const half = zipWith(copies(limits.files / 2, ".txt", ""));
+  // This zip's list of files is damaged, which only somebody who reads the list can notice.
+  const unlisted = Buffer.from(half.toString("latin1").replace("PK\x01\x02", "----"), "latin1");
+  const { problem } = await rowWith(t, {
+    "lab.zip": zipWith({ "1.zip": half, "2.zip": unlisted }),
+  });
+  assert.equal(problem, "The submission holds more than 20000 files.");
+});
+
+test("a submission with files that are not read is not called empty", async (t) => {
+  const deep = (depth: number) => rowWith(t, prefixed("d/".repeat(depth), fullMarks));
+  assert.equal((await deep(16)).points, 10);
+  assert.match(
+    (await deep(17)).problem ?? "",
+    /d was not read: it is more than 16 folders deep\.$/,
+  );
+  const hidden = await rowWith(t, prefixed(".lab/", fullMarks));
+  assert.equal(hidden.problem, "The submission holds only files that Raft Lab skips: .lab.");
+});
+
+test("a row stays short, however many files cannot be read", async (t) => {
+  const { points, remarks } = await rowWith(t, { ...fullMarks, ...copies(30, ".zip", "PK") });
+  assert.deepEqual(
+    [points, remarks.length, remarks.at(-1)],
+    [10, 6, "25 more files were not read."],
+  );
+});

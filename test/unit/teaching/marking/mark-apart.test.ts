@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { usualTask } from "../../../../src/teaching/marking/index.ts";
+import { markApart } from "../../../../src/teaching/marking/node/mark-apart.ts";
+import { folderWith, fullMarks } from "../../../marking/class-with.ts";
+import { longTest } from "../../../support/long-test.ts";
+
+const module = join(import.meta.dirname, "../../../marking/failing-thread.ts");
+
+longTest(
+  "a submission that ends its thread, or never ends, costs no other its marks",
+  async (t) => {
+    const root = await folderWith(t, fullMarks);
+    const handIns = ["anna", "fatal", "ben", "endless", "cem"].map((name) => {
+      return { name, folder: name, root, uploads: [{ name: ".", at: "" }] };
+    });
+    const rows: string[] = [];
+    await markApart(
+      { handIns, standard: { task: usualTask, forms: [] } },
+      { thread: { module, job: "submissions" }, mostSeconds: 3 },
+      ({ submission: { name, problem, points } }) => rows.push(`${name}: ${problem ?? points}`),
+    );
+    assert.deepEqual(
+      rows.map((row) => row.replace(/ \(.*/, "")),
+      [
+        "anna: 10",
+        "fatal: Raft Lab failed while it read this submission",
+        "ben: 10",
+        "endless: Raft Lab gave up on this submission after 3 seconds.",
+        "cem: 10",
+      ],
+    );
+  },
+);

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import type { MarksUpdate } from "../../src/views/marks/index.ts";
+import { requirementIds, type MarksUpdate } from "../../src/views/marks/index.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -72,12 +72,15 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
     await drawn(page);
   };
   await press("Tab", "Tab", "Enter");
-  assert.equal(await rows.count(), 13);
+  assert.equal(await rows.count(), 12);
   // `npm run pictures` uses this picture for docs/marking.md.
   await page.screenshot({ path: picture });
+  const names = () => rows.locator(".name").allInnerTexts();
+  await press("Tab", "Enter");
+  assert.deepEqual(await names(), ["Ada Blum"]);
+  assert.equal(await rows.locator(".points").innerText(), "by hand");
   // Tab stops at three buttons first, and then at the heads of the columns.
   await press("Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
-  const names = () => rows.locator(".name").allInnerTexts();
   assert.deepEqual(await names(), ["Quinn Ray", "Rosa Stein", "Xenia Yilmaz"]);
   await press("Tab", "Tab", "Tab", "Tab", "ArrowDown", "Enter", "Tab", "Enter");
   const asked = (await requests()).slice(1);
@@ -86,5 +89,17 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
     { kind: "look", folder },
     { kind: "open", folder, id: "crash" },
   ]);
+  await page.close();
+});
+
+test("the signs and points of a row stay on one line with all requirements", async () => {
+  const { page, tell } = await server.open({ theme: "dark", width: 1280, height: 640 });
+  const requirements = requirementIds.map((id) => ({ id, most: 2 }));
+  await tell({ ...sample, marks: { ...sample.marks, requirements } });
+  await page.locator(".submission").first().waitFor();
+  const tops = await page
+    .locator(".head > *")
+    .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().top));
+  assert.deepEqual([tops.length, new Set(tops).size], [requirementIds.length + 3, 1]);
   await page.close();
 });

@@ -19,6 +19,7 @@ const row = v.object({
   points: count,
   most: count,
   problem: v.nullable(v.string()),
+  byHand: v.boolean(),
   remarks: v.array(v.string()),
   uncounted: v.array(v.string()),
   requirements: v.array(cell),

@@ -1,21 +1,22 @@
 import * as v from "valibot";
 import { requirementIds, type MarkedRow, type RequirementId } from "./protocol.ts";
 
-/** Which submissions are shown: all, those without full marks, or those that miss one requirement. */
-export type Filter = "all" | "failed" | RequirementId;
+/** Which submissions are shown: all, those that lost points, those to mark by hand, or those that miss one requirement. */
+export type Filter = "all" | "failed" | "byHand" | RequirementId;
 
 export function isShown(row: MarkedRow, filter: Filter): boolean {
   if (filter === "all") return true;
-  if (filter === "failed") return !hasFullMarks(row);
+  if (filter === "failed") return !row.byHand && !hasFullMarks(row);
+  if (filter === "byHand") return row.byHand;
   return row.requirements.some(({ id, verdict }) => id === filter && verdict !== "met");
 }
 
-export function hasFullMarks({ problem, requirements }: MarkedRow): boolean {
+function hasFullMarks({ problem, requirements }: MarkedRow): boolean {
   return problem === null && requirements.every(({ verdict }) => verdict === "met");
 }
 
 const state = v.object({
-  filter: v.picklist(["all", "failed", ...requirementIds]),
+  filter: v.picklist(["all", "failed", "byHand", ...requirementIds]),
 });
 
 /** Reads the filter that an earlier page has kept; `all` if there is none. */

@@ -45,8 +45,10 @@ export interface MarkedRow {
   readonly most: number;
   /** Why the submission could not be judged; null if it could. */
   readonly problem: string | null;
+  /** True if a person must mark it. Then it has no points yet. */
+  readonly byHand: boolean;
   readonly remarks: readonly string[];
-  /** Problems in the files that take no points. */
+  /** Problems in the files that cost no points. */
   readonly uncounted: readonly string[];
   readonly requirements: readonly MarkedCell[];
 }

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { joined, sayIn, type Say } from "../../wording/index.ts";
-import { hasFullMarks, isShown, type Filter } from "../filter.ts";
+import { isShown, type Filter } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksRequest, MarksUpdate } from "../protocol.ts";
 import { headOf, isPartlyMet, requirementOf, verdictOf } from "./words.ts";
 
@@ -34,12 +34,12 @@ export function marksView({ marks, strings }: MarksUpdate, tools: MarksTools): T
         (row) => submission(row, marks, tools, say),
       )}
     </div>
-    <p class="none" ?hidden=${shown.length > 0}>${say("Every submission meets this.")}</p>
+    <p class="none" ?hidden=${shown.length > 0}>${say("No submission matches this filter.")}</p>
   `;
 }
 
 function filters({ submissions }: Marks, { filter, choose }: MarksTools, say: Say): TemplateResult {
-  const failed = submissions.filter((row) => !hasFullMarks(row)).length;
+  const count = (name: Filter) => submissions.filter((row) => isShown(row, name)).length;
   const button = (name: Filter, text: string) =>
     html`<button
       class="choice"
@@ -50,7 +50,8 @@ function filters({ submissions }: Marks, { filter, choose }: MarksTools, say: Sa
     </button>`;
   return html`<div class="choices" role="group" aria-label=${say("Submissions to show")}>
     ${button("all", say("All {0}", submissions.length))}
-    ${button("failed", say("Without full marks {0}", failed))}
+    ${button("failed", say("Without full marks {0}", count("failed")))}
+    ${count("byHand") === 0 ? nothing : button("byHand", say("By hand {0}", count("byHand")))}
   </div>`;
 }
 
@@ -66,11 +67,11 @@ function buttons({ task }: Marks, { send }: MarksTools, say: Say): TemplateResul
 }
 
 /** The notes about several submissions, or about the folder as a whole. */
-function notesOf({ likenesses, notes, submissions }: Marks, say: Say): readonly TemplateResult[] {
+function notesOf(marks: Marks, say: Say): readonly TemplateResult[] {
+  const { likenesses, notes, submissions } = marks;
   const questions = likenesses.map(({ folders, reason }) => {
-    const names = folders.map(
-      (each) => submissions.find(({ folder }) => folder === each)?.name ?? each,
-    );
+    const rows = submissions.filter(({ folder }) => folders.includes(folder));
+    const names = rows.map((row) => shownName(row, marks));
     const people = joined(names, say);
     return say("{0} may have handed in the same run. {1} Ask them.", people, reason);
   });
@@ -95,7 +96,7 @@ function columnHead(
   return html`<span class="sign" role="columnheader">
     <button
       aria-pressed=${String(isChosen)}
-      title=${say("{0}. Show who misses this.", requirementOf(id, marks, say))}
+      title=${say("{0}. Click to see who does not meet this.", requirementOf(id, marks, say))}
       @click=${() => choose(isChosen ? "all" : id)}
     >
       ${headOf(id, say)}
@@ -104,25 +105,33 @@ function columnHead(
 }
 
 function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): TemplateResult {
-  const { name, folder, points, most, problem, remarks, uncounted } = row;
+  const { folder, points, most, problem, byHand, remarks, uncounted } = row;
   const missing = row.requirements.filter(({ verdict }) => verdict !== "met");
   return html`<div class="row submission" role="row">
     <span role="rowheader">
       <button class="name" title=${folder} @click=${() => tools.send({ kind: "look", folder })}>
-        ${name}
+        ${shownName(row, marks)}
       </button>
     </span>
     ${marks.requirements.map(({ id }) => {
       const cell = row.requirements.find((each) => each.id === id);
       return html`<span class="sign" role="cell">${cell && sign(cell, marks, say)}</span>`;
     })}
-    <span class="points" role="cell">${points}/${most}</span>
+    <span class="points" role="cell">
+      ${byHand ? html`<span class="by-hand">${say("by hand")}</span>` : `${points}/${most}`}
+    </span>
     <div class="reasons" role="cell">
       ${problem === null ? nothing : html`<p class="problem">${problem}</p>`}
       ${missing.map((cell) => reasonText(cell, folder, tools))}
       ${[...remarks, ...uncounted].map((remark) => html`<p class="remark">${remark}</p>`)}
     </div>
   </div>`;
+}
+
+/** The person, or the folder if two people have the same name, as with anonymous marking in Moodle. */
+function shownName(row: MarkedRow, { submissions }: Marks): string {
+  const hasNamesake = submissions.some((other) => other !== row && other.name === row.name);
+  return hasNamesake ? row.folder : row.name;
 }
 
 const icons = { met: "check", missed: "close", notJudged: "dash" } as const;

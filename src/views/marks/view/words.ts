@@ -48,14 +48,14 @@ export function isPartlyMet({ verdict, points }: MarkedCell): boolean {
 
 export function verdictOf(cell: MarkedCell, say: Say): string {
   const { verdict } = cell;
-  if (isPartlyMet(cell)) return say("met in part");
+  if (isPartlyMet(cell)) return say("partly met");
   switch (verdict) {
     case "met":
       return say("met");
     case "missed":
       return say("not met");
     case "notJudged":
-      return say("the files do not tell");
+      return say("cannot be judged from these files");
     default:
       return unreachable(verdict);
   }

@@ -115,6 +115,20 @@ suite("scenarios", () => {
     );
   });
 
+  test("leaving out a rule that needs exact timing plays its scenario", async function () {
+    if (!hasWindow) this.skip();
+    this.timeout(60_000);
+    const playing = vscode.commands.executeCommand<Played>("raftLab.leaveOutRule");
+    await texts(".quick-input-list .monaco-list-row");
+    await type("Count replicas");
+    await texts('.quick-input-list .monaco-list-row.focused:has-text("Figure 8")');
+    await press("Enter");
+    const played = await playing;
+    assert.deepEqual(played.failures, []);
+    assert(played.findings.some(({ check }) => check === "committed-stays"));
+    assert.deepEqual(await texts(".scenario h2"), [played.title]);
+  });
+
   test("a line that fails is told on the panel, and underlined until the text changes", async function () {
     this.timeout(60_000);
     const file = vscode.Uri.file(join(folder, "failing.raft"));

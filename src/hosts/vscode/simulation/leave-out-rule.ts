@@ -44,7 +44,8 @@ async function askRule(): Promise<RuleId | undefined> {
     ...rules
       .filter(({ id }) => (all[id].moves !== undefined) === hasMoves)
       .map(({ id, section }) => {
-        return { id, label: all[id].name, description: section, detail: all[id].harm };
+        const { name, harm } = all[id];
+        return { id, label: name, description: section, detail: l10n.t("Without it, {0}", harm) };
       }),
   ];
   const chosen = await pickOne({

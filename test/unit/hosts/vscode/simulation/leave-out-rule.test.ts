@@ -138,7 +138,12 @@ const moves: { readonly [Id in RuleId]?: (student: Student) => void } = {
     student.isolate(node);
     student.submit(1);
     assert.equal(student.holders.length, 4);
-    student.act({ kind: "healAll" }, { kind: "timeOut", node });
+    student.act(
+      { kind: "pause" },
+      { kind: "healAll" },
+      { kind: "timeOut", node },
+      { kind: "resume" },
+    );
     student.wait(10);
     assert.equal(student.leader(), node);
     assert.deepEqual(student.holders, []);

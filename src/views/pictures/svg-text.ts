@@ -205,10 +205,13 @@ function rounded(text: string): string {
   );
 }
 
-/** Escapes a text for XML, and replaces the characters that XML does not allow. */
+/** Escapes a text for XML, and replaces the characters that XML does not allow or that reverse the text. */
 function escaped(text: string): string {
   return text
-    .replaceAll(/(?![\t\n\r])[\p{Cc}\p{Surrogate}\p{Noncharacter_Code_Point}]/gu, "\u{FFFD}")
+    .replaceAll(
+      /(?![\t\n\r])[\p{Cc}\p{Bidi_Control}\p{Surrogate}\p{Noncharacter_Code_Point}]/gu,
+      "\u{FFFD}",
+    )
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
     .replaceAll(">", "&gt;");

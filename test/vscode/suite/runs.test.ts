@@ -169,7 +169,7 @@ suite("saved runs", () => {
         "text.rafttrace",
         /^text\.rafttrace cannot be opened as a run\. Line 1 does not begin a run/,
       ],
-      ["none.rafttrace", /^There is no file none\.rafttrace\.$/],
+      ["none.rafttrace", /^none\.rafttrace does not exist\.$/],
     ] as const) {
       const { refused } = await executeCommand<Refused>("raftLab.openRun", path(name));
       assert.match(refused, reason);

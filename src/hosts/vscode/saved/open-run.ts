@@ -17,7 +17,7 @@ import { withProgressIfLong } from "../ui/progress.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
-/** Shows a saved run: that of the given file, or of one that the user chooses. */
+/** Shows a saved run: that of the given file or HTML report, or of one that the user chooses. */
 export async function openRun(
   raw: unknown,
   { lab, panel }: Parts,
@@ -27,7 +27,7 @@ export async function openRun(
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("Only a file on disk can be opened as a run."));
   const name = uri.path.slice(uri.path.lastIndexOf("/") + 1);
-  const missing = l10n.t("There is no file {0}.", workspace.asRelativePath(uri));
+  const missing = l10n.t("{0} does not exist.", workspace.asRelativePath(uri));
   return await show(uri, { name, missing, id: uri.toString() }, { lab, panel });
 }
 
@@ -40,7 +40,7 @@ export async function openLastRun(
   const { last, previous } = keptRuns(extension);
   // If a cluster runs, the panel can show its run anyway, so the run before it is meant.
   const uri = lab.started.kind === "idle" ? last : previous;
-  const missing = l10n.t("No earlier run of a cluster has been kept here.");
+  const missing = l10n.t("There is no earlier run in this workspace.");
   const newest = { label: l10n.t("Last run"), uri };
   const chosen = earlier.length === 0 ? newest : await chosenPart(newest, earlier);
   if (chosen === undefined) return undefined;
@@ -133,7 +133,7 @@ async function chosenFile(): Promise<Uri | undefined> {
   const chosen = await window.showOpenDialog({
     title: l10n.t("Open Run"),
     openLabel: l10n.t("Open"),
-    filters: { [l10n.t("Raft runs")]: [runExtension.slice(1)] },
+    filters: { [l10n.t("Raft runs and lab reports")]: [runExtension.slice(1), "html"] },
     ...(defaultUri && { defaultUri }),
   });
   return chosen?.[0];

@@ -1,9 +1,10 @@
 import { realpath } from "node:fs/promises";
 import { basename } from "node:path";
 import type { Member } from "../../../cluster/index.ts";
-import { openRegular } from "../../../platform/node/index.ts";
+import { openRegular, readRegular } from "../../../platform/node/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
+import { CannotUnpack, carriedFiles, carriedRun, carryLimits } from "./carried-files.ts";
 import { savedSource, type ReadRun, type RunFile, type RunProblem } from "./saved-source.ts";
 
 /** The result of opening a file: the run, or the reason why there is none. */
@@ -27,12 +28,13 @@ export interface OpenRunOptions {
 }
 
 /**
- * Opens a saved run. It reads the file up to its end or to the first damaged line.
+ * Opens a saved run, or the run that an HTML report carries. It reads the file up to its end or to the first damaged line.
  *
  * The file may have any size. If it has more events than a History keeps, the oldest are forgotten.
  * The promise rejects if the file cannot be read at all, or if `signal` aborts.
  */
 export async function openRun(path: string, options: OpenRunOptions = {}): Promise<OpenedRun> {
+  if (/\.html?$/i.test(path)) return await openCarried(path, { name: basename(path), ...options });
   const file = await openRegular(await realpath(path), "read");
   try {
     const { size } = await file.stat();
@@ -41,6 +43,21 @@ export async function openRun(path: string, options: OpenRunOptions = {}): Promi
     return await opened({ size, read }, { name: basename(path), ...options });
   } finally {
     await file.close();
+  }
+}
+
+async function openCarried(path: string, options: OpenRunOptions): Promise<OpenedRun> {
+  const page = await readRegular(await realpath(path), carryLimits.fileBytes);
+  const carried = page && carriedFiles(page).find(({ name }) => name === carriedRun);
+  if (carried === undefined) {
+    const text = "It is not a lab report that contains a run.";
+    return { kind: "refused", problem: { kind: "foreign", line: 1, text } };
+  }
+  try {
+    return await openRunIn(await carried.unpack(), options);
+  } catch (error) {
+    if (!(error instanceof CannotUnpack)) throw error;
+    return { kind: "refused", problem: { kind: "damaged", line: 1, text: error.message } };
   }
 }
 

@@ -33,7 +33,7 @@ export type ReadRun =
       readonly about: TraceAbout | null;
       /** The verdict of each check, by the id of the check. */
       readonly verdicts: ReadonlyMap<string, Verdict>;
-      /** Why the run ends before the end of the file; null if the whole file could be read. */
+      /** What is wrong with the file, such as why the run ends early; null if nothing is. */
       readonly problem: RunProblem | null;
     }
   | { readonly kind: "refused"; readonly problem: RunProblem };
@@ -45,7 +45,7 @@ export interface RunProblem {
    */
   readonly kind: "damaged" | "torn" | "newer" | "foreign" | "empty";
   readonly line: number;
-  /** A whole sentence, which names the line. */
+  /** A whole sentence. */
   readonly text: string;
 }
 
@@ -183,7 +183,8 @@ class Reading {
   }
 
   #begin(first?: TraceEvent): Checker {
-    const { about, from, landed } = this.#decoder;
+    const { from, landed } = this.#decoder;
+    const about = this.#about();
     // Version 1 has no record of the members. The first node names them when it starts.
     const isNamed = first?.seq === 0 && first.kind === "started";
     const members = about?.members ?? (isNamed ? first.members.map(named) : []);
@@ -203,13 +204,14 @@ class Reading {
   #end(name: string): ReadRun {
     this.#decoder.end();
     const [first] = this.#decoder.problems;
-    const problem = this.#problem ?? (first && this.#told(first)) ?? null;
+    let problem = this.#problem ?? (first && this.#told(first)) ?? null;
     if (this.#decoder.from !== undefined) this.#checker ??= this.#begin();
     if (this.#checker === undefined) {
-      const text = "The file holds no event.";
+      const text = "The file contains no events.";
       return { kind: "refused", problem: problem ?? { kind: "empty", line: this.#lines, text } };
     }
-    const about = this.#decoder.about ?? null;
+    const about = this.#about();
+    problem ??= about?.date === this.#decoder.about?.date ? null : impossibleDate;
     const timing = about?.run?.kind === "scenario" ? this.#timing : null;
     this.#into.describe({
       file: { name, problem: problem?.text ?? null },
@@ -220,10 +222,25 @@ class Reading {
     return { kind: "run", about, verdicts: this.#checker.verdicts, problem };
   }
 
+  /** What the file says about the run, without a date that no calendar has. */
+  #about(): TraceAbout | null {
+    const { about = null } = this.#decoder;
+    return about !== null && (about.date ?? 0) > lastDate ? { ...about, date: null } : about;
+  }
+
   #told({ kind, line, text }: TraceProblem): RunProblem {
     return { kind, line, text: sentences[kind](line, text, this.#checker !== undefined) };
   }
 }
+
+/** The end of the year 9999, in any time zone. */
+const lastDate = Date.UTC(9999, 11, 31);
+
+const impossibleDate: RunProblem = {
+  kind: "damaged",
+  line: 2,
+  text: "The file gives an impossible date for the run, so the run is shown without a date.",
+};
 
 function named(id: NodeId): Member {
   return { id, name: id.replace(/^n(?=\d+$)/, "node"), address: "" };

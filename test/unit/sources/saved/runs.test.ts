@@ -136,7 +136,7 @@ test("a file that holds no run is refused with a sentence", async (context) => {
     await refusal(path, '{"rafttrace":4}\n{"kind":"better"}\n'),
     "newer: Line 1 begins a trace of version 4, and this version of Raft Lab reads 1 to 3.",
   );
-  assert.equal(await refusal(path, '{"rafttrace":2}\n'), "empty: The file holds no event.");
+  assert.equal(await refusal(path, '{"rafttrace":2}\n'), "empty: The file contains no events.");
   assert.match(
     await refusal(path, '{"rafttrace":2}\n{"record":"node"}\n'),
     /^damaged: Line 2 is damaged \(.+\)\. Nothing of the run can be shown without it\.$/,

@@ -127,6 +127,8 @@ async function buildPages(): Promise<Metafile> {
       { in: "media/follow.css", out: "follow" },
       { in: "src/views/marks/main.ts", out: "marks" },
       { in: "media/marks.css", out: "marks" },
+      { in: "src/views/report/main.ts", out: "report" },
+      { in: "media/report.css", out: "report" },
     ],
     outdir: "dist",
     minify: true,

@@ -1,13 +1,15 @@
 /** Tests the HTML of a lab report in Chromium: a user can read it, type into it and print it. */
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
-import { writeReport } from "../../src/teaching/report/index.ts";
-import { launchChromium } from "../../tools/chromium.mjs";
+import { carriedFiles } from "../../src/sources/saved/index.ts";
+import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
+import { launchChromium, prepareChromium } from "../../tools/chromium.mjs";
+import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 
@@ -58,6 +60,44 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   await answer.focus();
   await page.keyboard.type("Because of the majority.");
   assert.equal(await answer.textContent(), "Because of the majority.");
+  await page.emulateMedia({ media: "print" });
+  const marks = await answer.evaluate((field) => {
+    const { outlineStyle, caretColor } = getComputedStyle(field);
+    return [outlineStyle, caretColor];
+  });
+  assert.deepEqual(marks, ["none", "rgba(0, 0, 0, 0)"], "no focus ring and no caret on paper");
+  // This is what Save Page As writes.
+  await page.keyboard.type("\nIt has a second line.");
+  const saved = await page.content();
+  assert.equal(
+    typedIn(saved)?.answers.at(-1)?.answer,
+    "Because of the majority.\nIt has a second line.",
+  );
+  const [run] = carriedFiles(Buffer.from(saved));
+  assert.deepEqual(Buffer.from((await run?.unpack()) ?? []), await readFile(source));
   await page.close();
   assert.deepEqual(wrong, []);
+});
+
+test("the PDF of somebody's report is printed without running or loading anything", async (context) => {
+  const server = await countingServer(context);
+  const [page, out] = [join(folder, "theirs.html"), join(folder, "theirs.pdf")];
+  await writeFile(page, hostileReport(server.address));
+  await writeFile(out, "my own work");
+  process.env["RAFT_LAB_CHROMIUM"] = await prepareChromium();
+  const outcome = await writeReport({
+    source: page,
+    folder: null,
+    out,
+    replaces: true,
+    strings: {},
+  });
+  assert(outcome.kind === "written");
+  const pdf = await readFile(out, "latin1");
+  assert.match(pdf, /^%PDF-/);
+  assert(pdf.includes("/Title (Raft lab report)"), "no script has changed the title");
+  assert.deepEqual(server.asked, []);
+  assert.equal(await readFile(outcome.keptAs ?? "", "utf8"), "my own work");
+  const again = await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  assert.deepEqual({ ...again, figures: 0 }, { ...outcome, figures: 0, keptAs: null });
 });

@@ -222,6 +222,11 @@ export class Workbench {
     return await this.#frameWith("main.accounts .line", "accounts");
   }
 
+  /** Waits for the page of a report's editor. */
+  async report(): Promise<Frame> {
+    return await this.#frameWith(".report-bar .tools", "report");
+  }
+
   /** Takes a picture: out/pictures/VERSION/NAME.png. */
   async picture(name: string, part?: Locator): Promise<void> {
     const path = join(root, "out/pictures", this.#version, `${name}.png`);

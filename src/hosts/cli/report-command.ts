@@ -1,29 +1,34 @@
+import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { errorName, textOfBytes } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
+import { readTask } from "../../teaching/marking/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
 import { labFoldersBelow } from "./folders.ts";
 import type { Terminal } from "./terminal.ts";
 import { unreadText } from "./unread.ts";
 
-const reportHelp = `Usage: raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.md
-                       [--title TEXT] [--name TEXT] [--force]
+const reportHelp = `Usage: raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.pdf|FILE.md
+                       [--title TEXT] [--name TEXT] [--task FILE] [--force]
 
-report writes a lab report: pictures of the elections and of the logs, the accounts of the
-nodes, what they have stored, which rules of Raft are broken, and questions to answer.
+report writes a lab report: pictures of the elections and the logs, each node's output and
+files, the rules of Raft that are broken, and questions to answer.
 
-FOLDER_OR_RUN is a saved run (a .rafttrace file), or a folder with the files of nodes, of Raft
-Lab or of raftos. A run tells more: such files do not hold the messages between the nodes.
+FOLDER_OR_RUN is a saved run (a .rafttrace file), a folder with node files from Raft Lab or
+raftos, or an HTML report. A run shows more, because node files do not record messages.
+The name and the answers in an HTML report are kept.
 
-  --out FILE    .html for one file with everything in it, to read and to print;
-                .md for Markdown to go on with, and a folder of pictures beside it
+  --out FILE    .html for one file to fill in and hand in, which raft-lab mark can mark;
+                .pdf to print it, with Chrome, Edge or Chromium (or RAFT_LAB_CHROMIUM);
+                .md for Markdown to edit, with a folder of pictures beside it
   --title TEXT  the title
-  --name TEXT   who hands the report in
-  --force       replace FILE, and the pictures beside it, if they are there already
+  --name TEXT   the student's name
+  --task FILE   ask the questions in this task (a lab.jsonc)
+  --force       replace FILE and its pictures; an HTML report keeps its name and answers
 
-Ends with 0 if the report is written, with 3 if the folder holds no file of a node, and else
-with 2.
+Exits with 0 if the report is written, 3 if the folder has no node files, and 2 otherwise.
 `;
 
 const wrong = 2;
@@ -34,6 +39,7 @@ interface Asked {
   readonly out: string;
   readonly title: string | undefined;
   readonly name: string | undefined;
+  readonly task: string | undefined;
   readonly isForced: boolean;
 }
 
@@ -48,24 +54,67 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
     terminal.err(`raft-lab: ${visible(asked)}\nSee raft-lab report --help.\n`);
     return wrong;
   }
-  const { source, out, title, name, isForced } = asked;
-  const outcome = await writeReport({
+  const { source, out, title, name, task, isForced } = asked;
+  const questions = task === undefined ? [] : await questionsIn(task);
+  if (typeof questions === "string") {
+    terminal.err(`raft-lab: ${visible(questions)}\n`);
+    return wrong;
+  }
+  // If Ctrl+C ended the process at once, the browser would go on, and leave its profile behind.
+  const signal = /\.pdf$/i.test(out) ? terminal.interrupted?.() : undefined;
+  const request = {
     source: resolve(source),
     folder: null,
     out: resolve(out),
     ...(title !== undefined && { title }),
     ...(name !== undefined && { name }),
+    questions,
     replaces: isForced,
     strings: {},
-  });
+  };
+  const outcome = await writeReport(request, { ...(signal && { signal }) }).catch(
+    (error: unknown) => {
+      if (signal?.aborted !== true) throw error;
+      return { kind: "notPrinted", reason: "The command was interrupted." } as const;
+    },
+  );
   if (outcome.kind === "written") {
-    const figures = `${outcome.figures} ${outcome.figures === 1 ? "figure" : "figures"}`;
-    terminal.out(`${visible(out)} is written, with ${figures}.\n`);
+    terminal.out(writtenText(outcome, out));
     return 0;
   }
   const below = outcome.kind === "noFiles" ? await labFoldersBelow(source) : [];
   terminal.err(`raft-lab: ${visible(problemOf(outcome, asked, below))}\n`);
   return outcome.kind === "noFiles" ? nothingFound : wrong;
+}
+
+/** The questions of a task, or a sentence that says what is wrong with it. */
+async function questionsIn(task: string): Promise<readonly string[] | string> {
+  let text: string;
+  try {
+    text = textOfBytes(await readFile(task));
+  } catch (error) {
+    const name = errorName(error);
+    return name === "EISDIR" ? `${task} is a folder, not a task file` : unreadText(task, name);
+  }
+  const result = readTask(text);
+  if (result.kind === "task") return result.task.questions;
+  return result.problems.map(({ line, text: said }) => `${task}:${line}: ${said}`).join(" ");
+}
+
+function writtenText(
+  { figures, earlierAnswers, keptAs }: Extract<ReportOutcome, { readonly kind: "written" }>,
+  out: string,
+): string {
+  const lines = [`${out} is written, with ${figures} ${figures === 1 ? "figure" : "figures"}.`];
+  if (earlierAnswers > 0) {
+    lines.push(
+      "The questions have changed. Answers to the earlier ones are at the end of the report.",
+    );
+  }
+  if (keptAs !== null) {
+    lines.push(`The old file may hold changes of your own, so it is kept as ${keptAs}.`);
+  }
+  return lines.map((line) => `${visible(line)}\n`).join("");
 }
 
 function problemOf(
@@ -77,18 +126,22 @@ function problemOf(
     case "exists": {
       const what =
         outcome.path === resolve(out) ? out : `${outcome.path}, the folder for its pictures,`;
-      return `${what} exists already. Take another name, or replace it with --force`;
+      return `${what} already exists. Choose another name, or replace it with --force`;
     }
     case "noFiles": {
       const [[run], [folder]] = [outcome.runs, below];
-      const empty = `${source} holds no file of a node`;
+      const empty = `${source} has no node files`;
       if (run !== undefined) return `${empty}, but a saved run: name ${join(source, run)}`;
       return folder === undefined ? empty : `${empty}. There are some in ${join(source, folder)}`;
     }
     case "unreadable":
       return unreadText(source, outcome.reason);
     case "notWritten":
-      return `${out} cannot be written (${outcome.reason})`;
+      return `${out} cannot be written: ${outcome.reason}`;
+    case "noBrowser":
+      return "a PDF needs Chrome, Edge or Chromium, and none was found. Name one in RAFT_LAB_CHROMIUM, or write an .html report and print it in your browser";
+    case "notPrinted":
+      return `${out} was not written. ${outcome.reason}`;
     default:
       return unreachable(outcome);
   }
@@ -105,6 +158,7 @@ function read(words: readonly string[]): Asked | string | null {
         out: { type: "string", short: "o" },
         title: { type: "string" },
         name: { type: "string" },
+        task: { type: "string" },
         force: { type: "boolean", default: false },
         help: { type: "boolean", short: "h", default: false },
       },
@@ -117,10 +171,10 @@ function read(words: readonly string[]): Asked | string | null {
   const [source, ...more] = positionals;
   if (source === undefined || source === "") return "name a FOLDER or a saved run";
   if (more.length > 0) return "name one FOLDER or one saved run only";
-  const { out, title, name, force: isForced } = values;
+  const { out, title, name, task, force: isForced } = values;
   if (out === undefined) return "name the file to write: --out report.html";
   if (!reportExtensions.some((each) => out.toLowerCase().endsWith(each))) {
-    return "the name after --out must end with .html or .md";
+    return "the name after --out must end with .html, .pdf or .md";
   }
-  return { source, out, title, name, isForced };
+  return { source, out, title, name, task, isForced };
 }

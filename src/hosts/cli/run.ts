@@ -21,7 +21,7 @@ const help = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text
        raft-lab leaders FILE_OR_FOLDER…
        raft-lab record FOLDER --run NAME
        raft-lab mark FOLDER
-       raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.md
+       raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.pdf|FILE.md
 
 check looks for problems in the files that the nodes of one Raft cluster left in FOLDER:
 their logs (127.0.0.1_8000.log), their storage, their state machines and their output. It

@@ -4,6 +4,7 @@ import { markClass } from "./marking/mark-class.ts";
 import { followAccounts } from "./node-output/follow-accounts.ts";
 import { recordingCommands } from "./recording/commands.ts";
 import type { Recordings } from "./recording/recordings.ts";
+import type { ReportEditors } from "./report/report-editors.ts";
 import { writeReport } from "./report/write-report.ts";
 import { savedCommands } from "./saved/commands.ts";
 import { scenarioCommands } from "./scenarios/commands.ts";
@@ -23,6 +24,7 @@ export type AllCommands = Readonly<Record<CommandId, Command>>;
 /** The state that features keep between commands. Each feature gets only its own. */
 export interface FeatureState extends LogState {
   readonly failedLines: FailedLines;
+  readonly reports: ReportEditors;
   readonly guide: TourGuide;
   readonly recordings: () => Recordings;
 }
@@ -38,7 +40,7 @@ export function allCommands(state: FeatureState): AllCommands {
     ...logCommands(state),
     ...recordingCommands(state.recordings),
     "raftLab.followAccounts": followAccounts,
-    "raftLab.writeReport": writeReport,
+    "raftLab.writeReport": (raw, parts) => writeReport(raw, { ...parts, editors: state.reports }),
     "raftLab.markClass": markClass,
     "raftLab.showOutput": (_raw, { channel }) => channel.show(true),
   };

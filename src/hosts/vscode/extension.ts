@@ -13,7 +13,7 @@ import { registerRunEditor } from "./saved/run-editor.ts";
 import { showWhereToBegin } from "./tour/first-start.ts";
 import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
-import { accountsView, commandIds, panelView } from "./ui/manifest.ts";
+import { accountsView, commandIds, panelView, reportEditor } from "./ui/manifest.ts";
 import { refuseFailed } from "./ui/notifications.ts";
 import { Contexts } from "./window/contexts.ts";
 import { Lab } from "./window/lab.ts";
@@ -71,6 +71,15 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     window.registerWebviewPanelSerializer(panelView, {
       deserializeWebviewPanel: async (page) => (await features()).panel.adopt(page),
     }),
+    window.registerCustomEditorProvider(
+      reportEditor,
+      {
+        // The editor saves each change itself, so VS Code has no unsaved state to keep.
+        openCustomDocument: (uri) => ({ uri, dispose() {} }),
+        resolveCustomEditor: async ({ uri }, tab) => (await features()).reports.adopt(uri, tab),
+      },
+      { webviewOptions: { enableFindWidget: true, retainContextWhenHidden: true } },
+    ),
     window.registerWebviewViewProvider(accountsView, {
       resolveWebviewView: async (view) => (await features()).nodeOutput.adopt(view),
     }),

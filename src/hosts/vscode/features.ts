@@ -2,6 +2,7 @@
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { FollowView } from "./node-output/follow-view.ts";
 import { Recordings } from "./recording/recordings.ts";
+import { ReportEditors } from "./report/report-editors.ts";
 import { FailedLines } from "./scenarios/failed-lines.ts";
 import { TourGuide } from "./tour/tour-guide.ts";
 import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
@@ -12,6 +13,7 @@ import { LastRun } from "./window/last-run.ts";
 import { writeOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
 import type { Parts } from "./window/parts.ts";
+import { rememberTour } from "./window/tour-taken.ts";
 
 /** The objects that `activate` creates. */
 export interface Activated
@@ -24,6 +26,7 @@ export interface Activated
 export class Features {
   readonly panel: ClusterPanel;
   readonly nodeOutput: FollowView;
+  readonly reports: ReportEditors;
   readonly #parts: Parts;
   readonly #commands: AllCommands;
   #recordings: Recordings | undefined;
@@ -35,11 +38,16 @@ export class Features {
     this.panel = panel;
     this.nodeOutput = new FollowView(extension, lab, panel, channel);
     this.#parts = { ...window, panel, lastRun: new LastRun(window) };
+    this.reports = new ReportEditors(this.#parts);
     this.#commands = allCommands({
       language,
       detection,
       failedLines,
-      guide: new TourGuide(panel, () => walkthrough.tourEnded()),
+      reports: this.reports,
+      guide: new TourGuide(panel, () => {
+        rememberTour(extension);
+        walkthrough.tourEnded();
+      }),
       recordings: () => this.#openRecordings(),
     });
     contexts.follow(panel);
@@ -57,7 +65,7 @@ export class Features {
 
   /** Stops the tests that run. The last run is complete only when its cluster has been closed. */
   async close(clusterClosed: Promise<unknown>): Promise<void> {
-    await Promise.all([clusterClosed, this.#recordings?.close()]);
+    await Promise.all([clusterClosed, this.#recordings?.close(), this.reports.close()]);
     await this.#parts.lastRun.close();
   }
 

@@ -1,8 +1,8 @@
 import type { AccountLine, LineSign } from "../../run/node-output/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
-import type { ExcerptLine } from "./model.ts";
+import type { ExcerptLine, OutputColumns } from "./model.ts";
 
-/** A line of a node's account, as the report shows it. */
+/** A line of a node's output, as the report shows it. */
 export interface ToldLine {
   readonly time: string;
   readonly node: string;
@@ -44,7 +44,7 @@ export function excerptOf(
   const close = (): void => {
     // One or two lines take no more room than the note that they are missing.
     if (left.length <= 2) told.push(...left.map((line) => ({ kind: "line", ...line }) as const));
-    else told.push({ kind: "gap", text: say("{0} lines more", left.length) });
+    else told.push({ kind: "gap", text: moreLinesText(left.length, say) });
     left = [];
   };
   for (const line of lines) {
@@ -55,6 +55,44 @@ export function excerptOf(
   }
   close();
   return told;
+}
+
+export function moreLinesText(count: number, say: Words["say"]): string {
+  return count === 1 ? say("1 more line") : say("{0} more lines", count);
+}
+
+/** This many columns fit side by side on a page, and this many lines into one of them. */
+const mostColumns = 5;
+const mostInColumn = 22;
+const mostNodes = 2 * mostColumns;
+
+/**
+ * Gives each node a column with its lines. Of a large cluster, only the nodes with the most important lines
+ * are shown.
+ */
+export function inColumns(
+  nodes: readonly string[],
+  lines: readonly ToldLine[],
+  caption: string,
+  words: Pick<Words, "say">,
+): readonly OutputColumns[] {
+  if (lines.length === 0) return [];
+  const all = nodes.map((node) => {
+    const own = lines.filter((line) => line.node === node);
+    return { node, own, weight: own.filter((line) => line.isImportant).length };
+  });
+  const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, mostNodes));
+  const columns = all
+    .filter((each) => kept.has(each))
+    .map(({ node, own }) => ({ node, lines: excerptOf(own, mostInColumn, words) }));
+  const half = Math.ceil(columns.length / 2);
+  const parts =
+    columns.length > mostColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
+  const shown =
+    kept.size === all.length
+      ? caption
+      : words.say("{0} ({1} of {2} nodes)", caption, kept.size, all.length);
+  return parts.map((part) => ({ kind: "output", caption: shown, columns: part }));
 }
 
 /** Leaves out lines that only repeat others. */

@@ -25,9 +25,9 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
   const leader = leaderIn(view);
   const sentences = [
     leader === undefined
-      ? say("At {0} no node leads.", timeText(time, 10))
+      ? say("At {0}, there is no leader.", timeText(time, 10))
       : say(
-          "At {0} {1} leads term {2}.",
+          "At {0}, {1} is the leader of term {2}.",
           timeText(time, 10),
           words.nameOf(leader.id),
           leader.currentTerm,
@@ -65,19 +65,19 @@ export function clusterCaption({ view, time }: Moment, words: Words): string {
   if (leader !== undefined) {
     about(
       others.filter((node) => !isKnowing(node)),
-      (name) => say("{0} does not know this leader.", name),
-      (names) => say("{0} do not know this leader.", names),
+      (name) => say("{0} does not know about this leader.", name),
+      (names) => say("{0} do not know about this leader.", names),
     );
   }
   about(
     up.filter(({ role, id }) => role === "leader" && id !== leader?.id),
-    (name) => say("{0} still believes that it leads, in an earlier term.", name),
-    (names) => say("{0} still believe that they lead, in earlier terms.", names),
+    (name) => say("{0} still acts as the leader of an earlier term.", name),
+    (names) => say("{0} still act as leaders of earlier terms.", names),
   );
   about(
     up.filter(({ role }) => role === "candidate"),
-    (name) => say("{0} stands for election.", name),
-    (names) => say("{0} stand for election.", names),
+    (name) => say("{0} is a candidate.", name),
+    (names) => say("{0} are candidates.", names),
   );
   about(
     nodes.filter(({ life }) => life.kind !== "running"),
@@ -93,13 +93,13 @@ function cutTexts(view: ClusterView, words: Words): readonly string[] {
   if (second.length > 0 && others.length === 0) {
     return [say("{0} cannot reach {1}.", namesText(first, words), namesText(second, words))];
   }
-  if (second.length > 0) return [say("The network is in {0} parts.", others.length + 2)];
+  if (second.length > 0) return [say("The network is split into {0} parts.", others.length + 2)];
   const ids = [...view.nodes.keys()];
   const links = ids.flatMap((from) => ids.filter((to) => view.cutLinks.has(linkName(from, to))));
   if (links.length === 0) return [];
   return links.length === 1
     ? [say("One link between the nodes is cut.")]
-    : [say("{0} links between the nodes are cut, counted in each direction.", links.length)];
+    : [say("{0} links between the nodes are cut (each direction counts as one).", links.length)];
 }
 
 /** Says which nodes stood for election in one term, which of them won, and with whose votes. */
@@ -107,16 +107,15 @@ export function electionText({ term, candidates, votes, leader }: Election, word
   const { say } = words;
   const standing = candidates.map(({ node }) => node);
   if (leader === null) {
-    if (standing.length === 0)
-      return say("Term {0} begins, and no node stands for election.", term);
+    if (standing.length === 0) return say("Term {0} begins without a candidate.", term);
     return standing.length === 1
       ? say(
-          "{0} stands for election in term {1} and does not win.",
+          "{0} starts an election in term {1} but does not win.",
           namesText(standing, words),
           term,
         )
       : say(
-          "{0} stand for election in term {1}, and none of them wins.",
+          "{0} are candidates in term {1}, but none of them wins.",
           namesText(standing, words),
           term,
         );
@@ -129,9 +128,9 @@ export function electionText({ term, candidates, votes, leader }: Election, word
     votes.length === 0
       ? say("{0} becomes the leader of term {1}.", name, term)
       : votes.length === 1
-        ? say("{0} stands for election in term {1} and wins with its own vote.", name, term)
+        ? say("{0} starts an election in term {1} and wins with its own vote.", name, term)
         : say(
-            "{0} stands for election in term {1}, gets the votes of {2}, and becomes the leader.",
+            "{0} starts an election in term {1}, gets the votes of {2}, and becomes leader.",
             name,
             term,
             voters,
@@ -143,8 +142,8 @@ function rivalsText(rivals: readonly NodeId[], term: number, words: Words): stri
   const { say } = words;
   const names = namesText(rivals, words);
   return rivals.length === 1
-    ? say("{0} stands in term {1}, too, and does not win.", names, term)
-    : say("{0} stand in term {1}, too, and do not win.", names, term);
+    ? say("{0} is also a candidate in term {1}, and loses.", names, term)
+    : say("{0} are also candidates in term {1}, and lose.", names, term);
 }
 
 /** Says how one leader replaced another, and what happened in the terms between them. */
@@ -153,9 +152,9 @@ export function successionText(story: Story, told: Succession, words: Words): st
   const name = words.nameOf(before.leader.node);
   const first =
     fall === null
-      ? words.say("{0} has led term {1}.", name, before.term)
+      ? words.say("{0} was the leader of term {1}.", name, before.term)
       : words.say(
-          "{0}, the leader of term {1}, goes down at {2}.",
+          "{0}, the leader of term {1}, crashes at {2}.",
           name,
           before.term,
           timeText(fall.time, 10),
@@ -163,8 +162,7 @@ export function successionText(story: Story, told: Succession, words: Words): st
   const between = story.elections.filter(({ term }) => term > before.term && term < next.term);
   const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
   const skipped = between.length - lost.length;
-  const more =
-    skipped === 0 ? [] : [words.say("In the first {0} terms after that, no node wins.", skipped)];
+  const more = skipped === 0 ? [] : [words.say("No candidate wins the next {0} terms.", skipped)];
   const texts = lost.map((election) => electionText(election, words));
   return [first, ...more, ...texts, electionText(next, words)].join(" ");
 }
@@ -174,7 +172,7 @@ export function logsCaption(moment: Moment, known: KnownCommits, words: Words): 
   const { say } = words;
   const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
-  if (last === 0) return say("No node has an entry in its log.");
+  if (last === 0) return say("All logs are empty.");
   const longest = nodes.find(({ log }) => lastIndex(log) === last)?.log;
   const others = nodes.filter(({ log }) => longest !== undefined && !agree(longest, log));
   const behind = nodes.filter((node) => !others.includes(node) && lastIndex(node.log) < last);
@@ -194,8 +192,8 @@ export function logsCaption(moment: Moment, known: KnownCommits, words: Words): 
     others.map(({ id }) => id),
     words,
   );
-  if (others.length === 1) texts.push(say("The log of {0} holds other entries.", differing));
-  if (others.length > 1) texts.push(say("The logs of {0} hold other entries.", differing));
+  if (others.length === 1) texts.push(say("The log of {0} has different entries.", differing));
+  if (others.length > 1) texts.push(say("The logs of {0} have different entries.", differing));
   const commit = clusterCommit(moment);
   const committed =
     isSame && commit >= last
@@ -209,8 +207,8 @@ export type KnownCommits = "wholly" | "partly" | "notAtAll";
 
 function commitTexts(commit: LogIndex, known: KnownCommits, { say }: Words): readonly string[] {
   if (commit === 0) return known === "wholly" ? [say("No entry is known to be committed.")] : [];
-  if (known === "partly") return [say("At least the entries up to {0} are committed.", commit)];
-  return [say("The entries up to {0} are committed.", commit)];
+  if (known === "partly") return [say("Entries are committed at least up to index {0}.", commit)];
+  return [say("Entries up to index {0} are committed.", commit)];
 }
 
 /** False for a node that has left the cluster: its log is old, and the report ignores it. */

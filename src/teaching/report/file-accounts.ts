@@ -1,64 +1,78 @@
 import { leadershipsIn, type AccountDocument, type FolderView } from "../../sources/files/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
-import { excerptOf, type ToldLine } from "./accounts.ts";
-import type { AccountExcerpt, Table } from "./model.ts";
+import { inColumns, type ToldLine } from "./accounts.ts";
+import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
 
-/** All accounts together may have `mostLines` lines. But each of them may always have `fewestLines`. */
-const mostLines = 60;
-const fewestLines = 8;
-
 /**
- * The accounts of the nodes, read from the files in a folder. If all lines have times, the accounts are
- * merged into one, in order of time. The scripts of the lab print no times, so their output is shown node by
- * node.
+ * The node output in the files of a folder, with a column for each file. If its lines have times, it is divided
+ * at the first crash of a leader. The scripts of the lab print no times.
  */
-export function accountsIn({ accounts }: FolderView, words: Words): readonly AccountExcerpt[] {
+export function outputIn(view: FolderView, words: Words): readonly OutputColumns[] {
   const { say } = words;
-  const told = accounts
-    .map((account) => ({ account, lines: linesOf(account, words) }))
-    .filter(({ lines }) => lines.length > 0);
-  const haveTimes = told.every(({ lines }) => lines.every(({ date }) => date !== ""));
-  if (told.length === 0) return [];
-  if (haveTimes) {
-    const lines = told
-      .flatMap(({ lines: own }) => own)
-      .toSorted((one, other) => (one.date < other.date ? -1 : one.date > other.date ? 1 : 0));
-    const caption = say("What the nodes tell, in order of time");
-    return [{ kind: "account", caption, lines: excerptOf(lines, mostLines, words) }];
-  }
-  const most = Math.max(fewestLines, Math.floor(mostLines / told.length));
-  return told.map(({ account, lines }) => {
-    const caption = say("What {0} says", account.file);
-    const unnamed = lines.map((line) => ({ ...line, node: "" }));
-    return { kind: "account", caption, lines: excerptOf(unnamed, most, words) };
+  const { nodes, lines, crash } = readOutput(view, words);
+  if (crash === undefined) return inColumns(nodes, lines, say("The output of each node"), words);
+  const before = lines.filter(({ date }) => date <= crash.date);
+  const after = lines.filter(({ date }) => date > crash.date);
+  return [
+    ...inColumns(nodes, before, say("Before {0} crashes", crash.node), words),
+    ...inColumns(nodes, after, say("After {0} crashes", crash.node), words),
+  ];
+}
+
+/** Whether the node output in a folder shows the crash of a leader. */
+export function showsCrash(view: FolderView, words: Words): boolean {
+  return readOutput(view, words).crash !== undefined;
+}
+
+function readOutput({ accounts }: FolderView, words: Words) {
+  const hasOneEach = new Set(accounts.map(({ node }) => node)).size === accounts.length;
+  const lines = accounts.flatMap((account) => {
+    return linesOf(account, hasOneEach ? account.node : account.file, words);
   });
+  const nodes = [...new Set(lines.map(({ node }) => node))];
+  const crashes = lines.some(({ date }) => date === "") ? [] : lines.filter(({ isFall }) => isFall);
+  const [crash] = crashes.toSorted((one, other) => (one.date < other.date ? -1 : 1));
+  return { nodes, lines, crash };
+}
+
+/** The text of a node's output without the paths in it. Lines that a check reads stay as they are. */
+export function outputWithoutPaths(account: AccountDocument): string {
+  return account.lines.lines.map((_, at) => lineOf(account, at)).join("");
+}
+
+function lineOf({ text, lines }: AccountDocument, at: number): string {
+  const line = text.slice(lines.starts[at], lines.starts[at + 1]);
+  const kind = lines.lines[at]?.said.kind;
+  return kind === "stopped" || kind === "other" ? withoutPaths(line) : line;
 }
 
 interface DatedLine extends ToldLine {
   /** Date and time, copied from the file; empty if the file has none. */
   readonly date: string;
+  /** Whether a leader crashes in this line. */
+  readonly isFall: boolean;
 }
 
-function linesOf({ node, text, lines }: AccountDocument, { say }: Words): readonly DatedLine[] {
-  return lines.lines.flatMap(({ term, role, said }, at) => {
-    const whole = text.slice(lines.starts[at], lines.starts[at + 1]).trim();
-    const line = said.kind === "stopped" ? withoutPaths(whole) : whole;
+function linesOf(account: AccountDocument, node: string, { say }: Words): readonly DatedLine[] {
+  return account.lines.lines.flatMap(({ term, role, said }, at) => {
+    const line = lineOf(account, at).trim();
     if (line === "") return [];
     const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
+    const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
     if (term === null || role === null) {
-      return [{ date: "", time: "", node, standing: "", text: line, isImportant }];
+      return [{ ...about, date: "", time: "", standing: "", text: line }];
     }
     const [date = "", , , ...words] = line.split(" | ");
     const standing = say("term {0}, {1}", term, role);
-    return [{ date, time: date.slice(11), node, standing, text: words.join(" | "), isImportant }];
+    return [{ ...about, date, time: date.slice(11), standing, text: words.join(" | ") }];
   });
 }
 
 const importantKinds: ReadonlySet<AccountDocument["lines"]["lines"][number]["said"]["kind"]> =
   new Set(["leads", "wrote", "stopped"] as const);
 
-/** A table of the leader of each term. It is made from accounts that name the term in each line. */
+/** A table of the leader of each term. It is made from node output that names the term in each line. */
 export function leadersTable({ accounts }: FolderView, { say }: Words): readonly Table[] {
   const rows = accounts
     .flatMap(({ node, facts, text, lines }) => {

@@ -1,11 +1,14 @@
 export type { Report } from "./model.ts";
-export { typedIn, type Answer, type Typed } from "./page/fields.ts";
-export { reportOfFiles } from "./report-of-files.ts";
-export { reportOfRun, type ReportOptions, type RunToReport } from "./report-of-run.ts";
-export { toHtml } from "./to-html.ts";
-export { toMarkdown, type MarkdownReport } from "./to-markdown.ts";
+export { withText } from "./page/edit-field.ts";
+export { fieldsIn, typedIn, type Answer, type Typed } from "./page/fields.ts";
+export { styles as reportStyles } from "./page/html-styles.ts";
+export { mostPageBytes, pageText } from "./page/page-text.ts";
+export { safeBody, safePage } from "./page/safe-page.ts";
+export { findBrowser } from "./node/find-browser.ts";
+export { printPdf } from "./node/print-pdf.ts";
+export { ReportFile } from "./node/report-file.ts";
+export { whyNotWritten } from "./node/disk.ts";
 export {
-  isMarkdown,
   reportExtensions,
   writeReport,
   type ReportOutcome,

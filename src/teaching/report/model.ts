@@ -21,15 +21,17 @@ export interface Labels {
   readonly date: string;
   /** The word before the number of a figure. */
   readonly figure: string;
-  /** Screen readers say this for the sign that marks an important line of an account. */
+  /** Screen readers say this for the sign that marks an important line of node output. */
   readonly important: string;
   readonly answer: string;
-  /** Tells students how to fill in the report in a browser. */
+  /** Tells those who open the report in a browser how to fill it in, and what to hand in. */
   readonly hint: string;
 }
 
 export interface Section {
   readonly heading: string;
+  /** Marks the section about the guided tour. A new report keeps it if the old one had it. */
+  readonly isTour?: boolean;
   readonly blocks: readonly Block[];
 }
 
@@ -39,8 +41,18 @@ export type Block =
   | Figure
   | Table
   | AccountExcerpt
+  | OutputColumns
   | FileComparison
-  | { readonly kind: "questions"; readonly questions: readonly string[] };
+  | Questions;
+
+export interface Questions {
+  readonly kind: "questions";
+  readonly questions: readonly string[];
+  /** What the student has typed, for each question. */
+  readonly answers?: readonly string[];
+  /** True if only an earlier version of the report asked these questions. */
+  readonly isEarlier?: boolean;
+}
 
 export interface Figure {
   readonly kind: "figure";
@@ -73,20 +85,27 @@ export interface Column {
   readonly looks?: "number" | "code";
 }
 
-/** Lines from the accounts of several nodes, in order of time. */
+/** Lines from the output of several nodes, in order of time. */
 export interface AccountExcerpt {
   readonly kind: "account";
   readonly caption: string;
   readonly lines: readonly ExcerptLine[];
 }
 
+/** The output of a few nodes side by side, as their terminals would show it. */
+export interface OutputColumns {
+  readonly kind: "output";
+  readonly caption: string;
+  readonly columns: readonly { readonly node: string; readonly lines: readonly ExcerptLine[] }[];
+}
+
 export type ExcerptLine =
   | {
       readonly kind: "line";
-      /** Empty where the account has no times. */
+      /** Empty where the output has no times. */
       readonly time: string;
       readonly node: string;
-      /** Empty where the account has no terms. */
+      /** Empty where the output has no terms. */
       readonly standing: string;
       readonly text: string;
       readonly isImportant: boolean;
@@ -94,21 +113,25 @@ export type ExcerptLine =
   /** A note that lines are left out here. */
   | { readonly kind: "gap"; readonly text: string };
 
-/** Compares one kind of file between all nodes, side by side. */
+/** One kind of file of all nodes, each under its name. */
 export interface FileComparison {
   readonly kind: "files";
   /** The ending of the file names, such as `.log`. */
   readonly file: string;
-  /** Sentences that compare the versions. */
+  /** Sentences that compare the files. */
   readonly text: string;
-  /** For each version, the names of the nodes that have it. They are the heading of its column. */
-  readonly versions: readonly string[];
+  readonly files: readonly ShownFile[];
+}
+
+export interface ShownFile {
+  readonly name: string;
+  /** The name of its node; empty if the node has none. */
+  readonly node: string;
   readonly rows: readonly FileRow[];
 }
 
-export type FileRow =
-  /** The line is the same in all versions. */
-  | { readonly kind: "same"; readonly text: string }
-  /** One text for each version; null if the version has no such line. */
-  | { readonly kind: "different"; readonly texts: readonly (string | null)[] }
-  | { readonly kind: "gap"; readonly text: string };
+export interface FileRow {
+  /** A line of a log is `different` if another log has another line there, or none. A `gap` is a note. */
+  readonly kind: "same" | "different" | "gap";
+  readonly text: string;
+}

@@ -49,10 +49,20 @@ const ledgerColumns = 24;
 /** Draws the figures of one run and numbers them. */
 export class Figures {
   readonly #options: FiguresOptions;
-  #count = 0;
+  readonly #drawn: { count: number };
 
-  constructor(options: FiguresOptions) {
+  constructor(options: FiguresOptions, drawn = { count: 0 }) {
     this.#options = options;
+    this.#drawn = drawn;
+  }
+
+  get history(): History {
+    return this.#options.history;
+  }
+
+  /** The figures of another run in the same report. The numbers go on. */
+  of(run: Pick<FiguresOptions, "history" | "members">): Figures {
+    return new Figures({ ...this.#options, ...run }, this.#drawn);
   }
 
   draw({ kind, seq, caption, span }: PictureToDraw): Figure {
@@ -63,7 +73,7 @@ export class Figures {
       span === undefined ? request : { ...request, span: seenSpan(span, opened) },
     );
     const alternative = alternativeOf(kind, words);
-    return { kind: "figure", number: ++this.#count, caption, alternative, picture };
+    return { kind: "figure", number: ++this.#drawn.count, caption, alternative, picture };
   }
 
   /** What the panel shows at one moment of the run. */
@@ -96,9 +106,9 @@ function alternativeOf(kind: PictureKind, { say }: Words): string {
     case "cluster":
       return say("The nodes of the cluster, with the messages between them");
     case "logs":
-      return say("The logs of all nodes, one row for each");
+      return say("The logs of all nodes, one row per node");
     case "time":
-      return say("The messages between the nodes over time, one line for each node");
+      return say("The messages between the nodes over time, one line per node");
     default:
       return unreachable(kind);
   }

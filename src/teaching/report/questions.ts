@@ -1,11 +1,25 @@
 import { clusterCommit } from "../../run/history/index.ts";
-import { lastIndex, majorityOf } from "../../raft/index.ts";
+import {
+  isJoint,
+  lastIndex,
+  majorityOf,
+  simpleConfiguration,
+  type Configuration,
+} from "../../raft/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
-import { isObserved } from "../../trace/index.ts";
+import { isObserved, leaderIn } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
+import { firstWrite } from "./first-write.ts";
+import type { Section } from "./model.ts";
 import { leadsAlready, successionToTell, wonElections, type Story } from "./story.ts";
 
 const mostQuestions = 6;
+
+export function questionsSection(questions: readonly string[], { say }: Words): Section {
+  // A teacher's question may have been written over several lines.
+  const inOneLine = questions.map((question) => question.trim().replace(/\s+/g, " "));
+  return { heading: say("Questions"), blocks: [{ kind: "questions", questions: inOneLine }] };
+}
 
 /** Questions for the student about this run. The report never answers them. */
 export function questionsOf(story: Story, words: Words): readonly string[] {
@@ -21,26 +35,26 @@ export function questionsOf(story: Story, words: Words): readonly string[] {
 
 function aboutFindings({ history, from, to }: Story, { say }: Words): readonly string[] {
   const isFound = history.findings.some(({ at }) => at.seq >= from && at.seq < to);
-  return isFound ? [say("What has to change so that no rule is broken any more?")] : [];
+  return isFound ? [say("What has to change so that no rule is broken?")] : [];
 }
 
 function aboutFirstElection(story: Story, { say, nameOf }: Words): readonly string[] {
   const [first] = wonElections(story);
-  if (first === undefined) return [say("Why has no node become the leader?")];
+  if (first === undefined) return [say("Why was no leader elected?")];
   if (leadsAlready(story, first)) return [];
   const { term, leader, candidates } = first;
   const rival = candidates.find(({ node }) => node !== leader.node);
   return rival === undefined
     ? [
         say(
-          "Why did {0} win the election of term {1}, and no other node?",
+          "Why did {0}, and no other node, win the election in term {1}?",
           nameOf(leader.node),
           term,
         ),
       ]
     : [
         say(
-          "{0} and {1} both stood for election in term {2}. Why did {0} win?",
+          "{0} and {1} were both candidates in term {2}. Why did {0} win?",
           nameOf(leader.node),
           nameOf(rival.node),
           term,
@@ -56,12 +70,12 @@ function aboutSuccession(story: Story, { say, nameOf }: Words): readonly string[
     return term > before.term && term < next.term && leader === null && candidates.length > 0;
   });
   const questions =
-    lost === undefined ? [] : [say("Why did nobody win the election of term {0}?", lost.term)];
+    lost === undefined ? [] : [say("Why did nobody win the election in term {0}?", lost.term)];
   if (fall === null) return questions;
   const took = timeText(next.leader.time - fall.time, 10);
   questions.push(
     say(
-      "The cluster had no leader for {0}. What happened to a client's request in that time?",
+      "The cluster had no leader for {0}. What happens to a client's request during such a gap?",
       took,
     ),
   );
@@ -91,33 +105,54 @@ function aboutPartition({ parted, history }: Story, { say, nameOf }: Words): rea
   });
   const [old] = leaders.toSorted((one, other) => one.currentTerm - other.currentTerm);
   if (leaders.length < 2 || old === undefined) {
-    return [say("Which nodes could still elect a leader while links were cut, and why?")];
+    return [say("Which nodes could still elect a leader during the partition, and why?")];
   }
   return [
-    say(
-      "{0} still believed that it was the leader while links were cut. Why did that do no harm?",
-      nameOf(old.id),
-    ),
+    say("{0} still acted as leader during the partition. Why did that do no harm?", nameOf(old.id)),
   ];
 }
 
-function aboutEntries({ history, to }: Story, { say }: Words): readonly string[] {
+function aboutEntries(story: Story, { say }: Words): readonly string[] {
+  const { history, to } = story;
   const moment = history.moment(to);
   if (isObserved(moment)) return [];
   const last = Math.max(0, ...[...moment.view.nodes.values()].map(({ log }) => lastIndex(log)));
   const commit = clusterCommit(moment);
   if (last > commit) return [say("Why is entry {0} not committed?", commit + 1)];
-  return last === 0 ? [] : [say("How did the leader know that it could commit entry {0}?", last)];
+  // The question is about an early entry, so that it stays the same when the student submits more.
+  const index = firstWrite(story)?.index ?? last;
+  return index === 0 ? [] : [say("How did the leader know that it could commit entry {0}?", index)];
 }
 
-function aboutMajority({ history, to }: Story, { say }: Words): readonly string[] {
-  const { size } = history.moment(to).view.nodes;
-  if (size < 3) return [say("What happens to this cluster if one node crashes?")];
-  return [
-    say(
-      "What can a client still do if {0} of the {1} nodes are down?",
-      size - majorityOf(size) + 1,
-      size,
-    ),
-  ];
+function aboutMajority({ history, to }: Story, words: Words): readonly string[] {
+  const { view } = history.moment(to);
+  const [longest] = [...view.nodes.values()].toSorted(
+    (one, other) => lastIndex(other.log) - lastIndex(one.log),
+  );
+  const known = (leaderIn(view) ?? longest)?.configuration;
+  // The nodes of another program do not say which configuration they use.
+  const hasVoters = known !== undefined && known.voters.length > 0;
+  return [majorityQuestion(hasVoters ? known : simpleConfiguration([...view.nodes.keys()]), words)];
+}
+
+/** Asks about the fewest crashes that leave no majority. Learners do not count (dissertation §4.2.1). */
+function majorityQuestion(configuration: Configuration, { say }: Words): string {
+  const { voters, outgoing, learners } = configuration;
+  if (isJoint(configuration)) {
+    return say(
+      "The cluster is changing from {0} to {1} voting members. Which nodes must store an entry before it is committed?",
+      outgoing.length,
+      voters.length,
+    );
+  }
+  const size = voters.length;
+  const down = size - majorityOf(size) + 1;
+  if (learners.length > 0) {
+    return size < 3
+      ? say("What happens to this cluster if one voting member crashes?")
+      : say("What can a client still do if {0} of the {1} voting members are down?", down, size);
+  }
+  return size < 3
+    ? say("What happens to this cluster if one node crashes?")
+    : say("What can a client still do if {0} of the {1} nodes are down?", down, size);
 }

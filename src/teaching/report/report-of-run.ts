@@ -1,20 +1,23 @@
 import type { Verdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
+import type { FolderView } from "../../sources/files/index.ts";
 import { namesOf, type Words } from "../../views/presenter/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
+import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
-import { filesOfRun, type NodeFiles } from "./node-files.ts";
+import { filesIn, filesOfRun } from "./node-files.ts";
 import { Figures, type Draw } from "./pictures.ts";
-import { questionsOf } from "./questions.ts";
+import { questionsOf, questionsSection } from "./questions.ts";
 import {
   clusterSection,
   entriesSection,
   filesSection,
   firstElectionSection,
   historySection,
-  paragraph,
+  leftOutSection,
+  outputSection,
   successionSection,
   type Telling,
 } from "./run-sections.ts";
@@ -22,6 +25,7 @@ import { storyOf } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
 import { RunAccounts } from "./told-accounts.ts";
+import { tourSection } from "./tour-section.ts";
 
 /** A run, and the other data that its report needs. */
 export interface RunToReport {
@@ -32,20 +36,26 @@ export interface RunToReport {
   /** The verdict of each check, by the id of the check. */
   readonly verdicts: ReadonlyMap<string, Verdict>;
   /** The files that the nodes have on disk now; null if there are none any more. */
-  readonly files: readonly NodeFiles[] | null;
-  /** A sentence that says why the end of the file could not be read; null if the run is complete. */
+  readonly files: FolderView | null;
+  /** A sentence that says what is wrong with the run's file; null if all of it could be read. */
   readonly problem: string | null;
 }
 
 export interface ReportOptions {
   readonly title?: string;
   readonly name?: string;
+  /** The teacher's questions. If there are any, they replace ours. */
+  readonly questions?: readonly string[];
+  readonly showsTour?: boolean;
+  /** Sentences about files that the report should carry, but cannot. */
+  readonly leftOut?: readonly string[];
   readonly say: Words["say"];
   readonly draw: Draw;
 }
 
 /** Makes the report of a run that was recorded event by event. */
-export function reportOfRun(run: RunToReport, { title, name, say, draw }: ReportOptions): Report {
+export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
+  const { title, name, say, draw, questions = [], showsTour = false, leftOut = [] } = options;
   const { history, members: first, about } = run;
   const words = { say, nameOf: namesOf(first, history) };
   const story = storyOf(history);
@@ -53,20 +63,21 @@ export function reportOfRun(run: RunToReport, { title, name, say, draw }: Report
   const figures = new Figures({ history, members: first, words, draw });
   const accounts = new RunAccounts(story, first, words);
   const telling: Telling = { story, members, accounts, figures, words };
-  const files = history.isObserved ? [] : (run.files ?? filesOfRun(story, members));
+  const onDisk = run.files === null ? [] : filesIn(run.files);
+  const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
+    ...(showsTour ? [tourSection(figures, say)] : []),
     clusterSection(telling, about?.run ?? null),
     firstElectionSection(telling),
     successionSection(telling),
+    catchUpSection(telling),
+    outputSection(telling, run.files),
     historySection(telling),
     entriesSection(telling),
     filesSection(files, words),
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
-    leftOutSection(run, telling),
-    {
-      heading: say("What I observed"),
-      blocks: [{ kind: "questions", questions: questionsOf(story, words) }],
-    },
+    leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
+    questionsSection(questions.length > 0 ? questions : questionsOf(story, words), words),
   ] satisfies readonly Section[];
   return {
     title: title ?? say("Raft lab report"),
@@ -79,7 +90,10 @@ export function reportOfRun(run: RunToReport, { title, name, say, draw }: Report
 }
 
 /** Says what the run contains that the report does not show, and where to find it. */
-function leftOutSection({ problem }: RunToReport, { story, accounts, words }: Telling): Section {
+function leftOutTexts(
+  { problem }: RunToReport,
+  { story, accounts, words }: Telling,
+): readonly string[] {
   const { say } = words;
   const { shown, all } = accounts.counts;
   const texts: string[] = [];
@@ -93,18 +107,17 @@ function leftOutSection({ problem }: RunToReport, { story, accounts, words }: Te
   }
   const { length } = story.history.tape.chapters;
   if (length > 1)
-    texts.push(say("The recording holds {0} tests. This report is about one of them.", length));
+    texts.push(say("The recording contains {0} tests. This report is about one of them.", length));
   if (shown < all) {
     texts.push(
       say(
-        "The report shows {0} of the {1} lines that the nodes tell of themselves. Open the run in Raft Lab to read all of them, and to go to any moment.",
+        "The report shows {0} of the {1} lines of node output. Open the run in Raft Lab to read them all.",
         shown,
         all,
       ),
     );
   }
-  const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
-  return { heading: say("What this report leaves out"), blocks };
+  return texts;
 }
 
 export function labelsIn(say: Words["say"]): Labels {
@@ -116,7 +129,7 @@ export function labelsIn(say: Words["say"]): Labels {
     important: say("important"),
     answer: say("Answer"),
     hint: say(
-      "Type your name and your answers into this page. Then print it, or save it as PDF: the file itself stays as it is.",
+      "To fill in this report, open it in VS Code with Raft Lab, which saves your name and answers in the file. What you type in a browser is printed, but not saved.",
     ),
   };
 }

@@ -1,5 +1,6 @@
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
+import type { FolderView } from "../../sources/files/index.ts";
 import {
   eventText,
   isOfLinks,
@@ -11,6 +12,7 @@ import {
 import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
+import { outputIn, showsCrash } from "./file-accounts.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Section } from "./model.ts";
 import { comparisonsOf, type NodeFiles } from "./node-files.ts";
@@ -55,7 +57,7 @@ export function clusterSection(
     const { electionTimeoutMillis: timeout, heartbeatMillis } = timing;
     texts.push(
       say(
-        "The leader sends a heartbeat every {0} ms. A node that hears no leader for {1} to {2} ms stands for election.",
+        "The leader sends a heartbeat every {0} ms. A follower that hears from no leader for {1} to {2} ms starts an election.",
         heartbeatMillis,
         timeout.min,
         timeout.max,
@@ -75,7 +77,7 @@ export function clusterSection(
 function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): string {
   const name = run?.kind === "recording" ? run.test : test?.name;
   if (test !== undefined && name !== undefined) {
-    return say("This is a recording of a Raft program in Go while the test {0} runs.", test.name);
+    return say("This is a recording of the test {0} of a Raft implementation in Go.", test.name);
   }
   switch (run?.kind) {
     case "live":
@@ -89,20 +91,16 @@ function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): st
   }
 }
 
-export function firstElectionSection({ story, accounts, figures, words }: Telling): Section {
+export function firstElectionSection({ story, figures, words }: Telling): Section {
   const { say } = words;
   const heading = say("The first election");
   const [first] = wonElections(story);
   if (first === undefined) {
-    const text = say("No node has become the leader in this run.");
-    const blocks = accounts.between(story.from, story.to, say("What the nodes tell"));
-    return { heading, blocks: [{ kind: "paragraph", text }, ...blocks] };
+    return { heading, blocks: [paragraph(say("No leader was elected in this run."))] };
   }
   if (leadsAlready(story, first)) {
     const { from, history } = story;
-    const text = say(
-      "The beginning of the run was not kept, and so the first election is not known.",
-    );
+    const text = say("The beginning of the run was not kept, so the first election is missing.");
     const caption = clusterCaption(history.moment(from), words);
     return {
       heading: say("The first leader"),
@@ -116,11 +114,6 @@ export function firstElectionSection({ story, accounts, figures, words }: Tellin
     heading,
     blocks: [
       figures.draw({ kind: "time", seq: settled, span, caption: electionText(first, words) }),
-      ...accounts.between(
-        story.from,
-        settled,
-        say("What the nodes tell until the first leader is known"),
-      ),
       figures.draw({ kind: "cluster", seq: settled, caption: clusterCaption(moment, words) }),
     ],
   };
@@ -131,7 +124,7 @@ export function firstElectionSection({ story, accounts, figures, words }: Tellin
  * elected.
  */
 export function successionSection(telling: Telling): Section {
-  const { story, accounts, figures, words } = telling;
+  const { story, figures, words } = telling;
   const { say, nameOf } = words;
   const told = successionToTell(story);
   if (told === undefined) return withoutSuccession(telling);
@@ -147,15 +140,21 @@ export function successionSection(telling: Telling): Section {
     fall === null ? say("The next leader") : say("The crash of {0} and the next election", name);
   const first =
     fall === null
-      ? say("{0} leads term {1} after {2}, which led term {3}.", heir, next.term, name, before.term)
-      : say("{0} goes down at {1}.", name, timeText(fall.time, 10));
+      ? say(
+          "{0} becomes leader in term {1}. It replaces {2}, the leader of term {3}.",
+          heir,
+          next.term,
+          name,
+          before.term,
+        )
+      : say("{0} crashes at {1}.", name, timeText(fall.time, 10));
   const second = say("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
       ? ""
       : terms === 2
-        ? say("In the term between them no node wins.")
-        : say("In the {0} terms between them no node wins.", terms - 1);
+        ? say("No candidate wins the term in between.")
+        : say("No candidate wins the {0} terms in between.", terms - 1);
   const span = spanOf(history, start, settled);
   const reasons = whyTexts(telling, before.leader.seq, next.leader.seq);
   return {
@@ -169,13 +168,6 @@ export function successionSection(telling: Telling): Section {
         span,
         caption: successionText(story, told, words),
       }),
-      ...accounts.between(
-        start.seq - 1,
-        settled,
-        fall === null
-          ? say("What the nodes tell until the next leader is known")
-          : say("What the nodes tell from the crash until the next leader is known"),
-      ),
       figures.draw({
         kind: "cluster",
         seq: settled,
@@ -185,34 +177,58 @@ export function successionSection(telling: Telling): Section {
   };
 }
 
-function withoutSuccession({ story, accounts, figures, words }: Telling): Section {
+function withoutSuccession({ story, figures, words }: Telling): Section {
   const { say, nameOf } = words;
   const fall = fallWithoutHeir(story);
   if (fall === undefined) {
-    const text = say("No other node became the leader until the end of the run.");
+    const text = say("The leader does not change for the rest of the run.");
     const isLed = wonElections(story).length > 0;
     return { heading: say("After the election"), blocks: isLed ? [paragraph(text)] : [] };
   }
   const { history, to } = story;
   const text = say(
-    "{0}, the leader, goes down at {1}. No other node becomes the leader after that.",
+    "The leader, {0}, crashes at {1}. No new leader is elected after that.",
     nameOf(fall.node),
     timeText(fall.time, 10),
   );
   const caption = clusterCaption(history.moment(to), words);
   return {
     heading: say("The crash of {0}", nameOf(fall.node)),
-    blocks: [
-      paragraph(text),
-      figures.draw({ kind: "cluster", seq: to, caption }),
-      ...accounts.between(fall.seq - 1, to, say("What the nodes tell from the crash on")),
-    ],
+    blocks: [paragraph(text), figures.draw({ kind: "cluster", seq: to, caption })],
   };
+}
+
+/**
+ * Shows each node's output before and after the crash of the leader. If the cluster was stopped and started
+ * since, only the files on disk have that crash.
+ */
+export function outputSection(
+  { story, members, accounts, words }: Telling,
+  files: FolderView | null,
+): Section {
+  const { say, nameOf } = words;
+  const { from, to } = story;
+  const heading = say("Node output");
+  const nodes = [
+    ...new Set([...members.map(({ id }) => id), ...story.history.moment(to).view.nodes.keys()]),
+  ].map(nameOf);
+  const fall = successionToTell(story)?.fall ?? fallWithoutHeir(story);
+  if (fall !== undefined) {
+    const name = nameOf(fall.node);
+    const before = accounts.columns(nodes, from, fall.seq, say("Before {0} crashes", name));
+    const after = accounts.columns(nodes, fall.seq, to, say("After {0} crashes", name));
+    return { heading, blocks: [...before, ...after] };
+  }
+  if (files !== null && showsCrash(files, words)) {
+    const text = say("This output comes from the node files, which go further back than the run.");
+    return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
+  }
+  return { heading, blocks: accounts.columns(nodes, from, to, say("The output of each node")) };
 }
 
 const mostReasons = 6;
 
-/** Explains why nodes stood for election between two leaders, and why the new leader won. */
+/** Explains why nodes became candidates between two leaders, and why the new leader won. */
 function whyTexts({ story, words }: Telling, from: number, to: number): readonly string[] {
   const deeds = story.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
@@ -245,7 +261,7 @@ export function historySection({ story, figures, words }: Telling): Section {
     { title: say("Time"), looks: "number" },
     { title: say("What happens") },
   ] as const;
-  const caption = say("Crashes, restarts and changes of the network");
+  const caption = say("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
   return {
     heading: say("Elections and faults"),
@@ -296,7 +312,7 @@ export function entriesSection({ story, accounts, figures, words }: Telling): Se
       ...entriesTable(story, known, words),
       ...(write === undefined
         ? []
-        : accounts.of(write.events, say("What the nodes tell about entry {0}", write.index))),
+        : accounts.of(write.events, say("Node output about entry {0}", write.index))),
     ],
   };
 }
@@ -317,7 +333,12 @@ export function filesSection(files: readonly NodeFiles[], words: Words): Section
   };
 }
 
-function spanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
+export function leftOutSection(texts: readonly string[], { say }: Words): Section {
+  const blocks = texts.length === 0 ? [] : [paragraph(texts.join(" "))];
+  return { heading: say("What this report leaves out"), blocks };
+}
+
+export function spanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
   const to = history.timeAt(until);
   const margin = (to - time) / 20;
   return { from: Math.max(time - margin, to - longestSpan), to: to + margin };

@@ -16,11 +16,11 @@ export function summaryOf(story: Story, words: Words): string {
 function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   const won = wonElections(story);
   const [first] = won;
-  if (first === undefined) return [say("No node becomes the leader.")];
+  if (first === undefined) return [say("No leader is elected.")];
   const name = nameOf(first.leader.node);
   const texts = [
     leadsAlready(story, first)
-      ? say("{0} leads when the run begins.", name)
+      ? say("{0} is the leader when the run begins.", name)
       : say("{0} wins the first election.", name),
   ];
   const told = successionToTell(story);
@@ -30,8 +30,8 @@ function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const then =
     old === heir
-      ? say("{0} goes down while it leads, and leads again {1} later.", old, took)
-      : say("{0} goes down while it leads, and {1} becomes the leader {2} later.", old, heir, took);
+      ? say("{0} crashes as leader and is elected again {1} later.", old, took)
+      : say("{0} crashes as leader, and {1} takes over {2} later.", old, heir, took);
   return [...texts, then];
 }
 
@@ -46,7 +46,7 @@ function entryTexts({ history, to }: Story, { say }: Words): readonly string[] {
 function ruleTexts({ history, from, to }: Story, { say }: Words): readonly string[] {
   const found = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
   const count = new Set(found.map(({ code }) => code)).size;
-  if (count === 0) return [say("No broken rule of Raft was found.")];
+  if (count === 0) return [say("No rule of Raft was found to be broken.")];
   return [
     count === 1 ? say("One rule of Raft is broken.") : say("{0} rules of Raft are broken.", count),
   ];

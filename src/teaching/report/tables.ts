@@ -32,7 +32,7 @@ export function membersTable(story: Story, members: readonly Member[], words: Wo
   const columns = [
     { title: say("Node") },
     { title: say("Address"), looks: "code" },
-    { title: say("At the end") },
+    { title: say("Role at the end") },
     { title: say("Term"), looks: "number" },
     { title: say("Last entry"), looks: "number" },
   ] as const;
@@ -61,8 +61,8 @@ export function electionsTable({ elections }: Story, words: Words): readonly Blo
       { title: say("Candidates") },
       { title: say("Leader") },
       { title: say("Votes"), looks: "number" },
-      { title: say("Begins"), looks: "number" },
-      { title: say("Takes"), looks: "number" },
+      { title: say("Start"), looks: "number" },
+      { title: say("Duration"), looks: "number" },
     ],
     rows: told.map((election) => electionRow(election, words)),
   };
@@ -145,7 +145,7 @@ export function entriesTable(
       { title: say("Command"), looks: "code" },
       { title: say("Written by") },
       { title: say("Committed"), looks: "number" },
-      { title: say("In the logs of"), looks: "number" },
+      { title: say("Copies"), looks: "number" },
     ],
     rows,
   };
@@ -161,7 +161,7 @@ export function entriesTable(
 
 /** Tells readers who have counted what they submitted why there are more entries. */
 function noOpText({ say }: Words): string {
-  return say("A no-op is an empty entry, which each new leader writes when its term begins.");
+  return say("A no-op is an empty entry that each new leader appends at the start of its term.");
 }
 
 function hiddenText(
@@ -169,9 +169,7 @@ function hiddenText(
   { say }: Words,
 ): readonly Block[] {
   if (hidden === null) return [];
-  return [
-    { kind: "paragraph", text: say("The table leaves out the entries {0} to {1}.", ...hidden) },
-  ];
+  return [{ kind: "paragraph", text: say("The table leaves out entries {0} to {1}.", ...hidden) }];
 }
 
 /** Leaves out columns without any value. */
@@ -213,17 +211,14 @@ export function findingsBlocks(
   const texts = [
     inTest.length === 0
       ? holding === 0
-        ? say("No broken rule was found.")
-        : say(
-            "No broken rule was found. Raft Lab has checked {0} rules of Raft on every event.",
-            holding,
-          )
+        ? say("Raft Lab found no violations.")
+        : say("Raft Lab checked {0} rules after every event and found no violations.", holding)
       : inTest.length === 1
-        ? say("Raft Lab has found one violation of a rule of Raft.")
-        : say("Raft Lab has found {0} violations of rules of Raft.", inTest.length),
+        ? say("Raft Lab found one violation.")
+        : say("Raft Lab found {0} violations.", inTest.length),
   ];
   if (unknown > 0)
-    texts.push(say("{0} more rules cannot be judged by what this run records.", unknown));
+    texts.push(say("This run does not record enough to check {0} other rules.", unknown));
   const paragraph: Block = { kind: "paragraph", text: texts.join(" ") };
   if (inTest.length === 0) return [paragraph];
   const table: Table = {

@@ -1,70 +1,52 @@
-import { visible } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
-import { styles } from "./html-styles.ts";
 import type {
   AccountExcerpt,
   Block,
+  ExcerptLine,
   Figure,
   FileComparison,
-  FileRow,
   Labels,
+  OutputColumns,
   Report,
   Section,
   Table,
 } from "./model.ts";
+import { fieldHtml, questionHtml } from "./page/fields.ts";
+import { htmlText as text } from "./page/html-text.ts";
+import { pageHtml } from "./page/page-html.ts";
 
 /**
- * Writes the report as one HTML file that loads nothing: the pictures are embedded, there is no script, and
- * the content security policy forbids all requests. Readers can type into the page, in order to print it.
+ * Writes the report as one HTML file that loads nothing: the pictures are embedded, and there is no script.
+ * `carried` are the hidden elements with its run and its node files.
  */
-export function toHtml(report: Report): string {
+export function toHtml(report: Report, carried: readonly string[] = []): string {
   const { title, name, date, summary, labels, sections } = report;
-  const head = [
-    '<meta charset="utf-8">',
-    `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    '<meta name="referrer" content="no-referrer">',
-    `<title>${text(title)}</title>`,
-    `<style>${styles}</style>`,
-  ];
   const fields = [field(labels.name, name), field(labels.date, date)].join("");
-  return [
-    "<!DOCTYPE html>",
-    `<html lang="${text(labels.language)}">`,
-    `<head>${head.join("\n")}</head>`,
-    "<body><main>",
+  const body = [
+    "<main>",
     `<header><h1>${text(title)}</h1><dl>${fields}</dl><p class="hint">${text(labels.hint)}</p></header>`,
     ...(summary === "" ? [] : [`<p class="summary">${text(summary)}</p>`]),
     ...sections.map((section) => sectionHtml(section, labels)),
-    "</main></body>",
-    "</html>",
-    "",
-  ].join("\n");
+    "</main>",
+    ...carried,
+  ];
+  return pageHtml({ title, language: labels.language }, body.join("\n"));
 }
 
-const policy = "default-src 'none'; img-src data:; style-src 'unsafe-inline'";
+const tourTag = '<section class="tour">';
 
-/**
- * Escapes a text so that the page shows its characters. It cannot become markup or change the writing
- * direction.
- */
-function text(plain: string): string {
-  return visible(plain).replace(/[&<>"']/g, (found) => `&#${found.charCodeAt(0)};`);
+/** Whether the HTML of a report shows the end of the guided tour. */
+export function hasTour(html: string): boolean {
+  return html.includes(tourTag);
 }
 
 function field(label: string, value: string | null): string {
-  const known = value === null ? "" : text(value);
-  return `<div><dt>${text(label)}</dt><dd>${typed(label, known)}</dd></div>`;
+  return `<div><dt>${text(label)}</dt><dd>${fieldHtml(label, value ?? "")}</dd></div>`;
 }
 
-/** A field to type into. It works without a script. */
-function typed(label: string, known: string): string {
-  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${text(label)}" contenteditable="true" spellcheck="false">${known}</div>`;
-}
-
-function sectionHtml({ heading, blocks }: Section, labels: Labels): string {
+function sectionHtml({ heading, blocks, isTour = false }: Section, labels: Labels): string {
   const parts = blocks.map((block) => blockHtml(block, labels));
-  return `<section>\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
+  return `${isTour ? tourTag : "<section>"}\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
 }
 
 function blockHtml(block: Block, labels: Labels): string {
@@ -79,13 +61,16 @@ function blockHtml(block: Block, labels: Labels): string {
       return tableHtml(block);
     case "account":
       return accountHtml(block, labels);
+    case "output":
+      return outputHtml(block);
     case "files":
       return filesHtml(block);
     case "questions": {
-      const items = block.questions.map((question) => {
-        return `<li><p>${text(question)}</p>${typed(question, "")}</li>`;
-      });
-      return `<ol class="questions">${items.join("")}</ol>`;
+      const { questions, answers = [], isEarlier = false } = block;
+      const items = questions.map((each, at) => questionHtml(each, answers[at] ?? "")).join("\n");
+      return isEarlier
+        ? `<ul class="questions earlier">${items}</ul>`
+        : `<ol class="questions">${items}</ol>`;
     }
     default:
       return unreachable(block);
@@ -123,7 +108,7 @@ function tableHtml({ caption, columns, rows }: Table): string {
 
 function accountHtml({ caption, lines }: AccountExcerpt, labels: Labels): string {
   const told = lines.filter((line) => line.kind === "line");
-  // Some accounts have no times or no terms. The table then has no column for them.
+  // Some output has no times or no terms. The table then has no column for them.
   const parts = (["time", "node", "standing"] as const).filter((part) => {
     return told.some((line) => line[part] !== "");
   });
@@ -146,28 +131,35 @@ function gapRow(said: string, columns: number): string {
   return `<tr class="gap"><td colspan="${columns}">… ${text(said)}</td></tr>`;
 }
 
-function filesHtml({ file, text: said, versions, rows }: FileComparison): string {
-  const names = versions.map((nodes) => `<th scope="col">${text(nodes)}</th>`).join("");
-  const head = versions.length === 1 ? "" : `<thead><tr>${names}</tr></thead>`;
-  const body = rows.map((row) => fileRow(row, versions.length)).join("\n");
-  const table = `<table class="files">${head}<tbody>${body}</tbody></table>`;
-  const shown = rows.length === 0 ? "" : scrolled(table, file);
-  return `<h3>${text(file)}</h3><p>${text(said)}</p>${shown}`;
+function outputHtml({ caption, columns }: OutputColumns): string {
+  const head = columns.map(({ node }) => `<th scope="col">${text(node)}</th>`).join("");
+  const cells = columns.map(({ lines }) => `<td>${columnHtml(lines)}</td>`).join("\n");
+  const table = `<table class="output"><caption>${text(caption)}</caption><thead><tr>${head}</tr></thead><tbody><tr>${cells}</tr></tbody></table>`;
+  return scrolled(table, caption);
 }
 
-function fileRow(row: FileRow, columns: number): string {
-  switch (row.kind) {
-    case "gap":
-      return gapRow(row.text, columns);
-    case "same":
-      return `<tr><td class="code" colspan="${columns}">${text(row.text)}</td></tr>`;
-    case "different": {
-      const cells = row.texts.map(
-        (cell) => `<td class="code">${cell === null ? "–" : text(cell)}</td>`,
-      );
-      return `<tr class="different">${cells.join("")}</tr>`;
-    }
-    default:
-      return unreachable(row);
-  }
+/** A column is narrow, so it names the term and the role only where they change. */
+function columnHtml(lines: readonly ExcerptLine[]): string {
+  let standing = "";
+  const parts = lines.map((line) => {
+    if (line.kind === "gap") return `<p class="gap">… ${text(line.text)}</p>`;
+    const change =
+      line.standing === standing ? "" : `<p class="standing">${text(line.standing)}</p>`;
+    standing = line.standing;
+    const time = line.time === "" ? "" : `<span class="time">${text(line.time)}</span> `;
+    const said = line.isImportant ? `<b>${text(line.text)}</b>` : `<span>${text(line.text)}</span>`;
+    return `${change}<p class="line">${time}${said}</p>`;
+  });
+  return parts.join("");
+}
+
+function filesHtml({ file, text: said, files }: FileComparison): string {
+  const boxes = files.map(({ name, node, rows }) => {
+    const whose = node === "" ? "" : ` <span>${text(node)}</span>`;
+    const lines = rows.map(({ kind, text: line }) => {
+      return `<p class="${kind}">${kind === "gap" ? "… " : ""}${text(line)}</p>`;
+    });
+    return `<div class="file"><h4>${text(name)}${whose}</h4>${lines.join("")}</div>`;
+  });
+  return `<h3>${text(file)}</h3><p>${text(said)}</p><div class="stored">${boxes.join("\n")}</div>`;
 }

@@ -6,10 +6,13 @@ import type {
   Block,
   FileComparison,
   Labels,
+  OutputColumns,
   Picture,
+  Questions,
   Report,
   Table,
 } from "./model.ts";
+import { typedText } from "./page/html-text.ts";
 
 /** A report as a Markdown text, which the student goes on editing, and its pictures as separate files. */
 export interface MarkdownReport {
@@ -21,8 +24,8 @@ export interface MarkdownReport {
 export function toMarkdown(report: Report, folder: string): MarkdownReport {
   const { title, name, date, summary, labels, sections } = report;
   const about = [
-    `**${inline(labels.name)}:** ${inline(name ?? "")}`.trimEnd(),
-    `**${inline(labels.date)}:** ${inline(date ?? "")}`.trimEnd(),
+    `**${inline(labels.name)}:** ${typedLines(name ?? "").join(" ")}`.trimEnd(),
+    `**${inline(labels.date)}:** ${typedLines(date ?? "").join(" ")}`.trimEnd(),
     ...(summary === "" ? [] : [inline(summary)]),
   ];
   const parts = sections.flatMap(({ heading, blocks }) => [
@@ -58,16 +61,47 @@ function blockText(block: Block, folder: string, labels: Labels): readonly strin
       return tableText(block);
     case "account":
       return accountText(block);
+    case "output":
+      return outputText(block);
     case "files":
       return filesText(block);
     case "questions":
-      return block.questions.flatMap((question, at) => [
-        `${at + 1}. ${inline(question)}`,
-        `   **${inline(labels.answer)}:**`,
-      ]);
+      return questionsText(block, labels);
     default:
       return unreachable(block);
   }
+}
+
+function questionsText({ questions, answers = [] }: Questions, labels: Labels): readonly string[] {
+  return questions.flatMap((question, at) => {
+    const number = `${at + 1}. `;
+    const indent = " ".repeat(number.length);
+    // A backslash at the end of a line keeps the line break, also that of an empty line.
+    const answer = typedLines(answers[at] ?? "").join(`\\\n${indent}`);
+    return [number + inline(question), `${indent}${answerMark(labels)} ${answer}`.trimEnd()];
+  });
+}
+
+function answerMark({ answer }: Labels): string {
+  return `**${inline(answer)}:**`;
+}
+
+/** Whether somebody has written anything after a question of this Markdown report. */
+export function hasAnswers(markdown: string, labels: Labels): boolean {
+  const [, ...afterMarks] = markdown.split(answerMark(labels));
+  return afterMarks.some((text) => !/^(?:\d{1,3}\. .*)?$/.test(text.trim()));
+}
+
+/** The lines of a typed text. Spaces at the start of a line would make it code, or a part of a list. */
+function typedLines(typed: string): readonly string[] {
+  return typedText(typed)
+    .split("\n")
+    .map((line) =>
+      line
+        .replaceAll("\t", " ")
+        .trim()
+        .replace(/[^\u200c\u200d]+/g, inline),
+    );
 }
 
 function inline(plain: string): string {
@@ -123,32 +157,26 @@ function accountText({ caption, lines }: AccountExcerpt): readonly string[] {
   return [`**${inline(caption)}**`, fenced(shown)];
 }
 
-/** A line that all nodes have is written once. Other lines begin with the names of their nodes. */
-function filesText({ file, text, versions, rows }: FileComparison): readonly string[] {
-  const heading = `### ${inline(file)}`;
-  if (rows.length === 0) return [heading, inline(text)];
-  const lines = rows.flatMap((row): readonly WhoseLine[] => {
-    switch (row.kind) {
-      case "gap":
-        return [{ whose: "", text: `… ${row.text}` }];
-      case "same":
-        return [{ whose: "", text: row.text }];
-      case "different":
-        return [...new Set(row.texts)].flatMap((line) => {
-          const holders = versions.filter((_, at) => row.texts[at] === line);
-          return line === null ? [] : [{ whose: holders.join("; "), text: line }];
-        });
-      default:
-        return unreachable(row);
-    }
+function outputText({ caption, columns }: OutputColumns): readonly string[] {
+  const texts = columns.map(({ lines }) =>
+    lines.map((line) =>
+      line.kind === "gap" ? `… ${line.text}` : `${line.time} ${line.text}`.trim(),
+    ),
+  );
+  const length = Math.max(...texts.map((lines) => lines.length));
+  return tableText({
+    kind: "table",
+    caption,
+    columns: columns.map(({ node }) => ({ title: node, looks: "code" })),
+    rows: Array.from({ length }, (_, at) => texts.map((lines) => lines[at] ?? "")),
   });
-  const width = Math.max(...lines.map(({ whose }) => visible(whose).length));
-  const room = width === 0 ? 0 : width + 2;
-  const shown = lines.map((line) => visible(line.whose).padEnd(room) + visible(line.text));
-  return [heading, inline(text), fenced(shown)];
 }
 
-interface WhoseLine {
-  readonly whose: string;
-  readonly text: string;
+function filesText({ file, text, files }: FileComparison): readonly string[] {
+  const parts = files.flatMap(({ name, node, rows }) => {
+    const lines = rows.map((row) => `${row.kind === "gap" ? "… " : ""}${visible(row.text)}`);
+    const heading = `#### ${inline(node === "" ? name : `${name} (${node})`)}`;
+    return [heading, fenced(lines)];
+  });
+  return [`### ${inline(file)}`, inline(text), ...parts];
 }

@@ -1,12 +1,12 @@
 import type { Member } from "../../cluster/index.ts";
 import { FollowLines, roleText, type Words } from "../../views/presenter/index.ts";
 import { bareTimeText } from "../../views/wording/index.ts";
-import { excerptOf, isImportant, type ToldLine } from "./accounts.ts";
-import type { AccountExcerpt } from "./model.ts";
+import { excerptOf, inColumns, isImportant, type ToldLine } from "./accounts.ts";
+import type { AccountExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
 import type { Story } from "./story.ts";
 import { withoutPaths } from "./without-paths.ts";
 
-/** One excerpt from the accounts has at most this many lines. */
+/** One excerpt from the node output has at most this many lines. */
 const mostLines = 36;
 
 interface Told {
@@ -14,11 +14,11 @@ interface Told {
   readonly line: ToldLine;
 }
 
-/** The accounts of all nodes of a run. The report shows excerpts from them. */
+/** The output of all nodes of a run. The report shows excerpts from it. */
 export class RunAccounts {
   readonly #lines: readonly Told[];
   readonly #words: Words;
-  #shown = 0;
+  readonly #shown = new Set<string>();
 
   /** `members` are the members of the cluster before the first event. */
   constructor({ history, from, to }: Story, members: readonly Member[], words: Words) {
@@ -38,25 +38,36 @@ export class RunAccounts {
 
   /** How many lines there are, and how many of them the report shows. */
   get counts(): { readonly all: number; readonly shown: number } {
-    return { all: this.#lines.length, shown: this.#shown };
+    return { all: this.#lines.length, shown: this.#shown.size };
   }
 
-  /** What the nodes tell between two moments. */
-  between(from: number, to: number, caption: string): readonly AccountExcerpt[] {
-    return this.#excerpt(({ seq }) => seq >= from && seq < to, caption);
+  /** The output between two moments, with a column for each of these nodes. */
+  columns(
+    nodes: readonly string[],
+    from: number,
+    to: number,
+    caption: string,
+  ): readonly OutputColumns[] {
+    const lines = this.#lines.filter(({ seq }) => seq >= from && seq < to).map(({ line }) => line);
+    const blocks = inColumns(nodes, lines, caption, this.#words);
+    for (const { columns } of blocks) for (const column of columns) this.#count(column.lines);
+    return blocks;
   }
 
-  /** What the nodes tell about these events. */
+  /** The output about these events, in order of time. */
   of(events: readonly number[], caption: string): readonly AccountExcerpt[] {
     const wanted = new Set(events);
-    return this.#excerpt(({ seq }) => wanted.has(seq), caption);
-  }
-
-  #excerpt(isWanted: (told: Told) => boolean, caption: string): readonly AccountExcerpt[] {
-    const lines = this.#lines.filter(isWanted).map(({ line }) => line);
+    const lines = this.#lines.filter(({ seq }) => wanted.has(seq)).map(({ line }) => line);
     if (lines.length === 0) return [];
     const excerpt = excerptOf(lines, mostLines, this.#words);
-    this.#shown += excerpt.filter(({ kind }) => kind === "line").length;
+    this.#count(excerpt);
     return [{ kind: "account", caption, lines: excerpt }];
+  }
+
+  /** A line that is shown twice counts once. */
+  #count(lines: readonly ExcerptLine[]): void {
+    for (const line of lines) {
+      if (line.kind === "line") this.#shown.add([line.time, line.node, line.text].join(" "));
+    }
   }
 }

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { run } from "../../../src/hosts/cli/run.ts";
+import { typedIn } from "../../../src/teaching/report/index.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures");
 const savedRun = join(fixtures, "runs/version-2.rafttrace");
@@ -59,7 +60,7 @@ test("what somebody may have worked on is only replaced by force", async () => {
   assert.deepEqual([refused.code, refused.out], [2, ""]);
   assert.match(
     refused.err,
-    /mine\.md exists already\. Take another name, or replace it with --force\n$/,
+    /mine\.md already exists\. Choose another name, or replace it with --force\n$/,
   );
   assert.equal(await readFile(file, "utf8"), "my answers");
   assert.equal((await report(savedRun, "--out", file, "--force")).code, 0);
@@ -69,7 +70,7 @@ test("what somebody may have worked on is only replaced by force", async () => {
   await rm(file);
   assert.match(
     (await report(savedRun, "--out", file)).err,
-    /mine-pictures, the folder for its pictures, exists/,
+    /mine-pictures, the folder for its pictures, already exists/,
   );
 });
 
@@ -80,14 +81,21 @@ test("each mistake is told with what to do, and writes nothing", async () => {
   const cases: readonly (readonly [words: readonly string[], code: number, says: RegExp])[] = [
     [[], 2, /name a FOLDER or a saved run/],
     [[savedRun], 2, /name the file to write: --out/],
-    [[savedRun, "--out", "lab.pdf"], 2, /must end with \.html or \.md/],
+    [[savedRun, "--out", "lab.doc"], 2, /must end with \.html, \.pdf or \.md/],
     [[savedRun, empty, "--out", out], 2, /name one FOLDER or one saved run only/],
     [[join(folder, "missing"), "--out", out], 2, /missing does not exist/],
     [[join(fixtures, "raftos/README.md"), "--out", out], 2, /README\.md cannot be read \(Line 1 /],
-    [[empty, "--out", out], 3, /holds no file of a node/],
+    [[empty, "--out", out], 3, /has no node files/],
     [[join(fixtures, "raftos"), "--out", out], 3, /There are some in .*a1_healthy\n$/],
     [[join(fixtures, "runs"), "--out", out], 3, /, but a saved run: name .*version-2\.rafttrace/],
-    [[savedRun, "--out", join(folder, "no", "lab.html")], 2, /cannot be written \(ENOENT\)/],
+    [
+      [savedRun, "--out", join(folder, "no", "lab.html")],
+      2,
+      /lab\.html cannot be written: its folder does not exist\n$/,
+    ],
+    [[savedRun, "--out", join(folder, "no", "lab.md")], 2, /its folder does not exist/],
+    [[savedRun, "--out", out, "--task", empty], 2, /empty is a folder, not a task file/],
+    [[savedRun, "--out", out, "--task", savedRun], 2, /version-2\.rafttrace:2: /],
   ];
   for (const [words, code, says] of cases) {
     const told = await report(...words);
@@ -114,4 +122,18 @@ test("the log of another program is reported by the forms that were taught for i
   const text = await readFile(file, "utf8");
   assert.match(text, /\| 2 +\| node 1 +\| `out\.log:1`/);
   assert.match(text, /node 2 and node 1 both lead in term 2\./);
+});
+
+test("--task sets the questions, and --force keeps what was typed", async () => {
+  const [file, task] = [join(folder, "task.html"), join(folder, "lab.jsonc")];
+  await writeFile(task, '{ "questions": ["Why Raft?"] }');
+  await report(savedRun, "--out", file, "--task", task, "--name", "Ann");
+  await writeFile(
+    file,
+    (await readFile(file, "utf8")).replace("</div></li>", "Because.</div></li>"),
+  );
+  const { out } = await report(savedRun, "--out", file, "--force");
+  assert.match(out, /The questions have changed/);
+  const { name, answers } = typedIn(await readFile(file, "utf8")) ?? assert.fail();
+  assert.deepEqual([name, answers.at(-1)], ["Ann", { question: "Why Raft?", answer: "Because." }]);
 });

@@ -47,11 +47,16 @@ suite("lab reports", () => {
     assert.match(text, /^\{"term": \d+, "command": \{"lab": 4\}\}$/m);
     assert(!text.includes(folder));
     const again = await executeCommand<{ refused: string }>("raftLab.writeReport", { out });
-    assert.match(again.refused, /lab\.md exists already/);
+    assert.match(again.refused, /lab\.md already exists/);
     if (!hasWindow) return;
 
-    const asked = executeCommand<ReportWritten>("raftLab.writeReport");
-    for (const question of ["What is the report about?", "What do you want to do with it?"]) {
+    // A user who looks at the lab's cluster is asked nothing.
+    const own = await executeCommand<ReportWritten>("raftLab.writeReport");
+    assert.equal(own.file, path("lab-report.html"));
+    await executeCommand("workbench.action.closeActiveEditor");
+
+    const asked = executeCommand<ReportWritten>("raftLab.writeReport", { lab: false });
+    for (const question of ["What is the report about?", "Which format do you want?"]) {
       await click(`.quick-input-widget input[placeholder="${question}"]`);
       await press("Enter");
     }

@@ -1,9 +1,9 @@
 import { runInThread, type Thread } from "../../../platform/node/index.ts";
-import type { ReportOutcome, ReportRequest } from "../../../teaching/report/index.ts";
+import type { ReportResult, ReportTask } from "./report-job.ts";
 
 export interface ReportOptions {
   readonly thread: Thread;
-  readonly request: ReportRequest;
+  readonly request: ReportTask;
   readonly signal: AbortSignal;
   readonly progress: (share: number) => void;
 }
@@ -12,7 +12,7 @@ export interface ReportOptions {
 const patienceMillis = 1000;
 
 /** Writes a report in a thread of its own. Rejects if it was cancelled. */
-export function reportInThread(options: ReportOptions): Promise<ReportOutcome> {
+export function reportInThread(options: ReportOptions): Promise<ReportResult> {
   const { thread, request, signal, progress } = options;
   return runInThread(thread, request, { signal, hear: progress, patienceMillis });
 }

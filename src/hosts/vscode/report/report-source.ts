@@ -1,6 +1,6 @@
 import { commands, l10n, Uri, window, workspace } from "vscode";
 import { pickOne } from "../ui/ask.ts";
-import { invariant } from "../../../raft/index.ts";
+import type { Run } from "../../../run/index.ts";
 import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
@@ -22,19 +22,22 @@ export interface ReportSource {
 }
 
 /**
- * Finds the files for a report: the chosen file, or the run on the panel, which is first saved for the
+ * Finds the files for a report: the chosen file, or a run of this window, which is first saved for the
  * thread.
  */
 export async function sourceOf(
   subject: Subject,
-  { extension, lab, panel }: Parts,
+  { extension, lab }: Parts,
   signal: AbortSignal,
 ): Promise<ReportSource> {
   if (subject.kind === "file") {
-    return { path: subject.uri.fsPath, folder: null, release: () => Promise.resolve() };
+    return {
+      path: subject.uri.fsPath,
+      folder: subject.folder?.fsPath ?? null,
+      release: () => Promise.resolve(),
+    };
   }
-  const { run } = panel;
-  invariant(run !== undefined, "a report is about a run");
+  const { run } = subject;
   const { storageUri, globalStorageUri } = extension;
   const folder = Uri.joinPath(storageUri ?? globalStorageUri, "reports");
   await workspace.fs.createDirectory(folder);
@@ -54,7 +57,10 @@ export async function sourceOf(
 }
 
 /** What a user wants a report about. */
-export type Subject = { readonly kind: "shown" } | { readonly kind: "file"; readonly uri: Uri };
+export type Subject =
+  | { readonly kind: "run"; readonly run: Run }
+  /** `folder` is where the nodes of a saved run have their files now. */
+  | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri };
 
 /** Asks what the report is to be about. */
 export async function chooseSubject({
@@ -62,14 +68,15 @@ export async function chooseSubject({
   lastRun,
   panel,
 }: Parts): Promise<Subject | undefined> {
-  const shown = panel.run && {
+  const { run: onPanel } = panel;
+  const shown = onPanel && {
     label: l10n.t("The run on the panel"),
     detail: nameOfShown(panel),
-    choose: () => Promise.resolve({ kind: "shown" } as const),
+    choose: () => Promise.resolve({ kind: "run", run: onPanel } as const),
   };
   const last = {
     label: l10n.t("The last run"),
-    detail: l10n.t("What happened to the cluster that ran here last"),
+    detail: l10n.t("The most recent cluster in this workspace"),
     choose: async () => {
       await lastRun.settled();
       return { kind: "file", uri: keptRuns(extension).last } as const;
@@ -80,7 +87,7 @@ export async function chooseSubject({
     () => true,
     () => false,
   );
-  // Who closes VS Code in the middle of a lab has its first half in this run.
+  // A student who closes VS Code in the middle of a lab has its first half in this run.
   const before = {
     label: l10n.t("The run before"),
     detail: l10n.t("What happened before the cluster was last started"),
@@ -91,7 +98,7 @@ export async function chooseSubject({
   };
   const nothingYet = {
     label: l10n.t("Start Raft Cluster"),
-    detail: l10n.t("Nothing has run here yet. The report tells what a cluster does."),
+    detail: l10n.t("Nothing has run here yet, so there is nothing to report."),
     choose: async () => {
       const start: CommandId = "raftLab.startCluster";
       await commands.executeCommand(start);
@@ -100,12 +107,15 @@ export async function chooseSubject({
   };
   const run = {
     label: l10n.t("A saved run…"),
-    detail: l10n.t("A file that Save Run has written"),
-    choose: () => opened({ filters: { [l10n.t("Raft runs")]: [runExtension.slice(1)] } }),
+    detail: l10n.t("A file written by Save Run, or an HTML report"),
+    choose: () =>
+      opened({
+        filters: { [l10n.t("Raft runs and lab reports")]: [runExtension.slice(1), "html"] },
+      }),
   };
   const folder = {
-    label: l10n.t("A folder with files of nodes…"),
-    detail: l10n.t("Files of Raft Lab or of raftos. A run tells more than they do."),
+    label: l10n.t("A folder with node files…"),
+    detail: l10n.t("Files from Raft Lab or raftos. They show less than a run does."),
     choose: () => opened({ canSelectFolders: true, canSelectFiles: false }),
   };
   const earlier = (await earlierWorkItems({ extension, lastRun })).map(({ uri, ...texts }) => ({
@@ -126,8 +136,8 @@ function nameOfShown({ run }: Parts["panel"]): string {
   const name = run && nameOf(run);
   if (name !== undefined) return name;
   return run?.history.start.seq === 0
-    ? l10n.t("From its beginning until now")
-    : l10n.t("Only its newest part: the panel has forgotten the beginning");
+    ? l10n.t("From the start until now")
+    : l10n.t("Only the most recent part: the panel no longer has the beginning");
 }
 
 async function opened(options: {

@@ -1,87 +1,136 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import type { ReportOutcome, ReportRequest } from "../../../teaching/report/index.ts";
+import { reportExtensions, type ReportRequest } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
-import { reportArgument } from "../ui/arguments.ts";
+import { fieldsOf, reportArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
-import { reportInThread } from "./report-in-thread.ts";
-import { refuse, type Refused } from "../ui/notifications.ts";
-import type { Parts } from "../window/parts.ts";
+import { choose, notify, refuse, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { chooseSubject, sourceOf, type Subject } from "./report-source.ts";
-import { showReport } from "./report-view.ts";
+import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
-import { threadFor } from "../ui/thread.ts";
+import { labReportOf } from "../window/lab-report.ts";
+import type { Parts } from "../window/parts.ts";
+import { hasTakenTour } from "../window/tour-taken.ts";
+import { tellOfCopy } from "./hand-in.ts";
+import { isThere, labSubject } from "./lab-subject.ts";
+import type { ReportEditors } from "./report-editors.ts";
+import { reportInThread } from "./report-in-thread.ts";
+import type { ReportResult } from "./report-job.ts";
+import { chooseSubject, sourceOf, type Subject } from "./report-source.ts";
 
 /** The report that a user or a program wants. */
-interface Wanted extends Pick<ReportRequest, "replaces" | "title" | "name"> {
+interface Wanted extends Pick<ReportRequest, "replaces" | "title" | "name" | "hasTakenTour"> {
   readonly subject: Subject;
   readonly out: Uri;
 }
 
-/**
- * Writes a lab report. A program names the file and gets an answer. A user chooses the subject and the
- * file, and then sees the report.
- */
-export async function writeReport(
-  raw: unknown,
-  parts: Parts,
-): Promise<ReportWritten | Refused | undefined> {
-  const given = reportArgument(raw);
-  if (given === null) return await writeByHand(parts);
-  const { out, from, title, name, replaces } = given;
-  const subject: Subject = from === null ? { kind: "shown" } : { kind: "file", uri: uriOf(from) };
-  const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
-  const wanted = { subject, out: uriOf(out), replaces, ...about };
-  return refusalOf(wanted, parts) ?? answerOf(await write(wanted, parts), wanted);
+interface Writing extends Parts {
+  readonly editors: ReportEditors;
 }
 
-async function writeByHand(parts: Parts): Promise<ReportWritten | Refused | undefined> {
+type Answer = ReportWritten | Refused | undefined;
+
+/**
+ * Writes a lab report. A program names the file and gets an answer. `{ lab: true }` writes the lab's own report
+ * and opens it, and so does a user who looks at the lab's cluster. Anybody else chooses the subject and the file.
+ */
+export async function writeReport(raw: unknown, parts: Writing): Promise<Answer> {
+  const given = reportArgument(raw);
+  if (given === null) {
+    const { lab } = fieldsOf(raw);
+    if (lab === true) return await writeOfLab(await labSubject(parts), parts);
+    const { run } = parts.panel;
+    const subject = lab !== false && run !== undefined ? await labSubject(parts) : undefined;
+    const isShown = subject?.kind === "run" && subject.run === run;
+    return await (isShown ? writeOfLab(subject, parts) : writeByHand(parts));
+  }
+  const { out, from, title, name, replaces } = given;
+  const { run } = parts.panel;
+  const subject: Subject | undefined =
+    from === null ? run && { kind: "run", run } : { kind: "file", uri: uriOf(from) };
+  if (subject === undefined) {
+    return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
+  }
+  const about = { ...(title !== null && { title }), ...(name !== null && { name }) };
+  const wanted = { subject, out: uriOf(out), replaces, ...about };
+  return refusalOf(wanted) ?? answerOf(await write(wanted, parts), wanted);
+}
+
+async function writeOfLab(subject: Subject | undefined, parts: Writing): Promise<Answer> {
+  const out = labReportOf(parts.extension);
+  if (subject === undefined) {
+    // The student may have brought the report from another computer.
+    if (await isThere(out)) await parts.editors.show(out);
+    const start = { label: l10n.t("Start Raft Cluster"), command: "raftLab.startCluster" } as const;
+    return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
+  }
+  await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
+  const wanted = { subject, out, replaces: true, hasTakenTour: hasTakenTour(parts.extension) };
+  return await shown(answerOf(await write(wanted, parts), wanted), out, parts);
+}
+
+async function writeByHand(parts: Writing): Promise<Answer> {
   const subject = await chooseSubject(parts);
   const out = subject && (await chosenFile());
   if (subject === undefined || out === undefined) return undefined;
   // The dialog has asked before it replaces the file. It has not asked about a folder of pictures beside
   // the file.
-  const wanted = { subject, out, replaces: await isThere(out) };
-  const refusal = refusalOf(wanted, parts);
+  const replaces = await isThere(out);
+  // Any other subject may be somebody else's work.
+  const isOwn = subject.kind === "run" && subject.run === parts.lab.run;
+  const wanted = { subject, out, replaces, hasTakenTour: isOwn && hasTakenTour(parts.extension) };
+  const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
-  let outcome = await write(wanted, parts);
-  if (outcome?.kind === "exists") {
-    const question = l10n.t("{0} exists already.", workspace.asRelativePath(outcome.path));
-    const detail = l10n.t("The pictures in it are replaced.");
+  let result = await write(wanted, parts);
+  if (result?.kind === "exists") {
+    const question = l10n.t("{0} already exists.", workspace.asRelativePath(result.path));
+    const detail = l10n.t("The pictures in it will be replaced.");
     if (!(await confirmed({ question, detail, yes: l10n.t("Replace") }))) return undefined;
-    outcome = await write({ ...wanted, replaces: true }, parts);
+    result = await write({ ...wanted, replaces: true }, parts);
   }
-  const answer = answerOf(outcome, wanted);
-  if (answer !== undefined && "file" in answer) await showReport(out);
+  return await shown(answerOf(result, wanted), out, parts);
+}
+
+async function shown(answer: Answer, out: Uri, { editors }: Writing): Promise<Answer> {
+  if (answer === undefined || "refused" in answer) return answer;
+  if (!/\.pdf$/i.test(out.path)) await editors.show(out);
+  else notify("information", l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out)), []);
   return answer;
 }
 
 /** Refuses a report that cannot be written; undefined if it can. */
-function refusalOf({ subject, out }: Wanted, { panel }: Parts): Refused | undefined {
-  if (subject.kind === "shown" && panel.run === undefined) {
-    return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
+function refusalOf({ subject, out }: Wanted): Refused | undefined {
+  // A run that we have kept lies in our storage, which is on disk whatever its scheme says.
+  const isOnDisk = (uri: Uri): boolean => ["file", "vscode-userdata"].includes(uri.scheme);
+  if (out.scheme !== "file" || (subject.kind === "file" && !isOnDisk(subject.uri))) {
+    return refuse(l10n.t("A report can only be made from files on disk, and saved to disk."));
   }
-  const isOnDisk =
-    out.scheme === "file" && (subject.kind === "shown" || subject.uri.scheme === "file");
-  if (!isOnDisk) return refuse(l10n.t("A report is made from files on disk, and written to disk."));
-  if (/\.(?:html|md)$/i.test(out.path)) return undefined;
-  return refuse(l10n.t("The name of the report must end with .html or .md."));
+  if (reportExtensions.some((ending) => out.path.toLowerCase().endsWith(ending))) return undefined;
+  return refuse(l10n.t("The name of the report must end with .html, .pdf or .md."));
 }
 
-function write(wanted: Wanted, parts: Parts): Promise<ReportOutcome | undefined> {
+function write(wanted: Wanted, parts: Writing): Promise<ReportResult | undefined> {
   const { subject, out, ...rest } = wanted;
-  const thread = threadFor("report", parts.extension);
+  const { extension, editors } = parts;
+  const thread = threadFor("report", extension);
+  const taskFolder = workspaceOnDisk()?.fsPath;
   return withProgressIfLong(l10n.t("Writing the lab report"), async (signal, tell) => {
     const progress = (share: number): void => tell(`${Math.round(100 * share)} %`);
     try {
-      const source = await sourceOf(subject, parts, signal);
-      const { path, folder, release } = source;
-      const strings = { ...l10n.bundle };
-      const request = { source: path, folder, out: out.fsPath, strings, ...rest };
+      const { path, folder, release } = await sourceOf(subject, parts, signal);
+      const request = {
+        ...rest,
+        ...(taskFolder !== undefined && { taskFolder }),
+        source: path,
+        folder,
+        out: out.fsPath,
+        strings: { ...l10n.bundle },
+      };
       try {
-        return await reportInThread({ thread, request, signal, progress });
+        return await editors.replace(out, () =>
+          reportInThread({ thread, request, signal, progress }),
+        );
       } finally {
         await release();
       }
@@ -92,26 +141,55 @@ function write(wanted: Wanted, parts: Parts): Promise<ReportOutcome | undefined>
   });
 }
 
-function answerOf(
-  outcome: ReportOutcome | undefined,
-  { out }: Pick<Wanted, "out">,
-): ReportWritten | Refused | undefined {
-  if (outcome === undefined) return undefined;
-  const name = workspace.asRelativePath(out);
-  switch (outcome.kind) {
+function answerOf(result: ReportResult | undefined, { out }: Wanted): Answer {
+  if (result === undefined) return undefined;
+  switch (result.kind) {
     case "written":
-      return { file: out.fsPath, figures: outcome.figures };
+      tellOfCopy(result.keptAs);
+      tellOfEarlier(result.earlierAnswers);
+      return { file: out.fsPath, figures: result.figures };
     case "exists":
-      return refuse(l10n.t("{0} exists already.", workspace.asRelativePath(outcome.path)));
+      return refuse(l10n.t("{0} already exists.", workspace.asRelativePath(result.path)));
+    case "wrongTask":
+      return refuseTask(result);
+    case "unreadTask":
+      return refuse(`${result.problem}.`);
     case "noFiles":
-      return refuse(l10n.t("The folder holds no file of a node, such as 127.0.0.1_8000.log."));
+      return refuse(l10n.t("The folder has no node files, such as 127.0.0.1_8000.log."));
     case "unreadable":
-      return refuse(l10n.t("The files cannot be read: {0}", outcome.reason));
+      return refuse(l10n.t("The files cannot be read: {0}", result.reason));
+    case "noBrowser":
+      return refuse(
+        l10n.t(
+          "A PDF needs Chrome, Edge or Chromium. Write an HTML report, and print that instead.",
+        ),
+      );
+    case "notPrinted":
+      return refuse(l10n.t("The PDF was not saved. {0}", result.reason));
     case "notWritten":
-      return refuse(l10n.t("{0} cannot be written: {1}", name, outcome.reason));
+      return refuse(
+        l10n.t("{0} cannot be written: {1}.", workspace.asRelativePath(out), result.reason),
+      );
     default:
-      return unreachable(outcome);
+      return unreachable(result);
   }
+}
+
+function tellOfEarlier(count: number): void {
+  if (count === 0) return;
+  const text = l10n.t(
+    "The questions have changed. Your answers to the earlier ones are at the end of the report.",
+  );
+  notify("information", text, []);
+}
+
+function refuseTask({ task, line, text }: Extract<ReportResult, { kind: "wrongTask" }>): Refused {
+  const name = workspace.asRelativePath(task);
+  const refused = l10n.t("The task {0} has a mistake in line {1}. {2}", name, line, text);
+  void choose("warning", refused, [{ label: l10n.t("Open") }]).then(async (button) => {
+    if (button !== undefined) await window.showTextDocument(Uri.file(task));
+  });
+  return { refused };
 }
 
 async function chosenFile(): Promise<Uri | undefined> {
@@ -119,17 +197,17 @@ async function chosenFile(): Promise<Uri | undefined> {
   const forms = [
     {
       ending: "html",
-      label: l10n.t("Print it, or hand it in"),
-      detail: l10n.t("An HTML file with all pictures in it, in which you can type your answers"),
+      label: l10n.t("HTML"),
+      detail: l10n.t("One file to fill in here and hand in, or to save as PDF"),
     },
     {
       ending: "md",
-      label: l10n.t("Go on writing"),
-      detail: l10n.t("A Markdown file, and a folder of pictures beside it"),
+      label: l10n.t("Markdown"),
+      detail: l10n.t("A text to edit freely, with a folder of pictures beside it"),
     },
   ] as const;
   const title = l10n.t("Write Lab Report");
-  const placeholder = l10n.t("What do you want to do with it?");
+  const placeholder = l10n.t("Which format do you want?");
   const form = await pickOne({ title, placeholder, items: forms, active: undefined });
   if (form === undefined) return undefined;
   return await window.showSaveDialog({
@@ -137,11 +215,4 @@ async function chosenFile(): Promise<Uri | undefined> {
     filters: { [form.ending.toUpperCase()]: [form.ending] },
     ...(folder && { defaultUri: Uri.joinPath(folder, `lab-report.${form.ending}`) }),
   });
-}
-
-async function isThere(file: Uri): Promise<boolean> {
-  return await workspace.fs.stat(file).then(
-    () => true,
-    () => false,
-  );
 }

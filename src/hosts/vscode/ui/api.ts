@@ -190,8 +190,10 @@ export interface RunSaved {
 
 /**
  * `raftLab.writeReport`, called with `{ out, from?, title?, name?, replaces? }`. `out` is the file to
- * write, `.html` or `.md`. `from` is a saved run or a folder with the files of nodes; without it, the
- * report is about the run on the panel. An existing file is replaced only if `replaces` is true.
+ * write, `.html`, `.pdf` or `.md`. `from` is a saved run, an HTML report or a folder with the files of nodes;
+ * without it, the report is about the run on the panel. An existing file is replaced only if `replaces` is true.
+ *
+ * `{ lab: true }` writes `lab-report.html` about the lab's cluster, and opens it. `{ lab: false }` asks the user.
  */
 export interface ReportWritten {
   /** An absolute path. */

@@ -95,6 +95,9 @@ export const panelView = "raftLab.panel";
 /** The editor of saved runs, which hands them to the panel. */
 export const runEditor = "raftLab.run";
 
+/** The editor of lab reports. */
+export const reportEditor = "raftLab.report";
+
 /** The ending of the files of saved runs. */
 export const runExtension = ".rafttrace";
 

@@ -9,16 +9,18 @@ export interface PanelPage {
   readonly title: string;
   /** The language of the page, as in `<html lang>`. */
   readonly language: string;
+  readonly hasEmbeddedPictures?: boolean;
 }
 
 /** Makes the HTML of a page. It has no inline script or style, and may load only our own files. */
-export function panelHtml({ script, styles, source, nonce, title, language }: PanelPage): string {
+export function panelHtml(page: PanelPage): string {
+  const { script, styles, source, nonce, title, language, hasEmbeddedPictures = false } = page;
   const policy = [
     "default-src 'none'",
     `script-src 'nonce-${nonce}'`,
     `style-src ${source}`,
     `font-src ${source}`,
-    `img-src ${source}`,
+    `img-src ${hasEmbeddedPictures ? "data:" : source}`,
     // `default-src` does not apply to these.
     "base-uri 'none'",
     "form-action 'none'",

@@ -6,13 +6,15 @@ export interface Page {
   readonly script: string;
   readonly style: string;
   readonly title: string;
+  /** Whether the page shows pictures from `data:` addresses. */
+  readonly hasEmbeddedPictures?: boolean;
 }
 
 /** Shows one of our pages in a webview. It can load only our own files, and call no commands by links. */
 export function showPage(
   webview: Webview,
   extensionUri: Uri,
-  { script, style, title }: Page,
+  { script, style, ...page }: Page,
 ): void {
   const at = (...path: readonly string[]) => Uri.joinPath(extensionUri, ...path);
   const uri = (...path: readonly string[]) => webview.asWebviewUri(at(...path)).toString();
@@ -26,7 +28,7 @@ export function showPage(
     styles: [uri("dist", "codicon.css"), uri("dist", style)],
     source: webview.cspSource,
     nonce: crypto.randomUUID().replaceAll("-", ""),
-    title,
+    ...page,
     language: env.language,
   });
 }

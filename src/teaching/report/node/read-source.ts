@@ -1,6 +1,6 @@
-import { readdir, stat } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { errorName } from "../../../cluster/index.ts";
+import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   labFilesIn,
@@ -8,64 +8,158 @@ import {
   readOtherLogs,
   taughtLines,
 } from "../../../sources/files/node/index.ts";
-import { openRun } from "../../../sources/saved/index.ts";
+import {
+  CannotUnpack,
+  carriedFiles,
+  carriedRun,
+  carryLimits,
+  openRun,
+  openRunIn,
+  type OpenedRun,
+} from "../../../sources/saved/index.ts";
+import { outputWithoutPaths } from "../file-accounts.ts";
 import type { RunToReport } from "../report-of-run.ts";
 
 /** The data from which a report can be made, or the reason why it cannot be made. */
 export type ReportSource =
-  | { readonly kind: "run"; readonly run: Omit<RunToReport, "files"> }
-  | { readonly kind: "files"; readonly lab: LabFolder }
+  | {
+      readonly kind: "source";
+      readonly run: Omit<RunToReport, "files"> | null;
+      /** The node files. With a run, there may be none. */
+      readonly lab: LabFolder;
+      readonly originals: Originals;
+    }
   /** The folder has no node files. `runs` are the names of saved runs that it has instead. */
   | { readonly kind: "noFiles"; readonly runs: readonly string[] }
   | { readonly kind: "unreadable"; readonly reason: string };
+
+/** The files of a source, for a report to carry. */
+export interface Originals {
+  /** The text of each node file, by its name. Paths are taken out of the node output. */
+  readonly files: ReadonlyMap<string, string>;
+  /** Reads the text of the saved run, or answers null if it is too long. Null itself if there is no run. */
+  readonly run: (() => Promise<string | null>) | null;
+  readonly hasOtherLogs: boolean;
+}
 
 export interface ReadingOptions {
   readonly progress?: (share: number) => void;
   readonly signal?: AbortSignal;
 }
 
-/** Reads a saved run, or the node files in a folder. The promise rejects only if `signal` is aborted. */
-export async function readSource(
+/**
+ * Reads a saved run, or the node files in a folder. `folder` is where the nodes of a saved run have their files
+ * now. The promise rejects only if `signal` is aborted.
+ */
+export function readSource(
   path: string,
-  options: ReadingOptions = {},
+  folder: string | null,
+  options: ReadingOptions,
 ): Promise<ReportSource> {
-  try {
+  return orUnreadable(options, async () => {
     if ((await stat(path)).isDirectory()) return await readFolder(path, options);
     const opened = await openRun(path, options);
-    if (opened.kind === "refused") return { kind: "unreadable", reason: opened.problem.text };
-    const { about, members, history, verdicts, problem } = opened;
-    const run = { about, members, history, verdicts, problem: problem?.text ?? null };
-    return { kind: "run", run };
+    const files = folder === null ? new Map<string, string>() : await filesIn(folder, {});
+    return sourceOfRun(opened, files, async () => {
+      return (await stat(path)).size > carryLimits.fileBytes ? null : readFile(path, "utf8");
+    });
+  });
+}
+
+/** Reads the run and the node files that an HTML report carries. */
+export function readCarried(html: string, options: ReadingOptions): Promise<ReportSource> {
+  return orUnreadable(options, async () => {
+    const carried = carriedFiles(Buffer.from(html));
+    const bytes = carried.reduce((sum, file) => sum + file.bytes, 0);
+    if (carried.length === 0 || bytes > mostUnpacked) {
+      const reason = `The report carries ${bytes === 0 ? "no run and no node files" : "more than 200 MB"}.`;
+      return { kind: "unreadable", reason };
+    }
+    const files = new Map<string, string>();
+    for (const { name, unpack } of carried) files.set(name, textOfBytes(await unpack()));
+    const run = files.get(carriedRun);
+    files.delete(carriedRun);
+    if (run === undefined) return sourceOfFiles(labOf(files), files);
+    const opened = await openRunIn(Buffer.from(run), options);
+    return sourceOfRun(opened, files, () => Promise.resolve(run));
+  });
+}
+
+const mostUnpacked = 200 * 1024 * 1024;
+
+async function orUnreadable(
+  { signal }: ReadingOptions,
+  read: () => Promise<ReportSource>,
+): Promise<ReportSource> {
+  try {
+    return await read();
   } catch (error) {
-    options.signal?.throwIfAborted();
-    return { kind: "unreadable", reason: errorName(error) };
+    signal?.throwIfAborted();
+    const reason = error instanceof CannotUnpack ? error.message : errorName(error);
+    return { kind: "unreadable", reason };
   }
 }
 
+function sourceOfRun(
+  opened: OpenedRun,
+  files: ReadonlyMap<string, string>,
+  text: Originals["run"],
+): ReportSource {
+  if (opened.kind === "refused") return { kind: "unreadable", reason: opened.problem.text };
+  const { about, members, history, verdicts, problem } = opened;
+  const run = { about, members, history, verdicts, problem: problem?.text ?? null };
+  const lab = labOf(files);
+  return { kind: "source", run, lab, originals: originalsOf(files, lab, text) };
+}
+
+function sourceOfFiles(lab: LabFolder, files: ReadonlyMap<string, string>): ReportSource {
+  return { kind: "source", run: null, lab, originals: originalsOf(files, lab, null) };
+}
+
 async function readFolder(path: string, options: ReadingOptions): Promise<ReportSource> {
-  const lab = await readLab(path, options);
+  const files = await filesIn(path, options);
+  const lab = labOf(files, (await taughtLines(path))?.forms);
   for await (const { document } of readOtherLogs(path, lab.forms)) {
     options.signal?.throwIfAborted();
     lab.put(document);
   }
-  if (lab.judged.length > 0) return { kind: "files", lab };
+  if (lab.judged.length > 0) return sourceOfFiles(lab, files);
   const runs = (await readdir(path)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return { kind: "noFiles", runs };
 }
 
 /** Reads the node files in a folder, and skips those that cannot be read. */
-export async function readLab(
+async function filesIn(
   folder: string,
-  { progress = () => {}, signal }: ReadingOptions = {},
-): Promise<LabFolder> {
-  const lab = new LabFolder();
-  lab.forms = (await taughtLines(folder))?.forms ?? [];
+  { progress = () => {}, signal }: ReadingOptions,
+): Promise<ReadonlyMap<string, string>> {
+  const files = new Map<string, string>();
   const { names } = await labFilesIn(folder);
   for (const [at, name] of names.entries()) {
     signal?.throwIfAborted();
     const found = await readLabFile(join(folder, name));
-    if (found.kind === "text") lab.set(name, found.text);
+    if (found.kind === "text") files.set(name, found.text);
     progress((at + 1) / names.length);
   }
+  return files;
+}
+
+function labOf(files: ReadonlyMap<string, string>, forms: LabFolder["forms"] = []): LabFolder {
+  const lab = new LabFolder();
+  lab.forms = forms;
+  for (const [name, text] of files) lab.set(name, text);
   return lab;
+}
+
+/** Takes the paths out of node output. A program's own log may hold anything, so it is left out. */
+function originalsOf(
+  files: ReadonlyMap<string, string>,
+  lab: LabFolder,
+  run: Originals["run"],
+): Originals {
+  const { accounts, labLogs } = lab.view();
+  const kept = new Map(files);
+  for (const account of accounts) kept.set(account.file, outputWithoutPaths(account));
+  for (const { file } of labLogs) kept.delete(file);
+  return { files: kept, run, hasOtherLogs: labLogs.length > 0 };
 }

@@ -1,23 +1,31 @@
-import { mkdir, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, stat } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { errorName } from "../../../cluster/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
-import { isAbsence, renamePatiently } from "../../../platform/node/index.ts";
-import { sayIn, type Strings } from "../../../views/wording/index.ts";
+import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import type { Report } from "../model.ts";
-import { filesIn, reportOfFiles } from "../report-of-files.ts";
-import { reportOfRun } from "../report-of-run.ts";
-import { readLab, readSource } from "./read-source.ts";
-import { toHtml } from "../to-html.ts";
-import { toMarkdown } from "../to-markdown.ts";
+import { fieldsIn, type Field } from "../page/fields.ts";
+import { pageText } from "../page/page-text.ts";
+import { titleIn } from "../page/safe-page.ts";
+import { isAsWritten, sealed } from "../page/seal.ts";
+import { reportOfFiles } from "../report-of-files.ts";
+import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
+import { hasTour, toHtml } from "../to-html.ts";
+import { hasAnswers, toMarkdown } from "../to-markdown.ts";
+import { withTyped } from "../with-typed.ts";
+import { carry } from "./carry.ts";
+import { findBrowser } from "./find-browser.ts";
+import { printPdf } from "./print-pdf.ts";
+import { readCarried, readSource } from "./read-source.ts";
+import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
-export const reportExtensions = [".html", ".md"] as const;
+export const reportExtensions = [".html", ".md", ".pdf"] as const;
 
 /** Contains only plain data, so that it can be posted to a worker thread. */
 export interface ReportRequest {
-  /** A saved run, or a folder with the files of nodes. */
+  /** A saved run, a folder with the files of nodes, or an HTML report. */
   readonly source: string;
   /** The folder in which the nodes of the run have their files now; null if there is none. */
   readonly folder: string | null;
@@ -25,18 +33,31 @@ export interface ReportRequest {
   readonly out: string;
   readonly title?: string;
   readonly name?: string;
-  /** Whether an existing report may be replaced. Somebody may have worked on it. */
+  /** The teacher's questions. If there are any, they replace ours. */
+  readonly questions?: readonly string[];
+  /** Whether the student has followed the guided tour to its end. */
+  readonly hasTakenTour?: boolean;
+  /** Whether an existing report may be replaced. What somebody has typed into it is kept. */
   readonly replaces: boolean;
   /** Translations of the texts in the report. */
   readonly strings: Strings;
 }
 
 export type ReportOutcome =
-  | { readonly kind: "written"; readonly figures: number }
+  | {
+      readonly kind: "written";
+      readonly figures: number;
+      /** The number of answers whose questions the old report asked, and the new one does not. */
+      readonly earlierAnswers: number;
+      /** The path of a copy of the replaced file, if it held more than the new one keeps. */
+      readonly keptAs: string | null;
+    }
   /** Nothing was written, because `path` exists already. */
   | { readonly kind: "exists"; readonly path: string }
   | { readonly kind: "noFiles"; readonly runs: readonly string[] }
   | { readonly kind: "unreadable"; readonly reason: string }
+  | { readonly kind: "noBrowser" }
+  | { readonly kind: "notPrinted"; readonly reason: string }
   | { readonly kind: "notWritten"; readonly reason: string };
 
 export interface WritingOptions {
@@ -51,75 +72,146 @@ export interface WritingOptions {
  */
 export async function writeReport(
   request: ReportRequest,
-  { progress = () => {}, signal }: WritingOptions = {},
+  options: WritingOptions = {},
 ): Promise<ReportOutcome> {
-  const { source, out, replaces } = request;
-  const pictures = picturesFolder(out);
-  const targets = isMarkdown(out) ? [out, pictures] : [out];
-  for (const path of replaces ? [] : targets) {
+  const { source, out, replaces, title, name, questions = [] } = request;
+  const say = sayIn(request.strings);
+  const form = extname(out).toLowerCase();
+  for (const path of replaces ? [] : form === ".md" ? [out, picturesFolder(out)] : [out]) {
     if (await isThere(path)) return { kind: "exists", path };
   }
+  const browser = form === ".pdf" ? await findBrowser() : null;
+  if (browser === undefined) return { kind: "noBrowser" };
+  const page = await pageAt(source);
+  if (typeof page === "object" && page !== null) return page;
+  const print = async (html: string, path: string): Promise<ReportOutcome> => {
+    const printed = await printPdf(html, out, { browser: path, say, signal: options.signal });
+    if (printed.kind !== "printed") return printed;
+    const figures = html.split("<figure").length - 1;
+    return { kind: "written", figures, earlierAnswers: 0, keptAs: printed.keptAs };
+  };
+  // A report is printed as it is, so that the PDF also has what somebody has changed by hand.
+  const isUnchanged = title === undefined && name === undefined && questions.length === 0;
+  if (browser !== null && page !== null && isUnchanged) return await print(page, browser);
+  try {
+    const made = await make(request, page, say, options);
+    if (made.kind !== "made") return made;
+    const { report, carried } = made;
+    const fields = page === null ? [] : fieldsIn(page);
+    if (browser !== null) return await print(toHtml(withTyped(report, fields, say)), browser);
+    return form === ".md"
+      ? await writeMarkdown(withTyped(report, fields, say), out)
+      : await writeHtml({ report, carried, fields }, out, say);
+  } catch (error) {
+    options.signal?.throwIfAborted();
+    // Only errors of the system are about the file. Any other one is a mistake of ours.
+    if (!(error instanceof Error && ("code" in error || "file" in error))) throw error;
+    return { kind: "notWritten", reason: whyNotWritten(error, say) };
+  }
+}
+
+type Unreadable = Extract<ReportOutcome, { readonly kind: "unreadable" }>;
+
+/** The HTML of a source that is itself a report; null for any other source. */
+async function pageAt(source: string): Promise<string | Unreadable | null> {
+  if (!/\.html?$/i.test(source)) return null;
+  try {
+    const bytes = await readReportFile(source);
+    if (bytes === null) return null;
+    const html = pageText(bytes);
+    if (fieldsIn(html).length > 0) return html;
+    return { kind: "unreadable", reason: "It is not a report that Raft Lab has written." };
+  } catch (error) {
+    return { kind: "unreadable", reason: errorName(error) };
+  }
+}
+
+/** Makes the report without anything that a student has typed. `page` is the source, if that is a report. */
+async function make(
+  request: ReportRequest,
+  page: string | null,
+  say: Say,
+  { progress = () => {}, signal }: WritingOptions,
+) {
+  const { source, folder, out, name } = request;
   const reading = { progress: (share: number) => progress(share / 2), ...(signal && { signal }) };
-  const found = await readSource(source, reading);
-  if (found.kind === "noFiles" || found.kind === "unreadable") return found;
+  const found = await (page === null
+    ? readSource(source, folder, reading)
+    : readCarried(page, reading));
+  if (found.kind !== "source") return found;
+  const isHtml = extname(out).toLowerCase() === ".html";
+  const carried = isHtml ? await carry(found.originals, say) : { elements: [], leftOut: [] };
+  const old = isHtml ? await readReportFile(out) : null;
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
-  const { title, name, strings } = request;
-  const options = {
+  const title = request.title ?? (page === null ? undefined : titleIn(page));
+  const { questions = [] } = request;
+  const options: ReportOptions = {
     ...(title !== undefined && { title }),
     ...(name !== undefined && { name }),
-    say: sayIn(strings),
+    questions: questions.length > 0 || page === null ? questions : questionsIn(page),
+    showsTour:
+      request.hasTakenTour === true ||
+      [page, old && pageText(old)].some((each) => hasTour(each ?? "")),
+    leftOut: carried.leftOut,
+    say,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
+  const { run, lab } = found;
   const report =
-    found.kind === "files"
-      ? reportOfFiles(found.lab, options)
-      : reportOfRun({ ...found.run, files: await filesNow(request) }, options);
+    run === null
+      ? reportOfFiles(lab, options)
+      : reportOfRun({ ...run, files: lab.view() }, options);
   progress(0.9);
   // Drawing blocks this thread. Waiting here lets a cancellation arrive that was sent meanwhile.
   await setImmediate();
   signal?.throwIfAborted();
-  try {
-    if (isMarkdown(out)) await writeMarkdown(report, out, pictures);
-    else await put(out, toHtml(report));
-  } catch (error) {
-    return { kind: "notWritten", reason: errorName(error) };
-  }
-  return { kind: "written", figures: figuresIn(report) };
+  return { kind: "made", report, carried: carried.elements } as const;
 }
 
-async function filesNow({ folder }: ReportRequest) {
-  if (folder === null) return null;
-  const files = filesIn((await readLab(folder)).view());
-  return files.length === 0 ? null : files;
+function questionsIn(page: string): readonly string[] {
+  return fieldsIn(page).flatMap(({ kind, label }) => (kind === "answer" ? [label] : []));
 }
 
-async function writeMarkdown(report: Report, out: string, folder: string): Promise<void> {
+interface NewPage {
+  readonly report: Report;
+  readonly carried: readonly string[];
+  /** The fields of the source, if that is a report. */
+  readonly fields: readonly Field[];
+}
+
+async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOutcome> {
+  // The old file is read only now, because the student may have gone on typing.
+  const bytes = await readReportFile(out);
+  const old = bytes === null ? null : pageText(bytes);
+  const others = fieldsIn(old ?? "").filter(({ label, text }) => {
+    return !page.fields.some((each) => each.label === label && each.text === text);
+  });
+  const report = withTyped(page.report, [...page.fields, ...others], say);
+  const html = await sealed(toHtml(report, page.carried));
+  const keptAs = old === null || (await isAsWritten(old)) ? null : await keepBeside(out);
+  await putFile(out, html);
+  const asked = new Set(others.flatMap(({ kind, label }) => (kind === "answer" ? [label] : [])));
+  const moved = fieldsIn(html).filter(
+    ({ kind, label }) => kind === "earlierAnswer" && asked.has(label),
+  );
+  return { kind: "written", figures: figuresIn(report), earlierAnswers: moved.length, keptAs };
+}
+
+async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome> {
+  const folder = picturesFolder(out);
   const { text, pictures } = toMarkdown(report, basename(folder));
-  await mkdir(folder, { recursive: true });
-  for (const { name, picture } of pictures) await put(join(folder, name), picture.svg);
+  const old = pageText((await readReportFile(out)) ?? Buffer.alloc(0));
+  const keptAs = old !== text && hasAnswers(old, report.labels) ? await keepBeside(out) : null;
+  if (!(await isThere(folder))) await mkdir(folder);
+  for (const { name, picture } of pictures) await putFile(join(folder, name), picture.svg);
   // The text is written last. So if it exists, all of its pictures exist, too.
-  await put(out, text);
+  await putFile(out, text);
+  return { kind: "written", figures: pictures.length, earlierAnswers: 0, keptAs };
 }
 
-/**
- * Writes the whole file or nothing. Other users may read it, because the report will be handed in. The
- * function with which the runtime writes files is not used here, because its files can be read only by their
- * owner.
- */
-async function put(path: string, text: string): Promise<void> {
-  const partial = `${path}.partial`;
-  try {
-    await writeFile(partial, text);
-    await renamePatiently(partial, path);
-  } catch (error) {
-    await rm(partial, { force: true });
-    throw error;
-  }
-}
-
-export function isMarkdown(out: string): boolean {
-  return extname(out).toLowerCase() === ".md";
+function figuresIn({ sections }: Report): number {
+  return sections.flatMap(({ blocks }) => blocks).filter(({ kind }) => kind === "figure").length;
 }
 
 /** The folder for the pictures of a Markdown report. It lies beside the report. */
@@ -127,16 +219,10 @@ function picturesFolder(out: string): string {
   return join(dirname(out), `${basename(out, extname(out))}-pictures`);
 }
 
-function figuresIn({ sections }: Report): number {
-  return sections.flatMap(({ blocks }) => blocks).filter(({ kind }) => kind === "figure").length;
-}
-
-async function isThere(path: string): Promise<boolean> {
-  try {
-    await stat(path);
-    return true;
-  } catch (error) {
-    if (isAbsence(error)) return false;
-    throw error;
-  }
+/** If the path cannot even be looked at, writing will fail and say why. */
+function isThere(path: string): Promise<boolean> {
+  return stat(path).then(
+    () => true,
+    () => false,
+  );
 }

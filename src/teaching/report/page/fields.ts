@@ -1,3 +1,4 @@
+import { htmlText, typedHtml } from "./html-text.ts";
 import { decoded, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts";
 
 /** What a student has typed into a report. */
@@ -15,10 +16,7 @@ export interface Answer {
 /** Reads the name and the answers in the HTML of a report; null if it is no report of ours. */
 export function typedIn(html: string): Typed | null {
   const fields = fieldsIn(html);
-  return fields.length === 0 ? null : typedOf(fields);
-}
-
-export function typedOf(fields: readonly Field[]): Typed {
+  if (fields.length === 0) return null;
   return {
     name: fields.find(({ kind }) => kind === "name")?.text ?? "",
     answers: fields
@@ -27,16 +25,43 @@ export function typedOf(fields: readonly Field[]): Typed {
   };
 }
 
-/** A place in a report into which the student types. The file keeps the text there, and nowhere else. */
-export interface Field {
+/** Tells a field from the others, also after the report was written anew. */
+export interface FieldKey {
   /** An earlier answer belongs to a question that the report no longer asks. */
   readonly kind: "name" | "date" | "answer" | "earlierAnswer";
   /** “Name”, “Date”, or the question. */
   readonly label: string;
+  /** The number of answers with the same question before this one. */
+  readonly repeats: number;
+}
+
+/** A place in a report into which the student types. The file keeps the text there, and nowhere else. */
+export interface Field extends FieldKey {
   readonly text: string;
+  /** The HTML of each picture that was pasted into the field in a browser. */
+  readonly pictures: readonly string[];
   /** The place of the field's content in the HTML. */
   readonly start: number;
   readonly end: number;
+}
+
+/** An answer is the same field when it has moved to the earlier answers, or back. */
+export function isSameField(one: FieldKey, other: FieldKey): boolean {
+  if (!isAnswer(one) || !isAnswer(other)) return one.kind === other.kind;
+  return one.label === other.label && one.repeats === other.repeats;
+}
+
+export function isAnswer({ kind }: Pick<FieldKey, "kind">): boolean {
+  return kind === "answer" || kind === "earlierAnswer";
+}
+
+/** A field to type into. In a browser it works without a script, but only for printing. */
+export function fieldHtml(label: string, text: string): string {
+  return `<div class="typed" role="textbox" aria-multiline="true" aria-label="${htmlText(label)}" contenteditable="true" spellcheck="false">${typedHtml(text)}</div>`;
+}
+
+export function questionHtml(question: string, answer: string): string {
+  return `<li><p>${htmlText(question)}</p>${fieldHtml(question, answer)}</li>`;
 }
 
 /**
@@ -45,6 +70,7 @@ export interface Field {
  */
 export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Field[] {
   const fields: Field[] = [];
+  const counts = new Map<string, number>();
   let list: "answer" | "earlierAnswer" | undefined;
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at];
@@ -53,10 +79,18 @@ export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Fiel
       list = hasClass(token, "earlier") ? "earlierAnswer" : "answer";
     if (!isField(token)) continue;
     const last = endOfField(tokens, at);
+    const inside = tokens.slice(at + 1, last);
+    const label = decoded(token.attributes.get("aria-label") ?? "");
+    const repeats = counts.get(label) ?? 0;
+    if (list !== undefined) counts.set(label, repeats + 1);
     fields.push({
       kind: list ?? (fields.length === 0 ? "name" : "date"),
-      label: decoded(token.attributes.get("aria-label") ?? ""),
-      text: textOf(tokens.slice(at + 1, last), html),
+      label,
+      repeats,
+      text: textOf(inside, html),
+      pictures: inside
+        .filter((each) => each.kind === "open" && each.name === "img")
+        .map(({ start, end }) => html.slice(start, end)),
       start: token.end,
       end: tokens[last]?.start ?? html.length,
     });

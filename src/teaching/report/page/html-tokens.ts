@@ -13,7 +13,7 @@ export interface OpeningTag {
 }
 
 /** A report has a few thousand tags. A page with more than this is not read to its end. */
-export const mostTokens = 200_000;
+const mostTokens = 200_000;
 
 /** What these elements contain is no markup, and no text of the page. */
 const rawElements = new Map([

@@ -1,14 +1,7 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
-import { typedIn } from "../../../../src/teaching/report/index.ts";
-
-/** Release 0.2.0 wrote this report, with the name Ann. */
-const released = readFileSync(
-  join(import.meta.dirname, "../../../fixtures/reports/release-0.2.0.html"),
-  "utf8",
-);
+import { safeBody, safePage, typedIn } from "../../../../src/teaching/report/index.ts";
+import { hostileReport, releasedReport as released } from "../../../support/sample-reports.ts";
 
 /** The report with this HTML in the field of its first answer. */
 function answered(html: string): string {
@@ -45,5 +38,16 @@ test("other HTML is no report", () => {
   const others = ["", "<h1>Raft lab report</h1>", '<div class="typed" role="textbox">Ann</div>'];
   for (const html of [...others, "<a ".repeat(100_000), '<a b="'.repeat(100_000)]) {
     assert.equal(typedIn(html), null, html.slice(0, 50));
+  }
+});
+
+test("of somebody's report only what can neither run nor load anything is shown", () => {
+  const hostile = hostileReport("http://127.0.0.1:1");
+  for (const html of [safeBody(hostile), safePage(hostile)]) {
+    const body = html.slice(html.indexOf("<main>")).replace(/aria-label="[^"]*"/g, "");
+    assert.doesNotMatch(body, /<(?:script|style|link|meta|iframe|svg|object|form|a)\b/i);
+    assert.doesNotMatch(body, /<[^>]*(?:127\.0\.0\.1:1|\son\w+=|style=|contenteditable)/i);
+    assert.match(body, /<img src="data:image\/svg\+xml;base64,/);
+    assert.deepEqual(typedIn(html), typedIn(released));
   }
 });

@@ -26,12 +26,12 @@ test("files of raftos give logs, accounts and files, and say what they cannot te
   const report = reportOn("b2_crash_task3_py39");
   assert.match(
     textOf(report),
-    /They do not tell which messages the nodes have sent, or when a term began/,
+    /They record neither the messages between the nodes nor when a term began/,
   );
   assert.deepEqual(
     blocksOf(report, "figure").map(({ caption }) => caption),
     [
-      "The longest log ends with entry 2. The log of 127.0.0.1:8000 is shorter. At least the entries up to 2 are committed.",
+      "The longest log ends with entry 2. The log of 127.0.0.1:8000 is shorter. Entries are committed at least up to index 2.",
     ],
   );
   const [entries] = blocksOf(report, "table").filter(({ caption }) => caption === "Entries");
@@ -46,7 +46,9 @@ test("files of raftos give logs, accounts and files, and say what they cannot te
 });
 
 test("what a script has printed again and again is folded", () => {
-  const accounts = blocksOf(reportOn("c1_5nodes_crashes_head"), "account");
+  const accounts = blocksOf(reportOn("c1_5nodes_crashes_head"), "output").flatMap(
+    ({ columns }) => columns,
+  );
   assert.equal(accounts.length, 5);
   assert(accounts.every(({ lines }) => lines.length < 30));
   assert(accounts.some(({ lines }) => lines.some(({ kind }) => kind === "gap")));
@@ -55,9 +57,9 @@ test("what a script has printed again and again is folded", () => {
 test("logs that contradict each other are told once, and not as the same", () => {
   const report = reportOn("b4_diverged_old_leader_py37/snap1_diverged");
   const [figure] = blocksOf(report, "figure");
-  assert.match(figure?.caption ?? "", /The log of 127\.0\.0\.1:800\d holds other entries\./);
+  assert.match(figure?.caption ?? "", /The log of 127\.0\.0\.1:800\d has different entries\./);
   const [found] = blocksOf(report, "table").filter(
-    ({ caption }) => caption === "What Raft Lab has found",
+    ({ caption }) => caption === "What Raft Lab found",
   );
   assert.deepEqual(
     found?.rows.map(([kind, where]) => `${kind} ${where?.split(":")[1]}`),

@@ -2,6 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { observedRun } from "../../../support/observed-run.ts";
 import { History } from "../../../../src/run/history/index.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
+import type { Report } from "../../../../src/teaching/report/model.ts";
 import { blocksOf, textOf, ToldRun, usualLab } from "./told-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -18,25 +20,25 @@ test("the usual lab has its figures in order, each with what it shows", () => {
   const figures = blocksOf(report, "figure");
   assert.deepEqual(
     figures.map(({ number }) => number),
-    [1, 2, 3, 4, 5],
+    [1, 2, 3, 4, 5, 6],
   );
   assert.deepEqual(
     drawn.map((picture) => picture.split(":")[0]),
-    ["time", "cluster", "time", "cluster", "logs"],
+    ["time", "cluster", "time", "cluster", "logs", "logs"],
   );
   const [first, second] = leaders.map(({ node }) => nameOf(node));
-  const [election = "", led = "", crashed = "", then = "", logs = ""] = figures.map(
+  const [election = "", led = "", crashed = "", then = "", , logs = ""] = figures.map(
     ({ caption }) => caption,
   );
-  assert.match(election, new RegExp(`^${first} stands for election in term 1, gets the votes of`));
+  assert.match(election, new RegExp(`^${first} starts an election in term 1, gets the votes of`));
   assert.match(
     led,
-    new RegExp(`^At [\\d.]+ s ${first} leads term 1\\. \\w+ and \\w+ follow it\\.$`),
+    new RegExp(`^At [\\d.]+ s, ${first} is the leader of term 1\\. \\w+ and \\w+ follow it\\.$`),
   );
-  assert.match(crashed, new RegExp(`^${first}, the leader of term 1, goes down at`));
+  assert.match(crashed, new RegExp(`^${first}, the leader of term 1, crashes at`));
   assert.match(
     then,
-    new RegExp(`${second} leads term \\d+\\. \\w+ follows it\\. ${first} is down\\.$`),
+    new RegExp(`${second} is the leader of term \\d+\\. \\w+ follows it\\. ${first} is down\\.$`),
   );
   assert.match(
     logs,
@@ -74,14 +76,9 @@ test("it says how long the cluster had no leader", () => {
 test("it begins with what happened, in a few sentences", () => {
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   const { summary } = usual.report();
-  assert(
-    summary.startsWith(`${first} wins the first election. ${first} goes down while it leads,`),
-  );
-  assert.match(
-    summary,
-    new RegExp(`, and ${second} becomes the leader [\\d.]+ s later\\. 5 entries`),
-  );
-  assert.match(summary, /\. 5 entries are committed\. No broken rule of Raft was found\.$/);
+  assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
+  assert.match(summary, new RegExp(`, and ${second} takes over [\\d.]+ s later\\. 5 entries`));
+  assert.match(summary, /\. 5 entries are committed\. No rule of Raft was found to be broken\.$/);
 });
 
 test("a vote that came too late did not help the winner", () => {
@@ -125,29 +122,168 @@ test("without their folder, the files of the nodes are those that the nodes have
   const [log, state] = blocksOf(usual.report(), "files");
   assert.equal(log?.text, "The .log file is the same on node1, node2 and node3.");
   assert.deepEqual(
-    log?.rows.slice(1, 3).map((row) => row.kind === "same" && row.text),
-    ['{"term": 1, "command": {"x": 1}}', '{"term": 1, "command": {"y": 2}}'],
+    log?.files.map(({ name, node }) => `${name} ${node}`),
+    ["127.0.0.1_8000.log node1", "127.0.0.1_8001.log node2", "127.0.0.1_8002.log node3"],
   );
-  assert.deepEqual(state?.rows, [{ kind: "same", text: '{"x": 1, "y": 2, "z": 3}' }]);
+  for (const { rows } of log?.files ?? []) {
+    assert.deepEqual(
+      rows.slice(1, 3).map((row) => row.kind === "same" && row.text),
+      ['{"term": 1, "command": {"x": 1}}', '{"term": 1, "command": {"y": 2}}'],
+    );
+  }
+  assert.deepEqual(state?.files[2], {
+    name: "127.0.0.1_8002.state_machine",
+    node: "node3",
+    rows: [{ kind: "same", text: '{"x": 1, "y": 2, "z": 3}' }],
+  });
 });
 
-test("files in a folder are shown as they are, and what they share only once", () => {
-  const files = [
-    { node: "node1", texts: { ".log": "one\ntwo\n", ".storage": "same" }, logStart: 0 },
-    { node: "node2", texts: { ".log": "one\nother\nthree\n", ".storage": "same" }, logStart: 0 },
-    { node: "node3", texts: { ".log": "one\ntwo\n" }, logStart: 0 },
-  ];
+function folderWith(files: Readonly<Record<string, string>>) {
+  const lab = new LabFolder();
+  for (const [name, text] of Object.entries(files)) lab.set(name, text);
+  return lab.view();
+}
+
+test("files in a folder are shown as they are, each under its name", () => {
+  const files = folderWith({
+    "127.0.0.1_1.log": "one\ntwo\n",
+    "127.0.0.1_2.log": "one\nother\nthree\n",
+    "127.0.0.1_3.log": "one\ntwo\n",
+    "127.0.0.1_1.storage": "same",
+    "127.0.0.1_2.storage": "same",
+  });
   const [log, storage] = blocksOf(usual.report({ files }), "files");
-  assert.deepEqual(log?.versions, ["node1 and node3", "node2"]);
-  assert.deepEqual(log?.rows, [
-    { kind: "same", text: "one" },
-    { kind: "different", texts: ["two", "other"] },
-    { kind: "different", texts: [null, "three"] },
-  ]);
+  assert.deepEqual(
+    log?.files.map(({ name, rows }) => [name, ...rows.map(({ kind, text }) => `${kind} ${text}`)]),
+    [
+      ["127.0.0.1_1.log", "same one", "different two"],
+      ["127.0.0.1_2.log", "same one", "different other", "different three"],
+      ["127.0.0.1_3.log", "same one", "different two"],
+    ],
+  );
   assert.match(
     storage?.text ?? "",
-    /is the same on node1 and node2\. node3 has no \.storage file\.$/,
+    /is the same on 127.0.0.1:1 and 127.0.0.1:2\. 127.0.0.1:3 has no \.storage file\.$/,
   );
+});
+
+test("a long file shows its start, its end, and where it differs", () => {
+  const lines = Array.from({ length: 100 }, (_, at) => `line ${at + 1}`);
+  const files = folderWith({
+    "127.0.0.1_1.log": lines.join("\n"),
+    "127.0.0.1_2.log": lines.with(49, "other").join("\n"),
+  });
+  const rows = blocksOf(usual.report({ files }), "files")[0]?.files[1]?.rows ?? [];
+  assert.deepEqual(
+    rows.filter(({ kind }) => kind !== "same").map(({ text }) => text),
+    ["44 more lines", "other", "41 more lines"],
+  );
+  assert.deepEqual([rows[0]?.text, rows.at(-1)?.text], ["line 1", "line 100"]);
+});
+
+/** The texts in each column of each table of node output. */
+function columnsOf(report: Report): readonly Readonly<Record<string, readonly string[]>>[] {
+  return blocksOf(report, "output").map(({ columns }) =>
+    Object.fromEntries(columns.map(({ node, lines }) => [node, lines.map(({ text }) => text)])),
+  );
+}
+
+test("each node's output has a column of its own, before and after the crash", () => {
+  const [first = "", second = ""] = leaders.map(({ node }) => nameOf(node));
+  const report = usual.report();
+  assert.deepEqual(
+    blocksOf(report, "output").map(({ caption }) => caption),
+    [`Before ${first} crashes`, `After ${first} crashes`],
+  );
+  const [before = {}, after = {}] = columnsOf(report);
+  for (const columns of [before, after])
+    assert.deepEqual(Object.keys(columns), ["node1", "node2", "node3"]);
+  assert(before[first]?.includes(`LEADER IS NOW NODE ${first.slice(4)}`));
+  assert.equal(before[first]?.at(-1), "crashed");
+  assert.equal(after[first]?.[0], "started with 3 entries");
+  assert(after[second]?.includes(`LEADER IS NOW NODE ${second.slice(4)}`));
+});
+
+test("a crash before the cluster was last started is shown from the node files", () => {
+  const files = folderWith({
+    "node1.log": "2026-12-19 10:00:05.000 | term 1 | leader    | crashed\n",
+    "node2.log": "2026-12-19 10:00:09.000 | term 2 | leader    | LEADER IS NOW NODE 2\n",
+  });
+  assert.deepEqual(columnsOf(new ToldRun(3, 4).elect().report({ files })), [
+    { node1: ["crashed"], node2: [] },
+    { node1: [], node2: ["LEADER IS NOW NODE 2"] },
+  ]);
+});
+
+function catchingUp(report: Report): string {
+  const section = report.sections.find(({ heading }) => /catches up|stays down/.test(heading));
+  return textOf({ ...report, sections: section === undefined ? [] : [section] });
+}
+
+test("it shows how the restarted node got the entries that it missed", () => {
+  const [first, second] = leaders.map(({ node }) => nameOf(node));
+  const text = catchingUp(usual.report());
+  assert.match(
+    text,
+    /The last index in its log is 3, .* up to index 5\. It has caught up [\d.]+ s later/,
+  );
+  assert.match(
+    text,
+    new RegExp(`arrives from ${second}: prevLogIndex 3, prevLogTerm 1, entries 4 to 5`),
+  );
+  assert.match(
+    text,
+    new RegExp(`${first} appends entries 4 to 5.*matches up to index 5\\."\\]\\]`),
+  );
+});
+
+test("a node with a conflicting entry has caught up only when that entry is replaced", () => {
+  const run = new ToldRun(3, 9).elect();
+  const first = run.leader ?? "";
+  const others = run.simulator.members.map(({ id }) => id).filter((id) => id !== first);
+  run.act({ kind: "partition", groups: [[first], others] });
+  run.act({ kind: "submit", node: first, command: '{"lost": 1}' }).run(500);
+  run.act({ kind: "crash", node: first }).elect(first).act({ kind: "healAll" });
+  assert.match(catchingUp(run.report()), /is not restarted in this run/);
+  const text = catchingUp(run.act({ kind: "restart", node: first }).run(5000).report());
+  assert.match(text, /deletes its conflicting entries, from index 2 on.*appends entry 2/);
+});
+
+test("the end of the tour comes first, if it was taken", () => {
+  const report = usual.report({}, [], { showsTour: true });
+  const figures = blocksOf(report, "figure");
+  assert.equal(report.sections[0]?.heading, "The end of the guided tour");
+  assert.match(figures[0]?.caption ?? "", /^The last step of the tour\. .* All logs are the same/);
+  assert.deepEqual(
+    figures.map(({ number }) => number),
+    [1, 2, 3, 4, 5, 6, 7],
+  );
+  assert.doesNotMatch(textOf(usual.report()), /guided tour/);
+});
+
+test("the teacher's questions replace ours", () => {
+  const [asked] = blocksOf(usual.report({}, [], { questions: ["Why\n  Raft?"] }), "questions");
+  assert.deepEqual(asked?.questions, ["Why Raft?"]);
+});
+
+test("the questions stay the same when the student submits more", () => {
+  const run = usualLab();
+  const before = blocksOf(run.report(), "questions");
+  assert.deepEqual(blocksOf(run.submit("more=1").report(), "questions"), before);
+});
+
+test("the question about a majority counts only voting members, and both sides of a change", () => {
+  const run = new ToldRun(3, 9).elect();
+  const last = () => blocksOf(run.report(), "questions")[0]?.questions.at(-1) ?? "";
+  const known = () =>
+    run.history.moment(run.history.count).view.nodes.get(run.leader ?? "")?.configuration;
+  assert.match(last(), /if 2 of the 3 nodes are down/);
+  run.act({ kind: "addNode", as: "voter" }).run(20_000, () => known()?.learners.length === 1);
+  assert.match(last(), /if 2 of the 3 voting members are down/);
+  run.run(20_000, () => known()?.outgoing.length === 3);
+  assert.match(last(), /changing from 3 to 4 voting members/);
+  run.run(10_000).act({ kind: "removeNode", node: "n4" }).run(10_000);
+  assert.match(last(), /if 2 of the 3 nodes are down/);
 });
 
 test("a log that begins with a snapshot of the leader stands beside the others entry by entry", () => {
@@ -159,10 +295,19 @@ test("a log that begins with a snapshot of the leader stands beside the others e
   run.act({ kind: "restart", node: late }).run(8000).submit("d=4").run(2000);
   const [log, state] = blocksOf(run.report(), "files");
   assert.match(log?.text ?? "", new RegExp(`The log of ${nameOf(late)} begins after entry 4:`));
-  const [last, before] = log?.rows.toReversed() ?? [];
-  assert.deepEqual(last, { kind: "same", text: '{"term": 1, "command": {"d": 4}}' });
-  assert(before?.kind === "different" && before.texts.includes(null));
-  assert.deepEqual(state?.rows, [{ kind: "same", text: '{"a": 1, "b": 2, "c": 3, "d": 4}' }]);
+  const own = log?.files.find(({ node }) => node === nameOf(late));
+  assert.deepEqual(own?.rows, [{ kind: "same", text: '{"term": 1, "command": {"d": 4}}' }]);
+  assert.deepEqual(
+    log?.files.map(({ rows }) => rows.length).toSorted((a, b) => a - b),
+    [1, 5, 5],
+  );
+  for (const { rows } of state?.files ?? assert.fail()) {
+    assert.deepEqual(rows, [{ kind: "same", text: '{"a": 1, "b": 2, "c": 3, "d": 4}' }]);
+  }
+  assert.match(
+    catchingUp(run.report()),
+    /sends its snapshot, which ends at index 4.*installs the snapshot/,
+  );
 });
 
 test("questions are about this run, and none is answered", () => {
@@ -180,7 +325,7 @@ test("of a run whose beginning was not kept, the first leader is known, and its 
   for (const event of history.events(seq, history.count)) later.take(event);
   const report = usual.report({ history: later });
   const [first, second] = leaders.map(({ node }) => nameOf(node));
-  assert(report.summary.startsWith(`${first} leads when the run begins. ${first} goes down`));
+  assert(report.summary.startsWith(`${first} is the leader when the run begins. ${first} crashes`));
   assert.match(textOf(report), /The beginning of the run was not kept/);
   assert.match(textOf(report), new RegExp(`The crash of ${first} and the next election`));
   assert.match(textOf(report), new RegExp(`${second} is elected [\\d.]+ s later`));
@@ -188,10 +333,10 @@ test("of a run whose beginning was not kept, the first leader is known, and its 
 
 test("a run in which nobody crashes says so, and a run without a leader, too", () => {
   const calm = textOf(new ToldRun(3, 4).elect().report());
-  assert.match(calm, /No other node became the leader until the end of the run\./);
+  assert.match(calm, /The leader does not change for the rest of the run\./);
   const none = textOf(new ToldRun(3, 4).run(100).report());
-  assert.match(none, /No node has become the leader in this run\./);
-  assert.match(none, /Why has no node become the leader\?/);
+  assert.match(none, /No leader was elected in this run\./);
+  assert.match(none, /Why was no leader elected\?/);
 });
 
 test("a crash after which nobody can be elected is told as that", () => {
@@ -199,7 +344,7 @@ test("a crash after which nobody can be elected is told as that", () => {
   const first = run.leader ?? "";
   const other = run.simulator.members.find(({ id }) => id !== first)?.id ?? "";
   run.act({ kind: "crash", node: other }).act({ kind: "crash", node: first }).run(20_000);
-  assert.match(textOf(run.report()), /No other node becomes the leader after that\./);
+  assert.match(textOf(run.report()), /No new leader is elected after that\./);
 });
 
 test("a partition has a picture of its own, with a leader on each side", () => {
@@ -210,17 +355,20 @@ test("a partition has a picture of its own, with a leader on each side", () => {
   run.act({ kind: "healAll" }).run(3000);
   const captions = blocksOf(run.report(), "figure").map(({ caption }) => caption);
   const parted = captions.find((caption) => caption.includes("cannot reach"));
-  assert.match(parted ?? "", /still believes that it leads, in an earlier term\./);
+  assert.match(parted ?? "", /still acts as the leader of an earlier term\./);
 });
 
 longTest("with 25 nodes and many entries a report stays short, and says what it leaves out", () => {
   const run = new ToldRun(25, 5).elect();
   for (let at = 0; at < 60; at++) run.submit(`x=${at}`);
   const report = run.report();
-  const lines = blocksOf(report, "account").map(({ lines: told }) => told.length);
+  const lines = [
+    ...blocksOf(report, "account"),
+    ...blocksOf(report, "output").flatMap(({ columns }) => columns),
+  ].map(({ lines: told }) => told.length);
   assert(Math.max(...lines) < 60, `${Math.max(...lines)} lines`);
   assert(blocksOf(report, "table").every(({ rows }) => rows.length <= 30));
-  assert.match(textOf(report), /The table leaves out the entries \d+ to \d+\./);
+  assert.match(textOf(report), /The table leaves out entries \d+ to \d+\./);
   assert.match(textOf(report), /The report shows \d+ of the \d{4,} lines/);
 });
 
@@ -232,7 +380,7 @@ test("of a student's program only what was recorded is told: one test, no files,
   const run = { history: recorded, members: [], about, verdicts };
   const report = new ToldRun(3, 1).report(run);
   const text = textOf(report);
-  assert.match(text, /This is a recording of a Raft program in Go while the test \w+ runs\./);
+  assert.match(text, /This is a recording of the test \w+ of a Raft implementation in Go\./);
   assert.deepEqual(blocksOf(report, "files"), []);
   assert.match(text, /This report is about one of them\./);
   assert.equal(report.date, null);

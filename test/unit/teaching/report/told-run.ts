@@ -4,7 +4,11 @@ import { commandOf } from "../../../../src/cluster/index.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import type { NodeId } from "../../../../src/raft/index.ts";
 import type { Block, Report } from "../../../../src/teaching/report/model.ts";
-import { reportOfRun, type RunToReport } from "../../../../src/teaching/report/report-of-run.ts";
+import {
+  reportOfRun,
+  type ReportOptions,
+  type RunToReport,
+} from "../../../../src/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/presenter/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
@@ -56,13 +60,18 @@ export class ToldRun {
   /**
    * The report without its pictures. `drawn` gets the names of the pictures that were asked for.
    */
-  report(changes: Partial<RunToReport> = {}, drawn: string[] = []): Report {
+  report(
+    changes: Partial<RunToReport> = {},
+    drawn: string[] = [],
+    options: Partial<ReportOptions> = {},
+  ): Report {
     const { history } = this;
     const { members } = this.simulator;
     const about = { date: Date.UTC(2026, 11, 19, 12), run: { kind: "live" } } as const;
     const { verdicts } = this.#checker;
     const run = { history, members, about, verdicts, files: null, problem: null, ...changes };
     return reportOfRun(run, {
+      ...options,
       say: inEnglish,
       draw: ({ kind, title, width }) => {
         drawn.push(`${kind}: ${title}`);

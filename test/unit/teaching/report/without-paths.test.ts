@@ -10,6 +10,9 @@ test("of a path in an error only the name of the file is left", () => {
       "ENOSPC: write 'x.wal', rename 'a' -> 'b'",
     "it can't be read, nor can '/home/ann/x.wal'": "it can't be read, nor can 'x.wal'",
     "the value 'x/y' stays, and so does 'a": "the value 'x/y' stays, and so does 'a",
+    "EIO: open '/home/Ann O'Neil/lab/x.wal'": "EIO: open 'x.wal'",
+    "stopped (/home/Ann Berg/x.wal is not a regular file)": "stopped (x.wal is not a regular file)",
+    '  File "/home/ann/node.py", line 3': '  File "node.py", line 3',
     "no path": "no path",
   };
   for (const [text, shown] of Object.entries(cases)) assert.equal(withoutPaths(text), shown);

@@ -10,6 +10,7 @@ import { usualLab } from "./told-run.ts";
  */
 const hostile = [
   "<script>alert(1)</script>",
+  "</div></script><img src=x onerror=alert(1)>",
   "[a](command:workbench.action.quit)",
   "![x](https://evil.example/x.png)",
   "=cmd|'/C calc'!A0",
@@ -65,13 +66,24 @@ function saying(text: string): Report {
             kind: "files",
             file: text,
             text,
-            versions: [text, text],
-            rows: [
-              { kind: "same", text },
-              { kind: "different", texts: [text, null] },
+            files: [
+              {
+                name: text,
+                node: text,
+                rows: [
+                  { kind: "same", text },
+                  { kind: "different", text },
+                  { kind: "gap", text },
+                ],
+              },
             ],
           },
-          { kind: "questions", questions: [text] },
+          {
+            kind: "output",
+            caption: text,
+            columns: [{ node: text, lines: [line, { kind: "gap", text }] }],
+          },
+          { kind: "questions", questions: [text], answers: [`first\n${text}`] },
         ],
       },
     ],
@@ -89,7 +101,7 @@ test("in HTML every text stays text", () => {
 
 /** Every tag with the names of its attributes. */
 function tagsIn(html: string): readonly string[] {
-  const body = html.replace(/<style>[\s\S]*?<\/style>/, "");
+  const body = html.replace(/<style>[\s\S]*?<\/style>/, "").replaceAll("<br>", "");
   return [...body.matchAll(/<[^>]*>/g)].map(([tag]) => tag.replaceAll(/"[^"]*"/g, '""'));
 }
 
@@ -101,7 +113,7 @@ test("the HTML asks for nothing and runs nothing", () => {
   );
   assert.doesNotMatch(html, /<script|<link|<iframe|@import|url\(|\son\w+=/);
   const sources = [...html.matchAll(/(?:src|href)="([^"]{0,30})/g)].map(([, source]) => source);
-  assert.equal(sources.length, 5);
+  assert.equal(sources.length, 6);
   assert(sources.every((source) => source?.startsWith("data:image/svg+xml;base64,")));
 });
 
@@ -109,8 +121,8 @@ test("in Markdown every sign of its own is escaped, or stands in code", () => {
   for (const text of hostile) {
     const { text: markdown } = toMarkdown(saying(text), "pictures");
     const { code, rest } = partsOf(markdown);
-    // These three are a cell, the lines of an account, and the lines of a file.
-    assert.equal(code.length, 3, text);
+    // These are a cell, the merged output, the lines of a file, and two lines in a column of output.
+    assert.equal(code.length, 5, text);
     assert.doesNotMatch(rest, /(?<!\\)[<`~$]|(?<!\\)\](?!\(pictures)|(?<!!|\\)\[/, text);
     assert.doesNotMatch(rest, /https?:|^(?:=|#(?!#* ))|^1\. item/m, text);
     assert.doesNotMatch(markdown, /(?!\n)[\p{Cc}\p{Cf}]/u);
@@ -133,7 +145,7 @@ test("the pictures of a Markdown report stand in a folder beside it", () => {
   const { text, pictures } = toMarkdown(usualLab().report(), "my lab-pictures");
   assert.deepEqual(
     pictures.map(({ name }) => name),
-    [1, 2, 3, 4, 5].map((number) => `figure-${number}.svg`),
+    [1, 2, 3, 4, 5, 6].map((number) => `figure-${number}.svg`),
   );
   assert.match(text, /!\[[^\]]+\]\(my%20lab-pictures\/figure-1\.svg\)\n\n\*\*Figure 1\.\*\* /);
 });

@@ -26,7 +26,7 @@ test("who wants a report before anything has run is offered to start a cluster",
   assert.equal(await Reflect.apply(chooseSubject, undefined, [parts]), undefined);
   assert.deepEqual(
     calls.shown.map(({ choices }) => choices),
-    [["Start Raft Cluster", "A saved run…", "A folder with files of nodes…"]],
+    [["Start Raft Cluster", "A saved run…", "A folder with node files…"]],
   );
   assert.deepEqual(given, ["raftLab.startCluster"]);
 });
@@ -64,6 +64,6 @@ test("a report can be about work that the panel has forgotten", async (context) 
   };
   const subject = await Reflect.apply(chooseSubject, undefined, [parts]);
   assert.match(calls.shown[0]?.choices[1] ?? "", /^Work until .*11.45/);
-  assert(calls.texts.includes("Only its newest part: the panel has forgotten the beginning"));
+  assert(calls.texts.includes("Only the most recent part: the panel no longer has the beginning"));
   assert.deepEqual(subject, { kind: "file", uri: { fsPath: copy } });
 });

@@ -49,13 +49,14 @@ dl { display: flex; flex-wrap: wrap; gap: 0.5rem 2rem; margin: 0; }
 dl div { display: flex; flex: 1 1 12rem; align-items: baseline; gap: 0.6rem; }
 dt { color: var(--quiet); }
 dd { flex: 1; margin: 0; }
-.typed { min-height: 1.6em; border-bottom: 1px solid var(--quiet); white-space: pre-wrap; }
+.typed { min-height: 1.6em; border-bottom: 1px solid var(--quiet); white-space: pre-wrap; overflow-wrap: anywhere; unicode-bidi: plaintext; }
+.typed img { max-width: 100%; }
 .typed:empty::before { content: "\\200b"; }
 .typed:focus-visible, .wide:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 .hint { color: var(--quiet); font-size: 0.875rem; margin: 0.75rem 0 0; }
 .summary { margin: 1.25rem 0 0; }
 .questions > li { margin: 0 0 1.25rem; }
-.questions p { margin: 0 0 0.25rem; font-weight: 600; }
+.questions > li > p { margin: 0 0 0.25rem; font-weight: 600; }
 .questions .typed {
   min-height: 5.5rem;
   padding: 0.25rem 0.5rem;
@@ -81,11 +82,28 @@ td.code { font: 0.8125rem/1.5 ui-monospace, "Cascadia Mono", Menlo, Consolas, mo
 .account .important td { background: var(--mark); }
 .account .important td.code { font-weight: 600; }
 .gap td { color: var(--quiet); font-style: italic; }
+.output { table-layout: fixed; font-size: 0.75rem; line-height: 1.35; }
+.output th { color: var(--text); font-size: 0.875rem; }
+.output th, .output td { padding: 0.25rem 0.4rem; border-left: 1px solid var(--line); }
+.output th:first-child, .output td:first-child { padding-left: 0; border-left: 0; }
+.output p { margin: 0.1rem 0; overflow-wrap: anywhere; }
+.output .line { padding-left: 0.9em; text-indent: -0.9em; }
+.output .time { color: var(--quiet); font-variant-numeric: tabular-nums; }
+.output .standing { margin-top: 0.35rem; padding: 0 0.25rem; background: var(--mark); color: var(--quiet); }
+p.gap { color: var(--quiet); font-style: italic; }
+.stored { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr)); gap: 0.6rem; align-items: start; }
+.file { border: 1px solid var(--line); border-radius: 4px; padding-bottom: 0.3rem; }
+.file h4, .file p { margin: 0; padding: 0 0.5rem; font: 0.75rem/1.5 ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace; overflow-wrap: anywhere; }
+.file h4 { display: flex; justify-content: space-between; gap: 0.5rem; margin-bottom: 0.3rem; padding-block: 0.2rem; background: var(--mark); font-weight: 600; }
+.file h4 span { flex: none; color: var(--quiet); font-weight: 400; }
+.file .different { font-weight: 700; }
+/* Reports of release 0.2.0 show the files in a table. */
 .files .different td { border-left: 1px solid var(--line); padding-left: 0.5rem; }
 .files .different td:first-child { border-left: 0; padding-left: 0; }
 @media screen and (max-width: 40rem) {
   th, td { padding-right: 0.6rem; }
   th.number { white-space: normal; }
+  .output { min-width: 34rem; }
   .account td { padding-right: 0.5rem; font-size: 0.75rem; }
   .account td.code { min-width: 9rem; width: auto; }
   figure img { max-width: none; }
@@ -104,18 +122,26 @@ td.code { font: 0.8125rem/1.5 ui-monospace, "Cascadia Mono", Menlo, Consolas, mo
   table { font-size: 9pt; }
   td.code { font-size: 8.5pt; }
   .hint { display: none; }
+  .typed:focus-visible, .wide:focus-visible { outline: none; }
+  .typed { caret-color: transparent; }
+  .questions .typed:not(:empty) { min-height: 0; }
+  .output { font-size: 8pt; }
+  .stored { gap: 2mm; }
+  .file h4, .file p { font-size: 8pt; line-height: 1.35; }
   .wide { overflow: visible; }
   figure img[width="440"] { width: 102mm; }
   .wide table { margin: 2mm 0 4mm; }
   h2, h3, caption { break-after: avoid; }
   h3 + p { break-after: avoid; }
-  figure, tr, li, dl { break-inside: avoid; }
+  figure, tr, li, dl, .file { break-inside: avoid; }
+  h2 + p { break-inside: avoid; }
+  h2 + p:not(:last-child) { break-after: avoid; }
   tr:nth-child(-n + 2):not(:last-child) { break-after: avoid; }
   tr:nth-last-child(-n + 3):not(:first-child) { break-before: avoid; }
   thead { display: table-header-group; break-after: avoid; }
   /* Few rows stay together. */
   table:not(:has(tr:nth-child(8))) { break-inside: avoid; }
   p { orphans: 3; widows: 3; }
-  .important td { print-color-adjust: exact; }
+  .important td, .standing, .file h4 { print-color-adjust: exact; }
 }
 `;

@@ -1,0 +1,79 @@
+import { commands, env, l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { findBrowser, printPdf, safePage } from "../../../teaching/report/index.ts";
+import { choose, notify, refuse } from "../ui/notifications.ts";
+import { withProgress } from "../ui/progress.ts";
+import { say } from "../ui/say.ts";
+
+// Turns a report into what a student hands in, and brings that to the student's own computer.
+
+/** Lets the editor's page save a file. In a remote window, only that page runs on the user's computer. */
+export type Download = (name: string, bytes: Uint8Array) => void;
+
+interface OpenReport {
+  readonly uri: Uri;
+  readonly download: Download;
+  readonly extension: ExtensionContext;
+}
+
+/** Prints the report to a PDF beside it. If that fails, offers to print it in the user's own browser. */
+export async function savePdf(html: string, report: OpenReport): Promise<void> {
+  const browser = await findBrowser();
+  if (browser === undefined) return await printElsewhere(html, report);
+  const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
+  const name = nameOf(out);
+  const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
+    printPdf(html, out.fsPath, { browser, say, signal }).catch((error: unknown) => {
+      if (signal.aborted) return undefined;
+      throw error;
+    }),
+  );
+  if (printed === undefined) return;
+  const isRemote = env.remoteName !== undefined;
+  if (printed.kind === "notWritten") {
+    refuse(l10n.t("{0} cannot be written: {1}.", name, printed.reason));
+  } else if (printed.kind === "notPrinted") {
+    const label = isRemote ? l10n.t("Download to Print") : l10n.t("Open in Browser to Print");
+    const text = l10n.t("The PDF was not saved. {0}", printed.reason);
+    if ((await choose("warning", text, [{ label }])) !== undefined)
+      await printElsewhere(html, report);
+  } else {
+    tellOfCopy(printed.keptAs);
+    const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
+    const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
+    if ((await choose("information", text, [{ label }])) !== undefined)
+      await handOver(out, report.download);
+  }
+}
+
+/** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
+export async function printElsewhere(html: string, report: OpenReport): Promise<void> {
+  const name = `print-${nameOf(report.uri)}`;
+  const page = Buffer.from(safePage(html));
+  if (env.remoteName !== undefined) return report.download(name, page);
+  const copy = Uri.joinPath(Uri.file(report.extension.globalStorageUri.fsPath), "print", name);
+  await workspace.fs.writeFile(copy, page);
+  await env.openExternal(copy);
+}
+
+/** Shows a file in its folder, or downloads it if that folder is on another computer. */
+export async function handOver(file: Uri, download: Download): Promise<void> {
+  if (env.remoteName === undefined) await commands.executeCommand("revealFileInOS", file);
+  else download(nameOf(file), await workspace.fs.readFile(file));
+}
+
+export function tellOfCopy(keptAs: string | null): void {
+  if (keptAs === null) return;
+  const text = l10n.t(
+    "The old file may hold changes of your own, so it is kept as {0}.",
+    workspace.asRelativePath(keptAs),
+  );
+  notify("information", text, []);
+}
+
+export function nameOf({ path }: Uri): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+function stemOf(file: Uri): string {
+  return nameOf(file).replace(/\.html?$/i, "");
+}

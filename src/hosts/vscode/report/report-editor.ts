@@ -1,0 +1,226 @@
+import {
+  commands,
+  env,
+  l10n,
+  RelativePattern,
+  Uri,
+  workspace,
+  type Disposable,
+  type ViewColumn,
+  type WebviewPanel,
+} from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import { carriedFiles, carriedRun } from "../../../sources/saved/index.ts";
+import {
+  fieldsIn,
+  findBrowser,
+  mostPageBytes,
+  pageText,
+  ReportFile,
+  reportStyles,
+  safeBody,
+  whyNotWritten,
+} from "../../../teaching/report/index.ts";
+import {
+  decodeReportRequest,
+  type ReportAction,
+  type ReportPageRequest,
+  type ReportUpdate,
+} from "../../../views/report/index.ts";
+import type { CommandId } from "../ui/manifest.ts";
+import { notify, refuseFailed } from "../ui/notifications.ts";
+import { say } from "../ui/say.ts";
+import { showPage } from "../ui/show-page.ts";
+import { labReportOf } from "../window/lab-report.ts";
+import type { Parts } from "../window/parts.ts";
+import { handOver, nameOf, printElsewhere, savePdf, type Download } from "./hand-in.ts";
+
+/** What was typed is saved at most this much later. So a large report is not written for every key. */
+const saveMillis = 250;
+
+/** One report in its editor: the name and the answers are typed in place, and saved at once. */
+export class ReportEditor {
+  readonly uri: Uri;
+  readonly #tab: WebviewPanel;
+  readonly #parts: Parts;
+  /** Undefined if the report is not on disk, such as an old version from git. It can then only be read. */
+  readonly #file: ReportFile | undefined;
+  readonly #watcher: Disposable | undefined;
+  #hasBrowser = false;
+  #isClosed = false;
+  /** The number of the page's last change, and of the last one that the file has. */
+  #turns = { typed: 0, saved: 0 };
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(uri: Uri, tab: WebviewPanel, parts: Parts) {
+    this.uri = uri;
+    this.#tab = tab;
+    this.#parts = parts;
+    if (uri.scheme === "file") {
+      this.#file = new ReportFile(uri.fsPath, say, (html) => this.#draw(html));
+      this.#watcher = watch(uri, () => void this.#save());
+    }
+    tab.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
+    const page = { script: "report.js", style: "report.css", title: nameOf(uri) };
+    showPage(tab.webview, parts.extension.extensionUri, { ...page, hasEmbeddedPictures: true });
+  }
+
+  get column(): ViewColumn | undefined {
+    return this.#isClosed ? undefined : this.#tab.viewColumn;
+  }
+
+  async replace<Result>(write: () => Promise<Result>): Promise<Result> {
+    const result = await (this.#file?.replace(write) ?? write());
+    await this.#save();
+    return result;
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#watcher?.dispose();
+    await this.#save();
+  }
+
+  async #hear(raw: unknown): Promise<void> {
+    const request = decodeReportRequest(raw);
+    try {
+      if (request !== undefined) await this.#do(request);
+    } catch (error) {
+      refuseFailed(error, this.#parts.channel);
+    }
+  }
+
+  async #do(request: ReportPageRequest): Promise<void> {
+    switch (request.kind) {
+      case "ready":
+        return await this.#begin();
+      case "typed":
+        this.#file?.type(request.key, request.text);
+        this.#turns.typed = request.turn;
+        this.#timer ??= setTimeout(() => void this.#save(), saveMillis);
+        return;
+      case "pressed":
+        return await this.#press(request.action);
+      default:
+        return unreachable(request);
+    }
+  }
+
+  async #begin(): Promise<void> {
+    // A page that is loaded again counts its changes from the start.
+    if (this.#turns.typed > 0) await this.#save();
+    this.#turns = { typed: 0, saved: 0 };
+    const { size } = await workspace.fs.stat(this.uri);
+    const html = size > mostPageBytes ? "" : pageText(await workspace.fs.readFile(this.uri));
+    if (fieldsIn(html).length === 0) return await this.#giveWay();
+    this.#hasBrowser = (await findBrowser()) !== undefined;
+    if (this.#file === undefined) return this.#draw(html);
+    await this.#file.readAnew();
+  }
+
+  /** Somebody else's page has the name of a report. It opens as any other HTML file does. */
+  async #giveWay(): Promise<void> {
+    if (this.#file === undefined) {
+      // This may be one side of a comparison. If this tab closed, the whole comparison would close.
+      this.#tab.webview.html = l10n.t("This is not a report that Raft Lab has written.");
+      return;
+    }
+    await commands.executeCommand("vscode.openWith", this.uri, "default", this.column);
+    this.#tab.dispose();
+  }
+
+  /** Saves what was typed, and shows what others have changed in the file. */
+  async #save(): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    const turns = this.#turns;
+    const { typed } = turns;
+    try {
+      await this.#file?.save();
+      if (typed > turns.saved) this.#post({ kind: "saved", turn: typed });
+      turns.saved = Math.max(turns.saved, typed);
+    } catch (error) {
+      // While another program writes the file, it may be unreadable. That matters only if we have changes.
+      if (typed === turns.saved) return;
+      const why = whyNotWritten(error, say);
+      const text = l10n.t("Your latest changes are not saved in {0}: {1}.", nameOf(this.uri), why);
+      if (this.#isClosed) notify("error", text, []);
+      else this.#post({ kind: "notSaved", text });
+    }
+  }
+
+  #draw(html: string): void {
+    const carried = carriedFiles(Buffer.from(html));
+    this.#post({
+      kind: "report",
+      body: safeBody(html),
+      styles: reportStyles,
+      fields: fieldsIn(html).map(({ kind, label, repeats, text }) => {
+        return { key: { kind, label, repeats }, text };
+      }),
+      actions: this.#actions(carried.some(({ name }) => name === carriedRun)),
+      isReadOnly: this.#file === undefined,
+      carries: carried.length > 0,
+      strings: { ...l10n.bundle },
+    });
+  }
+
+  #actions(hasRun: boolean): ReportAction[] {
+    if (this.#file === undefined) return [];
+    const isRemote = env.remoteName !== undefined;
+    // Any other report is about another run, perhaps another person's, which an update would replace.
+    const isOfLab = this.uri.fsPath === labReportOf(this.#parts.extension).fsPath;
+    return [
+      ...(isOfLab ? (["anew"] as const) : []),
+      this.#hasBrowser ? "pdf" : isRemote ? "downloadPage" : "openPage",
+      isRemote ? "downloadFile" : "showFile",
+      ...(hasRun ? (["run"] as const) : []),
+      ...(isOfLab ? (["other"] as const) : []),
+    ];
+  }
+
+  async #press(action: ReportAction): Promise<void> {
+    const file = this.#file;
+    if (file === undefined) return;
+    const { uri } = this;
+    const run = (id: CommandId, argument: unknown) => commands.executeCommand<void>(id, argument);
+    const download: Download = (name, bytes) => {
+      this.#post({ kind: "download", name, base64: Buffer.from(bytes).toString("base64") });
+    };
+    const report = { uri, download, extension: this.#parts.extension };
+    switch (action) {
+      case "pdf":
+        return await savePdf(await file.save(), report);
+      case "openPage":
+      case "downloadPage":
+        return await printElsewhere(await file.save(), report);
+      case "showFile":
+      case "downloadFile":
+        await file.save();
+        return await handOver(uri, download);
+      case "anew":
+        return await run("raftLab.writeReport", { lab: true });
+      case "other":
+        return await run("raftLab.writeReport", { lab: false });
+      case "run":
+        return await run("raftLab.openRun", uri);
+      default:
+        return unreachable(action);
+    }
+  }
+
+  #post(update: ReportUpdate): void {
+    if (!this.#isClosed) void this.#tab.webview.postMessage(update);
+  }
+}
+
+function watch(file: Uri, changed: () => void): Disposable {
+  // The name of the file could be taken for a pattern, so we watch its whole folder.
+  const watcher = workspace.createFileSystemWatcher(
+    new RelativePattern(Uri.joinPath(file, ".."), "*"),
+  );
+  const look = ({ fsPath }: Uri): void => (fsPath === file.fsPath ? changed() : undefined);
+  watcher.onDidChange(look);
+  watcher.onDidCreate(look);
+  return watcher;
+}

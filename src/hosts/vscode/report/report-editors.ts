@@ -1,0 +1,47 @@
+import { commands, ViewColumn, window, type Uri, type WebviewPanel } from "vscode";
+import { reportEditor } from "../ui/manifest.ts";
+import type { Parts } from "../window/parts.ts";
+import { ReportEditor } from "./report-editor.ts";
+
+/** The reports that are open in their editor. */
+export class ReportEditors {
+  readonly #parts: Parts;
+  readonly #open = new Set<ReportEditor>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Fills a tab that VS Code has opened for a report. */
+  adopt(file: Uri, tab: WebviewPanel): void {
+    const editor = new ReportEditor(file, tab, this.#parts);
+    this.#open.add(editor);
+    tab.onDidDispose(() => void editor.close().then(() => this.#open.delete(editor)));
+  }
+
+  /** Opens a report that was written: HTML in its editor, Markdown with its preview beside it. */
+  async show(file: Uri): Promise<void> {
+    if (/\.md$/i.test(file.path)) {
+      await window.showTextDocument(file, { viewColumn: ViewColumn.Active, preview: false });
+      await commands.executeCommand("markdown.showPreviewToSide", file);
+      return;
+    }
+    const viewColumn = this.#of(file)?.column ?? ViewColumn.Active;
+    const options = { viewColumn, preview: false };
+    await commands.executeCommand("vscode.openWith", file, reportEditor, options);
+  }
+
+  /** Lets `write` replace a file. If it is open, nothing that the user types there gets lost. */
+  replace<Result>(file: Uri, write: () => Promise<Result>): Promise<Result> {
+    return this.#of(file)?.replace(write) ?? write();
+  }
+
+  /** Saves the last keys that were typed. */
+  async close(): Promise<void> {
+    await Promise.all(Array.from(this.#open, (editor) => editor.close()));
+  }
+
+  #of({ fsPath }: Uri): ReportEditor | undefined {
+    return [...this.#open].findLast(({ uri }) => uri.scheme === "file" && uri.fsPath === fsPath);
+  }
+}

@@ -1,0 +1,63 @@
+import { carriedHtml, carriedRun, carryLimits } from "../../../sources/saved/index.ts";
+import type { Say } from "../../../views/wording/index.ts";
+import { runWithoutPaths } from "../without-paths.ts";
+import type { Originals } from "./read-source.ts";
+
+/** What an HTML report carries, so that it can be marked and opened without any other file. */
+export interface Carried {
+  /** A hidden element for each file. */
+  readonly elements: readonly string[];
+  /** Sentences about what the report cannot carry. */
+  readonly leftOut: readonly string[];
+}
+
+/**
+ * Packs the node files and the run, as far as they fit. The node files go all or not at all, because a part of
+ * them could look like a broken rule.
+ */
+export async function carry(
+  { files, run, hasOtherLogs }: Originals,
+  say: Say,
+  room: number = carryLimits.pageBytes,
+): Promise<Carried> {
+  const ofNodes = await packed(files, room);
+  const left = room - lengthOf(ofNodes ?? []);
+  const text = await run?.();
+  const ofRun =
+    text === undefined
+      ? []
+      : text === null
+        ? null
+        : await packed(new Map([[carriedRun, runWithoutPaths(text)]]), left);
+  const leftOut = [
+    ofNodes === null &&
+      say("The node files are too large to be packed into this report. Hand them in separately."),
+    ofRun === null &&
+      say("The run is too long to be packed into this report. Save it, and hand it in separately."),
+    hasOtherLogs &&
+      say("The logs of other programs are not packed into this report. Hand them in separately."),
+  ];
+  return {
+    elements: [...(ofRun ?? []), ...(ofNodes ?? [])],
+    leftOut: leftOut.filter((each) => each !== false),
+  };
+}
+
+/** Null if the files need more than `room` characters. */
+async function packed(
+  files: ReadonlyMap<string, string>,
+  room: number,
+): Promise<readonly string[] | null> {
+  const elements: string[] = [];
+  for (const [name, text] of files) {
+    const bytes = Buffer.from(text);
+    if (bytes.length > carryLimits.fileBytes) return null;
+    elements.push(await carriedHtml(name, bytes));
+    if (lengthOf(elements) > room) return null;
+  }
+  return elements;
+}
+
+function lengthOf(elements: readonly string[]): number {
+  return elements.reduce((sum, { length }) => sum + length, 0);
+}

@@ -1,0 +1,69 @@
+import { constants } from "node:fs";
+import { copyFile, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { errorName } from "../../../cluster/index.ts";
+import {
+  find,
+  isPresence,
+  renamePatiently,
+  temporaryBeside,
+} from "../../../platform/node/index.ts";
+import type { Say } from "../../../views/wording/index.ts";
+import { mostPageBytes } from "../page/page-text.ts";
+
+/**
+ * Writes the whole file or nothing. Unlike with `writeAtomically`, other users may read it, because a report
+ * will be handed in.
+ */
+export async function putFile(path: string, content: string | Uint8Array): Promise<void> {
+  const temporary = temporaryBeside(path);
+  try {
+    await writeFile(temporary, content, { flag: "wx" });
+    await renamePatiently(temporary, path);
+  } catch (error) {
+    await rm(temporary, { force: true });
+    throw error;
+  }
+}
+
+/** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
+export async function readReportFile(path: string): Promise<Buffer | null> {
+  const found = await find(stat(path));
+  if (found.kind !== "found" || !found.value.isFile()) return null;
+  return found.value.size > mostPageBytes ? Buffer.alloc(0) : await readFile(path);
+}
+
+/** Copies a file to a free name beside it, and answers that path. Marking does not look at such a copy. */
+export async function keepBeside(path: string): Promise<string> {
+  for (let number = 1; ; number++) {
+    const copy = number === 1 ? `${path}.bak` : `${path}.${number}.bak`;
+    try {
+      await copyFile(path, copy, constants.COPYFILE_EXCL);
+      return copy;
+    } catch (error) {
+      if (!isPresence(error)) throw error;
+    }
+  }
+}
+
+/** Says why a file could not be written, as the end of a sentence. */
+export function whyNotWritten(error: unknown, say: Say): string {
+  const name = errorName(error);
+  switch (name) {
+    case "ENOENT":
+    case "ENOTDIR":
+      return say("its folder does not exist");
+    case "EISDIR":
+      return say("a folder has this name");
+    case "EACCES":
+    case "EPERM":
+    case "EROFS":
+      return say("you have no permission to write there");
+    case "ENOSPC":
+    case "EDQUOT":
+      return say("the disk is full");
+    case "ENAMETOOLONG":
+      return say("its name is too long");
+    default:
+      return error instanceof Error ? error.message : name;
+  }
+}

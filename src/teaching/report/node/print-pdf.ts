@@ -1,0 +1,144 @@
+import { spawn } from "node:child_process";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { homedir, tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { errorName } from "../../../cluster/index.ts";
+import type { Say } from "../../../views/wording/index.ts";
+import { safePage } from "../page/safe-page.ts";
+import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
+
+export interface PrintOptions {
+  /** The path of a Chrome, Edge or Chromium. */
+  readonly browser: string;
+  readonly say: Say;
+  readonly signal?: AbortSignal | undefined;
+  readonly limitMillis?: number;
+}
+
+export type Printed =
+  /** `keptAs` is the copy of a file that had this name and was not printed by a browser. */
+  | { readonly kind: "printed"; readonly keptAs: string | null }
+  /** `reason` is a whole sentence. */
+  | { readonly kind: "notPrinted"; readonly reason: string }
+  | { readonly kind: "notWritten"; readonly reason: string };
+
+/** A report takes a few seconds. The first start of a browser on an old computer takes much longer. */
+const usualLimitMillis = 60_000;
+
+/**
+ * Prints the HTML of a report to a PDF file. The browser gets only the harmless part of the page, no network,
+ * and a profile of its own. The promise rejects only if `signal` is aborted.
+ */
+export async function printPdf(html: string, out: string, options: PrintOptions): Promise<Printed> {
+  const { say, signal, browser } = options;
+  let pdf: Buffer | string;
+  try {
+    pdf = await inOwnFolder(browser, (folder) => printIn(folder, html, options));
+  } catch (error) {
+    pdf = say("{0} could not be started ({1}).", basename(browser), errorName(error));
+  }
+  signal?.throwIfAborted();
+  if (typeof pdf === "string") return { kind: "notPrinted", reason: pdf };
+  try {
+    const old = await readReportFile(out);
+    const isPrinted = old === null || /\/Producer \(Skia\/PDF m\d+\)/.test(old.toString("latin1"));
+    const keptAs = isPrinted ? null : await keepBeside(out);
+    await putFile(out, pdf);
+    return { kind: "printed", keptAs };
+  } catch (error) {
+    return { kind: "notWritten", reason: whyNotWritten(error, say) };
+  }
+}
+
+async function inOwnFolder<Result>(
+  browser: string,
+  use: (folder: string) => Promise<Result>,
+): Promise<Result> {
+  // Ubuntu's Chromium is a snap, which cannot see the system's temporary folder.
+  const isSnap = browser.startsWith("/snap/");
+  const parent = isSnap ? join(homedir(), "snap", basename(browser), "common") : tmpdir();
+  await mkdir(parent, { recursive: true });
+  const folder = await mkdtemp(join(parent, "raft-lab-print-"));
+  try {
+    return await use(folder);
+  } finally {
+    // The browser's helpers may hold its files for a moment longer. The PDF is good even if one stays.
+    await rm(folder, { recursive: true, force: true, maxRetries: 5 }).catch(() => {});
+  }
+}
+
+/** The PDF, or a sentence that says why there is none. */
+async function printIn(
+  folder: string,
+  html: string,
+  { browser, say, signal, limitMillis = usualLimitMillis }: PrintOptions,
+): Promise<Buffer | string> {
+  const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
+  await writeFile(page, safePage(html));
+  const words = [
+    ...quietFlags,
+    // Chromium refuses to start as root with its sandbox, and containers often run as root.
+    ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
+    `--user-data-dir=${join(folder, "profile")}`,
+    `--print-to-pdf=${pdf}`,
+    pathToFileURL(page).href,
+  ];
+  const limit = AbortSignal.timeout(limitMillis);
+  await runBrowser(browser, words, signal === undefined ? limit : AbortSignal.any([limit, signal]));
+  const printed = await readFile(pdf).catch(() => Buffer.alloc(0));
+  if (printed.subarray(-32).includes("%%EOF")) return printed;
+  return limit.aborted
+    ? say("{0} did not finish within {1} seconds.", basename(browser), limitMillis / 1000)
+    : say("{0} ended without printing the report.", basename(browser));
+}
+
+const quietFlags = [
+  "--headless",
+  "--no-pdf-header-footer",
+  "--host-resolver-rules=MAP * ~NOTFOUND",
+  "--no-proxy-server",
+  "--no-first-run",
+  "--no-default-browser-check",
+  "--disable-gpu",
+  "--disable-dev-shm-usage",
+  "--disable-extensions",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+  // Otherwise the system may ask for the user's password.
+  "--use-mock-keychain",
+  "--password-store=basic",
+];
+
+/** Resolves when the browser has ended. Rejects if it cannot be started. */
+function runBrowser(browser: string, words: readonly string[], signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  return new Promise((resolve, reject) => {
+    // The command may be a script that starts the browser. In a group of their own, both can be ended.
+    const detached = process.platform !== "win32";
+    const child = spawn(browser, words, {
+      detached,
+      windowsHide: true,
+      stdio: ["ignore", "ignore", "pipe"],
+    });
+    const end = (): void => {
+      try {
+        if (detached && child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
+        else child.kill();
+      } catch {
+        // It has ended already.
+      }
+    };
+    signal.addEventListener("abort", end);
+    // Some versions go on running after they have printed.
+    child.stderr.on("data", (said: Buffer) => said.includes("bytes written to file") && end());
+    child.on("error", reject);
+    child.on("exit", () => {
+      signal.removeEventListener("abort", end);
+      end();
+      child.stderr.destroy();
+      resolve();
+    });
+  });
+}

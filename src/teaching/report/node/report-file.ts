@@ -1,0 +1,86 @@
+import type { Say } from "../../../views/wording/index.ts";
+import { withText } from "../page/edit-field.ts";
+import { fieldsIn, isSameField, type FieldKey } from "../page/fields.ts";
+import { pageText } from "../page/page-text.ts";
+import { putFile, readReportFile } from "./disk.ts";
+
+interface Edit {
+  readonly key: FieldKey;
+  readonly text: string;
+}
+
+/**
+ * The file of an HTML report while somebody types into it. Each save changes only the typed fields of what is
+ * on the disk then, so it never undoes what another program has written.
+ */
+export class ReportFile {
+  readonly #path: string;
+  readonly #say: Say;
+  /** Gets the HTML when it is first read, and whenever something other than typing has changed it. */
+  readonly #changed: (html: string) => void;
+  #unsaved: readonly Edit[] = [];
+  #known: string | undefined;
+  #turn: Promise<unknown> = Promise.resolve();
+
+  constructor(path: string, say: Say, changed: (html: string) => void) {
+    this.#path = path;
+    this.#say = say;
+    this.#changed = changed;
+  }
+
+  /** Remembers a text until `save` has written it. */
+  type(key: FieldKey, text: string): void {
+    this.#unsaved = [...this.#unsaved.filter((each) => !isSameField(each.key, key)), { key, text }];
+  }
+
+  /** Writes what was typed, and answers the HTML as it is now. If that fails, the next call tries again. */
+  save(): Promise<string> {
+    return this.#inTurn(() => this.#save());
+  }
+
+  /** Passes the HTML to `changed`, even if it is known. */
+  async readAnew(): Promise<void> {
+    await this.#inTurn(() => {
+      this.#known = undefined;
+      return this.#save();
+    });
+  }
+
+  /** Saves, and lets `write` replace the file. What is typed meanwhile goes into the new file. */
+  replace<Result>(write: () => Promise<Result>): Promise<Result> {
+    return this.#inTurn(async () => {
+      if (this.#unsaved.length > 0) await this.#save();
+      return await write();
+    });
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const done = this.#turn.then(work);
+    this.#turn = done.catch(() => {});
+    return done;
+  }
+
+  async #save(): Promise<string> {
+    const bytes = await readReportFile(this.#path);
+    // If the file was deleted, typing brings it back, as in any editor.
+    const found = bytes === null ? this.#known : pageText(bytes);
+    if (found === undefined || fieldsIn(found).length === 0) {
+      throw new Error(notAReport(this.#say));
+    }
+    const edits = this.#unsaved;
+    const html = edits.reduce(
+      (text, edit) => withText(text, edit.key, edit.text, this.#say),
+      found,
+    );
+    if (edits.length > 0) await putFile(this.#path, html);
+    this.#unsaved = this.#unsaved.filter((each) => !edits.includes(each));
+    const isNew = found !== this.#known;
+    this.#known = html;
+    if (isNew) this.#changed(html);
+    return html;
+  }
+}
+
+function notAReport(say: Say): string {
+  return say("it is no longer a lab report");
+}

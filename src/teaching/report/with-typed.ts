@@ -1,0 +1,54 @@
+import type { Say } from "../../views/wording/index.ts";
+import type { Block, Report, Section } from "./model.ts";
+import { isAnswer, type Answer, type Field } from "./page/fields.ts";
+import { htmlText } from "./page/html-text.ts";
+
+/**
+ * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that
+ * it was typed under. If the new report does not ask that question, the answer is kept in a section of its own.
+ */
+export function withTyped(report: Report, fields: readonly Field[], say: Say): Report {
+  const filled = fields.filter(({ text }) => text !== "");
+  const left = filled
+    .filter(isAnswer)
+    .map(({ label, text }): Answer => ({ question: label, answer: text }));
+  const take = (question: string): string => {
+    const at = left.findIndex((each) => htmlText(each.question) === htmlText(question));
+    return at === -1 ? "" : (left.splice(at, 1)[0]?.answer ?? "");
+  };
+  const answered = (block: Block): Block =>
+    block.kind === "questions" ? { ...block, answers: block.questions.map(take) } : block;
+  const sections = report.sections.map((each) => ({ ...each, blocks: each.blocks.map(answered) }));
+  const date = filled.find(({ kind }) => kind === "date")?.text;
+  // A date in our own form is that of the earlier run. Any other one was typed.
+  const isDateTyped = date !== undefined && !/^\d{4}-\d\d-\d\d$/.test(date);
+  return {
+    ...report,
+    name: report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? null,
+    date: isDateTyped ? date : (report.date ?? date ?? null),
+    sections: left.length === 0 ? sections : [...sections, earlierSection(left, say)],
+  };
+}
+
+function earlierSection(answers: readonly Answer[], say: Say): Section {
+  return {
+    heading: earlierHeading(say),
+    blocks: [
+      { kind: "paragraph", text: earlierNote(say) },
+      {
+        kind: "questions",
+        isEarlier: true,
+        questions: answers.map(({ question }) => question),
+        answers: answers.map(({ answer }) => answer),
+      },
+    ],
+  };
+}
+
+export function earlierHeading(say: Say): string {
+  return say("Answers to earlier questions");
+}
+
+export function earlierNote(say: Say): string {
+  return say("An earlier version of this report asked these questions.");
+}

@@ -1,0 +1,6 @@
+export {
+  decodeReportRequest,
+  type ReportAction,
+  type ReportPageRequest,
+  type ReportUpdate,
+} from "./protocol.ts";

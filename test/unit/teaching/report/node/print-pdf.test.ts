@@ -1,0 +1,59 @@
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { after, test } from "node:test";
+import { printPdf } from "../../../../../src/teaching/report/index.ts";
+import { placesOfBrowsers } from "../../../../../src/teaching/report/node/find-browser.ts";
+import { inEnglish as say } from "../../../../../src/views/presenter/index.ts";
+import { releasedReport } from "../../../../support/sample-reports.ts";
+import { until } from "../../../../support/until.ts";
+
+const folder = await mkdtemp(join(tmpdir(), "print-"));
+after(() => rm(folder, { recursive: true, force: true }));
+const out = join(folder, "report.pdf");
+
+/** A browser that writes its arguments to a file beside it, and then does `rest`. */
+async function browserThat(name: string, rest: string): Promise<string> {
+  const path = join(folder, name);
+  await writeFile(path, `#!/bin/sh\nprintf '%s\\n' "$@" > "$0.words"\n${rest}\n`, { mode: 0o755 });
+  return path;
+}
+
+test("browsers are looked for where each system installs them, and never in the current folder", () => {
+  const windows = placesOfBrowsers("win32", { "ProgramFiles(x86)": String.raw`C:\P` });
+  assert(windows.includes(String.raw`C:\P\Microsoft\Edge\Application\msedge.exe`));
+  const [mac] = placesOfBrowsers("darwin", {});
+  assert.equal(mac, "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
+  const linux = placesOfBrowsers("linux", { PATH: ".:bin::/opt/bin" });
+  assert(linux.includes("/opt/bin/chromium") && linux.every((path) => path.startsWith("/")));
+  assert.deepEqual(placesOfBrowsers("linux", { RAFT_LAB_CHROMIUM: "/my/own" }), ["/my/own"]);
+});
+
+test("a browser that fails or hangs gives a sentence, and no file", async () => {
+  const cases = [
+    [join(folder, "missing"), 9000, "missing could not be started (ENOENT)."],
+    [await browserThat("fails", "exit 1"), 9000, "fails ended without printing the report."],
+    [await browserThat("hangs", "sleep 60"), 50, "hangs did not finish within 0.05 seconds."],
+  ] as const;
+  for (const [browser, limitMillis, reason] of cases) {
+    const printed = await printPdf(releasedReport, out, { browser, say, limitMillis });
+    assert.deepEqual(printed, { kind: "notPrinted", reason });
+  }
+  assert(!existsSync(out));
+});
+
+test("cancelling ends the browser, and removes its profile", async () => {
+  const browser = await browserThat("slow", "sleep 60");
+  const cancelling = new AbortController();
+  const printing = printPdf(releasedReport, out, { browser, say, signal: cancelling.signal });
+  const profile = await until("the browser to start", async () => {
+    const words = await readFile(`${browser}.words`, "utf8").catch(() => "");
+    return /^--user-data-dir=(.+)\n/m.exec(words)?.[1];
+  });
+  assert(existsSync(dirname(profile)));
+  cancelling.abort();
+  await assert.rejects(printing, { name: "AbortError" });
+  assert(!existsSync(dirname(profile)) && !existsSync(out));
+});

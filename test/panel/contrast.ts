@@ -53,7 +53,9 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
   /** The colour that is painted under an element at this place. */
   const under = (element: Element, x: number, y: number): readonly number[] => {
     const paints: Colour[] = [];
-    for (const other of document.elementsFromPoint(x, y)) {
+    // A line that has scrolled under a sticky head has that head above it, not behind it.
+    const stack = document.elementsFromPoint(x, y);
+    for (const other of stack.slice(Math.max(0, stack.indexOf(element)))) {
       // Texts in a picture have no background of their own, but elements of the page have one.
       if (other.tagName === "text" || (other !== element && element.contains(other))) continue;
       const style = getComputedStyle(other);

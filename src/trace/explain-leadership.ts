@@ -28,7 +28,7 @@ export function explainNewerTerm({ before, input, after }: SeenStep): readonly E
   const { id, currentTerm, role } = before;
   const { kind, from, term } = input.message;
   if (term <= currentTerm || after.currentTerm < term) return [];
-  const because = `the ${kind} from ${from} carries term ${term}`;
+  const because = `${from}'s ${kind} carries term ${term}`;
   if (role.kind === "follower") {
     const text = `${id} moves from term ${currentTerm} to term ${term}: ${because}.`;
     return [byRule("newer-terms-are-adopted", text)];

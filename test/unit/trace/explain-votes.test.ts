@@ -83,14 +83,14 @@ test("§5.1: an older term gets no vote, a newer one is gone over to first", () 
     "§5.1 A refuses to vote for B: B is a candidate in term 2, and A is in term 3.",
   ]);
   const [first, ...others] = toldOf(follower("1 2", 2, { votedFor: "C" }), voteRequest("B", 4, ""));
-  assert.equal(first, "§5.1 A moves from term 2 to term 4: the RequestVote from B carries term 4.");
+  assert.equal(first, "§5.1 A moves from term 2 to term 4: B's RequestVote carries term 4.");
   assert.deepEqual(others, [
     "§5.4.1 A refuses to vote for B: its own log ends with entry 2 of term 2, but B's is empty.",
   ]);
   const stands = toldOf(candidate("1", 3), voteRequest("B", 4, "1"));
   assert.match(stands[0] ?? "", /^§5.1 A gives up its election for term 3: .* carries term 4\.$/);
   const leads = toldOf(leader("1", 3), voteReply("B", 4, false));
-  assert.match(leads[0] ?? "", /^§5.1 A steps down: the RequestVoteReply from B carries term 4/);
+  assert.match(leads[0] ?? "", /^§5.1 A steps down: B's RequestVoteReply carries term 4/);
 });
 
 test("end of §6: who hears a leader does not answer who has left, nor anybody with check-quorum", () => {

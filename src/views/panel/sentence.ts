@@ -181,24 +181,27 @@ function electionPieces(
     candidates.map(({ id }) => nameOf(id)),
     say,
   );
-  const [first] = candidates;
-  if (first !== undefined && candidates.length === 1) {
-    return [
-      plain(say("{0} is a candidate in", names)),
-      { kind: "term", term },
-      plain(say("and has")),
-      strong(`${votesText(first, picture, say)}.`),
-    ];
+  const who =
+    candidates.length === 1
+      ? say("{0} is a candidate in", names)
+      : say("{0} are candidates in", names);
+  const votes = strong(`${allVotesText(candidates, picture, say)}.`);
+  return [plain(who), { kind: "term", term }, plain(say("with")), votes];
+}
+
+/** `1 and 2 of 3 required votes`, in the order of the candidates. A longer text would wrap the status. */
+function allVotesText(candidates: readonly NodePicture[], picture: Picture, say: Say): string {
+  const tallies = candidates.flatMap((node) => ballotTallies(node, picture));
+  const [needed, other] = new Set(tallies.map((tally) => tally.needed));
+  const isAlike = other === undefined && tallies.length === candidates.length;
+  if (needed === undefined || !isAlike || !isMajorityKnown(picture)) {
+    return joined(
+      candidates.map((node) => votesText(node, picture, say)),
+      say,
+    );
   }
-  const counts = candidates.map((node) =>
-    say("{0} has {1}", nameOf(node.id), votesText(node, picture, say)),
-  );
-  return [
-    plain(say("{0} are candidates in", names)),
-    { kind: "term", term },
-    plain(say("and may split the vote:")),
-    strong(`${counts.join(", ")}.`),
-  ];
+  const counts = tallies.map(({ counted }) => String(counted));
+  return say("{0} of {1} required votes", joined(counts, say), needed);
 }
 
 /** Why no node can be elected: too few are up or connected. Null if a node can be elected. */

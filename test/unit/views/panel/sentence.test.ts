@@ -136,7 +136,7 @@ test("in an election it counts the votes of the newest term", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "No leader. node1 is a candidate in term 5 and has 2 of 2 required votes.",
+    "No leader. node1 is a candidate in term 5 with 2 of 2 required votes.",
   );
 });
 
@@ -148,7 +148,7 @@ test("with several candidates it counts the votes of each", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "No leader. node1 and node2 are candidates in term 5 and may split the vote: node1 has 1 of 2 required votes, node2 has 0 of 2 required votes.",
+    "No leader. node1 and node2 are candidates in term 5 with 1 and 0 of 2 required votes.",
   );
 });
 
@@ -286,7 +286,7 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   assert.equal(roleText(candidate, whole, say), "candidate · 1/2 and 2/2 votes");
   assert.match(
     sentenceText(sentenceOf(whole, say), say),
-    /has 1 of 2 required votes from the new members and 2 of 2 from the old\./,
+    /with 1 of 2 required votes from the new members and 2 of 2 from the old\./,
   );
 });
 

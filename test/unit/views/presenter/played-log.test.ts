@@ -55,7 +55,7 @@ const lines = [
 
 test("nothing is said of majorities if the log may name too few nodes", () => {
   const texts = textsOf(...lines);
-  assert.ok(texts.some((text) => text.includes("S1 is a candidate in term 1 and has 2 votes.")));
+  assert.ok(texts.some((text) => text.includes("S1 is a candidate in term 1 with 2 votes.")));
   assert.ok(texts.some((text) => text.includes("candidate · 1 vote\n")));
   assert.ok(texts.at(-1)?.startsWith("S1 leads term 1. 0 of 1 entries committed."));
   const talk =
@@ -65,6 +65,6 @@ test("nothing is said of majorities if the log may name too few nodes", () => {
 
 test("majorities are counted if the tester says how many nodes there were", () => {
   const texts = textsOf(...lines, "  ... Passed --   3.0  2   58   16450    0");
-  assert.ok(texts.some((text) => text.includes("and has 1 of 2 required votes")));
+  assert.ok(texts.some((text) => text.includes("with 1 of 2 required votes")));
   assert.ok(texts.at(-1)?.includes("cannot lose another node."));
 });

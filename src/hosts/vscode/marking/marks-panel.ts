@@ -14,6 +14,7 @@ import {
   exampleTask,
   jsonText,
   markdownText,
+  pathOnDisk,
   writeResults,
   type MarkedClass,
   type Stored,
@@ -138,12 +139,17 @@ export class MarksPanel {
 
   /** Opens a file beside the marks, because the teacher goes through these row by row. */
   async #openFile(folder: string, file: string, line: number | null): Promise<void> {
-    const uri = await MarksPanel.#files?.uriOf(this.#stored(folder), file);
-    if (uri === undefined) return;
-    if (uri.scheme === "file" && uri.path.endsWith(runExtension)) {
-      await commands.executeCommand("raftLab.openRun", uri);
+    const stored = this.#stored(folder);
+    // The run in a report is opened by opening the report as a run.
+    const run = file.endsWith(runExtension)
+      ? await pathOnDisk(stored, file.replace(/(?<=\.html?)\/[^/]+$/i, ""))
+      : null;
+    if (run !== null) {
+      await commands.executeCommand("raftLab.openRun", Uri.file(run));
       return;
     }
+    const uri = await MarksPanel.#files?.uriOf(stored, file);
+    if (uri === undefined) return;
     const at = (line ?? 1) - 1;
     const options: TextDocumentShowOptions = {
       viewColumn: ViewColumn.Beside,

@@ -231,3 +231,25 @@ longTest("a submission that fills the memory costs no other its marks", async (t
   });
   assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);
 });
+
+const released = join(import.meta.dirname, "../../released/225f3d1");
+
+test("a run with an impossible date keeps its points, and gets a sentence", async (t) => {
+  const saved = await readFile(join(released, "2-traces/simulation.rafttrace"), "utf8");
+  const folder = await folderWith(t, {
+    "anna.rafttrace": saved.replace(/"date":\d+/, '"date":9000000000000000'),
+  });
+  const { code, out } = await run(folder);
+  assert.equal(code, 0);
+  assert.match(out, /^anna .* 10\/10\n +anna\.rafttrace: .*impossible date/m);
+});
+
+test("the file that raft-lab report writes gets full marks by itself", async (t) => {
+  const page = join(await classWith(t), "report.html");
+  for (const source of ["1-kept-run/raft-lab", "2-traces/simulation.rafttrace"]) {
+    const quiet = { out: () => {}, err: () => {}, version: () => Promise.resolve("") };
+    await rm(page, { force: true });
+    assert.equal(await runHere(["report", join(released, source), "--out", page], quiet), 0);
+    assert.match((await run("--single", page)).out, /^10 of 10 points\.$/m, source);
+  }
+});

@@ -10,7 +10,7 @@ import { someOf } from "./why-nothing.ts";
 
 /** What was read from some files of a submission. Without a lab and a run, nothing can be judged. */
 export interface ReadFiles extends Evidence {
-  /** A sentence for each file that could not be read. */
+  /** A sentence for each file that could not be read, or only in part. */
   readonly problems: readonly string[];
   /** Notes for the teacher on how the files were read. */
   readonly remarks: readonly string[];
@@ -130,8 +130,8 @@ async function readRun(files: readonly HeldFile[], problems: string[]): Promise<
   for (const file of runs.toSorted((one, other) => other.bytes - one.bytes)) {
     try {
       const opened = await openRunIn(await file.read());
+      if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
       if (opened.kind === "run") return { file: file.path, opened };
-      problems.push(`${file.path} cannot be read as a run. ${opened.problem.text}`);
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       problems.push(error.message);

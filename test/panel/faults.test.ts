@@ -217,3 +217,27 @@ test("while anything is cut one button heals everything, and says what there is 
     assert.equal(await page.locator('[data-command="healEverything"]').count(), 0);
   });
 });
+
+test("sides whose nodes were no neighbours move apart and are named, and no message leaves its side", async () => {
+  await withPage("apart", async ({ page }) => {
+    const names = await page.locator(".hull-name").allTextContents();
+    assert.deepEqual(names, ["minority 2/5", "majority 3/5"]);
+    const line = await page.locator(".tear").boundingBox();
+    assert(line !== null);
+    const isLeft = await page.locator(".ring [data-node], .ring [data-flight]:visible").evaluateAll(
+      (marks, middle) =>
+        marks.map((mark) => {
+          const shape = mark.querySelector(".node-outline, .flight-shape")?.getBoundingClientRect();
+          const [name] = /node\d/.exec(mark.getAttribute("aria-label") ?? "") ?? [];
+          return [name, (shape?.right ?? middle) < middle] as const;
+        }),
+      line.x + line.width / 2,
+    );
+    assert(isLeft.length > 8, "there are too few messages");
+    // The label of a message names its sender first.
+    assert.deepEqual(
+      isLeft,
+      isLeft.map(([name]) => [name, name === "node1" || name === "node3"]),
+    );
+  });
+});

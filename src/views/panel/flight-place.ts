@@ -11,31 +11,39 @@ export interface FlightPlace {
   readonly strength: number;
 }
 
+/** The part of its way at which a single link is drawn as cut. */
+export const cutPart = 0.56;
+
 /** If the arrival of a message is unknown, we assume that it travels for this long, in milliseconds. */
 const guessedWay = 500;
 
 /**
  * Where a message is drawn; null before it is sent, and after it has arrived. A lost message stays
- * visible for `fadeMillis`.
+ * visible for `fadeMillis`. `cutAt` is the part of the way at which the link is cut now.
+ *
+ * The network drops a message on a cut link only when it would arrive. Until then it waits at the cut.
  */
 export function flightPlace(
   flight: FlightPicture,
   time: number,
   fadeMillis: Millis = lostShownMillis,
+  cutAt: number | null = null,
 ): FlightPlace | null {
   const { sent, arrival, end } = flight;
   if (time < sent) return null;
   const lost = end !== null && end.how !== "received" ? end : null;
   const arrives = end?.how === "received" ? end.time : arrival;
   const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
+  // The link may have healed since it stopped the message, or may heal before the message arrives.
+  const most = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
   if (lost !== null && time >= lost.time) {
     const faded = (time - lost.time) / fadeMillis;
     if (faded >= 1) return null;
-    const part = Math.min(1, Math.max(0.12, (lost.time - sent) / way));
+    const part = Math.min(most, Math.max(0.12, (lost.time - sent) / way));
     return { part, isLost: true, strength: 1 - faded };
   }
   if (arrives !== null && time >= arrives) return null;
-  return { part: Math.min(1, (time - sent) / way), isLost: false, strength: 1 };
+  return { part: Math.min(most, (time - sent) / way), isLost: false, strength: 1 };
 }
 
 /**

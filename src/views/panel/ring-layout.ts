@@ -13,43 +13,45 @@ export interface RingLayout {
   readonly kind: "full" | "compact";
   readonly centre: Point;
   readonly places: ReadonlyMap<NodeId, Point>;
+  /** The field of each node's side of a partition. Empty while all nodes stand in one ring. */
+  readonly fields: ReadonlyMap<NodeId, Field>;
+}
+
+/** The space of one side of a partition. */
+export interface Field {
+  readonly box: Box;
+  readonly centre: Point;
 }
 
 /** In a cluster with more nodes, the nodes have no text beside them. */
 const mostInFull = 9;
 /** In a ring with more nodes, the user could not tell them apart. */
 export const mostInRing = 31;
-/**
- * The least distance between two circles on the ring, without and with outlines around the sides of
- * a partition.
- */
-const [gap, gapWithHulls] = [12, 32];
+/** The least distance between two circles on the ring. */
+const gap = 12;
+/** In a lower space, the nodes get the room that their texts would take. */
+export const lowBelow = 246;
 
-/**
- * Null if a ring does not fit; the page then shows only rows. `hasHulls` leaves room for the
- * outlines around the sides of a partition.
- */
+/** The size of the nodes of a cluster, if they have enough room. */
+export function nodeSize(count: number): Pick<RingLayout, "kind" | "radius"> {
+  if (count > mostInFull) return { kind: "compact", radius: 20 };
+  return { kind: "full", radius: count <= 5 ? 29 : 25 };
+}
+
+/** Null if a ring does not fit; the page then shows only rows. */
 export function ringLayout(
   ids: readonly NodeId[],
   width: number,
   height: number,
-  hasHulls = false,
 ): RingLayout | null {
   const count = ids.length;
   if (count === 0 || count > mostInRing || width < 120 || height < 110) return null;
-  const kind = count <= mostInFull ? "full" : "compact";
+  const size = nodeSize(count);
+  const { kind } = size;
   const isFull = kind === "full";
-  let radius = isFull ? (count <= 5 ? 29 : 25) : 20;
-  // Room for two lines of text above the topmost node and below the lowest one, and for the ballots
-  // around candidates.
-  const more = hasHulls ? 18 : 0;
-  const around = isFull ? { x: 40 + more / 3, y: 56 + more } : { x: 10, y: 10 };
   const isFlat = isFull && width > height * 1.5;
-  if (isFlat) radius = Math.min(radius, 25);
-  const reachY = Math.min(height / 2 - radius - (isFlat ? 48 + more : around.y), 200);
-  const round = Math.min(width / 2 - radius - around.x, reachY);
-  const reachX = isFlat ? Math.min(width / 2 - radius - 70, Math.max(reachY * 3.2, 170)) : round;
-  const reach = { x: Math.max(reachX, 0), y: Math.max(isFlat ? reachY : round, 0) };
+  let radius = Math.min(size.radius, height < lowBelow ? 23 : isFlat ? 25 : size.radius);
+  const reach = reachOf({ kind, radius }, isFlat, width, height);
   // A ring with an odd number of nodes reaches higher above its centre than below it, so the centre
   // moves down.
   const sink =
@@ -66,19 +68,37 @@ export function ringLayout(
     }),
   );
   const apart = leastDistance([...places.values()]);
-  const least = hasHulls && isFull ? gapWithHulls : gap;
-  while (radius > 9 && apart < 2 * radius + least) radius--;
+  while (radius > 9 && apart < 2 * radius + gap) radius--;
   if (apart < 2 * radius + 2) return null;
-  return { radius, kind, centre, places };
+  return { radius, kind, centre, places, fields: new Map() };
 }
 
-/** The distance between the two neighbours on the ring that are closest to each other. */
-function leastDistance(places: readonly Point[]): number {
-  return places.reduce((least, { x, y }, at) => {
-    const next = places[(at + 1) % places.length];
-    if (next === undefined || places.length === 1) return least;
-    return Math.min(least, Math.hypot(next.x - x, next.y - y));
-  }, Infinity);
+/** How far the middles of the nodes are from the centre of the ring, at most. */
+function reachOf(
+  { kind, radius }: Pick<RingLayout, "kind" | "radius">,
+  isFlat: boolean,
+  width: number,
+  height: number,
+): Point {
+  const [wide, high] = [width / 2 - radius, height / 2 - radius];
+  if (kind === "full" && height < lowBelow) {
+    return { x: Math.min(wide - 18, (high - 10) * 2.2), y: high - 10 };
+  }
+  // Room for two lines of text above the topmost node and below the lowest one, and for the ballots
+  // around candidates.
+  const around = kind === "full" ? { x: 40, y: isFlat ? 48 : 56 } : { x: 10, y: 10 };
+  const y = Math.min(high - around.y, 200);
+  if (isFlat) return { x: Math.min(wide - 70, Math.max(y * 3.2, 170)), y };
+  const round = Math.max(0, Math.min(wide - around.x, y));
+  return { x: round, y: round };
+}
+
+/** The distance between the two places that are closest to each other. */
+export function leastDistance(places: readonly Point[]): number {
+  const all = places.flatMap(({ x, y }, at) =>
+    places.slice(at + 1).map((other) => Math.hypot(other.x - x, other.y - y)),
+  );
+  return Math.min(...all);
 }
 
 /**

@@ -29,7 +29,7 @@ const margin = 4;
  */
 export function placeWords(
   wishes: readonly WordWish[],
-  { places, radius, centre }: RingLayout,
+  { places, fields, radius, centre }: RingLayout,
   taken: readonly Box[],
   space: { readonly width: number; readonly height: number },
 ): ReadonlyMap<NodeId, WordPlace> {
@@ -42,9 +42,14 @@ export function placeWords(
   for (const wish of wishes.toSorted((one, other) => other.weight - one.weight)) {
     const node = places.get(wish.id);
     if (node === undefined) continue;
+    // The text stays on its node's side of a partition.
+    const field = fields.get(wish.id) ?? { centre, box: { left: 0, top: 0, ...space } };
     const place = ([2, 1] as const)
-      .flatMap((lines) => candidates(wish, node, centre, lines))
-      .find(({ box }) => isInside(box, space) && !covered.some((other) => overlaps(box, other)));
+      .flatMap((lines) => candidates(wish, node, field.centre, lines))
+      .filter(({ box }) => belongsTo(node, box, places))
+      .find(
+        ({ box }) => isInside(box, field.box) && !covered.some((other) => overlaps(box, other)),
+      );
     if (place === undefined) continue;
     found.set(wish.id, place);
     covered.push(place.box);
@@ -75,6 +80,8 @@ function candidates(
     beside,
     { ...beside, top: beside.top + out * 16 },
     ...slides.map((by) => ({ x: node.x + by, top: top(-out) })),
+    // At the edge of the space, the text slides inwards.
+    ...slides.slice(1).map((by) => ({ x: node.x - by, top: top(out) })),
   ].map(({ x, top: upper }) => ({
     at: { x, y: upper + 11 },
     lines,
@@ -82,9 +89,18 @@ function candidates(
   }));
 }
 
-function isInside(
-  { left, top, width, height }: Box,
-  space: { readonly width: number; readonly height: number },
-): boolean {
-  return left >= 0 && top >= 0 && left + width <= space.width && top + height <= space.height;
+/** A text that is about as near to another node would be read as that node's. */
+function belongsTo(node: Point, box: Box, places: RingLayout["places"]): boolean {
+  const middle = { x: box.left + box.width / 2, y: box.top + box.height / 2 };
+  const away = ({ x, y }: Point) => Math.hypot(x - middle.x, y - middle.y);
+  return [...places.values()].every((other) => other === node || away(other) > 1.2 * away(node));
+}
+
+function isInside({ left, top, width, height }: Box, around: Box): boolean {
+  return (
+    left >= around.left &&
+    top >= around.top &&
+    left + width <= around.left + around.width &&
+    top + height <= around.top + around.height
+  );
 }

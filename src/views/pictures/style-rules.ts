@@ -73,7 +73,10 @@ export const rules: readonly (readonly [string, Readonly<Record<string, string>>
     },
   ],
   [".link.is-across", { "stroke-dasharray": "3 4" }],
-  [".across-bars", { fill: "none", stroke: "var(--muted)", "stroke-width": "1.3" }],
+  [
+    ".tear",
+    { fill: "none", stroke: "var(--muted)", "stroke-width": "1.5", "stroke-linejoin": "round" },
+  ],
   [".cut-bar", { stroke: "var(--fg)", "stroke-width": "2" }],
   [
     ".hull",

@@ -10,6 +10,8 @@ import { move, say as tell, set, show, svg, termColour } from "./svg.ts";
 /** How to draw a message. */
 export interface FlightLook {
   readonly lane: Lane;
+  /** The part of the lane at which the link is cut; null if it is whole. */
+  readonly cutAt: number | null;
   readonly isSmall: boolean;
   /** The message hops along an arrow that shows its whole way. */
   readonly isStepped: boolean;
@@ -19,6 +21,9 @@ export interface FlightLook {
   readonly fadeMillis: Millis;
   readonly say: Say;
 }
+
+/** How far the cross of a lost message stands ahead of it, in pixels. */
+const crossAhead = 12;
 
 /** One message on the ring. Its shape shows the kind of message, its colour the sender's term. */
 export class FlightMark {
@@ -43,12 +48,14 @@ export class FlightMark {
 
   /** Answers the place of the message; null if it is not visible. */
   draw(flight: FlightPicture, look: FlightLook, time: number): Point | null {
-    const place = flightPlace(flight, time, look.fadeMillis);
+    const stop = stopOf(look);
+    const place = flightPlace(flight, time, look.fadeMillis, stop);
     show(this.element, place !== null);
     if (place === null) return null;
     const { lane, isStepped } = look;
     if (flight !== this.#dressed || !isSameLook(look, this.#look)) this.#dress(flight, look);
-    const point = pointOn(lane, isStepped ? steppedPart(place.part) : place.part);
+    const part = isStepped ? Math.min(steppedPart(place.part), stop ?? 1) : place.part;
+    const point = pointOn(lane, part);
     move(this.#mover, point.x, point.y, lane.degrees);
     show(this.#lost, place.isLost);
     const opacity = place.isLost ? String(Math.round(place.strength * 50) / 50) : "";
@@ -56,9 +63,10 @@ export class FlightMark {
     return point;
   }
 
-  #drawWay({ lane, isStepped }: FlightLook): void {
+  #drawWay({ lane, cutAt, isStepped }: FlightLook): void {
     if (!isStepped) return set(this.#way, { d: "" });
-    const { from, to, along } = lane;
+    const { from, along } = lane;
+    const to = pointOn(lane, cutAt ?? 1);
     const barb = (side: number) =>
       `${to.x - along.x * 6 - along.y * side} ${to.y - along.y * 6 + along.x * side}`;
     const head = `M${barb(3.5)}L${to.x} ${to.y}L${barb(-3.5)}`;
@@ -108,13 +116,20 @@ export class FlightMark {
       class: `flight-sign${isReply ? "" : " is-inside"}`,
       transform: upright,
     });
-    set(this.#lost, { transform: `translate(12 0) ${upright}` });
+    set(this.#lost, { transform: `translate(${crossAhead} 0) ${upright}` });
   }
+}
+
+/** A message stops so far before a cut that its cross stands on the cut. */
+function stopOf({ lane: { from, to }, cutAt }: FlightLook): number | null {
+  if (cutAt === null) return null;
+  return Math.max(0, cutAt - crossAhead / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
 }
 
 function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
   return (
     look.lane === other?.lane &&
+    look.cutAt === other.cutAt &&
     look.isSmall === other.isSmall &&
     look.isStepped === other.isStepped &&
     look.isSelected === other.isSelected &&

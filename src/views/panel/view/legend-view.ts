@@ -53,7 +53,7 @@ function messages(term: number, say: Say): readonly Node[] {
     const degrees = flight.kind === "RequestVote" ? -90 : 0;
     const lane = { from: middle, to: middle, degrees, along: { x: 1, y: 0 } };
     const still = { isSmall: false, isStepped: false, isSelected: false, fadeMillis: 1 };
-    mark.draw(flight, { lane, ...still, picture: { members: [] }, say }, 0);
+    mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, say }, 0);
     for (const name of ["data-flight", "tabindex", "role", "aria-label"]) {
       mark.element.removeAttribute(name);
     }

@@ -1,14 +1,13 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { hullsOf, nameBox, type Hull } from "../hull.ts";
 import { sidesOf, type Side } from "../partition.ts";
 import type { Picture, Selection } from "../protocol.ts";
 import { laneOf, type Box, type RingLayout } from "../ring-layout.ts";
+import { cutLines } from "../side-layout.ts";
 import type { Say } from "../../wording/index.ts";
 import { lookOfWay, wayOf, type Ends } from "../link-look.ts";
 import { nameIn } from "../node-look.ts";
-import { AcrossMark, CutMark, LinkButton, WayMark } from "./link-mark.ts";
-import { circle } from "./shapes.ts";
-import { move, Pool, say as tell, set, svg } from "./svg.ts";
+import { CutMark, LinkButton, tear, WayMark } from "./link-mark.ts";
+import { Pool, say as tell, set, svg } from "./svg.ts";
 import { configurationOf, leaderIn } from "../voting.ts";
 import { textWidth } from "./text-size.ts";
 
@@ -42,13 +41,11 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
 export class LinkLayer {
   readonly element = svg("g", { class: "links" });
   readonly #ways: Pool<string, WayMark>;
-  readonly #across: Pool<string, AcrossMark>;
+  readonly #tears = svg("path", { class: "tear" });
   readonly #cuts: Pool<string, CutMark>;
   readonly #buttons: Pool<string, LinkButton>;
   readonly #hulls: Pool<string, HullMark>;
-  readonly #camps: Pool<NodeId, { readonly element: SVGPathElement }>;
   #taken: readonly Box[] = [];
-  #reach = 12;
   #drawn: Drawn | null = null;
 
   constructor() {
@@ -58,9 +55,8 @@ export class LinkLayer {
       return element;
     };
     this.#hulls = new Pool(layer("hulls"), () => new HullMark());
-    this.#camps = new Pool(layer("camps"), () => ({ element: svg("path") }));
     this.#ways = new Pool(layer("lines"), () => new WayMark());
-    this.#across = new Pool(layer("across"), () => new AcrossMark());
+    layer("tears").append(this.#tears);
     this.#cuts = new Pool(layer("cuts"), () => new CutMark());
     this.#buttons = new Pool(layer("link-areas"), () => new LinkButton());
   }
@@ -68,11 +64,6 @@ export class LinkLayer {
   /** The places of the texts in this layer. Other texts must not cover them. */
   get taken(): readonly Box[] {
     return this.#taken;
-  }
-
-  /** How far the drawing around a node reaches beyond the node's circle. */
-  get reach(): number {
-    return this.#reach;
   }
 
   draw(picture: Picture, layout: RingLayout, selection: Selection | null, say: Say): void {
@@ -85,33 +76,28 @@ export class LinkLayer {
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
     const ids = picture.members.map(({ id }) => id);
-    const sides = sidesOf(picture, configuration);
-    const hulls = layout.kind === "full" ? hullsOf(sides, layout, ids) : [];
+    const { fields } = layout;
+    const sides = sidesOf(picture, configuration).flatMap((side) => {
+      const box = fields.get(side.nodes[0] ?? "")?.box;
+      return box === undefined ? [] : [[side.nodes.join(" "), { side, box }] as const];
+    });
     const taken: Box[] = [];
-    this.#hulls.draw(
-      hulls.map((hull) => [hull.side.nodes.join(" "), hull] as const),
-      (mark, hull) => taken.push(mark.draw(hull, ids.length, layout, say)),
-    );
-    this.#reach = sides.length === 0 ? 12 : hulls.length === 0 ? 18 : 28;
-    this.#drawCamps(hulls.length === 0 ? sides : [], layout);
+    this.#hulls.draw(sides, (mark, { side, box }) => {
+      taken.push(mark.draw(side, box, ids.length, say));
+    });
+    const tears = cutLines(layout).map(([from, to]) => tear(from, to));
+    set(this.#tears, { d: tears.join("") });
 
-    const sideOf = (id: NodeId) => sides.findIndex(({ nodes }) => nodes.includes(id));
     const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
     const isShown = ({ from, to }: Ends) =>
       layout.kind === "full" || from === leader || to === leader;
-    const isAcross = ({ from, to }: Ends) => sideOf(from) !== sideOf(to);
+    const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
     const lane = ({ from, to }: Ends, aside = 0) => {
       const { places, centre, radius } = layout;
       return laneOf(places.get(from) ?? centre, places.get(to) ?? centre, radius, aside);
     };
     const key = ({ from, to }: Ends) => `${from} ${to}`;
 
-    this.#across.draw(
-      pairs
-        .filter((pair) => isAcross(pair) && isShown(pair))
-        .map((pair) => [key(pair), lane(pair)] as const),
-      (mark, across) => mark.draw(across),
-    );
     const ways = pairs
       .filter((pair) => !isAcross(pair))
       .flatMap((pair) => waysOf(pair, picture, isShown(pair)));
@@ -132,23 +118,6 @@ export class LinkLayer {
       (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
       (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, scene),
     );
-  }
-
-  /**
-   * If the outlines around the sides would cross, each node gets an outline of its own, in the
-   * style of its side.
-   */
-  #drawCamps(sides: readonly Side[], { places, radius }: RingLayout): void {
-    const all = sides.flatMap(({ nodes, isMajority }) =>
-      nodes.map((id) => [id, { isMajority, at: places.get(id) }] as const),
-    );
-    this.#camps.draw(all, ({ element }, { isMajority, at }) => {
-      set(element, {
-        class: isMajority ? "hull is-majority" : "hull",
-        d: at === undefined ? "" : circle(radius + 14),
-      });
-      if (at !== undefined) move(element, at.x, at.y);
-    });
   }
 }
 
@@ -175,7 +144,7 @@ function waysOf({ from, to }: Ends, picture: Picture, isShown: boolean): readonl
 /** The outline of one side of a partition, and its name. */
 class HullMark {
   readonly element = svg("g");
-  readonly #outline = svg("path");
+  readonly #outline = svg("rect", { rx: 12 });
   readonly #plate = svg("rect", { rx: 3, height: 20 });
   readonly #name = svg("text", { class: "hull-name", "text-anchor": "middle" });
 
@@ -184,19 +153,21 @@ class HullMark {
   }
 
   /** Answers the place of the side's name. */
-  draw(hull: Hull, members: number, layout: RingLayout, say: Say): Box {
-    const { side, path } = hull;
-    const size = side.nodes.length;
-    const text = side.isMajority
-      ? say("majority {0}/{1}", size, members)
-      : say("minority {0}/{1}", size, members);
-    const kind = side.isMajority ? " is-majority" : "";
-    set(this.#outline, { d: path, class: `hull${kind}` });
-    const box = nameBox(hull, textWidth(text, "600 11.5px"), layout);
-    const { left: x, top: y, width } = box;
-    set(this.#plate, { x, y, width, class: `hull-plate${kind}` });
+  draw({ nodes, isMajority }: Side, field: Box, members: number, say: Say): Box {
+    const long = isMajority
+      ? say("majority {0}/{1}", nodes.length, members)
+      : say("minority {0}/{1}", nodes.length, members);
+    const widthOf = (text: string) => textWidth(text, "600 11.5px") + 14;
+    // The name may reach a little into the gaps beside a narrow field.
+    const text = widthOf(long) <= field.width + 12 ? long : `${nodes.length}/${members}`;
+    const kind = isMajority ? " is-majority" : "";
+    const { left, top, ...size } = field;
+    set(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });
+    const [middle, width] = [left + size.width / 2, widthOf(text)];
+    const box = { left: middle - width / 2, top: top - 10, width, height: 20 };
+    set(this.#plate, { x: box.left, y: box.top, width, class: `hull-plate${kind}` });
     tell(this.#name, text);
-    set(this.#name, { x: x + width / 2, y: y + 14 });
+    set(this.#name, { x: middle, y: top + 4 });
     return box;
   }
 }

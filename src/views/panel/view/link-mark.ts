@@ -1,35 +1,23 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { Say } from "../../wording/index.ts";
+import { cutPart } from "../flight-place.ts";
 import { linkLabel, linkState, type Ends } from "../link-look.ts";
 import type { Picture } from "../protocol.ts";
-import { pointOn, type Box, type Lane } from "../ring-layout.ts";
+import { pointOn, type Box, type Lane, type Point } from "../ring-layout.ts";
 import { move, say as tell, set, svg } from "./svg.ts";
 import { textWidth } from "./text-size.ts";
 
-/** A link between two sides of a partition. No message passes there. */
-export class AcrossMark {
-  readonly element = svg("g");
-  readonly #line = svg("path", { class: "link is-across" });
-  readonly #bars = svg("path", { class: "across-bars" });
-
-  constructor() {
-    this.element.append(this.#line, this.#bars);
-  }
-
-  draw({ from, to, along }: Lane): void {
-    const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
-    const [near, far] = [-7, 7].map((by) => ({
-      x: middle.x + along.x * by,
-      y: middle.y + along.y * by,
-    }));
-    if (near === undefined || far === undefined) return;
-    const bar = ({ x, y }: { readonly x: number; readonly y: number }) =>
-      `M${x - along.y * 5} ${y + along.x * 5}L${x + along.y * 5} ${y - along.x * 5}`;
-    set(this.#line, {
-      d: `M${from.x} ${from.y}L${near.x} ${near.y}M${far.x} ${far.y}L${to.x} ${to.y}`,
-    });
-    set(this.#bars, { d: bar(near) + bar(far) });
-  }
+/** The jagged line between the sides of a partition, as an SVG path. */
+export function tear(from: Point, to: Point): string {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const steps = Math.max(2, Math.round(length / 9));
+  const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
+  const corners = Array.from({ length: steps + 1 }, (_, at) => {
+    const [way, aside] = [(at * length) / steps, at % 2 === 0 ? -2.5 : 2.5];
+    const [x, y] = [along.x * way - along.y * aside, along.y * way + along.x * aside];
+    return `${round(from.x + x)} ${round(from.y + y)}`;
+  });
+  return `M${corners.join("L")}`;
 }
 
 /** One direction of a link, or both if they are alike. The line is a wave if messages are late. */
@@ -74,7 +62,7 @@ export class CutMark {
   /** Answers the place of its text. */
   draw(lane: Lane, name: string): Box {
     const { from, to, along } = lane;
-    const [stop, go] = [pointOn(lane, 0.56), pointOn(lane, 0.64)];
+    const [stop, go] = [pointOn(lane, cutPart), pointOn(lane, cutPart + 0.08)];
     set(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
     set(this.#rest, { d: `M${go.x} ${go.y}L${to.x} ${to.y}` });
     const bar = { x: stop.x + along.x * 3, y: stop.y + along.y * 3 };

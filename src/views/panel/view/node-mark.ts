@@ -250,12 +250,8 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
   return Math.min(wanted, (wanted * room) / Math.max(1, ...widths));
 }
 
-/** The text that is to stand beside a node, at the distance `reach` from its circle. */
-export function wishOf(
-  node: NodePicture,
-  { picture, layout, say }: NodeScene,
-  reach: number,
-): WordWish {
+/** The text that is to stand beside a node. */
+export function wishOf(node: NodePicture, { picture, layout, say }: NodeScene): WordWish {
   const isRunning = node.life === "running";
   const title = textWidth(roleText(node, picture, say), "600 12px");
   // This is the width of the longest text that may come while time goes on. Otherwise the texts
@@ -272,7 +268,7 @@ export function wishOf(
     width: Math.max(title, textWidth(sub, "10.5px mono")),
     titleWidth: title,
     weight: isPlain ? 0 : isRunning ? 2 : 1,
-    away: layout.radius + Math.max(reach, isAsking ? 25 : 0),
+    away: layout.radius + (isAsking ? 25 : 12),
   };
 }
 

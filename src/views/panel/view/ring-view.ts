@@ -1,20 +1,22 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { canBeParted } from "../group-choice.ts";
+import { wayOf, type Ends } from "../link-look.ts";
 import type { Model } from "../model.ts";
 import { sidesOf } from "../partition.ts";
 import { lostShownIn, type FlightPicture, type NodePicture, type Picture } from "../protocol.ts";
 import {
   laneOf,
+  lowBelow,
   ringLayout,
   type Box,
-  type Lane,
   type Point,
   type RingLayout,
 } from "../ring-layout.ts";
 import { placeWords, type WordPlace } from "../ring-words.ts";
+import { cutOn, sideLayout } from "../side-layout.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
-import { FlightMark } from "./flight-mark.ts";
+import { FlightMark, type FlightLook } from "./flight-mark.ts";
 import { html } from "./html.ts";
 import { Lasso } from "./lasso.ts";
 import { LinkLayer } from "./link-layer.ts";
@@ -26,6 +28,8 @@ import type { Surroundings, View } from "./view.ts";
 
 /** If there are more messages than this, only the newest ones are drawn. */
 const mostFlights = 500;
+
+type Way = Pick<FlightLook, "lane" | "cutAt">;
 
 interface Drawn {
   readonly picture: Picture;
@@ -44,7 +48,7 @@ export class RingView implements View {
   readonly #captions = new CaptionLayer();
   #size = { width: 0, height: 0 };
   #drawn: Drawn | null = null;
-  #lanes = new Map<string, Lane>();
+  #ways = new Map<string, Way>();
   #words: ReadonlyMap<NodeId, WordPlace> = new Map();
   #wished = "";
   #group: Model["group"] = [];
@@ -96,17 +100,25 @@ export class RingView implements View {
     this.#drawn = { picture, selection, layout, say };
   }
 
+  /** Moves the messages, and leaves all else as it was drawn last. */
+  drawMessages(model: Model, time: number): void {
+    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.say);
+  }
+
   #layoutOf(picture: Picture): RingLayout | null {
     const before = this.#drawn;
     const { members, cutLinks } = picture;
     if (before?.picture.members === members && before.picture.cutLinks === cutLinks) {
       return before.layout;
     }
-    this.#lanes = new Map();
+    this.#ways = new Map();
     this.#wished = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
-    return ringLayout(ids, width, height, sidesOf(picture).length > 0);
+    const sides = sidesOf(picture).map(({ nodes }) => nodes);
+    // The eye must follow nodes that move to their sides. After a resize, they are in place at once.
+    this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
+    return sideLayout(sides, width, height) ?? ringLayout(ids, width, height);
   }
 
   /** Draws what stands still while time goes on. */
@@ -129,8 +141,11 @@ export class RingView implements View {
 
   #placeWords(nodes: readonly NodePicture[], scene: NodeScene): void {
     const { layout } = scene;
-    const { taken, reach } = this.#links;
-    const wishes = nodes.map((node) => wishOf(node, scene, reach));
+    const { taken } = this.#links;
+    // A low ring has room for few texts, so its followers have none.
+    const wishes = nodes
+      .map((node) => wishOf(node, scene))
+      .filter(({ weight }) => weight > 0 || this.#size.height >= lowBelow);
     const wished = JSON.stringify([wishes, taken, this.#size]);
     if (wished === this.#wished) return;
     this.#wished = wished;
@@ -156,9 +171,9 @@ export class RingView implements View {
     this.#flights.draw(
       flights.map((flight) => [flight.id, flight] as const),
       (mark, flight) => {
-        const lane = this.#lane(layout, flight.from, flight.to, isSmall ? 0 : 5);
+        const way = this.#way(flight, picture, layout);
         const isSelected = flight.id === selected;
-        const look = { lane, isSmall, isStepped, isSelected, say, picture, fadeMillis };
+        const look = { ...way, isSmall, isStepped, isSelected, say, picture, fadeMillis };
         const point = mark.draw(flight, look, time);
         if (point !== null) points.set(flight, point);
       },
@@ -176,15 +191,18 @@ export class RingView implements View {
     ]);
   }
 
-  #lane(layout: RingLayout, from: NodeId, to: NodeId, aside: number): Lane {
-    const key = `${from} ${to}`;
-    let lane = this.#lanes.get(key);
-    if (lane === undefined) {
-      const start = layout.places.get(from) ?? layout.centre;
-      lane = laneOf(start, layout.places.get(to) ?? layout.centre, layout.radius, aside);
-      this.#lanes.set(key, lane);
+  /** The way of a message. It stays the same until the layout or the cuts change. */
+  #way(ends: Ends, picture: Picture, layout: RingLayout): Way {
+    const key = `${ends.from} ${ends.to}`;
+    let way = this.#ways.get(key);
+    if (way === undefined) {
+      const { places, centre, radius, kind } = layout;
+      const [from, to] = [places.get(ends.from) ?? centre, places.get(ends.to) ?? centre];
+      const lane = laneOf(from, to, radius, kind === "compact" ? 0 : 5);
+      way = { lane, cutAt: wayOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null };
+      this.#ways.set(key, way);
     }
-    return lane;
+    return way;
   }
 
   #listen(select: Surroundings["select"], choose: Surroundings["choose"]): void {

@@ -1,11 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { caughtBy } from "../../../../src/views/panel/group-choice.ts";
-import { hullsOf, nameBox, type Hull } from "../../../../src/views/panel/hull.ts";
 import { sidesOf, spareNodes } from "../../../../src/views/panel/partition.ts";
 import type { Picture } from "../../../../src/views/panel/protocol.ts";
 import { simpleConfiguration } from "../../../../src/raft/index.ts";
-import { overlaps, ringLayout, type RingLayout } from "../../../../src/views/panel/ring-layout.ts";
+import { laneOf, overlaps, pointOn, type Box } from "../../../../src/views/panel/ring-layout.ts";
+import { cutLines, cutOn, sideLayout } from "../../../../src/views/panel/side-layout.ts";
 import { node, picture } from "./pictures.ts";
 
 const ids = ["n1", "n2", "n3", "n4", "n5"];
@@ -27,12 +26,6 @@ function cuts(...links: readonly string[]): Picture {
 function apart(...minority: readonly string[]): Picture {
   const others = ids.filter((id) => !minority.includes(id));
   return cuts(...minority.flatMap((one) => others.map((other) => `${one}-${other}`)));
-}
-
-function layout(): RingLayout {
-  const found = ringLayout(ids, 430, 500, true);
-  assert(found !== null);
-  return found;
 }
 
 test("a cluster has come apart only when no way leads from one side to the other", () => {
@@ -84,70 +77,81 @@ test("§6: while two configurations are joint the scarcer majority counts, and l
   assert.equal(spareNodes(apart("n4", "n5"), learning), 1);
 });
 
-test("a hull is drawn around each side while the nodes of each stand together", () => {
-  const hulls = hullsOf(sidesOf(apart("n1", "n5")), layout(), ids);
-  assert.deepEqual(
-    hulls.map(({ side }) => side.nodes),
-    [
-      ["n1", "n5"],
-      ["n2", "n3", "n4"],
-    ],
-  );
-  for (const { path } of hulls) assert.match(path, /^M[-\d. AL]+Z$/);
-  assert.deepEqual(hullsOf(sidesOf(apart("n1", "n3")), layout(), ids), []);
-});
-
-test("the name of a hull stands outwards of its nodes", () => {
-  const { centre, places } = layout();
-  for (const { side, name } of hullsOf(sidesOf(apart("n2", "n3")), layout(), ids)) {
-    const away = (point: { readonly x: number; readonly y: number }) =>
-      Math.hypot(point.x - centre.x, point.y - centre.y);
-    const inner = side.nodes.map((id) => away(places.get(id) ?? centre));
-    assert(away(name) > Math.min(...inner) * 0.9, `${away(name)} among ${inner.join(", ")}`);
-  }
-});
-
-test("on a small ring hulls keep apart, and their names cover no node", () => {
-  const sides = sidesOf(apart("n1", "n2"));
-  let drawn = 0;
-  for (let width = 260; width <= 700; width += 20) {
-    for (let height = 320; height <= 700; height += 20) {
-      const small = ringLayout(ids, width, height, true);
-      if (small?.kind !== "full") continue;
-      const where = `${width} × ${height}`;
-      const hulls = hullsOf(sides, small, ids);
-      assert(!isOverlapping(hulls), `hulls overlap at ${where}`);
-      drawn += hulls.length;
-      for (const hull of hulls) {
-        const name = nameBox(hull, 76, small);
-        assert(name.left >= 0 && name.left + name.width <= width, `cut off at ${where}`);
-        const size = 2 * small.radius;
-        const covered: boolean = [...small.places.values()].some(({ x, y }) =>
-          overlaps(name, { left: x - size / 2, top: y - size / 2, width: size, height: size }),
-        );
-        // If a ring is as wide as its space, the name has no other place.
-        if (width >= 400) assert(!covered, `a node is covered at ${where}`);
-      }
-    }
-  }
-  assert(drawn > 500, `only ${drawn} hulls`);
-});
-
-/**
- * Whether a corner of one outline is inside another. This looks only at the lines, because the arcs
- * bend outwards.
- */
-function isOverlapping(hulls: readonly Hull[]): boolean {
-  const outlines = hulls.map(({ path }) =>
-    [...path.matchAll(/(-?[\d.]+) (-?[\d.]+)(?=[LAZ])/g)].map(([, x, y]) => ({
-      x: Number(x),
-      y: Number(y),
-    })),
-  );
-  return outlines.some((one) =>
-    outlines.some((other) => {
-      const corners = new Map(one.map((corner, at) => [`${at}`, corner]));
-      return one !== other && caughtBy(other, corners, 0).length > 0;
-    }),
-  );
+/** Every way to divide these nodes into sides. */
+function divisions([first, ...rest]: readonly string[]): readonly (readonly string[])[][] {
+  if (first === undefined) return [[]];
+  return divisions(rest).flatMap((sides) => [
+    [[first], ...sides],
+    ...sides.map((side, at) => sides.with(at, [first].concat(side))),
+  ]);
 }
+
+/** Asserts that each node stands in the field of its side, clear of its name, and that nothing touches. */
+function assertApart(sides: readonly (readonly string[])[], width: number, height: number): void {
+  const where = `${sides.join(" | ")} in ${width} × ${height}`;
+  const layout = sideLayout(sides, width, height);
+  assert(layout !== null, where);
+  const { places, fields, radius } = layout;
+  const boxes = sides.map((side) => {
+    const [field, ...others] = new Set(side.map((id) => fields.get(id)));
+    assert(field !== undefined && others.length === 0, where);
+    assert(holds({ left: 0, top: 10, width, height: height - 10 }, field.box), where);
+    const belowName = { ...field.box, top: field.box.top + 10, height: field.box.height - 10 };
+    for (const { x, y } of side.flatMap((id) => places.get(id) ?? [])) {
+      const circle = { left: x - radius, top: y - radius, width: 2 * radius, height: 2 * radius };
+      assert(holds(belowName, circle), where);
+    }
+    return field.box;
+  });
+  for (const [one, other] of pairsOf(boxes)) assert(!overlaps(one, other), where);
+  assert.equal(places.size, sides.flat().length);
+  for (const [one, other] of pairsOf([...places.values()])) {
+    assert(Math.hypot(one.x - other.x, one.y - other.y) > 2 * radius, where);
+  }
+}
+
+function holds(outer: Box, { left, top, width, height }: Box): boolean {
+  const [x, y] = [left - outer.left, top - outer.top];
+  return Math.min(x, y, outer.width - x - width, outer.height - y - height) > -0.01;
+}
+
+function pairsOf<Item>(items: readonly Item[]): readonly (readonly [Item, Item])[] {
+  return items.flatMap((one, at) => items.slice(at + 1).map((other) => [one, other] as const));
+}
+
+test("however five nodes are divided, each side has a field of its own", () => {
+  const all = divisions(ids).filter((sides) => sides.length > 1);
+  assert.equal(all.length, 51);
+  for (const sides of all) {
+    assertApart(sides, 290, 170);
+    assertApart(sides, 430, 500);
+  }
+});
+
+test("in a space of any size the fields keep apart, and their names cover no node", () => {
+  const sides = sidesOf(apart("n1", "n3")).map(({ nodes }) => nodes);
+  for (let width = 260; width <= 900; width += 20) {
+    for (let height = 160; height <= 700; height += 20) assertApart(sides, width, height);
+  }
+});
+
+test("the sides of a large cluster move apart too, unless there is no room", () => {
+  const many = Array.from({ length: 25 }, (_, at) => `n${at + 1}`);
+  const sides = [many.slice(0, 3), many.slice(3)];
+  assertApart(sides, 430, 500);
+  assert.equal(sideLayout(sides, 200, 120), null);
+});
+
+test("every link between two sides is cut on the line between them", () => {
+  const sides = sidesOf(apart("n1", "n3")).map(({ nodes }) => nodes);
+  const layout = sideLayout(sides, 430, 500);
+  assert(layout !== null);
+  const [line, ...more] = cutLines(layout);
+  assert(line !== undefined && more.length === 0);
+  for (const ends of apart("n1", "n3").cutLinks) {
+    const [from, to] = [layout.places.get(ends.from), layout.places.get(ends.to)];
+    assert(from !== undefined && to !== undefined);
+    const lane = laneOf(from, to, layout.radius, 5);
+    assert(Math.abs(pointOn(lane, cutOn(lane, ends, layout)).x - line[0].x) < 0.01);
+  }
+});

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  cutPart,
   flightCaption,
   flightPlace,
   steppedPart,
@@ -110,6 +111,20 @@ test("a lost message stays where it was lost, and fades", () => {
   assert.equal(place.isLost, true);
   assert(place.strength > 0.4 && place.strength < 0.6);
   assert.equal(flightPlace(lost, 900), null);
+});
+
+test("a message on a cut link waits at the cut, and is lost there", () => {
+  const waiting = flight(1, { sent: 0, arrival: 200 });
+  const lost = { ...waiting, end: { time: 200, how: "cut" } } as const;
+  assert.equal(flightPlace(waiting, 40, 700, 0.4)?.part, 0.2);
+  assert.equal(flightPlace(waiting, 190, 700, 0.4)?.part, 0.4);
+  assert.equal(flightPlace(lost, 300, 700, 0.4)?.part, 0.4);
+  assert.equal(flightPlace(lost, 300)?.part, cutPart, "the link has healed since");
+});
+
+test("a message passes a cut that will heal before it arrives", () => {
+  const healed = flight(1, { sent: 0, arrival: 200, end: { time: 200, how: "received" } });
+  assert.equal(flightPlace(healed, 150, 700, 0.4)?.part, 0.75);
 });
 
 test("a caption names what flies by its term", () => {

@@ -57,6 +57,10 @@ test("the ring has every node with its role, and tells what its signs mean", () 
   hasTexts(pictureOf("normal"), ["node1", "node5", "leader", "follower", "crashed", "RequestVote"]);
 });
 
+test("the sides of a partition are named, even if their nodes were no neighbours", () => {
+  hasTexts(pictureOf("apart"), ["minority 2/5", "majority 3/5"]);
+});
+
 test("the logs are as wide as the picture, and end with the newest entry", () => {
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");

@@ -115,7 +115,7 @@ test("a branch says where it comes from and where it differs, and leads to both"
     const head = page.locator(".scenario");
     assert.match(await head.innerText(), /branched from Your Cluster at \d/);
     assert.match(await head.innerText(), /in this run, node\d crashed; in that one, /);
-    assert.equal(await page.locator(".tape-mark.is-branch").count(), 1);
+    assert.equal(await page.locator(".tape-picture .tape-mark.is-branch").count(), 1);
     await head.locator(".link-button").click();
     assert.notEqual(await lastOf(preview, "seek"), undefined);
     const tabs = page.locator(".run");

@@ -150,7 +150,7 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
   for (const sample of ["normal-past", "apart-past", "apart", "scenario-past", "tour"]) {
     await withPage(sample, null, 1600, async ({ page }) => {
       // At each of these widths, the toolbar shows more.
-      for (const width of [340, 380, 400, 480, 520, 560, 670, 740, 840, 980, 1100, 1200, 1340]) {
+      for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {
         await page.setViewportSize({ width, height: 900 });
         await drawn(page);
         const [whole, seen] = await page
@@ -161,4 +161,26 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
     });
   }
   assert.deepEqual(cut, []);
+});
+
+test("the timeline has a legend of its marks, and the leader wears a crown in every part", async () => {
+  await withPage("election", null, 1000, async ({ page }) => {
+    assert.deepEqual(await page.locator(".tape-key .legend-item:visible").allInnerTexts(), [
+      "election",
+      "new leader",
+      "submit",
+      "commit",
+      "crash",
+      "restart",
+    ]);
+  });
+  await withPage("n3", null, 1000, async ({ page }) => {
+    assert.equal(await page.locator(".event.is-leader .codicon-crown").count(), 1);
+  });
+  await withPage("n25", null, 1400, async ({ page }) => {
+    const crown = await page.locator(".tape-key .is-leader path").getAttribute("d");
+    for (const part of [".ring", ".ledger"]) {
+      assert.equal(await page.locator(`${part} .is-leader .node-mark`).getAttribute("d"), crown);
+    }
+  });
 });

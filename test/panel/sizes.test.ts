@@ -32,6 +32,17 @@ test("what is said in the place of empty logs is not cut off", async () => {
   for (const name of ["fresh", "played"]) assert.deepEqual(await hiddenOf(name), []);
 });
 
+test("in a window of 1024 × 700 with its side bar and the node output open, ring and rows are in sight", async () => {
+  for (const name of ["n5", "normal", "apart", "branch"]) {
+    const preview = await server.open({ theme: "dark", width: 660, height: 335 });
+    const { page } = preview;
+    await showSample(preview, openSample(name, null));
+    assert.deepEqual(await hiddenIn(page), [], name);
+    assert.equal(await page.locator(".ring .node-outline:visible").count(), 5, name);
+    await page.close();
+  }
+});
+
 test("in a low page, as with a large zoom, the toolbar does not cover the sentence of status", async () => {
   const { page, tell } = await server.open({ theme: "dark", width: 400, height: 350 });
   await tell(openSample("recorded", null).opened);

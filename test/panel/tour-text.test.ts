@@ -1,12 +1,12 @@
 /**
- * Tests the card of the guided tour in Chromium: at every size, its whole text is visible without
- * scrolling.
+ * Tests the guided tour in Chromium: at every size, the whole text of its card is visible without
+ * scrolling, beside the part of the panel that it speaks of.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openSample } from "../support/sample-pictures.ts";
 import { tourRun } from "../support/tour-run.ts";
-import { PreviewServer, showSample } from "./preview.ts";
+import { drawn, PreviewServer, showSample } from "./preview.ts";
 
 let server: PreviewServer;
 before(async () => {
@@ -57,4 +57,29 @@ test("no text of the tour is cut off, and the way to the next stop is in sight",
   } finally {
     await page.close();
   }
+});
+
+test("a step shows only the part of the panel that it speaks of", async () => {
+  const sample = openSample("tour", null);
+  assert(sample.opened.kind === "opened" && sample.opened.picture.tour !== null);
+  const { tour } = sample.opened.picture;
+  const preview = await server.open({ theme: "dark", width: 1200, height: 800 });
+  const { page } = preview;
+  await showSample(preview, sample);
+  const parts = [".toolbar", ".ring", ".ledger", ".events", ".tape"];
+  for (const [focus, expected] of [
+    ["ring", [".ring"]],
+    ["ledger", [".ledger"]],
+    ["tape", [".ring", ".tape"]],
+    [null, parts],
+  ] as const) {
+    await preview.tell({ kind: "changed", change: { tour: { ...tour, focus } } });
+    await drawn(page);
+    const isSeen = await Promise.all(parts.map((part) => page.locator(part).isVisible()));
+    assert.deepEqual(
+      parts.filter((_, at) => isSeen[at]),
+      expected,
+    );
+  }
+  await page.close();
 });

@@ -37,7 +37,7 @@ export interface LedgerRoom {
   readonly isPaper?: boolean;
 }
 
-const mostFullRows = 9;
+export const mostFullRows = 9;
 
 /** So many entries, if they are short, say what they are before older ones are shown by their terms. */
 const mostTold = 10;

@@ -1,5 +1,6 @@
+import { unreachable } from "../../raft/index.ts";
 import { mostSingleRows } from "./ledger-model.ts";
-import { ledgerHeight, ledgerShape } from "./ledger-shape.ts";
+import { ledgerHeight, ledgerShape, mostFullRows } from "./ledger-shape.ts";
 import { mostInRing } from "./ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node and its log must be visible. */
@@ -7,6 +8,7 @@ export interface StagePlan {
   /** If there is no ring, the rows of the ledger show the same. */
   readonly ring: "beside" | "above" | "alone" | "none";
   readonly hasLegend: boolean;
+  readonly hasTape: boolean;
   readonly hasLanes: boolean;
   readonly hasEvents: boolean;
   /** The rows of the ledger are as low as their cells allow. */
@@ -46,31 +48,41 @@ export const railWidth = 312;
  * has one only while something is selected.
  */
 const [widthForRail, leastForRail] = [1280, 720];
+/** A step of the tour shows only one part, so its card has a column in a narrower page too. */
+const leastForTourRail = 620;
 /** Below this width there is no ring, and the ledger is drawn small. */
 export const narrowBelow = 520;
 /**
  * From the first width on, a ring fits beside the ledger. From the second width on, the ring always
  * stands there.
  */
-const [leastForBoth, leastForWide] = [640, 880];
+const [leastForBoth, leastForWide] = [580, 880];
 /** The height of the lines that explain the signs in the ledger, and of the ledger's scroll bar. */
 const [keyHeight, scrollHeight] = [24, 16];
 const legendHeight = 56;
-const [leastEvents, leastInspector] = [96, 210];
+/** Beside the ledger, a ring may be this much lower, because the rows show what it leaves out. */
+const lowerBeside = 20;
+const [oneEvent, leastEvents, leastInspector] = [40, 96, 210];
 
 /** Ways to save height, from the best page to the lowest one. */
 const savings = [
-  { hasLanes: true, isLow: false },
-  { hasLanes: true, isLow: true },
-  { hasLanes: false, isLow: false },
-  { hasLanes: false, isLow: true },
+  { hasTape: true, hasLanes: true, isLow: false },
+  { hasTape: true, hasLanes: true, isLow: true },
+  { hasTape: true, hasLanes: false, isLow: false },
+  { hasTape: true, hasLanes: false, isLow: true },
 ] as const;
-type Saving = (typeof savings)[number];
+const withoutTape = { hasTape: false, hasLanes: false, isLow: true } as const;
+type Saving = (typeof savings)[number] | typeof withoutTape;
+
+/** The tape goes if a node would otherwise be out of sight. A large cluster keeps it, and its rows scroll. */
+function lowest(nodes: number): Saving {
+  return nodes <= mostFullRows ? withoutTape : savings[3];
+}
 
 export function stagePlan(room: StageRoom): StagePlan {
   const { width, nodes, hasSelection, tourFocus } = room;
   const hasTour = tourFocus !== undefined;
-  const tour = hasTour ? (width >= leastForRail ? "rail" : "top") : "none";
+  const tour = hasTour ? (width >= leastForTourRail ? "rail" : "top") : "none";
   const besideTour = width - (tour === "rail" ? railWidth : 0);
   const isWide = besideTour >= leastForWide;
   // In a wide page, the inspector takes the place of the events. A still wider page has a column
@@ -82,7 +94,7 @@ export function stagePlan(room: StageRoom): StagePlan {
     width: hasRail ? width - railWidth : besideTour,
     inspector: hasRail ? "rail" : hasSelection ? "events" : "none",
   };
-  if (tour === "top" && tourFocus === "ring" && !hasSelection) return { tour, ...ringAlone };
+  if (tourFocus != null && !hasSelection) return { tour, ...spokenOf(tourFocus, parts) };
   if (width < narrowBelow || tour === "top" || nodes > mostInRing) {
     return { tour, ...withoutRing(parts) };
   }
@@ -96,15 +108,28 @@ interface Parts extends StageRoom {
 
 type Arrangement = Omit<StagePlan, "tour">;
 
-/** The tour's card stands above the ring and leaves no room for anything else. */
-const ringAlone: Arrangement = {
-  ring: "alone",
-  hasLegend: false,
-  hasLanes: false,
-  hasEvents: false,
-  isLow: true,
-  inspector: "none",
-};
+/** A step of the tour shows only the part that it speaks of. */
+function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arrangement {
+  const nothing = {
+    ...withoutTape,
+    hasLegend: false,
+    hasEvents: false,
+    inspector: "none",
+  } as const;
+  switch (focus) {
+    case "ring":
+      return { ...nothing, ring: "alone" };
+    case "ledger":
+      return { ...nothing, ring: "none", isLow: parts.height < heightOfLedger(parts, false) };
+    case "tape": {
+      // The lanes are explained as the ring over time, so the ring stays above them.
+      const hasLanes = parts.height - parts.tape.lanes >= heightOfRing(1).least;
+      return { ...nothing, ring: "alone", hasTape: true, hasLanes };
+    }
+    default:
+      return unreachable(focus);
+  }
+}
 
 /** The height of the ledger with all its rows. */
 function heightOfLedger({ nodes, width }: StageRoom, isLow: boolean): number {
@@ -114,8 +139,8 @@ function heightOfLedger({ nodes, width }: StageRoom, isLow: boolean): number {
   return ledgerHeight(shape, rows) + key + scrollHeight;
 }
 
-function heightWithout({ height, tape }: StageRoom, { hasLanes }: Saving): number {
-  return height - (hasLanes ? tape.lanes : tape.run);
+function heightWithout({ height, tape }: StageRoom, { hasTape, hasLanes }: Saving): number {
+  return height - (hasLanes ? tape.lanes : hasTape ? tape.run : 0);
 }
 
 /** The least height of a ring, and the height at which it looks good. */
@@ -142,18 +167,18 @@ function beside(parts: Parts): Arrangement | undefined {
   const isRead = inspector === "events";
   const fits = (saving: Saving, below: number) => {
     const height = heightWithout(parts, saving);
-    return height >= Math.max(least, heightOfLedger(parts, saving.isLow) + below);
+    return height >= Math.max(least - lowerBeside, heightOfLedger(parts, saving.isLow) + below);
   };
   const roomy = savings.find((each) => fits(each, isRead ? leastInspector : leastEvents));
   // The inspector covers the ring if there is no room for it below the ledger.
-  const saving = roomy ?? savings.find((each) => fits(each, 0));
+  const saving = roomy ?? [...savings, lowest(nodes)].find((each) => fits(each, 0));
   if (saving === undefined) return undefined;
   const isOverRing = isRead && roomy === undefined;
   return {
     ring: "beside",
     ...saving,
     hasLegend: heightWithout(parts, saving) >= good + 2 * legendHeight,
-    hasEvents: !isRead || isOverRing,
+    hasEvents: (!isRead || isOverRing) && fits(saving, oneEvent),
     inspector: isOverRing ? "ring" : inspector,
   };
 }
@@ -167,7 +192,8 @@ function withoutRing(parts: Parts): Arrangement {
   const fits = (saving: Saving) =>
     heightWithout(parts, saving) - heightOfLedger(parts, saving.isLow) >=
     (isRead ? leastInspector : leastEvents);
-  const saving = possible.find(fits) ?? savings[3];
+  const hasRows = heightWithout(parts, savings[3]) >= heightOfLedger(parts, true);
+  const saving = possible.find(fits) ?? (hasRows ? savings[3] : lowest(parts.nodes));
   const place = inspector === "rail" ? "rail" : isRead ? "below" : "none";
   return {
     ring: "none",

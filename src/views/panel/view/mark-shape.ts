@@ -10,7 +10,7 @@ const lines = (d: string): MarkShape => ({ d, isFilled: false });
 const filled = (d: string): MarkShape => ({ d, isFilled: true });
 
 /** The signs of the marks. Each one is about eleven pixels wide, around the origin. */
-export const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
+const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
   // The shape of a candidate on the ring.
   election: lines("M0 -4.6L4.6 0L0 4.6L-4.6 0Z"),
   leader: filled(crown),
@@ -23,3 +23,9 @@ export const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
   branch: lines("M-2.6 4.6v-9.2M-2.6 2.4c0 -3.6 5.4 -1.4 5.4 -5M0.6 -1.8l2.2 -2.8l2.2 2.8"),
   violation: lines("M0 -4.6a4.6 4.6 0 1 1 0 9.2a4.6 4.6 0 1 1 0 -9.2M0 -2.4v2.7M0 2v0.4"),
 };
+
+/** The path of a mark's sign, and the class names for the group around that path. */
+export function markSign(kind: MarkKind): { readonly className: string; readonly d: string } {
+  const { d, isFilled } = markShapes[kind];
+  return { className: `tape-mark is-${kind}${isFilled ? " is-filled" : ""}`, d };
+}

@@ -10,6 +10,7 @@ import { RingView } from "./ring-view.ts";
 import { say as tell } from "./svg.ts";
 import { sayIn } from "../../wording/index.ts";
 import { StatusView } from "./status-view.ts";
+import { TapeKey } from "./tape-key.ts";
 import { loadOf, tapeShape } from "./tape-shape.ts";
 import { TapeView } from "./tape-view.ts";
 import { ToolbarView } from "./toolbar-view.ts";
@@ -27,6 +28,7 @@ export class StageView implements View {
   readonly #ledger: LedgerView;
   readonly #tape: TapeView;
   readonly #legend = new LegendView();
+  readonly #tapeKey = new TapeKey();
   readonly #heading = html("h1", "visually-hidden");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "ledger" | "tape", HTMLElement>>;
@@ -37,6 +39,7 @@ export class StageView implements View {
   #plan: StagePlan | null = null;
   #planned = "";
   #height = 0;
+  #keyHeight = 0;
   #headHeight = { width: 0, height: 0 };
 
   constructor(surroundings: Surroundings, changed: () => void) {
@@ -58,6 +61,7 @@ export class StageView implements View {
       this.#toolbar,
       this.#ledger,
       this.#tape,
+      this.#tapeKey,
       this.#legend,
       tour,
       this.#ring,
@@ -66,7 +70,7 @@ export class StageView implements View {
     this.#regions = {
       ring: html("section", "region ring-region", this.#ring.element, this.#legend.element),
       ledger: html("section", "region ledger-region", this.#ledger.element),
-      tape: html("section", "region tape-region", this.#tape.element),
+      tape: html("section", "region tape-region", this.#tape.element, this.#tapeKey.element),
     };
     const pictures = [
       [this.#regions.ring, "cluster"],
@@ -111,11 +115,17 @@ export class StageView implements View {
       for (const [name, region] of Object.entries(this.#regions)) {
         region.classList.toggle("is-pointed-at", name === focus);
       }
+      this.element.classList.toggle("is-guided", focus !== null);
       this.element.classList.toggle("is-past", picture.clock.position === "past");
       // A new plan need not change the size of any region, so the observer may miss it.
       if (this.#arrange()) this.#fit();
     }
     for (const part of this.#parts) part.draw(model, time);
+  }
+
+  /** Moves the messages on the ring, and leaves the rest of the page as it is. */
+  drawMessages(model: Model, time: number): void {
+    this.#ring.drawMessages(model, time);
   }
 
   /**
@@ -135,8 +145,8 @@ export class StageView implements View {
       hasSelection: this.#model?.selection != null,
       tourFocus: picture.tour?.focus,
       tape: {
-        lanes: tapeShape(load, width, false).height + 1,
-        run: tapeShape(load, width, true).height + 1,
+        lanes: tapeShape(load, width, false).height + 1 + this.#keyHeight,
+        run: tapeShape(load, width, true).height + 1 + this.#keyHeight,
       },
     };
     const planned = JSON.stringify(room);
@@ -146,7 +156,7 @@ export class StageView implements View {
     this.#plan = plan;
     const { dataset, classList, style } = this.element;
     // The height between the toolbar and the tape. If even this is too little, the ledger scrolls.
-    const tape = plan.hasLanes ? room.tape.lanes : room.tape.run;
+    const tape = plan.hasLanes ? room.tape.lanes : plan.hasTape ? room.tape.run : 0;
     // A height below 0 would make the whole grid invalid. All sizes that are measured later would
     // then be wrong.
     style.setProperty("--picture-height", `${Math.max(leastPicture, room.height - tape)}px`);
@@ -154,6 +164,7 @@ export class StageView implements View {
     dataset["inspector"] = plan.inspector;
     dataset["tour"] = plan.tour;
     classList.toggle("has-events", plan.hasEvents);
+    classList.toggle("has-tape", plan.hasTape);
     classList.toggle("has-legend", plan.hasLegend);
     return true;
   }
@@ -168,6 +179,8 @@ export class StageView implements View {
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headHeight = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
+    // The key has no height while the tape is left out. The plan must know the height that it would have.
+    if (this.#plan?.hasTape !== false) this.#keyHeight = this.#tapeKey.element.offsetHeight;
     this.#toolbar.resize(width);
     this.#arrange();
     this.#fit();
@@ -176,13 +189,15 @@ export class StageView implements View {
   /** Draws each part in the size of its region. */
   #fit(): void {
     if (this.#plan === null) return;
-    const { ring, ledger, tape } = this.#regions;
+    const { ring, tape } = this.#regions;
     const { isLow, hasLanes } = this.#plan;
     this.#ring.resize(
       ring.clientWidth,
       Math.max(0, ring.clientHeight - this.#legend.element.clientHeight),
     );
-    this.#ledger.resize(ledger.clientWidth, { isNarrow: ledger.clientWidth < narrowBelow, isLow });
-    this.#tape.resize(tape.clientWidth, this.#headHeight.width < narrowBelow || !hasLanes);
+    // The tour magnifies the ledger, so its own pixels differ from those of its region.
+    const { clientWidth } = this.#ledger.element;
+    this.#ledger.resize(clientWidth, { isNarrow: clientWidth < narrowBelow, isLow });
+    this.#tape.resize(tape.clientWidth, !hasLanes);
   }
 }

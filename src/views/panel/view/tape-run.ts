@@ -2,7 +2,7 @@ import { isGoingOn, type Mark, type Picture } from "../protocol.ts";
 import { branchMarks, thinned, type PlacedMark } from "../tape-marks.ts";
 import { termBands, type TermBand } from "../tape-model.ts";
 import { timeText } from "../../wording/index.ts";
-import { markShapes } from "./mark-shape.ts";
+import { markSign } from "./mark-shape.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "./svg.ts";
 import { TapeChapters } from "./tape-chapters.ts";
 import type { RunScene } from "./tape-scene.ts";
@@ -223,8 +223,8 @@ class MarkSign {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;
-    const { d, isFilled } = markShapes[mark.kind];
-    set(this.element, { class: `tape-mark is-${mark.kind}${isFilled ? " is-filled" : ""}` });
+    const { className, d } = markSign(mark.kind);
+    set(this.element, { class: className });
     set(this.#shape, { d });
     tell(this.#title, `${timeText(mark.time, 1)}: ${mark.text}`);
   }

@@ -64,6 +64,7 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
   assert.deepEqual(plan, {
     ring: "beside",
     hasLegend: true,
+    hasTape: true,
     hasLanes: true,
     hasEvents: true,
     isLow: false,
@@ -94,4 +95,22 @@ test("the tour's card has a column where there is room, and stands above the rin
   const narrow = stagePlan(room(3, 400, 500, { tourFocus: "ring" }));
   assert.deepEqual([narrow.tour, narrow.ring], ["top", "alone"]);
   assert.equal(stagePlan(room(3, 400, 500, { tourFocus: "ledger" })).ring, "none");
+});
+
+test("a step of the tour shows only the part that it speaks of, and the last step shows all", () => {
+  const shown = (tourFocus: StageRoom["tourFocus"]) => {
+    const { ring, hasTape, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { tourFocus }));
+    return [ring, hasTape, hasLanes, hasEvents];
+  };
+  assert.deepEqual(shown("ring"), ["alone", false, false, false]);
+  assert.deepEqual(shown("ledger"), ["none", false, false, false]);
+  assert.deepEqual(shown("tape"), ["alone", true, true, false]);
+  assert.deepEqual(shown(null), ["beside", true, true, true]);
+});
+
+test("in a very low page the timeline goes before a node does", () => {
+  const plan = stagePlan(room(5, 660, 200));
+  assert.deepEqual([plan.ring, plan.hasTape], ["beside", false]);
+  assert.equal(stagePlan(room(5, 400, 200)).hasTape, false);
+  assert.equal(stagePlan(room(50, 1400, 400)).hasTape, true, "so many rows scroll anyway");
 });

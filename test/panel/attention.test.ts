@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
+import type { PictureChange } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
 
@@ -39,6 +40,36 @@ test("a page tells its host once that it is unattended, and once that the user i
   await preview.page.close();
 });
 
+test("most frames of a page at rest change nothing but the messages", async () => {
+  const preview = await openLive();
+  const { page } = preview;
+  const { opened } = openSample("normal-live", null);
+  assert(opened.kind === "opened");
+  const { clock } = opened.picture;
+  await rest(preview, 10_000);
+  const changed = await page.evaluateHandle(() => {
+    const parts = new Set<string>();
+    const watched = { subtree: true, attributes: true, childList: true };
+    const observer = new MutationObserver((changes) => {
+      for (const { target } of changes) {
+        const isMessage = target instanceof Element && target.closest(".flights, .captions");
+        parts.add(isMessage ? "messages" : "more");
+      }
+    });
+    for (const part of document.querySelectorAll(".ring, .tape, .toolbar")) {
+      observer.observe(part, watched);
+    }
+    return parts;
+  });
+  const changedAfter = async (millis: number, time: number) => {
+    await rest(preview, millis, { clock: { ...clock, time, end: time } });
+    return await changed.evaluate((parts) => [...parts].toSorted());
+  };
+  assert.deepEqual(await changedAfter(40, clock.time + 100), ["messages"]);
+  assert.deepEqual(await changedAfter(400, clock.time + 500), ["messages", "more"]);
+  await page.close();
+});
+
 /** Opens a live cluster in a page whose real time passes only in `rest`. */
 async function openLive(): Promise<Preview> {
   const preview = await server.open({ theme: "dark", width: 800, height: 600 });
@@ -50,12 +81,16 @@ async function openLive(): Promise<Preview> {
 }
 
 /** Lets time pass, and sends an update without news. */
-async function rest({ page, tell }: Preview, millis: number): Promise<void> {
+async function rest(
+  { page, tell }: Preview,
+  millis: number,
+  change: PictureChange = {},
+): Promise<void> {
   await page.evaluate((passed) => {
     const now = performance.now() + passed;
     performance.now = () => now;
   }, millis);
-  await tell({ kind: "changed", change: {} });
+  await tell({ kind: "changed", change });
   await drawn(page);
 }
 

@@ -6,7 +6,7 @@ const livelyMillis = 3000;
 const unattendedMillis = 60_000;
 
 /**
- * - `lively`: the page draws as often as it can, see `Frames`.
+ * - `lively`: the page draws between the updates too, see `Frames`.
  * - `calm`: the page draws only when the host sends an update.
  * - `unattended`: as `calm`, and the host sends fewer updates.
  */
@@ -20,6 +20,7 @@ export type AttentionLevel = "lively" | "calm" | "unattended";
  */
 export class Attention {
   #woken = Number.NEGATIVE_INFINITY;
+  #news = Number.NEGATIVE_INFINITY;
   #events: Picture["events"] | undefined;
 
   /** Call this when the user points at the page, scrolls it or presses a key. */
@@ -30,8 +31,13 @@ export class Attention {
   /** Call this after each update. Heartbeats add no line to the events, so they are no news. */
   take(picture: Pick<Picture, "clock" | "events"> | null, now: number): void {
     const isLive = picture?.clock.runs === true && picture.clock.position === "live";
-    if (!isLive || picture.events !== this.#events) this.wake(now);
+    if (!isLive || picture.events !== this.#events) this.#woken = this.#news = now;
     this.#events = picture?.events;
+  }
+
+  /** True if the nodes have sent only heartbeats for a while, whatever the user does. */
+  isAtRest(now: number): boolean {
+    return now - this.#news >= livelyMillis;
   }
 
   levelAt(now: number): AttentionLevel {

@@ -24,6 +24,8 @@ export class Frames {
   readonly #draw: () => void;
   /** How long each of the newest frames took for script, layout and paint. */
   readonly #costs = Array.from({ length: frameCount }, () => 0);
+  /** The pause after each frame is at least this long. */
+  leastPauseMillis = 0;
   #isDue = false;
   /** True from the start of a frame until the pause after it has ended. */
   #isPausing = false;
@@ -62,7 +64,8 @@ export class Frames {
     this.#costs.shift();
     this.#costs.push(costMillis);
     const usual = this.#costs.toSorted((a, b) => a - b)[Math.floor(frameCount / 2)] ?? 0;
-    const millis = Math.min((usual - cheapMillis) * pausePerMilli, longestPauseMillis);
+    const needed = Math.min((usual - cheapMillis) * pausePerMilli, longestPauseMillis);
+    const millis = Math.max(needed, this.leastPauseMillis);
     clearTimeout(this.#pause);
     if (millis > 0) this.#pause = setTimeout(() => this.#endPause(), millis);
     else this.#endPause();

@@ -28,6 +28,12 @@ declare function acquireVsCodeApi(): Host;
 /** If the user wants reduced motion, messages hop at this interval of real time. */
 const hopMillis = 400;
 
+/**
+ * While the cluster rests, the page pauses after each frame, and most frames move only the messages. Timers,
+ * clocks and the timeline are spread over the whole page, so a frame that moves them costs far more.
+ */
+const rest = { pauseMillis: 36, wholeMillis: 160 };
+
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
   readonly #host = acquireVsCodeApi();
@@ -47,6 +53,8 @@ class Page {
   #model: Model;
   /** True if the host was told that the page is unattended. */
   #isUnattended = false;
+  /** The real time at which all parts of the page were drawn last. */
+  #drawnWhole = Number.NEGATIVE_INFINITY;
 
   constructor() {
     this.#surroundings = {
@@ -54,7 +62,7 @@ class Page {
       select: (selection: Selection | null) => this.#select(selection),
       choose: (group) => {
         this.#model = { ...this.#model, group };
-        this.#frames.drawNext();
+        this.#drawNext();
       },
     };
     this.#stage = this.#newStage();
@@ -72,7 +80,7 @@ class Page {
     window.addEventListener("error", ({ error }) => {
       if (error instanceof Error) this.#fail(error);
     });
-    document.addEventListener("visibilitychange", () => this.#frames.drawNext());
+    document.addEventListener("visibilitychange", () => this.#drawNext());
     for (const input of ["pointermove", "pointerdown", "wheel", "keydown"]) {
       window.addEventListener(input, () => this.#wake(), { capture: true, passive: true });
     }
@@ -82,7 +90,7 @@ class Page {
   }
 
   #newStage(): StageView {
-    return new StageView(this.#surroundings, () => this.#frames.drawNext());
+    return new StageView(this.#surroundings, () => this.#drawNext());
   }
 
   /** Gives each run a new page, with its own time and its own visible part of the tape and the logs. */
@@ -117,7 +125,7 @@ class Page {
     this.#tellOfAttention();
     const goesOn = before.picture?.clock.runs === true && picture?.clock.runs === true;
     if (goesOn && update.kind === "changed") this.#frames.drawSoon();
-    else this.#frames.drawNext();
+    else this.#drawNext();
   }
 
   #wake(): void {
@@ -143,13 +151,19 @@ class Page {
     this.#model = { ...this.#model, selection };
     this.#keep();
     this.#host.postMessage({ kind: "select", selection });
-    this.#frames.drawNext();
+    this.#drawNext();
   }
 
   /** Saves what the page needs after a reload of the window. */
   #keep(): void {
     const { run, selection, phase, hadCluster } = this.#model;
     this.#host.setState({ run, selection, hadCluster: hadCluster || phase === "open" });
+  }
+
+  /** Draws the whole page in the next frame. */
+  #drawNext(): void {
+    this.#drawnWhole = Number.NEGATIVE_INFINITY;
+    this.#frames.drawNext();
   }
 
   /** While something moves on a lively page, each frame asks for another one. */
@@ -162,9 +176,16 @@ class Page {
     const isReduced = isMotionReduced() && picture.clock.runs;
     const now = performance.now();
     const time = this.#clock.at(isReduced ? Math.floor(now / hopMillis) * hopMillis : now);
-    this.#stage.draw(this.#model, time);
+    const isAtRest = this.#attention.isAtRest(now);
+    this.#frames.leastPauseMillis = isAtRest ? rest.pauseMillis : 0;
+    if (isAtRest && now - this.#drawnWhole < rest.wholeMillis) {
+      this.#stage.drawMessages(this.#model, time);
+    } else {
+      this.#drawnWhole = now;
+      this.#stage.draw(this.#model, time);
+    }
     if (!picture.clock.runs) return;
-    if (isReduced) setTimeout(() => this.#frames.drawNext(), hopMillis - (now % hopMillis));
+    if (isReduced) setTimeout(() => this.#drawNext(), hopMillis - (now % hopMillis));
     else if (this.#attention.levelAt(now) === "lively") this.#frames.drawSoon();
   }
 

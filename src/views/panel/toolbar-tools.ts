@@ -260,7 +260,7 @@ function nodeOutput(say: Say): Tool {
     title: say("Follow Node Output"),
     key: "F",
     isEnabled: true,
-    button: { words: say("Node Output"), from: [400, 670] },
+    button: { words: say("Node Output"), from: [400, 650] },
   };
 }
 

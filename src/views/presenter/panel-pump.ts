@@ -3,6 +3,8 @@ import { Pump, type PumpOptions } from "./pump.ts";
 
 /** Thirty updates a second at most. */
 const usualRestMillis = 33;
+/** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
+const [quietRestMillis, quietAfterMillis] = [50, 3000];
 /** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */
 const unattendedRestMillis = 100;
 /**
@@ -33,17 +35,27 @@ export interface PanelPumpOptions extends Omit<PumpOptions<PanelUpdate>, "subjec
 export class PanelPump extends Pump<PanelUpdate> {
   constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
     let ticked = page.now();
+    let lastNews = ticked;
     const next = (session: Pumped) => {
       const time = page.now();
       if (session.isPlaying) session.tick(Math.min(time - ticked, longestTick));
       ticked = time;
-      return session.nextUpdate();
+      const update = session.nextUpdate();
+      if (session.isPlaying || !session.runs || hasNews(update)) lastNews = time;
+      return update;
     };
     const subject = () => {
       const session = sessionNow();
       return session && { runs: session.runs, next: () => next(session) };
     };
-    const restMillis = () => (isUnattended() ? unattendedRestMillis : usualRestMillis);
+    const restMillis = () => {
+      if (isUnattended()) return unattendedRestMillis;
+      return ticked - lastNews < quietAfterMillis ? usualRestMillis : quietRestMillis;
+    };
     super({ ...page, restMillis, subject });
   }
+}
+
+function hasNews(update: PanelUpdate | undefined): boolean {
+  return update !== undefined && (update.kind !== "changed" || update.change.events !== undefined);
 }

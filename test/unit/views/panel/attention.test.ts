@@ -54,3 +54,13 @@ test("a page stays lively while it plays the past", () => {
   assert(cluster.session.playOrPause());
   assert.equal(pass(65_000), "lively");
 });
+
+test("a cluster that sends only heartbeats is at rest, even while the user points at it", () => {
+  const { cluster, attention, pass } = watched();
+  pass(5000);
+  attention.wake(cluster.simulator.now);
+  assert(attention.isAtRest(cluster.simulator.now));
+  cluster.submit(1, 0);
+  pass(500);
+  assert(!attention.isAtRest(cluster.simulator.now));
+});

@@ -45,6 +45,12 @@ for (const [sentence, costOf, expected] of [
   test(sentence, (t) => assert.equal(moving(t, costOf).pass(960), expected));
 }
 
+test("a fast page pauses too if it is asked to", (t) => {
+  const { frames, pass } = moving(t, () => 4);
+  frames.leastPauseMillis = 24;
+  assert.equal(pass(960), 30);
+});
+
 test("a slow page answers the user in the next frame", (t) => {
   const { frames, pass } = moving(t, () => 14);
   while (pass(1) === 0);

@@ -13,6 +13,7 @@ function pumped(t: TestContext) {
     pending: 0,
     isPlaying: false,
     isLive: false,
+    hasEvents: false,
     ticks: [] as number[],
     posted: [] as { at: number; update: PanelUpdate }[],
     hasSession: true,
@@ -34,7 +35,7 @@ function pumped(t: TestContext) {
       if (state.isBroken) throw new Error("broken");
       if (state.pending === 0) return undefined;
       state.pending = 0;
-      return { kind: "changed", change: {} };
+      return { kind: "changed", change: state.hasEvents ? { events: [] } : {} };
     },
   };
   const pump = new PanelPump({
@@ -91,6 +92,22 @@ test("an unattended page gets ten updates a second, and thirty when the user is 
   assert.equal(await updatesInASecond(), 10);
   state.isUnattended = false;
   assert((await updatesInASecond()) >= 28);
+});
+
+test("a cluster with only heartbeats gets twenty updates a second, and thirty after an event", async (t) => {
+  const { state, pass, happen } = pumped(t);
+  const updatesIn = async (millis: number) => {
+    for (let at = 0; at < millis; at += 10) {
+      happen();
+      await pass(10);
+    }
+    return state.posted.splice(0).length;
+  };
+  state.isLive = true;
+  await updatesIn(3100);
+  assert.equal(await updatesIn(1000), 20);
+  state.hasEvents = true;
+  assert((await updatesIn(1000)) >= 28);
 });
 
 test("a first change after a rest is told at once", async (t) => {

@@ -241,3 +241,14 @@ test("sides whose nodes were no neighbours move apart and are named, and no mess
     );
   });
 });
+
+test("in a low page, the bar of the chosen nodes covers no node of the ring", async () => {
+  await withPage("n5", async ({ page }) => {
+    await page.setViewportSize({ width: 666, height: 335 });
+    await drawn(page);
+    for (const id of ["n1", "n3", "n4"]) {
+      await node(page, id).click({ modifiers: ["Shift"], timeout: 5000 });
+    }
+    assert.deepEqual(await chosen(page), ["n1", "n3", "n4"]);
+  });
+});

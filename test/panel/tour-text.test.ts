@@ -27,6 +27,7 @@ test("no text of the tour is cut off, and the way to the next stop is in sight",
     for (const [width, height] of [
       [400, 800],
       [640, 800],
+      [660, 600],
       [800, 900],
       [1400, 700],
     ] as const) {

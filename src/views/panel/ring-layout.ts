@@ -29,8 +29,15 @@ const mostInFull = 9;
 export const mostInRing = 31;
 /** The least distance between two circles on the ring. */
 const gap = 12;
-/** In a lower space, the nodes get the room that their texts would take. */
-export const lowBelow = 246;
+
+/** In a low space, the nodes get the room that their texts would take. */
+export function isLowRing(width: number, height: number): boolean {
+  return height < (isFlatRing(width, height) ? 246 : 300);
+}
+
+function isFlatRing(width: number, height: number): boolean {
+  return width > height * 1.5;
+}
 
 /** The size of the nodes of a cluster, if they have enough room. */
 export function nodeSize(count: number): Pick<RingLayout, "kind" | "radius"> {
@@ -49,8 +56,8 @@ export function ringLayout(
   const size = nodeSize(count);
   const { kind } = size;
   const isFull = kind === "full";
-  const isFlat = isFull && width > height * 1.5;
-  let radius = Math.min(size.radius, height < lowBelow ? 23 : isFlat ? 25 : size.radius);
+  const isFlat = isFull && isFlatRing(width, height);
+  let radius = isFlat || isLowRing(width, height) ? Math.min(size.radius, 25) : size.radius;
   const reach = reachOf({ kind, radius }, isFlat, width, height);
   // A ring with an odd number of nodes reaches higher above its centre than below it, so the centre
   // moves down.
@@ -81,7 +88,7 @@ function reachOf(
   height: number,
 ): Point {
   const [wide, high] = [width / 2 - radius, height / 2 - radius];
-  if (kind === "full" && height < lowBelow) {
+  if (kind === "full" && isLowRing(width, height)) {
     return { x: Math.min(wide - 18, (high - 10) * 2.2), y: high - 10 };
   }
   // Room for two lines of text above the topmost node and below the lowest one, and for the ballots

@@ -119,8 +119,10 @@ function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arr
   switch (focus) {
     case "ring":
       return { ...nothing, ring: "alone" };
-    case "ledger":
-      return { ...nothing, ring: "none", isLow: parts.height < heightOfLedger(parts, false) };
+    case "ledger": {
+      const isLow = parts.height < heightOfLedger({ ...parts, width: narrowBelow }, false);
+      return { ...nothing, ring: "none", isLow };
+    }
     case "tape": {
       // The lanes are explained as the ring over time, so the ring stays above them.
       const hasLanes = parts.height - parts.tape.lanes >= heightOfRing(1).least;

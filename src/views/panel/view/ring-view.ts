@@ -6,7 +6,7 @@ import { sidesOf } from "../partition.ts";
 import { lostShownIn, type FlightPicture, type NodePicture, type Picture } from "../protocol.ts";
 import {
   laneOf,
-  lowBelow,
+  isLowRing,
   ringLayout,
   type Box,
   type Point,
@@ -145,7 +145,7 @@ export class RingView implements View {
     // A low ring has room for few texts, so its followers have none.
     const wishes = nodes
       .map((node) => wishOf(node, scene))
-      .filter(({ weight }) => weight > 0 || this.#size.height >= lowBelow);
+      .filter(({ weight }) => weight > 0 || !isLowRing(this.#size.width, this.#size.height));
     const wished = JSON.stringify([wishes, taken, this.#size]);
     if (wished === this.#wished) return;
     this.#wished = wished;

@@ -197,7 +197,9 @@ export class StageView implements View {
     );
     // The tour magnifies the ledger, so its own pixels differ from those of its region.
     const { clientWidth } = this.#ledger.element;
-    this.#ledger.resize(clientWidth, { isNarrow: clientWidth < narrowBelow, isLow });
+    // The logs of the tour are short, so they have their full form in a narrow page too.
+    const isNarrow = clientWidth < narrowBelow && this.#model?.picture?.tour?.focus !== "ledger";
+    this.#ledger.resize(clientWidth, { isNarrow, isLow });
     this.#tape.resize(tape.clientWidth, !hasLanes);
   }
 }

@@ -48,6 +48,15 @@ test("no two nodes of a ring touch, and none reaches out of its space", () => {
   }
 });
 
+test("five nodes stay large enough for their names, however low the ring is", () => {
+  for (let width = 290; width <= 700; width += 10) {
+    for (let height = 170; height <= 400; height += 2) {
+      const radius = ringLayout(ids(5), width, height)?.radius ?? 0;
+      assert(radius >= 22, `${radius} in ${width} × ${height}`);
+    }
+  }
+});
+
 test("up to nine nodes have words beside them where there is room; more than 31 have no ring", () => {
   assert.equal(ringLayout(ids(9), 460, 560)?.kind, "full");
   assert.equal(ringLayout(ids(10), 460, 560)?.kind, "compact");

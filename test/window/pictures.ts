@@ -165,8 +165,10 @@ async function panelScenes(): Promise<void> {
   await workbench.page.waitForTimeout(300);
   await take("lagging");
   await jumpTo(panel, async () => (await panel.locator(".ring .node.is-candidate").count()) > 0);
-  for (let step = 0; step < 3; step++) await panel.locator(".toolbar .more").click();
-  await panel.locator('.toolbar [data-command="stepForward"]').click();
+  for (let step = 0; step < 3; step++) {
+    await panel.locator(".toolbar .more").click();
+    await panel.locator('.toolbar [data-command="stepForward"]').click();
+  }
   await take("election");
   await jumpTo(panel, async () => (await panel.locator(".ring .node.is-down").count()) > 0);
   await take("crash");

@@ -14,7 +14,7 @@ import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "../tools/bootstrap.mjs";
 import { execute } from "./runner/execute.mjs";
-import { countsIn, judged, summaryOf, unableToRun } from "./runner/judge.mjs";
+import { countsIn, failuresIn, judged, summaryOf, unableToRun } from "./runner/judge.mjs";
 import { obstacleTo } from "./runner/needs.mjs";
 import { schedule } from "./runner/schedule.mjs";
 import { chosenStages, reports } from "./runner/stages.mjs";
@@ -26,6 +26,9 @@ const isCi = process.env["CI"] === "true";
 const start = performance.now();
 /** @type {Map<string, import("./runner/judge.mjs").Outcome>} */
 const outcomes = new Map();
+/** @type {string[]} */
+const failures = [];
+const mostFailuresShown = 10;
 
 try {
   await runAll(stagesAskedFor());
@@ -33,6 +36,7 @@ try {
   console.error(error instanceof Error ? error.message : error);
   outcomes.set("runner", { name: "runner", passed: 0, failed: 1, began: 0, seconds: now() });
 }
+for (const failure of failures.slice(0, mostFailuresShown)) console.log(`\n${failure}`);
 console.log(`\n${summaryOf([...outcomes.values()], now())}`);
 if ([...outcomes.values()].some(({ failed }) => failed > 0)) process.exitCode = 1;
 
@@ -82,6 +86,7 @@ async function run(stage, nodeFolder) {
   await rm(file, { force: true });
   const code = await execute(stage, nodeFolder);
   const text = existsSync(file) ? await readFile(file, "utf8") : "";
+  failures.push(...failuresIn(text).map((failure) => `── failed in ${stage.name}\n${failure}`));
   return judged(countsIn(text), code, isCi);
 }
 

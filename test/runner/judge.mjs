@@ -1,3 +1,5 @@
+import { testsInTap } from "../../tools/tap.mjs";
+
 /**
  * @typedef {object} Counts what the report of a stage says
  * @property {number} passed
@@ -69,6 +71,22 @@ export function countsIn(report) {
     Number([...report.matchAll(new RegExp(`^# ${what} (\\d+)$`, "gm"))].at(-1)?.[1] ?? 0);
   const failed = count("fail") + count("cancelled");
   return { passed: count("pass"), failed, skipped: count("skipped"), repeated: 0 };
+}
+
+/**
+ * The failed tests of a report, each with its error. A long run prints them again at its end, because a
+ * reader may get only the end of the output.
+ *
+ * @param {string} report TAP or JSON
+ * @returns {readonly string[]}
+ */
+export function failuresIn(report) {
+  if (!report.startsWith("{")) {
+    return testsInTap(report).flatMap(({ ending, text }) => (ending === "failed" ? text : []));
+  }
+  /** @type {{ failed: readonly (string | { title: string, stack: string })[] }} */
+  const { failed } = JSON.parse(report);
+  return failed.map((each) => (typeof each === "string" ? each : `${each.title}\n${each.stack}`));
 }
 
 /**

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countsIn, judged, summaryOf, unableToRun } from "../../runner/judge.mjs";
+import { countsIn, failuresIn, judged, summaryOf, unableToRun } from "../../runner/judge.mjs";
 
 const verdict = (report: string, code: number | string = 0, isCi = false) =>
   judged(countsIn(report), code, isCi);
@@ -68,4 +68,20 @@ test("the summary names each stage with its times and its note, and ends with th
       "120 passed, 3 failed",
     ],
   );
+});
+
+test("the end of a run repeats each failed test with its error, and not its suite", () => {
+  const lines = [
+    "    ok 1 - passes",
+    "    not ok 2 - waits",
+    "      ---",
+    "      error: 'waited in vain'",
+    "      ...",
+    "not ok 1 - the suite",
+    "  ---",
+    "  failureType: 'subtestsFailed'",
+    "  ...",
+  ];
+  assert.deepEqual(failuresIn(lines.join("\n")), [lines.slice(1, 5).join("\n")]);
+  assert.deepEqual(failuresIn('{"failed":[{"title":"b","stack":"Error"}]}'), ["b\nError"]);
 });

@@ -129,6 +129,8 @@ async function buildPages(): Promise<Metafile> {
       { in: "media/marks.css", out: "marks" },
       { in: "src/views/report/main.ts", out: "report" },
       { in: "media/report.css", out: "report" },
+      { in: "src/views/checklist/main.ts", out: "checklist" },
+      { in: "media/checklist.css", out: "checklist" },
     ],
     outdir: "dist",
     minify: true,

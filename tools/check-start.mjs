@@ -44,27 +44,20 @@ async function expectStatus(browser, expected, how, address) {
 }
 
 /**
- * Checks that the first window shows Getting Started, with the lab's README in the next tab.
+ * Checks that a window shows the lab's README and the list, even in a browser that remembers nothing.
  *
  * @param {string} address
+ * @param {"first" | "later"} time
  */
-export async function checkFirstSight(address) {
+export async function checkSight(address, time) {
   await inWindow(address, async (page) => {
-    const title = page.locator("h2:visible", { hasText: "Raft Lab: Getting Started" });
-    await expectSight("first", page, title, [readme, "Welcome"]);
-  });
-}
-
-/**
- * Checks that later windows show the README, even in a browser that remembers nothing.
- *
- * @param {string} address
- */
-export async function checkLaterSight(address) {
-  await inWindow(address, async (page) => {
-    const preview = page.frameLocator("iframe.webview").frameLocator("#active-frame");
-    const title = preview.getByRole("heading", { name: "The Raft lab" });
-    await expectSight("later", page, title, [readme]);
+    const inPage = (/** @type {string} */ kind) =>
+      page.frameLocator(`iframe.webview[src*="extensionId=${kind}"]`).frameLocator("#active-frame");
+    await inPage("vscode.markdown")
+      .getByRole("heading", { name: "The Raft lab" })
+      .waitFor({ timeout: patienceMillis });
+    const start = inPage("raft-lab").getByRole("button", { name: "Start Raft Cluster" });
+    await expectSight(time, page, start, [readme]);
   });
 }
 

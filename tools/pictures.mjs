@@ -1,7 +1,7 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Three tests take them: test/window/journey.test.ts, which does the lab in a window;
+ * Four tests take them: lab.test.ts and journey.test.ts in test/window, which do the lab in a window;
  * test/vscode/suite/recording.test.ts, which needs Go; and test/panel/marks.test.ts.
  */
 import { cp, mkdir } from "node:fs/promises";
@@ -12,8 +12,9 @@ import { root, runQuietly, timed } from "./npm.mjs";
 
 /** The name of each picture in the tests, and its name in the README. */
 const pictures = {
-  "journey-submitted": "panel",
-  "journey-accounts": "accounts",
+  "lab-still-down": "panel",
+  "lab-done": "report",
+  "journey-accounts": "node-output",
   "journey-conflict": "log",
   "recording-finding": "record",
   marks: "marks",
@@ -30,6 +31,7 @@ const tests = [
   "test/window/journey.test.ts",
 ];
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
+await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
 const recording = ["test/vscode/run.ts", "--version", "newest", "--grep", "a broken rule is named"];
 await timed("Recording a test", () => runQuietly(node, recording));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];

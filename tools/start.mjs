@@ -88,7 +88,7 @@ VS Code with Raft Lab runs here. Everybody who has this address can use it:
 
   ${server.address({ folder: lab })}
 
-The lab is the folder lab/; its README.md says what to do. Ctrl+C ends VS Code.
+The lab is the folder lab/; the list in the side bar says what to do. Ctrl+C ends VS Code.
 `);
   process.on("SIGINT", () => void server.stop());
   process.on("SIGTERM", () => void server.stop());
@@ -130,9 +130,9 @@ async function check() {
       } finally {
         await another.stop();
       }
-      await checks.checkFirstSight(address);
+      await checks.checkSight(address, "first");
       await askForReadme(lab);
-      await checks.checkLaterSight(address);
+      await checks.checkSight(address, "later");
     } finally {
       await server.stop();
     }

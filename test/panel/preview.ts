@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
 import type { FollowUpdate } from "../../src/views/node-output/index.ts";
+import type { Checklist } from "../../src/views/checklist/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
 import type { PanelUpdate } from "../../src/views/panel/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
@@ -16,7 +17,7 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-export type PageName = "panel" | "follow" | "marks";
+export type PageName = "panel" | "follow" | "marks" | "checklist";
 
 export interface PreviewOptions {
   readonly theme: PreviewTheme;
@@ -31,7 +32,7 @@ export interface PreviewOptions {
 /** An open page, and the requests that it has sent to its host. */
 export interface Preview {
   readonly page: Page;
-  readonly tell: (update: PanelUpdate | FollowUpdate | MarksUpdate) => Promise<void>;
+  readonly tell: (update: PanelUpdate | FollowUpdate | MarksUpdate | Checklist) => Promise<void>;
   /** Changes the theme, as a user does while the page is open. */
   readonly wear: (theme: PreviewTheme) => Promise<void>;
   /** All requests so far. */

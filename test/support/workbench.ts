@@ -222,6 +222,11 @@ export class Workbench {
     return await this.#frameWith("main.accounts .line", "accounts");
   }
 
+  /** Waits until the list of the lab shows its steps. */
+  async checklist(): Promise<Frame> {
+    return await this.#frameWith("main.checklist li", "list");
+  }
+
   /** Waits for the page of a report's editor. */
   async report(): Promise<Frame> {
     return await this.#frameWith(".report-bar .tools", "report");

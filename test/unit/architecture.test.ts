@@ -185,6 +185,7 @@ const withFiles = [
   "sources/go-tests",
   "sources/files",
   "sources/saved",
+  "teaching/checklist",
   "teaching/marking",
   "teaching/report",
   "hosts/cli",

@@ -13,7 +13,7 @@ import { registerRunEditor } from "./saved/run-editor.ts";
 import { showWhereToBegin } from "./tour/first-start.ts";
 import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
-import { accountsView, commandIds, panelView, reportEditor } from "./ui/manifest.ts";
+import { accountsView, checklistView, commandIds, panelView, reportEditor } from "./ui/manifest.ts";
 import { refuseFailed } from "./ui/notifications.ts";
 import { Contexts } from "./window/contexts.ts";
 import { Lab } from "./window/lab.ts";
@@ -82,6 +82,9 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     ),
     window.registerWebviewViewProvider(accountsView, {
       resolveWebviewView: async (view) => (await features()).nodeOutput.adopt(view),
+    }),
+    window.registerWebviewViewProvider(checklistView, {
+      resolveWebviewView: async (view) => (await features()).checklist.adopt(view),
     }),
     ...commandIds.map((id) =>
       commands.registerCommand(id, async (...given: readonly unknown[]) => {

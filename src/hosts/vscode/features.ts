@@ -1,4 +1,5 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
+import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { FollowView } from "./node-output/follow-view.ts";
 import { Recordings } from "./recording/recordings.ts";
@@ -26,6 +27,7 @@ export interface Activated
 export class Features {
   readonly panel: ClusterPanel;
   readonly nodeOutput: FollowView;
+  readonly checklist: ChecklistView;
   readonly reports: ReportEditors;
   readonly #parts: Parts;
   readonly #commands: AllCommands;
@@ -38,6 +40,7 @@ export class Features {
     this.panel = panel;
     this.nodeOutput = new FollowView(extension, lab, panel, channel);
     this.#parts = { ...window, panel, lastRun: new LastRun(window) };
+    this.checklist = new ChecklistView(this.#parts);
     this.reports = new ReportEditors(this.#parts);
     this.#commands = allCommands({
       language,
@@ -47,12 +50,19 @@ export class Features {
       guide: new TourGuide(panel, () => {
         rememberTour(extension);
         walkthrough.tourEnded();
+        this.checklist.refresh();
       }),
       recordings: () => this.#openRecordings(),
     });
     contexts.follow(panel);
     writeOutput(channel, lab);
-    extension.subscriptions.push(panel, this.nodeOutput, failedLines, announce(lab));
+    extension.subscriptions.push(
+      panel,
+      this.nodeOutput,
+      this.checklist,
+      failedLines,
+      announce(lab),
+    );
   }
 
   run(id: CommandId, given: readonly unknown[]): Promise<unknown> {
@@ -65,6 +75,7 @@ export class Features {
 
   /** Stops the tests that run. The last run is complete only when its cluster has been closed. */
   async close(clusterClosed: Promise<unknown>): Promise<void> {
+    this.checklist.dispose();
     await Promise.all([clusterClosed, this.#recordings?.close(), this.reports.close()]);
     await this.#parts.lastRun.close();
   }

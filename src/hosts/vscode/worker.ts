@@ -3,6 +3,7 @@ import { serveJobs, type JobLoader } from "../../platform/node/index.ts";
 import type { JobName } from "./ui/thread.ts";
 
 void serveJobs({
+  checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
   drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,
   marking: async () => (await import("./marking/mark-job.ts")).markJob,
   recording: async () => (await import("./recording/recording-job.ts")).recordingJob,

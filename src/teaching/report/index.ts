@@ -6,6 +6,7 @@ export { mostPageBytes, pageText } from "./page/page-text.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
 export { findBrowser } from "./node/find-browser.ts";
 export { printPdf } from "./node/print-pdf.ts";
+export { readSource } from "./node/read-source.ts";
 export { ReportFile } from "./node/report-file.ts";
 export { whyNotWritten } from "./node/disk.ts";
 export {

@@ -18,6 +18,8 @@ const shipped = [
   "dist/follow.js",
   "dist/follow.css",
   "dist/marks.css",
+  "dist/checklist.js",
+  "dist/checklist.css",
   "dist/report.js",
   "dist/report.css",
   "dist/codicon.css",

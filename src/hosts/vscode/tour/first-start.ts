@@ -1,10 +1,9 @@
 import { commands, Uri, window, workspace } from "vscode";
-import { startFile } from "../ui/manifest.ts";
+import { checklistView, startFile } from "../ui/manifest.ts";
 
 /**
- * Shows the user where to begin after `npm start`, and does nothing after any other start. For a new lab,
- * it opens Getting Started, and the lab's README behind it. Later it opens the README if nothing else is
- * open.
+ * Shows the user where to begin after `npm start`, and does nothing after any other start. It opens the lab's
+ * README, and the list in the side bar. It leaves a later window alone if that has an open editor.
  */
 export async function showWhereToBegin(): Promise<void> {
   const folder = workspace.workspaceFolders?.[0]?.uri;
@@ -14,7 +13,7 @@ export async function showWhereToBegin(): Promise<void> {
   const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
   if (!isFirst && !isEmpty) return;
   await commands.executeCommand("markdown.showPreview", Uri.joinPath(folder, "README.md"));
-  if (isFirst) await commands.executeCommand("raftLab.openWalkthrough");
+  await commands.executeCommand(`${checklistView}.focus`, { preserveFocus: true });
 }
 
 /**

@@ -83,6 +83,9 @@ export const commandIds = [
 
 export type CommandId = (typeof commandIds)[number];
 
+/** The view of the lab as a list. */
+export const checklistView = "raftLab.checklist";
+
 /** The view of the nodes. */
 export const nodesView = "raftLab.nodes";
 

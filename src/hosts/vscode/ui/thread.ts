@@ -2,7 +2,14 @@ import type { ExtensionContext } from "vscode";
 import type { Thread } from "../../../platform/node/index.ts";
 
 /** The jobs of worker.ts. Each takes longer than the extension host may be blocked. */
-export type JobName = "drawing" | "marking" | "recording" | "report" | "scenario" | "submissions";
+export type JobName =
+  | "checklist"
+  | "drawing"
+  | "marking"
+  | "recording"
+  | "report"
+  | "scenario"
+  | "submissions";
 
 export function threadFor(job: JobName, extension: ExtensionContext): Thread {
   return { module: extension.asAbsolutePath("dist/worker.cjs"), job };

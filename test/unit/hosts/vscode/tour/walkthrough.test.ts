@@ -167,11 +167,13 @@ test("no file is searched for at the start of a window to offer the walkthrough"
   assert.doesNotMatch(readFileSync(join(root, "package.json"), "utf8"), /featuredFor/);
 });
 
-test("the walkthrough has five steps, each completed by what the source tells", () => {
+test("the walkthrough has six steps: the report is completed by its command, the others by what the source tells", () => {
   assert.equal(walkthrough?.id, walkthroughId);
   assert.deepEqual(
     steps.map(({ completionEvents }) => completionEvents),
-    progressKeys.map((key) => [`onContext:${key}`]),
+    progressKeys
+      .map((key) => [`onContext:${key}`])
+      .toSpliced(4, 0, ["onCommand:raftLab.writeReport"]),
   );
 });
 
@@ -179,7 +181,7 @@ test("each step has a button, and its buttons run commands that exist", () => {
   const known = new Set<string>(commandIds);
   for (const { id, description } of steps) {
     const text = texts[description.replaceAll("%", "")] ?? "";
-    const buttons = [...text.matchAll(/^\[[^\]]+\]\(command:([\w.]+)\)$/gm)];
+    const buttons = [...text.matchAll(/^\[[^\]]+\]\(command:([\w.]+)(?:\?[%\w]+)?\)$/gm)];
     assert(buttons.length > 0, id);
     for (const [, command = ""] of buttons) assert(known.has(command), command);
   }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import {
+  checklistView,
   commandIds,
   contextKeys,
   detections,
@@ -208,12 +209,12 @@ test("no two commands share a key while both make sense", () => {
   }
 });
 
-test("the one view is that of the nodes, in its own container", () => {
+test("the side bar has the lab as a list, and below it the nodes", () => {
   const [container] = contributes.viewsContainers.activitybar;
   assert(container);
   assert.deepEqual(
     contributes.views[container.id]?.map(({ id }) => id),
-    [nodesView],
+    [checklistView, nodesView],
   );
   assert(contributes.viewsWelcome.every(({ view }) => view === nodesView));
 });

@@ -1,0 +1,192 @@
+import {
+  Disposable,
+  l10n,
+  RelativePattern,
+  Uri,
+  window,
+  workspace,
+  type WebviewView,
+} from "vscode";
+import { runInThread } from "../../../platform/node/index.ts";
+import {
+  checklistOf,
+  isBroken,
+  type LabChecklist,
+  type Progress,
+  type Situation,
+} from "../../../teaching/checklist/index.ts";
+import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { decodeChecklistRequest, type Checklist } from "../../../views/checklist/index.ts";
+import { refuseFailed } from "../ui/notifications.ts";
+import { say } from "../ui/say.ts";
+import { readSettings } from "../ui/settings.ts";
+import { showPage } from "../ui/show-page.ts";
+import { threadFor } from "../ui/thread.ts";
+import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { keptRuns } from "../window/keep-run.ts";
+import { labReportOf } from "../window/lab-report.ts";
+import type { Parts } from "../window/parts.ts";
+import { hasTakenTour } from "../window/tour-taken.ts";
+import { clusterNow } from "./cluster-now.ts";
+import { makeMove } from "./make-move.ts";
+import { Refresher } from "./refresher.ts";
+
+/** Only these events can change the list. So a cluster at rest is not judged again and again. */
+const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "started",
+  "crashed",
+  "failed",
+  "roleChanged",
+  "saved",
+  "applied",
+  "restored",
+  "linkCut",
+  "linkHealed",
+  "partitioned",
+  "allHealed",
+  "paused",
+  "resumed",
+  "nodeRemoved",
+] as const);
+
+/** The lab as a list that ticks itself off, in the side bar. It is judged only while it is visible. */
+export class ChecklistView implements Disposable {
+  readonly #parts: Parts;
+  readonly #refresher = new Refresher((signal) => this.#refresh(signal));
+  #view: WebviewView | undefined;
+  #listening: Disposable | undefined;
+  #shown: (LabChecklist & { readonly places: LabPlaces }) | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Shows the page in the view that VS Code has opened. */
+  adopt(view: WebviewView): void {
+    this.#view = view;
+    this.#listening ??= this.#listen();
+    view.onDidChangeVisibility(() => this.refresh());
+    view.onDidDispose(() => {
+      if (this.#view === view) this.#view = undefined;
+    });
+    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
+    const page = { script: "checklist.js", style: "checklist.css", title: l10n.t("Your Lab") };
+    showPage(view.webview, this.#parts.extension.extensionUri, page);
+    this.refresh();
+  }
+
+  refresh(): void {
+    if (this.#view?.visible === true) this.#refresher.ask();
+  }
+
+  dispose(): void {
+    this.#refresher.dispose();
+    this.#listening?.dispose();
+  }
+
+  #listen(): Disposable {
+    const { lab, extension } = this.#parts;
+    const refresh = (): void => this.refresh();
+    // The task, the report and the folder of the nodes usually lie side by side.
+    const folder = Uri.joinPath(labReportOf(extension), "..");
+    const watcher = workspace.createFileSystemWatcher(new RelativePattern(folder, "*"));
+    return Disposable.from(
+      watcher,
+      watcher.onDidCreate(refresh),
+      watcher.onDidChange(refresh),
+      watcher.onDidDelete(refresh),
+      workspace.onDidSaveTextDocument(refresh),
+      workspace.onDidChangeConfiguration(
+        (change) => change.affectsConfiguration("raftLab") && refresh(),
+      ),
+      window.onDidChangeWindowState(({ focused }) => focused && refresh()),
+      lab.onDidChange(refresh),
+      lab.onDidHappen(({ running, what }) => {
+        if (running.files !== null && tellingEvents.has(what.kind)) refresh();
+      }),
+    );
+  }
+
+  async #hear(raw: unknown): Promise<void> {
+    const request = decodeChecklistRequest(raw);
+    const shown = this.#shown;
+    if (request?.kind === "ready") {
+      if (shown !== undefined) this.#post(shown.checklist);
+      return this.refresh();
+    }
+    const move = request && shown?.moves.get(request.key);
+    if (shown === undefined || move === undefined) return;
+    try {
+      await makeMove(move, shown.places);
+    } catch (error) {
+      refuseFailed(error, this.#parts.channel);
+    }
+    this.refresh();
+  }
+
+  async #refresh(signal: AbortSignal): Promise<void> {
+    const { lab, lastRun, extension, channel } = this.#parts;
+    // The situation is read first. So no button asks for a move whose result the files already show.
+    const situation = this.#situation();
+    const settings = readSettings(extension);
+    const files = lab.latestStarted?.files;
+    const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
+    if (folder === null) return this.#showProblem(settings.kind === "bad" ? settings.text : "");
+    const places = {
+      workspace: workspaceOnDisk()?.fsPath ?? null,
+      folder,
+      run: keptRuns(extension).last.fsPath,
+      report: labReportOf(extension).fsPath,
+    };
+    try {
+      await Promise.all([files?.settled(), lastRun.settled()]);
+      const progress = await runInThread<never, Progress>(
+        threadFor("checklist", extension),
+        places,
+        { signal },
+      );
+      // Files that were read while the nodes wrote them may seem to disagree. The next look decides.
+      if (
+        this.#refresher.isAsked &&
+        this.#shown !== undefined &&
+        progress.requirements.some(isBroken)
+      )
+        return;
+      this.#shown = { ...checklistOf(progress, situation, say), places };
+      this.#post(this.#shown.checklist);
+    } catch (error) {
+      if (signal.aborted) return;
+      channel.error(error instanceof Error ? error : String(error));
+      const reason = error instanceof Error ? error.message : String(error);
+      this.#showProblem(l10n.t("The files of your lab cannot be read: {0}", reason));
+    }
+  }
+
+  #situation(): Situation {
+    const { lab, extension } = this.#parts;
+    const situation = (cluster: Situation["cluster"]) => ({
+      isTourTaken: hasTakenTour(extension),
+      cluster,
+    });
+    const { started, running } = lab;
+    if (started.kind !== "running") return situation(started.kind === "idle" ? "none" : "busy");
+    if (running !== started.running) return situation("hidden");
+    return situation(clusterNow(running.watch.view, running.words.nameOf));
+  }
+
+  #showProblem(text: string): void {
+    this.#shown = undefined;
+    this.#post({ note: { text, isProblem: true, button: null }, items: [] });
+  }
+
+  #post(checklist: Checklist): void {
+    const view = this.#view;
+    if (view === undefined) return;
+    const { items } = checklist;
+    const done = items.filter(({ state }) => state === "done").length;
+    view.description = done === 0 ? "" : l10n.t("{0} of {1} done", done, items.length);
+    // The view may have been closed meanwhile.
+    view.webview.postMessage(checklist).then(undefined, () => {});
+  }
+}

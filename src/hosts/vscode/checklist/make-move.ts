@@ -1,0 +1,52 @@
+import { commands, Range, Uri, window } from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import type { Move } from "../../../teaching/checklist/index.ts";
+import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import type { CommandId } from "../ui/manifest.ts";
+
+/** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
+const byHand = { webviewSection: "button" };
+
+/** Does what a button of the list offers. A command that fails tells the user itself. */
+export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<unknown> {
+  switch (move.kind) {
+    case "takeTour":
+      return run("raftLab.startTour");
+    case "start":
+      return run("raftLab.startCluster");
+    case "closeSimulation":
+      return run("raftLab.closeSimulation");
+    case "resume":
+      return run("raftLab.resumeCluster", byHand);
+    case "submit":
+      return run("raftLab.submitEntry", byHand);
+    case "heal":
+      return run("raftLab.healEverything", byHand);
+    case "addNode":
+      return run("raftLab.addNode", byHand);
+    case "crash":
+      return run("raftLab.crashNode", { ...byHand, node: move.node });
+    case "restart":
+      return run("raftLab.restartNode", { ...byHand, node: move.node });
+    case "isolate":
+      return run("raftLab.isolateNode", { ...byHand, node: move.node });
+    case "writeReport":
+    case "updateReport":
+      return run("raftLab.writeReport", { lab: true });
+    case "openReport":
+      return commands.executeCommand("vscode.open", Uri.file(report));
+    case "openTask":
+      return window.showTextDocument(Uri.file(move.path));
+    case "showFault": {
+      const line = (move.line ?? 1) - 1;
+      const selection = new Range(line, 0, line, 0);
+      return window.showTextDocument(Uri.joinPath(Uri.file(folder), move.file), { selection });
+    }
+    default:
+      return unreachable(move);
+  }
+}
+
+function run(command: CommandId, ...given: readonly unknown[]): Thenable<unknown> {
+  return commands.executeCommand(command, ...given);
+}

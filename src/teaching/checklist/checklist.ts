@@ -1,0 +1,117 @@
+import type { Button, Checklist, Item, Note } from "../../views/checklist/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { isBroken, nextMove, type Move } from "./next-move.ts";
+import type { Progress, Situation } from "./progress.ts";
+import { labelOf, titleOf } from "./words.ts";
+
+export interface LabChecklist {
+  readonly checklist: Checklist;
+  /** The move of each button, by its key. */
+  readonly moves: ReadonlyMap<string, Move>;
+}
+
+interface Step extends Pick<Item, "id" | "title" | "state" | "text"> {
+  readonly move: Move | null;
+}
+
+/** The lab as a list: the tour, each requirement of the task, and the report. */
+export function checklistOf(progress: Progress, situation: Situation, say: Say): LabChecklist {
+  const tour = tourStep(situation, say);
+  const steps = [...requirementSteps(progress, situation, say), reportStep(progress, say)];
+  // The tour earns no points, so it does not hold up a student who has begun without it.
+  const next =
+    tour.state === "open" && !progress.hasBegun
+      ? tour
+      : (steps.find(({ state }) => state === "open") ?? steps.at(-1));
+  const moves = new Map<string, Move>();
+  const buttonOf = (move: Move | null, isPrimary: boolean): Button | null => {
+    const key = JSON.stringify(move);
+    // Two steps often wait for the same move. Only the first offers it.
+    if (move === null || moves.has(key)) return null;
+    moves.set(key, move);
+    return { key, label: labelOf(move, say), isPrimary };
+  };
+  const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
+  const items = [tour, ...steps].map((step): Item => {
+    const { id, title, state, text, move } = step;
+    const button = buttonOf(move, step === next);
+    return { id, title, state, stateText: stateTexts[state], text, button };
+  });
+  return { checklist: { note: noteOf(progress, buttonOf, say), items }, moves };
+}
+
+function noteOf(
+  { taskFile, requirements }: Progress,
+  buttonOf: (move: Move, isPrimary: boolean) => Button | null,
+  say: Say,
+): Note | null {
+  if (taskFile === null) return null;
+  const { path, name, problem } = taskFile;
+  if (problem === null) {
+    const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+    const text = say("{0} of {1} points by the task in {2}", points, most, name);
+    return { text, isProblem: false, button: null };
+  }
+  const text = say("{0} This list shows the usual lab instead.", problem);
+  return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }, false) };
+}
+
+function tourStep({ isTourTaken }: Situation, say: Say): Step {
+  const title = say("See how Raft works");
+  if (isTourTaken) return { id: "tour", title, state: "done", text: "", move: null };
+  return { id: "tour", title, state: "open", text: "", move: { kind: "takeTour" } };
+}
+
+function requirementSteps(progress: Progress, situation: Situation, say: Say): readonly Step[] {
+  const { task, requirements, hasBegun } = progress;
+  // Until a leader is elected, every later step would only say that there is none.
+  const waiting = requirements.find(({ id, verdict }) => id === "leader" && verdict !== "met");
+  return requirements.map((requirement): Step => {
+    const { id, verdict, reason } = requirement;
+    const step = { id, title: titleOf(id, task, say) };
+    if (verdict === "met") return { ...step, state: "done", text: "", move: null };
+    const move = nextMove(requirement, situation);
+    if (isBroken(requirement)) return { ...step, state: "broken", text: reason, move };
+    if (waiting !== undefined && requirement !== waiting) {
+      return { ...step, state: "open", text: "", move: null };
+    }
+    const isElecting = requirement === waiting && move === null;
+    const text = isElecting ? say("Waiting for the first election…") : hasBegun ? reason : "";
+    return { ...step, state: "open", text, move };
+  });
+}
+
+function reportStep({ report, requirements }: Progress, say: Say): Step {
+  const step = { id: "report", title: say("Write the report"), state: "open" } as const;
+  const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+  if (report === null)
+    return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
+  if (report.points < points) {
+    const text = say(
+      "The report is older than your work: it earns {0} of {1} points.",
+      report.points,
+      most,
+    );
+    return { ...step, text, move: { kind: "updateReport" } };
+  }
+  if (!report.hasQuestions) {
+    const text = say("The report lacks a question of your task.");
+    return { ...step, text, move: { kind: "updateReport" } };
+  }
+  const missing = [
+    ...(report.hasName ? [] : [say("Your name is missing.")]),
+    ...(report.unanswered === 1 ? [say("1 question has no answer.")] : []),
+    ...(report.unanswered > 1 ? [say("{0} questions have no answer.", report.unanswered)] : []),
+    ...(report.points < most
+      ? [say("So far the report earns {0} of {1} points.", report.points, most)]
+      : []),
+  ];
+  const move = { kind: "openReport" } as const;
+  if (missing.length > 0) return { ...step, text: missing.join(" "), move };
+  const text = say("Hand in {0}. It earns all {1} points for the run.", report.name, most);
+  return { ...step, state: "done", text, move };
+}
+
+function sumOf(requirements: Progress["requirements"], field: "points" | "most"): number {
+  return requirements.reduce((sum, requirement) => sum + requirement[field], 0);
+}

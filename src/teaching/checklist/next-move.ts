@@ -1,0 +1,70 @@
+import { unreachable } from "../../raft/index.ts";
+import type { MarkedRequirement } from "../marking/index.ts";
+import type { ClusterNow, Situation } from "./progress.ts";
+
+/** What a button of the list does. */
+export type Move =
+  | {
+      readonly kind:
+        | "takeTour"
+        | "start"
+        | "resume"
+        | "closeSimulation"
+        | "submit"
+        | "heal"
+        | "addNode"
+        | "writeReport"
+        | "updateReport"
+        | "openReport";
+    }
+  | { readonly kind: "crash" | "restart" | "isolate"; readonly node: string }
+  | { readonly kind: "openTask"; readonly path: string }
+  /** `file` is in the folder of the nodes. */
+  | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };
+
+/** The move that brings a requirement closer; null if the student only has to wait. */
+export function nextMove(requirement: MarkedRequirement, { cluster }: Situation): Move | null {
+  const { place } = requirement;
+  if (isBroken(requirement)) return place && { kind: "showFault", ...place };
+  if (cluster === "busy") return null;
+  if (cluster === "none") return { kind: "start" };
+  if (cluster === "hidden") return { kind: "closeSimulation" };
+  return cluster.isPaused ? { kind: "resume" } : moveOnCluster(requirement, cluster);
+}
+
+/** True if the files show a fault. Doing more of the lab does not mend it. */
+export function isBroken({ id, verdict }: MarkedRequirement): boolean {
+  return (id === "agree" || id === "rules") && verdict === "missed";
+}
+
+function moveOnCluster(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {
+  const { id, shortfall } = requirement;
+  const { leader, hasCutLinks, canLoseNode, hasMajority } = cluster;
+  const [down] = cluster.down;
+  const restart: Move | null = down === undefined ? null : { kind: "restart", node: down };
+  const heal: Move | null = hasCutLinks ? { kind: "heal" } : null;
+  // Without a majority, nothing that the student does can be committed, and nobody is elected.
+  if (!hasMajority) return restart;
+  switch (id) {
+    case "leader":
+    case "agree":
+    case "rules":
+      return heal;
+    case "crash":
+    case "partition":
+      if (heal !== null || leader === null) return heal;
+      if (id === "partition") return { kind: "isolate", node: leader };
+      // The others must still be a majority, or they cannot elect the next leader.
+      return canLoseNode ? { kind: "crash", node: leader } : (restart ?? { kind: "addNode" });
+    case "entries":
+      if (shortfall === undefined) return null;
+      if (shortfall.kind === "fewNodes") return { kind: "addNode" };
+      if (shortfall.kind === "fewSubmitted")
+        return heal ?? (leader === null ? null : { kind: "submit" });
+      return cluster.down.includes(shortfall.node)
+        ? { kind: "restart", node: shortfall.node }
+        : heal;
+    default:
+      return unreachable(id);
+  }
+}

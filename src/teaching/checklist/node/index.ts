@@ -1,0 +1,1 @@
+export { judgeLab, type LabPlaces } from "./judge-lab.ts";

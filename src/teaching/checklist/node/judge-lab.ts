@@ -1,0 +1,79 @@
+import { stat } from "node:fs/promises";
+import { basename } from "node:path";
+import { isAbsence, readRegular } from "../../../platform/node/index.ts";
+import type { LabFolder } from "../../../sources/files/index.ts";
+import { openRun } from "../../../sources/saved/index.ts";
+import {
+  findTask,
+  judgeEvidence,
+  markSubmission,
+  readTask,
+  usualTask,
+  type Task,
+} from "../../marking/index.ts";
+import { mostPageBytes, pageText, readSource, typedIn } from "../../report/index.ts";
+import type { Progress, ReportProgress } from "../progress.ts";
+
+/** The paths of a student's work. None of them has to exist. */
+export interface LabPlaces {
+  /** The folder in which the teacher's task may lie. */
+  readonly workspace: string | null;
+  /** The folder of the nodes. */
+  readonly folder: string;
+  /** The newest run of these nodes. */
+  readonly run: string;
+  readonly report: string;
+}
+
+/** Judges a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
+export async function judgeLab(places: LabPlaces): Promise<Progress> {
+  const { task, taskFile } = await taskIn(places.workspace);
+  const lab = await labIn(places.folder);
+  // The files show everything but a partition, and a run takes longer to read.
+  const needsRun = lab !== null && task.requirements.some(({ id }) => id === "partition");
+  const opened = needsRun ? await openRun(places.run).catch(unlessAbsent) : null;
+  const run = opened && { file: basename(places.run), opened };
+  const { requirements } = judgeEvidence({ lab, folder: "", run }, task);
+  const report = await reportAt(places.report, task);
+  return { task, taskFile, hasBegun: lab !== null, requirements, report };
+}
+
+/** Reads the same files that a report would carry; null if there are none. */
+async function labIn(folder: string): Promise<LabFolder | null> {
+  if ((await stat(folder).catch(unlessAbsent))?.isDirectory() !== true) return null;
+  const found = await readSource(folder, null, {});
+  if (found.kind === "unreadable") throw new Error(found.reason);
+  return found.kind === "source" ? found.lab : null;
+}
+
+async function taskIn(workspace: string | null): Promise<Pick<Progress, "task" | "taskFile">> {
+  const file = workspace === null ? undefined : await findTask(workspace);
+  if (file === undefined) return { task: usualTask, taskFile: null };
+  const { path } = file;
+  const name = basename(path);
+  const usual = (problem: string) => ({ task: usualTask, taskFile: { path, name, problem } });
+  if (file.problem !== null) return usual(`${file.problem.replace(path, name)}.`);
+  const read = readTask(file.text);
+  if (read.kind === "task") return { task: read.task, taskFile: { path, name, problem: null } };
+  const [first] = read.problems;
+  return usual(`${name}, line ${first?.line}: ${first?.text}`);
+}
+
+async function reportAt(path: string, task: Task): Promise<ReportProgress | null> {
+  const bytes = await readRegular(path, mostPageBytes).catch(unlessAbsent);
+  const typed = bytes ? typedIn(pageText(bytes)) : null;
+  if (typed === null) return null;
+  const asked = new Set(typed.answers.map(({ question }) => question));
+  return {
+    name: basename(path),
+    points: (await markSubmission(path, task)).points,
+    hasName: typed.name.trim() !== "",
+    unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
+    hasQuestions: task.questions.every((question) => asked.has(question)),
+  };
+}
+
+function unlessAbsent(error: unknown): null {
+  if (isAbsence(error)) return null;
+  throw error;
+}

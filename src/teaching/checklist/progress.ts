@@ -1,0 +1,45 @@
+import type { MarkedRequirement, Task } from "../marking/index.ts";
+
+/** How far a student has come, by the judge of `raft-lab mark`. */
+export interface Progress {
+  readonly task: Task;
+  /** Null if the workspace has no task file. If the file has a problem, `task` is the usual one. */
+  readonly taskFile: {
+    readonly path: string;
+    readonly name: string;
+    readonly problem: string | null;
+  } | null;
+  /** False if no node has written a file yet. */
+  readonly hasBegun: boolean;
+  readonly requirements: readonly MarkedRequirement[];
+  /** Null if there is no report yet. */
+  readonly report: ReportProgress | null;
+}
+
+export interface ReportProgress {
+  readonly name: string;
+  /** The points that the report gets if it is handed in alone. */
+  readonly points: number;
+  readonly hasName: boolean;
+  readonly unanswered: number;
+  /** False if the report lacks one of the teacher's questions. */
+  readonly hasQuestions: boolean;
+}
+
+/** What the window knows, and the files do not. */
+export interface Situation {
+  readonly isTourTaken: boolean;
+  /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
+  readonly cluster: ClusterNow | "none" | "busy" | "hidden";
+}
+
+export interface ClusterNow {
+  readonly isPaused: boolean;
+  readonly hasCutLinks: boolean;
+  /** Whether a majority of the nodes runs, and whether it still would without the leader. */
+  readonly hasMajority: boolean;
+  readonly canLoseNode: boolean;
+  /** The names of nodes. */
+  readonly leader: string | null;
+  readonly down: readonly string[];
+}

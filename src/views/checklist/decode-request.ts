@@ -1,0 +1,13 @@
+import * as v from "valibot";
+import type { ChecklistRequest } from "./protocol.ts";
+
+const request = v.variant("kind", [
+  v.object({ kind: v.literal("ready") }),
+  v.object({ kind: v.literal("press"), key: v.string() }),
+]);
+
+/** Reads a request of the page; undefined if it is not one that we know. */
+export function decodeChecklistRequest(raw: unknown): ChecklistRequest | undefined {
+  const { success, output } = v.safeParse(request, raw);
+  return success ? output : undefined;
+}

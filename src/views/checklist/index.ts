@@ -1,0 +1,2 @@
+export { decodeChecklistRequest } from "./decode-request.ts";
+export type * from "./protocol.ts";

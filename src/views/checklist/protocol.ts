@@ -1,0 +1,36 @@
+/** The lab as a list. Its texts are translated already, so the page only draws them. */
+export interface Checklist {
+  /** A sentence above the list: whose task this is, or what is wrong with it. */
+  readonly note: Note | null;
+  readonly items: readonly Item[];
+}
+
+export interface Note {
+  readonly text: string;
+  readonly isProblem: boolean;
+  readonly button: Button | null;
+}
+
+export interface Item {
+  readonly id: string;
+  readonly title: string;
+  /** `broken`: the files show a fault. The other steps are only still to do. */
+  readonly state: "done" | "open" | "broken";
+  /** The state in words, for screen readers. */
+  readonly stateText: string;
+  /** What is missing, or what was seen; empty if the title says enough. */
+  readonly text: string;
+  readonly button: Button | null;
+}
+
+export interface Button {
+  /** Names the button's command. A click on a button that has changed meanwhile does nothing. */
+  readonly key: string;
+  readonly label: string;
+  /** True for the one button that leads on. */
+  readonly isPrimary: boolean;
+}
+
+export type ChecklistRequest =
+  | { readonly kind: "ready" }
+  | { readonly kind: "press"; readonly key: string };

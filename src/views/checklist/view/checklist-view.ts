@@ -1,0 +1,45 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { Button, Checklist, Item } from "../protocol.ts";
+
+type Press = (key: string) => void;
+
+const icons = { done: "pass-filled", open: "circle-large", broken: "error" } as const;
+
+export function checklistView({ note, items }: Checklist, press: Press): TemplateResult {
+  return html`${
+      note === null
+        ? nothing
+        : html`<div class="note ${note.isProblem ? "is-problem" : ""}">
+            <p>${note.text}</p>
+            ${buttonView(note.button, press)}
+          </div>`
+    }
+    <ol>
+      ${repeat(
+        items,
+        ({ id }) => id,
+        (item) => itemView(item, press),
+      )}
+    </ol>`;
+}
+
+function itemView({ id, title, state, stateText, text, button }: Item, press: Press) {
+  return html`<li data-item=${id} class="is-${state}">
+    <span class="codicon codicon-${icons[state]}" aria-hidden="true"></span>
+    <div>
+      <p class="title" aria-live="polite" aria-atomic="true">
+        ${title}<span class="visually-hidden">: ${stateText}</span>
+      </p>
+      ${text === "" ? nothing : html`<p class="text">${text}</p>`} ${buttonView(button, press)}
+    </div>
+  </li>`;
+}
+
+function buttonView(button: Button | null, press: Press) {
+  if (button === null) return nothing;
+  const { key, label, isPrimary } = button;
+  return html`<button class=${isPrimary ? "button primary" : "link"} @click=${() => press(key)}>
+    ${label}
+  </button>`;
+}

@@ -1,0 +1,65 @@
+/** Tests the page of the lab's list, in Chromium: everybody can read it, and it works by keys alone. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import type { Checklist, Item } from "../../src/views/checklist/index.ts";
+import { faultsOf } from "./axe.ts";
+import { measureContrast } from "./contrast.ts";
+import { drawn, PreviewServer } from "./preview.ts";
+
+const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+
+function item(id: string, state: Item["state"], text = "", isPrimary?: boolean): Item {
+  const button = isPrimary === undefined ? null : { key: id, label: `Do ${id}`, isPrimary };
+  return { id, title: `Step ${id}`, state, stateText: state, text, button };
+}
+
+const hostile = '<img src=x onerror="alert(1)">127.0.0.1_8001.state_machine';
+const sample: Checklist = {
+  note: { text: "lab.jsonc, line 2: a comma is missing.", isProblem: true, button: null },
+  items: [
+    item("leader", "done"),
+    item("crash", "open", "node1 was the only leader.", true),
+    item("entries", "open", "No entry is committed on every node.", false),
+    item("agree", "broken", hostile, false),
+  ],
+};
+
+let server: PreviewServer;
+before(async () => {
+  server = await PreviewServer.start("checklist");
+});
+after(() => server.stop());
+
+test("the list can be read by all in every theme in the narrowest side bar, and a text stays text", async () => {
+  const { page, tell, wear, errors } = await server.open({
+    theme: "dark",
+    width: 170,
+    height: 700,
+  });
+  await tell(sample);
+  await page.getByText(hostile).waitFor();
+  assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
+  for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {
+    await wear(theme);
+    const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+    assert(measured > 8, `only ${measured} texts`);
+    assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
+  }
+  assert.deepEqual(errors, []);
+  await page.close();
+});
+
+test("when a step is done, the focus goes from its button to the next", async () => {
+  const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await tell(sample);
+  await drawn(page);
+  for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+  await tell({ note: null, items: [item("crash", "done"), item("entries", "open", "", true)] });
+  await drawn(page);
+  await page.keyboard.press("Enter");
+  assert.deepEqual((await requests()).slice(1), [
+    { kind: "press", key: "crash" },
+    { kind: "press", key: "entries" },
+  ]);
+  await page.close();
+});

@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { Refresher } from "../../../../../src/hosts/vscode/checklist/refresher.ts";
+
+/** A refresher whose work takes `millis` of a clock that the test moves. */
+function working({ mock }: TestContext, millis: number) {
+  mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  const began: number[] = [];
+  const refresher = new Refresher(() => {
+    began.push(Date.now());
+    return new Promise((done) => setTimeout(done, millis));
+  });
+  const pass = async (time: number): Promise<void> => {
+    for (let left = time; left > 0; left -= 100) {
+      mock.timers.tick(0);
+      await setImmediate();
+      mock.timers.tick(100);
+      await setImmediate();
+    }
+  };
+  return { refresher, began, pass };
+}
+
+test("requests that come during the work lead to one more piece of work, after a rest", async (context) => {
+  const { refresher, began, pass } = working(context, 1000);
+  refresher.ask();
+  await pass(500);
+  refresher.ask();
+  refresher.ask();
+  await pass(10_000);
+  assert.deepEqual(began, [0, 3000]);
+  refresher.ask();
+  await pass(100);
+  assert.deepEqual(began, [0, 3000, 10_500]);
+});
+
+test("after its end a refresher does no more work", async (context) => {
+  const { refresher, began, pass } = working(context, 200);
+  refresher.ask();
+  await pass(100);
+  refresher.ask();
+  refresher.dispose();
+  await pass(2000);
+  assert.deepEqual(began, [0]);
+});

@@ -1,0 +1,177 @@
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
+import { saveRun } from "../../../../src/sources/saved/index.ts";
+import { checklistOf, type Situation } from "../../../../src/teaching/checklist/index.ts";
+import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { writeReport } from "../../../../src/teaching/report/index.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
+import { finishedRun } from "../../../support/finished-run.ts";
+import { playedLab } from "../../../support/played-lab.ts";
+
+const home = await mkdtemp(join(tmpdir(), "raft-lab-checklist-"));
+after(() => rm(home, { recursive: true, force: true }));
+
+/** A workspace in which a student works. */
+async function student(files: Readonly<Record<string, string>> = {}) {
+  const workspace = await mkdtemp(join(home, "lab-"));
+  const at = (name: string) => join(workspace, name);
+  const places = {
+    workspace,
+    folder: at("raft-lab"),
+    run: at("run.rafttrace"),
+    report: at("lab-report.html"),
+  };
+  for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
+  let cluster: Situation["cluster"] = "none";
+  return {
+    places,
+    /** Does the lab from its beginning, with these steps of a scenario. */
+    async does(...steps: readonly string[]) {
+      const played = playedLab(...steps);
+      await mkdir(places.folder, { recursive: true });
+      for (const [name, text] of played.files) await writeFile(join(places.folder, name), text);
+      const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
+      await saveRun(history, places.run, { members: [], date: 0, run: { kind: "live" } });
+      cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
+    },
+    async writesReport(name?: string) {
+      const { run: source, folder, report: out } = places;
+      const request = { source, folder, out, replaces: true, strings: {}, ...(name && { name }) };
+      assert.equal((await writeReport(request)).kind, "written");
+    },
+    /** The note, and each step that says or offers something. The button that leads on has a `!`. */
+    async sees(situation: Partial<Situation> = {}) {
+      const now = { isTourTaken: true, cluster, ...situation };
+      const { note, items } = checklistOf(await judgeLab(places), now, sayIn({})).checklist;
+      const lines = [...(note ? [{ id: "note", state: "", ...note }] : []), ...items].flatMap(
+        ({ id, state, text, button }) => {
+          const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
+          const said = [text, offer ?? ""].join(" ").trim();
+          return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
+        },
+      );
+      return { lines, done: items.filter(({ state }) => state === "done").map(({ id }) => id) };
+    },
+  };
+}
+
+async function stepsAfter(...steps: readonly string[]): Promise<readonly string[]> {
+  const one = await student();
+  await one.does(...steps);
+  return (await one.sees()).lines.filter((line) => !line.startsWith("report"));
+}
+
+test("the first screen offers the tour and the start, and nothing else", async () => {
+  const one = await student();
+  assert.deepEqual(await one.sees({ isTourTaken: false }), {
+    lines: ["tour: [Take the Guided Tour]!", "leader: [Start Raft Cluster]"],
+    done: [],
+  });
+  assert.deepEqual((await one.sees()).lines, ["leader: [Start Raft Cluster]!"]);
+});
+
+test("a student who skips the tour is led on all the same", async () => {
+  const one = await student();
+  await one.does();
+  assert.deepEqual((await one.sees({ isTourTaken: false })).lines, [
+    "tour: [Take the Guided Tour]",
+    "crash: node1 was the only leader, and it never crashed. [Crash node1]!",
+    "entries: No entry is committed on every node. [Submit Entry]",
+    "report: [Write Lab Report]",
+  ]);
+});
+
+test("a node that is still down is named with its button, in the words of the marks", async () => {
+  const one = await student();
+  await one.does("crash n1", 'submit "x=1"');
+  const reason = "No entry is committed on every node: node1 is still down, so it lacks entry 3.";
+  assert.deepEqual(await one.sees(), {
+    lines: [`entries: ${reason} [Restart node1]!`, "report: [Write Lab Report]"],
+    done: ["tour", "leader", "crash", "agree", "rules"],
+  });
+  const { points, requirements } = await markSubmission(one.places.folder, usualTask);
+  assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
+});
+
+test("no button leads to a cluster that cannot go on", async () => {
+  // Without the leader, one node of three would be left.
+  assert.match((await stepsAfter("crash n2"))[0] ?? "", /^crash: .* \[Restart node2\]!$/);
+  assert.match((await stepsAfter("crash n1 n2"))[0] ?? "", /^crash: .* \[Restart node1\]!$/);
+  assert.match((await stepsAfter("isolate n3"))[0] ?? "", /^crash: .* \[Heal Everything\]!$/);
+});
+
+test("a cluster that is stopped, paused or behind a simulation must first come back", async () => {
+  const one = await student();
+  await one.does("crash n1");
+  const running = {
+    hasCutLinks: false,
+    hasMajority: true,
+    canLoseNode: false,
+    leader: "node2",
+    down: [],
+  };
+  const offer = async (cluster: Situation["cluster"]) => (await one.sees({ cluster })).lines[0];
+  assert.match((await offer("none")) ?? "", /^entries: .*\[Start Raft Cluster\]!$/);
+  assert.match((await offer("hidden")) ?? "", /\[Close the Simulation\]!$/);
+  assert.match((await offer({ ...running, isPaused: true })) ?? "", /\[Resume the Cluster\]!$/);
+  assert.doesNotMatch((await offer("busy")) ?? "", /\[/);
+});
+
+test("the teacher's task decides the steps and their points", async () => {
+  const one = await student({
+    "lab.jsonc": '{ "nodes": 5, "points": { "partition": 4, "entries": 2 } }',
+  });
+  await one.does();
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 0 of 6 points by the task in lab.jsonc",
+    "partition: The network was not partitioned in this run. [Isolate node1]!",
+    "entries: The logs of only 3 of 5 nodes are here. [Add Node]",
+  ]);
+  await one.does("isolate n1");
+  assert.match((await one.sees()).lines[1] ?? "", /not healed. \[Heal Everything\]!$/);
+  await one.does("isolate n1", "heal");
+  assert.deepEqual((await one.sees()).done, ["tour", "partition"]);
+});
+
+test("a task with a mistake is not passed over in silence", async () => {
+  const one = await student({ "lab.jsonc": '{\n"nodes": "three" }' });
+  assert.equal(
+    (await one.sees()).lines[0],
+    'note: lab.jsonc, line 2: "nodes" must be a whole number from 1 to 100. This list shows the usual lab instead. [Open the Task]',
+  );
+});
+
+test("an edited log fails its step, and the button opens that file", async () => {
+  const one = await student();
+  await one.does('submit "x=1"', "crash n1", "restart n1");
+  const file = "127.0.0.1_8001.log";
+  await writeFile(
+    join(one.places.folder, file),
+    playedLab('submit "x=7"', "crash n1", "restart n1").files.get(file) ?? "",
+  );
+  const [line] = (await one.sees()).lines;
+  assert.match(line ?? "", /^agree broken: .*\[Open 127\.0\.0\.1_8001\.\w+\]$/);
+});
+
+test("a report that was written too early must be updated, and then needs a name and answers", async () => {
+  const one = await student();
+  await one.does("crash n1", 'submit "x=1"');
+  await one.writesReport();
+  assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
+  await one.does("crash n1", 'submit "x=1"', "restart n1");
+  assert.deepEqual((await one.sees()).lines, [
+    "report: The report is older than your work: it earns 8 of 10 points. [Update the Report]!",
+  ]);
+  await one.writesReport();
+  assert.match(
+    (await one.sees()).lines.join(),
+    /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
+  );
+  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+  assert.match((await one.sees()).lines.at(-1) ?? "", /lacks a question of your task. \[Update/);
+});

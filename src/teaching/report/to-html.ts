@@ -25,7 +25,7 @@ export function toHtml(report: Report, carried: readonly string[] = []): string 
   const body = [
     "<main>",
     `<header><h1>${text(title)}</h1><dl>${fields}</dl><p class="hint">${text(labels.hint)}</p></header>`,
-    ...(summary === "" ? [] : [`<p class="summary">${text(summary)}</p>`]),
+    ...(summary === "" ? [] : [`<p class="summary">${prose(summary)}</p>`]),
     ...sections.map((section) => sectionHtml(section, labels)),
     "</main>",
     ...carried,
@@ -40,6 +40,11 @@ export function hasTour(html: string): boolean {
   return html.includes(tourTag);
 }
 
+/** A line must not break between a time and its unit. */
+function prose(plain: string): string {
+  return text(plain).replace(/(?<=\d) (?=m?s\b)/g, "&nbsp;");
+}
+
 function field(label: string, value: string | null): string {
   return `<div><dt>${text(label)}</dt><dd>${fieldHtml(label, value ?? "")}</dd></div>`;
 }
@@ -52,7 +57,7 @@ function sectionHtml({ heading, blocks, isTour = false }: Section, labels: Label
 function blockHtml(block: Block, labels: Labels): string {
   switch (block.kind) {
     case "paragraph":
-      return `<p>${text(block.text)}</p>`;
+      return `<p>${prose(block.text)}</p>`;
     case "list":
       return `<ul>${block.items.map((item) => `<li>${text(item)}</li>`).join("")}</ul>`;
     case "figure":
@@ -85,7 +90,7 @@ function figureHtml({ number, caption, alternative, picture }: Figure, labels: L
   const size = `width="${Math.round(width)}" height="${Math.round(height)}"`;
   const image = `<img src="${source}" ${size} alt="${text(alternative)}">`;
   const label = `<b>${text(labels.figure)} ${number}.</b>`;
-  return `<figure>${scrolled(image, alternative)}<figcaption>${label} ${text(caption)}</figcaption></figure>`;
+  return `<figure>${scrolled(image, alternative)}<figcaption>${label} ${prose(caption)}</figcaption></figure>`;
 }
 
 /** Puts wide content into a box that scrolls by itself, also with the keyboard. */

@@ -55,8 +55,11 @@ export class Sheet {
   goToQuestion(): void {
     const asked = this.#boxes.filter(({ key }) => key.kind === "answer");
     const { element } = asked.find(isEmpty) ?? asked[0] ?? {};
-    element?.scrollIntoView({ block: "center" });
-    element?.focus();
+    if (element === undefined) return;
+    // `scrollIntoView` would also scroll the parts of VS Code around this page.
+    const { top, height } = this.element.getBoundingClientRect();
+    this.element.scrollBy({ top: element.getBoundingClientRect().top - top - height / 3 });
+    element.focus({ preventScroll: true });
   }
 
   #box(key: FieldName, text: string): Box {

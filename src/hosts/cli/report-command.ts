@@ -112,7 +112,7 @@ function writtenText(
     );
   }
   if (keptAs !== null) {
-    lines.push(`The old file may hold changes of your own, so it is kept as ${keptAs}.`);
+    lines.push(`The old file may contain work that the new one lacks, so it is kept as ${keptAs}.`);
   }
   return lines.map((line) => `${visible(line)}\n`).join("");
 }

@@ -64,7 +64,7 @@ export async function handOver(file: Uri, download: Download): Promise<void> {
 export function tellOfCopy(keptAs: string | null): void {
   if (keptAs === null) return;
   const text = l10n.t(
-    "The old file may hold changes of your own, so it is kept as {0}.",
+    "The old file may contain work that the new one lacks, so it is kept as {0}.",
     workspace.asRelativePath(keptAs),
   );
   notify("information", text, []);

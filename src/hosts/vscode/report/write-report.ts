@@ -4,7 +4,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { fieldsOf, reportArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
-import { choose, notify, refuse, type Refused } from "../ui/notifications.ts";
+import { choose, notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
@@ -67,7 +67,10 @@ async function writeOfLab(subject: Subject | undefined, parts: Writing): Promise
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
   const wanted = { subject, out, replaces: true, hasTakenTour: hasTakenTour(parts.extension) };
-  return await shown(answerOf(await write(wanted, parts), wanted), out, parts);
+  const result = await write(wanted, parts);
+  // If the report is open already, it may look just as before.
+  if (result?.kind === "written") sayDone(l10n.t("The lab report is up to date."));
+  return await shown(answerOf(result, wanted), out, parts);
 }
 
 async function writeByHand(parts: Writing): Promise<Answer> {

@@ -1,4 +1,13 @@
-import { carriedHtml, carriedRun, carryLimits } from "../../../sources/saved/index.ts";
+import { textOfBytes } from "../../../cluster/index.ts";
+import { kindOf } from "../../../sources/files/index.ts";
+import {
+  CannotUnpack,
+  carriedFiles,
+  carriedHtml,
+  carriedRun,
+  carryLimits,
+  type CarriedFile,
+} from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
 import type { Originals } from "./read-source.ts";
@@ -60,4 +69,34 @@ async function packed(
 
 function lengthOf(elements: readonly string[]): number {
   return elements.reduce((sum, { length }) => sum + length, 0);
+}
+
+/** Whether the run and the node output in a new report go on from those in an old one. */
+export async function continues(html: string, old: string): Promise<boolean> {
+  const files = carriedFiles(Buffer.from(html));
+  for (const before of carriedFiles(Buffer.from(old))) {
+    const { name } = before;
+    if (name !== carriedRun && kindOf(name) !== "account") continue;
+    const now = files.find((each) => each.name === name);
+    const [earlier, later] = [await textOf(before), now && (await textOf(now))];
+    if (earlier === undefined || later === undefined) return false;
+    // Two files of the same run differ in their first lines, but not in their events.
+    const parts = name === carriedRun ? outerEventsOf(earlier) : [earlier];
+    if (!parts.every((part) => later.includes(part))) return false;
+  }
+  return true;
+}
+
+function outerEventsOf(trace: string): readonly string[] {
+  const starts = [trace.indexOf('\n{"seq":'), trace.lastIndexOf('\n{"seq":')];
+  return starts.map((start) => trace.slice(start, trace.indexOf("\n", start + 1)));
+}
+
+async function textOf({ unpack }: CarriedFile): Promise<string | undefined> {
+  try {
+    return textOfBytes(await unpack());
+  } catch (error) {
+    if (error instanceof CannotUnpack) return undefined;
+    throw error;
+  }
 }

@@ -49,7 +49,8 @@ export class ReportFile {
   /** Saves, and lets `write` replace the file. What is typed meanwhile goes into the new file. */
   replace<Result>(write: () => Promise<Result>): Promise<Result> {
     return this.#inTurn(async () => {
-      if (this.#unsaved.length > 0) await this.#save();
+      // What cannot be saved now stays unsaved, and goes into the new file, too.
+      if (this.#unsaved.length > 0) await this.#save().catch(() => {});
       return await write();
     });
   }

@@ -5,7 +5,7 @@ import { errorName } from "../../../cluster/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import type { Report } from "../model.ts";
-import { fieldsIn, type Field } from "../page/fields.ts";
+import { fieldsIn, isAnswer, type Field } from "../page/fields.ts";
 import { pageText } from "../page/page-text.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
@@ -14,7 +14,7 @@ import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
 import { hasTour, toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
-import { carry } from "./carry.ts";
+import { carry, continues } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
 import { readCarried, readSource } from "./read-source.ts";
@@ -189,13 +189,23 @@ async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOu
   });
   const report = withTyped(page.report, [...page.fields, ...others], say);
   const html = await sealed(toHtml(report, page.carried));
-  const keptAs = old === null || (await isAsWritten(old)) ? null : await keepBeside(out);
+  const keptAs = old !== null && (await holdsMore(old, html)) ? await keepBeside(out) : null;
   await putFile(out, html);
   const asked = new Set(others.flatMap(({ kind, label }) => (kind === "answer" ? [label] : [])));
   const moved = fieldsIn(html).filter(
     ({ kind, label }) => kind === "earlierAnswer" && asked.has(label),
   );
   return { kind: "written", figures: figuresIn(report), earlierAnswers: moved.length, keptAs };
+}
+
+/**
+ * Whether an old report holds work that the new one lacks: changes by hand, or the run that its answers are
+ * about. Otherwise a student who plays with a new cluster could lose the finished lab with one click.
+ */
+async function holdsMore(old: string, html: string): Promise<boolean> {
+  if (!(await isAsWritten(old))) return true;
+  const isAnswered = fieldsIn(old).some((field) => isAnswer(field) && field.text !== "");
+  return isAnswered && !(await continues(html, old));
 }
 
 async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome> {

@@ -123,18 +123,25 @@ export function electionText({ term, candidates, votes, leader }: Election, word
   const name = words.nameOf(leader.node);
   const rivals = standing.filter((each) => each !== leader.node);
   const others = rivals.length === 0 ? [] : [rivalsText(rivals, term, words)];
-  const voters = namesText(votes, words);
+  const voters = namesText(votes.slice(1), words);
   const won =
     votes.length === 0
       ? say("{0} becomes the leader of term {1}.", name, term)
       : votes.length === 1
         ? say("{0} starts an election in term {1} and wins with its own vote.", name, term)
-        : say(
-            "{0} starts an election in term {1}, gets the votes of {2}, and becomes leader.",
-            name,
-            term,
-            voters,
-          );
+        : votes.length === 2
+          ? say(
+              "{0} starts an election in term {1} and wins with its own vote and that of {2}.",
+              name,
+              term,
+              voters,
+            )
+          : say(
+              "{0} starts an election in term {1} and wins with its own vote and those of {2}.",
+              name,
+              term,
+              voters,
+            );
   return [won, ...others].join(" ");
 }
 

@@ -38,8 +38,8 @@ export function catchUpSection(telling: Telling): Section {
       goal,
     ),
     end === undefined
-      ? say("The report does not show it catching up completely.")
-      : say("It has caught up {0} later.", timeText(end.time - restart.time, 10)),
+      ? say("{0} does not catch up completely in this part of the run.", name)
+      : say("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
   ];
   const caption = `${say("The logs when {0} restarts.", name)} ${logsCaption(then, "wholly", words)}`;
   return {

@@ -2,7 +2,7 @@ import { resultOf } from "../../cluster/index.ts";
 import { History } from "../../run/history/index.ts";
 import { namesOf } from "../../views/presenter/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { recordTour, stopsOf } from "../tour/index.ts";
+import { recordTour } from "../tour/index.ts";
 import { clusterCaption, logsCaption } from "./captions.ts";
 import type { Section } from "./model.ts";
 import type { Figures } from "./pictures.ts";
@@ -15,7 +15,10 @@ export function tourSection(figures: Figures, say: Say): Section {
   const history = new History();
   for (const event of events) history.take(event);
   const words = { say, nameOf: namesOf(members) };
-  const [summary = ""] = stopsOf(tour, words.nameOf, say).at(-1)?.text ?? [];
+  const summary = say(
+    "The tour shows a simulated cluster of {0} nodes. They elect a leader and replicate an entry. Then the leader crashes, another node takes over, and the old leader returns. The rest of this report is about a different run.",
+    members.length,
+  );
   const [seq, moment] = [seqs.end, history.moment(seqs.end)];
   const caption = [
     say("The last step of the tour."),

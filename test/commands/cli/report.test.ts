@@ -137,3 +137,12 @@ test("--task sets the questions, and --force keeps what was typed", async () => 
   const { name, answers } = typedIn(await readFile(file, "utf8")) ?? assert.fail();
   assert.deepEqual([name, answers.at(-1)], ["Ann", { question: "Why Raft?", answer: "Because." }]);
 });
+
+test("without a browser, a PDF is refused with what to do instead", async (context) => {
+  const named = process.env["RAFT_LAB_CHROMIUM"] ?? "";
+  context.after(() => void (process.env["RAFT_LAB_CHROMIUM"] = named));
+  process.env["RAFT_LAB_CHROMIUM"] = join(folder, "no-browser");
+  const { code, err } = await report(savedRun, "--out", join(folder, "lab.pdf"));
+  assert.equal(code, 2);
+  assert.match(err, /needs Chrome, Edge or Chromium.* write an \.html report/);
+});

@@ -30,7 +30,12 @@ test("the usual lab has its figures in order, each with what it shows", () => {
   const [election = "", led = "", crashed = "", then = "", , logs = ""] = figures.map(
     ({ caption }) => caption,
   );
-  assert.match(election, new RegExp(`^${first} starts an election in term 1, gets the votes of`));
+  assert.match(
+    election,
+    new RegExp(
+      `^${first} starts an election in term 1 and wins with its own vote and that of (?!${first})`,
+    ),
+  );
   assert.match(
     led,
     new RegExp(`^At [\\d.]+ s, ${first} is the leader of term 1\\. \\w+ and \\w+ follow it\\.$`),
@@ -225,7 +230,7 @@ test("it shows how the restarted node got the entries that it missed", () => {
   const text = catchingUp(usual.report());
   assert.match(
     text,
-    /The last index in its log is 3, .* up to index 5\. It has caught up [\d.]+ s later/,
+    /The last index in its log is 3, .* up to index 5\. node\d catches up in [\d.]+ s/,
   );
   assert.match(
     text,

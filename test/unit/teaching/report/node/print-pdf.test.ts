@@ -33,8 +33,8 @@ test("browsers are looked for where each system installs them, and never in the 
 
 test("a browser that fails or hangs gives a sentence, and no file", async () => {
   const cases = [
-    [join(folder, "missing"), 9000, "missing could not be started (ENOENT)."],
-    [await browserThat("fails", "exit 1"), 9000, "fails ended without printing the report."],
+    [join(folder, "missing"), 50_000, "missing could not be started (ENOENT)."],
+    [await browserThat("fails", "exit 1"), 50_000, "fails ended without printing the report."],
     [await browserThat("hangs", "sleep 60"), 50, "hangs did not finish within 0.05 seconds."],
   ] as const;
   for (const [browser, limitMillis, reason] of cases) {

@@ -124,6 +124,7 @@ export const contextKeys = [
   "raftLab.panel.focused",
   "raftLab.panel.hasRun",
   "raftLab.panel.hadRun",
+  "raftLab.panel.hasBookmarks",
   "raftLab.panel.past",
   "raftLab.panel.nodeIsDown",
   "raftLab.tour",

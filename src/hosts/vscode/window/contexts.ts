@@ -48,6 +48,7 @@ export class Contexts implements Disposable {
       hasFocus: panel?.hasFocus ?? false,
       hasRun: session !== undefined,
       hadRun: this.#hadRun,
+      hasBookmarks: (session?.bookmarks.items.length ?? 0) > 0,
       isPast: session?.isPast ?? false,
       isNodeDown: node !== undefined && node.life.kind !== "running",
       guest: panel === undefined ? null : guestOf(panel),
@@ -69,6 +70,7 @@ export interface PanelContexts {
   readonly hasRun: boolean;
   /** True if the panel has ever had a run to show. A view that appeared with the first run stays. */
   readonly hadRun: boolean;
+  readonly hasBookmarks: boolean;
   readonly isPast: boolean;
   readonly isNodeDown: boolean;
   /** The kind of run that the panel shows in place of the lab's cluster; null if it shows the cluster. */
@@ -85,6 +87,7 @@ export function contextsOf(
     hasFocus: false,
     hasRun: false,
     hadRun: false,
+    hasBookmarks: false,
     isPast: false,
     isNodeDown: false,
     guest: null,
@@ -104,6 +107,7 @@ export function contextsOf(
     "raftLab.panel.focused": panel.hasFocus,
     "raftLab.panel.hasRun": panel.hasRun,
     "raftLab.panel.hadRun": panel.hadRun,
+    "raftLab.panel.hasBookmarks": panel.hasBookmarks,
     "raftLab.panel.past": panel.isPast,
     "raftLab.panel.nodeIsDown": panel.isNodeDown,
     "raftLab.tour": panel.guest === "tour",

@@ -77,7 +77,7 @@ const states: Readonly<Record<string, ContextValues>> = {
   simulation: { ...onPanel, ...on("running", "hasRunning", "hasFiles", "simulation") },
   tour: { ...onPanel, ...on("tour") },
   scenario: { ...onPanel, ...on("scenario") },
-  savedRun: { ...onPanel, ...on("savedRun") },
+  savedRun: { ...onPanel, ...on("savedRun", "panel.hasBookmarks") },
   goLab: on("hasGoLab"),
   log: editing("127.0.0.1_8000.log", "raft-log"),
   otherLog: editing("etcd.log", "log"),
@@ -155,6 +155,13 @@ test("the files and the run of a cluster can be opened after it has stopped, and
 
 test("any run on the panel can be saved, stepped through and drawn", () => {
   assertShown(onPanel, ["saveRun", "stepBack", "exportPicture", "followAccounts"]);
+});
+
+test("the commands that need a bookmark appear with the first one", () => {
+  const ofBookmarks = (contexts: ContextValues) =>
+    shown(contexts).filter((id) => id.endsWith("Bookmark"));
+  assert.deepEqual(ofBookmarks(onPanel), ["addBookmark"]);
+  assert.equal(ofBookmarks({ ...onPanel, ...on("panel.hasBookmarks") }).length, 5);
 });
 
 test("a log brings the commands that read it", () => {

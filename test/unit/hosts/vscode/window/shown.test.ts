@@ -215,6 +215,7 @@ test("the files of a cluster that was stopped can still be opened", () => {
     hasFocus: false,
     hasRun: true,
     hadRun: true,
+    hasBookmarks: false,
     isPast: false,
     isNodeDown: false,
     guest: null,

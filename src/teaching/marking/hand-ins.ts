@@ -33,7 +33,10 @@ export function handInsAmong(
   entries: readonly ClassEntry[],
   listed: ReadonlyMap<string, string> = new Map(),
 ): SortedClass {
-  const sites = siteNamesIn(entries.map(({ name }) => name));
+  const sites = siteNamesIn(
+    entries.map(({ name }) => name),
+    new Set(entries.flatMap(({ name, kind }) => (kind === "file" ? [] : name))),
+  );
   const groups = new Map<string, Part[]>();
   for (const entry of entries.toSorted((one, other) => compare(one.name, other.name))) {
     const site = sites.get(entry.name);
@@ -97,6 +100,11 @@ function uploadsOf(parts: readonly Part[]): readonly Upload[] {
     if (site?.site === "Canvas" && isOnce(original, originals)) return { name, at: original };
     return { name, at: wanted.indexOf(path) === at ? path : name };
   });
+}
+
+/** Whether a path in a submission belongs to an earlier attempt, as `uploadsOf` has arranged it. */
+export function isOfEarlierAttempt(path: string): boolean {
+  return /^attempt \d+(?:\/|$)/.test(path);
 }
 
 function isPack({ name, kind }: Part): boolean {

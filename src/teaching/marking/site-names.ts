@@ -1,3 +1,5 @@
+import { isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
+
 /** What a course site tells by the name of a file or folder in its download. */
 export interface SiteName {
   readonly site: "Moodle" | "Blackboard" | "Brightspace" | "Canvas";
@@ -10,8 +12,14 @@ export interface SiteName {
   readonly attempt: number | null;
 }
 
-/** Reads the names that course sites have made. Other names are missing in the answer. */
-export function siteNamesIn(names: readonly string[]): ReadonlyMap<string, SiteName> {
+/**
+ * Reads the names that course sites have made. Other names are missing in the answer. `folders` are those of
+ * the names that belong to folders.
+ */
+export function siteNamesIn(
+  names: readonly string[],
+  folders: ReadonlySet<string> = new Set(),
+): ReadonlyMap<string, SiteName> {
   const found = new Map<string, SiteName>();
   for (const name of names) {
     const plain = name.normalize("NFC");
@@ -23,7 +31,7 @@ export function siteNamesIn(names: readonly string[]): ReadonlyMap<string, SiteN
       ofCanvas(plain);
     if (read !== undefined) found.set(name, read);
   }
-  for (const name of onlyLikeCanvas(found)) found.delete(name);
+  for (const name of onlyLikeCanvas(found, folders)) found.delete(name);
   return found;
 }
 
@@ -90,20 +98,25 @@ function ofCanvas(name: string): SiteName | undefined {
 
 /**
  * Names such as `lab_4_1_anna.zip` and `lab_4_2_ben.zip` look like two uploads of one person in Canvas. If
- * we believed that, one of the two would have no row. In Canvas each upload has a number of its own, and the
- * whole class does not have one name.
+ * we believed that, one of the two would have no row. In Canvas each upload has a number of its own, and
+ * nobody hands in more zips, or more reports, than the class has people.
  */
-function onlyLikeCanvas(found: ReadonlyMap<string, SiteName>): readonly string[] {
+function onlyLikeCanvas(
+  found: ReadonlyMap<string, SiteName>,
+  folders: ReadonlySet<string>,
+): readonly string[] {
   const all = [...found].filter(([, { site }]) => site === "Canvas");
-  const hasOneName = new Set(all.map(([, { person }]) => person)).size === 1;
+  const most = Math.max(2, new Set(all.map(([, { person }]) => person)).size);
+  const isPack = (name: string) => folders.has(name) || isZip(name) || isOtherArchive(name);
+  const isText = (name: string) => /\.(?:pdf|docx?|odt)$/i.test(name);
   const doubted = new Set<string>();
   for (const key of new Set(all.map(([, each]) => each.key))) {
-    const packs = all
-      .filter(([name, each]) => each.key === key && /^[^.]*$|\.zip$/i.test(name))
-      .map(([name]) => name.replace(/\.zip$/i, ""));
-    const count = new Set(packs).size;
-    const uploads = new Set(packs.map((name) => canvasForm.exec(name)?.[0])).size;
-    if (uploads < count || (hasOneName && count > 2)) doubted.add(key);
+    const names = all.flatMap(([name, each]) => (each.key === key ? name : []));
+    for (const isOfKind of [isPack, isPage, isRun, isText]) {
+      const stems = new Set(names.filter(isOfKind).map(stemOf));
+      const uploads = new Set([...stems].map((stem) => canvasForm.exec(stem)?.[0]));
+      if (uploads.size < stems.size || stems.size > most) doubted.add(key);
+    }
   }
   return all.filter(([, { key }]) => doubted.has(key)).map(([name]) => name);
 }

@@ -1,4 +1,5 @@
 import { isMembersFile, nodeOf } from "../../../sources/files/index.ts";
+import { isOfEarlierAttempt } from "../hand-ins.ts";
 import { folderOf, nameOf, type HeldFile } from "./held-file.ts";
 
 export interface NodeFolder {
@@ -8,7 +9,7 @@ export interface NodeFolder {
 
 /**
  * The folders that hold node files. The folder with the most node files comes first. If numbers are equal,
- * the folder that lies less deep comes first, and then the larger one.
+ * the latest attempt comes first, then the folder that lies less deep, and then the larger one.
  */
 export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolder[] {
   const isOfNode = (name: string) => nodeOf(name) !== null;
@@ -37,10 +38,13 @@ function foldersBy(
   const countOf = (folder: NodeFolder) =>
     folder.files.filter((file) => nodeOf(nameOf(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);
-  const depthOf = (folder: NodeFolder) => (folder.path === "" ? 0 : folder.path.split("/").length);
+  const ageOf = ({ path }: NodeFolder) => (isOfEarlierAttempt(path) ? 1 : 0);
+  // The top counts as deep as its subfolders, because a student may keep the final work in one of them.
+  const depthOf = ({ path }: NodeFolder) => path.split("/").length;
   return Array.from(folders, ([path, held]) => ({ path, files: held })).toSorted(
     (one, other) =>
       countOf(other) - countOf(one) ||
+      ageOf(one) - ageOf(other) ||
       depthOf(one) - depthOf(other) ||
       bytesOf(other) - bytesOf(one),
   );

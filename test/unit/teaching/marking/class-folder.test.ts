@@ -7,6 +7,7 @@ import {
   folderWith,
   fullMarks,
   prefixed,
+  reportWith,
   rowsOf,
   zipWith,
   type Contents,
@@ -104,6 +105,28 @@ test("names that only look like those of Canvas do not merge people", async (t) 
   }
 });
 
+test("such names do not merge people who hand in reports, PDFs or folders either", async (t) => {
+  const report = await reportWith(fullMarks);
+  for (const names of [
+    ["raft_2026_01_anna", "raft_2026_01_ben"],
+    ["lab_4_1_anna", "lab_4_2_ben", "lab_4_3_cem"],
+  ]) {
+    const each = (ending: string, content: string) =>
+      rows(t, Object.fromEntries(names.map((name) => [name + ending, content])));
+    const expected = (end: string) => names.map((name) => name + end);
+    assert.deepEqual(await each(".html", report), expected(": 10"));
+    assert.deepEqual(await each(".pdf", "%PDF"), expected(": by hand"));
+    const folders = names.flatMap((name) => Object.entries(prefixed(`${name}.b/`, fullMarks)));
+    assert.deepEqual(await rows(t, Object.fromEntries(folders)), expected(".b: 10"));
+  }
+});
+
+test("one student who spells such a name differently does not merge the others", async (t) => {
+  const names = ["lab_4_1_anna", "lab_4_2_ben", "lab_4_3_cem", "Lab_4_5_eva"];
+  const found = await rows(t, Object.fromEntries(names.map((name) => [`${name}.zip`, zip])));
+  assert.equal(found.length, names.length);
+});
+
 test("of several attempts in Blackboard or Brightspace, the latest is judged", async (t) => {
   const earlier = { ...fullMarks, "127.0.0.1_8001.log": '{"term": 1, "command": {"x": 1000}}\n' };
   const found = await rows(t, {
@@ -115,6 +138,21 @@ test("of several attempts in Blackboard or Brightspace, the latest is judged", a
     ...prefixed("17-400 - Bo Sample - Dec 1, 2026 1159 PM - ", fullMarks),
   });
   assert.deepEqual(found, ["Bo Sample: 10", "aexample: 10"]);
+});
+
+test("of the files at the top and as many in a subfolder, the larger ones are judged", async (t) => {
+  const first = { ...fullMarks, "127.0.0.1_8001.log": "" };
+  const files = { ...prefixed("anna/", first), ...prefixed("anna/final/", fullMarks) };
+  assert.deepEqual(await rows(t, files), ["anna: 10"]);
+});
+
+test("an earlier attempt of loose files is not judged for being larger", async (t) => {
+  const earlier = { ...fullMarks, "127.0.0.1_8001.log": '{"term": 1, "command": {"x": 1000}}\n' };
+  const found = await rows(t, {
+    ...prefixed("Lab 4_aexample_attempt_2026-11-24-09-00-00_", earlier),
+    ...prefixed("Lab 4_aexample_attempt_2026-11-25-12-20-31_", fullMarks),
+  });
+  assert.deepEqual(found, ["aexample: 10"]);
 });
 
 test("without a course site, files with the same name before the ending are one person's", async (t) => {

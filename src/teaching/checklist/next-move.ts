@@ -53,9 +53,9 @@ function moveOnCluster(requirement: MarkedRequirement, cluster: ClusterNow): Mov
     case "crash":
     case "partition":
       if (heal !== null || leader === null) return heal;
-      if (id === "partition") return { kind: "isolate", node: leader };
       // The others must still be a majority, or they cannot elect the next leader.
-      return canLoseNode ? { kind: "crash", node: leader } : (restart ?? { kind: "addNode" });
+      if (!canLoseNode) return restart ?? { kind: "addNode" };
+      return { kind: id === "crash" ? "crash" : "isolate", node: leader };
     case "entries":
       if (shortfall === undefined) return null;
       if (shortfall.kind === "fewNodes") return { kind: "addNode" };

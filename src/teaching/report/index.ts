@@ -4,6 +4,7 @@ export { fieldsIn, typedIn, type Answer, type Typed } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { mostPageBytes, pageText } from "./page/page-text.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
+export { asAsked } from "./questions.ts";
 export { findBrowser } from "./node/find-browser.ts";
 export { printPdf } from "./node/print-pdf.ts";
 export { readSource } from "./node/read-source.ts";

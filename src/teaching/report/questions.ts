@@ -1,3 +1,4 @@
+import { visible } from "../../cluster/index.ts";
 import { clusterCommit } from "../../run/history/index.ts";
 import {
   isJoint,
@@ -16,9 +17,13 @@ import { leadsAlready, successionToTell, wonElections, type Story } from "./stor
 const mostQuestions = 6;
 
 export function questionsSection(questions: readonly string[], { say }: Words): Section {
-  // A teacher's question may have been written over several lines.
-  const inOneLine = questions.map((question) => question.trim().replace(/\s+/g, " "));
-  return { heading: say("Questions"), blocks: [{ kind: "questions", questions: inOneLine }] };
+  const asked = questions.map(asAsked);
+  return { heading: say("Questions"), blocks: [{ kind: "questions", questions: asked }] };
+}
+
+/** A teacher's question as a report asks it: in one line, and with control characters spelt out. */
+export function asAsked(question: string): string {
+  return visible(question.trim().replace(/\s+/g, " "));
 }
 
 /** Questions for the student about this run. The report never answers them. */

@@ -11,7 +11,7 @@ import {
   usualTask,
   type Task,
 } from "../../marking/index.ts";
-import { mostPageBytes, pageText, readSource, typedIn } from "../../report/index.ts";
+import { asAsked, mostPageBytes, pageText, readSource, typedIn } from "../../report/index.ts";
 import type { Progress, ReportProgress } from "../progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
@@ -69,7 +69,7 @@ async function reportAt(path: string, task: Task): Promise<ReportProgress | null
     points: (await markSubmission(path, task)).points,
     hasName: typed.name.trim() !== "",
     unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
-    hasQuestions: task.questions.every((question) => asked.has(question)),
+    hasQuestions: task.questions.every((question) => asked.has(asAsked(question))),
   };
 }
 

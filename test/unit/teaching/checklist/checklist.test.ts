@@ -39,9 +39,9 @@ async function student(files: Readonly<Record<string, string>> = {}) {
       await saveRun(history, places.run, { members: [], date: 0, run: { kind: "live" } });
       cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
     },
-    async writesReport(name?: string) {
+    async writesReport(questions: readonly string[] = []) {
       const { run: source, folder, report: out } = places;
-      const request = { source, folder, out, replaces: true, strings: {}, ...(name && { name }) };
+      const request = { source, folder, out, replaces: true, strings: {}, questions };
       assert.equal((await writeReport(request)).kind, "written");
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
@@ -103,6 +103,16 @@ test("no button leads to a cluster that cannot go on", async () => {
   assert.match((await stepsAfter("crash n2"))[0] ?? "", /^crash: .* \[Restart node2\]!$/);
   assert.match((await stepsAfter("crash n1 n2"))[0] ?? "", /^crash: .* \[Restart node1\]!$/);
   assert.match((await stepsAfter("isolate n3"))[0] ?? "", /^crash: .* \[Heal Everything\]!$/);
+});
+
+test("a partition is offered only if the other nodes could elect a leader", async () => {
+  const one = await student({ "lab.jsonc": '{ "nodes": 1, "points": { "partition": 2 } }' });
+  await one.does("crash n2");
+  assert.match((await one.sees()).lines[1] ?? "", /^partition: .* \[Restart node2\]!$/);
+  // A single node has no link that could be cut.
+  const alone = { isPaused: false, hasCutLinks: false, hasMajority: true, canLoseNode: false };
+  const { lines } = await one.sees({ cluster: { ...alone, leader: "node1", down: [] } });
+  assert.match(lines[1] ?? "", /^partition: .* \[Add Node\]!$/);
 });
 
 test("a cluster that is stopped, paused or behind a simulation must first come back", async () => {
@@ -174,4 +184,15 @@ test("a report that was written too early must be updated, and then needs a name
   );
   await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
   assert.match((await one.sees()).lines.at(-1) ?? "", /lacks a question of your task. \[Update/);
+});
+
+test("the report has the teacher's questions, however they are spaced or spelt", async () => {
+  const questions = ["Crash the leader.  Who follows?\n  Why?", "What is a heart\u00adbeat?"];
+  const one = await student({ "lab.jsonc": JSON.stringify({ questions }) });
+  await one.does("crash n1", 'submit "x=1"', "restart n1");
+  await one.writesReport(questions);
+  assert.equal(
+    (await one.sees()).lines.at(-1),
+    "report: Your name is missing. 2 questions have no answer. [Open the Report]!",
+  );
 });

@@ -9,6 +9,7 @@ import {
   type Log,
   type LogIndex,
   type NodeId,
+  type Term,
 } from "../raft/index.ts";
 import type { NodeEvent, TraceEvent } from "./event.ts";
 import type { Moment } from "./moment.ts";
@@ -34,7 +35,10 @@ export type Fate =
   | "resubmitted"
   /** The entry was committed. Only nodes that break a rule lose such an entry for good. */
   | "committed"
-  /** The nodes break a rule, so nothing follows from what is committed. Any log may bring the entry back. */
+  /**
+   * The nodes break a rule, so any log may bring the entry back. Or the client may have sent the command
+   * again, and a snapshot hides whether it was committed then.
+   */
   | "unknown";
 
 /** A node had this log when its commitIndex was `index`. */
@@ -45,6 +49,16 @@ interface CommittedLog {
 
 interface Deleted extends DeletedCommand {
   readonly node: NodeId;
+  /** The node's log before the deletion. */
+  readonly log: Log;
+}
+
+/** The commands that the most up-to-date log has, after the part that it shares with another log. */
+interface Rivals {
+  /** The term of each command, by its session. */
+  readonly terms: ReadonlyMap<string, Term>;
+  /** False if a snapshot has replaced some of them. */
+  readonly isComplete: boolean;
 }
 
 /**
@@ -107,16 +121,17 @@ export class Replacements {
   #decide(view: ClusterView): readonly Replacement[] {
     const undecided: Deleted[] = [];
     const found = new Map<string, Replacement & { readonly commands: DeletedCommand[] }>();
-    let resent: ReadonlySet<string> | undefined;
+    const rivalsByLog = new Map<Log, Rivals>();
     for (const deleted of this.#undecided) {
-      const { node, index, entry } = deleted;
+      const { node, index, entry, log } = deleted;
       let fate = this.#fateOf(deleted, view);
       if (fate === "undecided") undecided.push(deleted);
-      if (fate === "undecided" || fate === null) continue;
       if (fate === "neverCommitted") {
-        resent ??= sessionsInNewestLog(view, this.#undecided);
-        if (resent.has(sessionOf(entry) ?? "")) fate = "resubmitted";
+        const rivals = rivalsByLog.get(log) ?? rivalsOf(log, view);
+        rivalsByLog.set(log, rivals);
+        fate = fateOfCommand(entry, rivals);
       }
+      if (fate === "undecided" || fate === null) continue;
       const key = `${node} ${fate}`;
       const replacement = found.get(key) ?? { node, fate, commands: [] };
       replacement.commands.push({ index, entry });
@@ -165,7 +180,7 @@ function firstDeleted(event: NodeEvent, log: Log, commitIndex: LogIndex): LogInd
 function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly Deleted[] {
   const first = Math.max(from, log.start + 1);
   return slice(log, first).flatMap((entry, at) =>
-    entry.kind === "command" ? [{ node, index: first + at, entry }] : [],
+    entry.kind === "command" ? [{ node, index: first + at, entry, log }] : [],
   );
 }
 
@@ -190,20 +205,32 @@ function agree(one: CommittedLog, other: CommittedLog): boolean {
   return ours === undefined || theirs === undefined || sameEntry(ours, theirs);
 }
 
-/** The commands in the most up-to-date log that may be repetitions of the deleted ones. */
-function sessionsInNewestLog(view: ClusterView, deleted: readonly Deleted[]): ReadonlySet<string> {
-  const [newest] = [...view.nodes.values()]
-    .map(({ log }) => log)
+/** No log holds a command twice, so a second entry for a command of `log` lies after the shared part. */
+function rivalsOf(log: Log, view: ClusterView): Rivals {
+  const [newest = log] = [...view.nodes.values()]
+    .map((node) => node.log)
     .toSorted((one, other) => lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one));
-  const oldest = deleted.reduce((least, { entry }) => Math.min(least, entry.term), Infinity);
-  const sessions = new Set<string>();
-  if (newest === undefined) return sessions;
-  for (let index = lastIndex(newest); ; index--) {
+  const terms = new Map<string, Term>();
+  for (let index = lastIndex(newest); index > log.start; index--) {
+    if (termAt(newest, index) === termAt(log, index)) break;
     const entry = entryAt(newest, index);
-    if (entry === undefined || entry.term <= oldest) return sessions;
+    if (entry === undefined) return { terms, isComplete: false };
     const session = sessionOf(entry);
-    if (session !== undefined) sessions.add(session);
+    if (session !== undefined) terms.set(session, entry.term);
   }
+  return { terms, isComplete: true };
+}
+
+/**
+ * The entry can never be committed, but its command may have another entry. Null if that one is older: then
+ * only the repetition is gone, and the first attempt has survived (Figure 8).
+ */
+function fateOfCommand(entry: Entry, { terms, isComplete }: Rivals): Fate | null {
+  const session = sessionOf(entry);
+  if (session === undefined) return "neverCommitted";
+  const term = terms.get(session);
+  if (term === undefined) return isComplete ? "neverCommitted" : "unknown";
+  return term > entry.term ? "resubmitted" : null;
 }
 
 /** A command keeps its client and its number when it is sent again (dissertation §6.3). */

@@ -129,6 +129,23 @@ test("a command that its client has resent to the new leader is not said to be l
   ]);
 });
 
+test("a resent command that a snapshot may hold is not said to be never committed", () => {
+  const [command, session] = ['{"x": 1}', { client: "c", sequence: 1, opened: 0 }];
+  const { cluster, old, heal } = cutOff(['{"a": 1}', '{"b": 1}']);
+  cluster.act({ kind: "submit", node: old, command, session });
+  cluster.act({ kind: "submit", node: null, command, session });
+  cluster.run(2000);
+  cluster.act({ kind: "compact", node: cluster.leader ?? "" });
+  cluster.run(1000);
+  heal();
+  assert(cluster.history.events(0, Infinity).some(({ kind }) => kind === "restored"));
+  assert.deepEqual(outputOf(cluster.history, old), [
+    "entry 3: b=1 was never committed, and was replaced",
+    "entry 4: x=1 was deleted",
+  ]);
+  assert.match(allIn(cluster.history).at(-1) ?? "", /^x=1 was replaced .* had resent it/);
+});
+
 /** n1 and n2 hold x=1. n5 replaces it on n2 alone, and commits nothing. */
 const figure8 = `nodes 5
 by hand
@@ -168,6 +185,34 @@ test("Figure 8: it is said as soon as the other entry is committed, also in a br
   assert.deepEqual(allIn(branch), []);
   for (const event of history.events(seq - 1, history.count)) branch.take(event);
   assert.deepEqual(allIn(branch), said);
+});
+
+test("Figure 8: nothing is said of a resent command if its first entry is committed after all", () => {
+  const history = played(`nodes 5
+by hand
+elect n1 by n2 n3 n4 n5
+talk all
+submit "x=1" to n1 as alice 1
+lose n1 to all
+sync n1
+crash n1
+elect n5 by n3 n4
+submit "x=1" to n5 as alice 1
+lose n5 to all
+sync n5
+expect log 1 2 2 on n5
+restart n1
+wake n1
+lose all to all
+elect n1 by n3 n4
+talk all
+wake n1
+talk all
+expect log 1 1 3 on all
+expect applied "x=1" on all
+`);
+  assert.deepEqual(allIn(history), []);
+  assert.deepEqual(outputOf(history, "n5"), []);
 });
 
 test("a branch and a late reader know what was deleted long before", () => {

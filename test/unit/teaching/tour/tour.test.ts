@@ -268,6 +268,15 @@ test("the end says that a majority commits only an entry of the leader's own ter
   says("end", "For an older entry, a majority alone is not enough (Figure 8)");
 });
 
+test("no stop says that a majority makes an entry safe without naming the entry's term", () => {
+  const sentences = stops.flatMap(({ text }) => text.flatMap((each) => each.split(/(?<=\.) /)));
+  const claims = sentences.filter(
+    (each) => /majority/.test(each) && /\b(is|are) (committed|final|safe|permanent)/.test(each),
+  );
+  assert(claims.length > 0);
+  for (const claim of claims) assert.match(claim, /own term/);
+});
+
 test("there are two elections, each with one candidate", () => {
   const stood = events.filter(({ kind }) => kind === "roleChanged");
   const candidates = stood.flatMap((event) =>

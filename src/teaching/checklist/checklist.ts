@@ -49,7 +49,7 @@ function noteOf(
   const { path, name, problem } = taskFile;
   if (problem === null) {
     const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
-    const text = say("{0} of {1} points by the task in {2}", points, most, name);
+    const text = say("{0} of {1} points for the task in {2}", points, most, name);
     return { text, isProblem: false, button: null };
   }
   const text = say("{0} This list shows the usual lab instead.", problem);
@@ -87,15 +87,11 @@ function reportStep({ report, requirements }: Progress, say: Say): Step {
   if (report === null)
     return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
   if (report.points < points) {
-    const text = say(
-      "The report is older than your work: it earns {0} of {1} points.",
-      report.points,
-      most,
-    );
+    const text = say("The report is out of date: it earns {0} of {1} points.", report.points, most);
     return { ...step, text, move: { kind: "updateReport" } };
   }
   if (!report.hasQuestions) {
-    const text = say("The report lacks a question of your task.");
+    const text = say("Your task has a question that is not in the report yet.");
     return { ...step, text, move: { kind: "updateReport" } };
   }
   const missing = [

@@ -9,7 +9,7 @@ export function titleOf(id: RequirementId, { entries }: Task, say: Say): string 
     case "leader":
       return say("Elect a leader");
     case "crash":
-      return say("Crash the leader, see the next");
+      return say("Crash the leader, get a new one");
     case "partition":
       return say("Partition the network, heal it");
     case "entries":

@@ -46,7 +46,7 @@ function entryTexts({ history, to }: Story, { say }: Words): readonly string[] {
 function ruleTexts({ history, from, to }: Story, { say }: Words): readonly string[] {
   const found = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
   const count = new Set(found.map(({ code }) => code)).size;
-  if (count === 0) return [say("No rule of Raft was found to be broken.")];
+  if (count === 0) return [say("Raft Lab found no violations.")];
   return [
     count === 1 ? say("One rule of Raft is broken.") : say("{0} rules of Raft are broken.", count),
   ];

@@ -206,7 +206,7 @@ const pages: Readonly<Record<StopId, Page>> = {
         first,
       ),
       say(
-        "Each request carries the term and index of the candidate's last entry. A node refuses its vote if its own log is more up-to-date. So only a candidate with every committed entry can win.",
+        "Each request carries the term and index of the candidate's last entry. A node votes no if its own log is more up-to-date. So only a candidate with every committed entry can win.",
       ),
     ],
     section: "§5.4.1",

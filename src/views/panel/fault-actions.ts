@@ -88,7 +88,7 @@ export function linkFaults(
     {
       command: "disturbNetwork",
       icon: "pulse",
-      text: say("Delay or Drop Messages…"),
+      text: say("Delay or Lose Messages…"),
       isEnabled,
       target: { from, to },
     },

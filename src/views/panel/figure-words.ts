@@ -23,7 +23,7 @@ export function ruleGroups(say: Say): readonly RuleGroup[] {
         of(
           "vote-once-and-up-to-date",
           "§5.2, §5.4",
-          say("Vote once per term, and only for a candidate whose log is at least as up to date."),
+          say("Vote once per term, and only for a candidate whose log is at least as up-to-date."),
         ),
       ],
     },

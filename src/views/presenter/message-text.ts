@@ -114,7 +114,7 @@ export function messageLabel(message: Message, words: Words): string {
       return words.say("read?");
     case "ReadIndexReply":
       return message.index === null
-        ? words.say("no read")
+        ? words.say("read refused")
         : words.say("read at {0}", message.index);
     default:
       return unreachable(message);

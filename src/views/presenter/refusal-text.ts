@@ -16,7 +16,7 @@ export function refusalText(reason: Refusal, words: Words): string {
         "There is no leader to accept the entry. A leader can be elected once a majority of the nodes is running.",
       );
     case "tooLong":
-      return words.say("The entry is too long: at most {0} characters.", reason.limit);
+      return words.say("The entry is too long. The limit is {0} characters.", reason.limit);
     case "badCommand":
       return words.say("The entry is not a JSON object, so no state machine can apply it.");
     case "alreadyPaused":

@@ -46,7 +46,7 @@ function problemIn({ size, seed, speed, timing, without }: SimulationArgument): 
   }
   const { slowest, fastest } = speedRange;
   if (speed !== null && !(speed >= slowest && speed <= fastest)) {
-    return l10n.t("The speed must be from {0} to {1}.", slowest, fastest);
+    return l10n.t("The speed must be between {0} and {1}.", slowest, fastest);
   }
   if (timing !== null && !isTiming(timing)) {
     return l10n.t("The timing must be one of these: {0}.", timingNames.join(", "));

@@ -24,7 +24,7 @@ export async function setPlaybackSpeed(
   if (speed === undefined || speed === null) return undefined;
   const { slowest, fastest } = speedRange;
   const isInRange = speed >= slowest && speed <= fastest;
-  if (!isInRange) return refuse(l10n.t("The speed must be from {0} to {1}.", slowest, fastest));
+  if (!isInRange) return refuse(l10n.t("The speed must be between {0} and {1}.", slowest, fastest));
   session.setSpeed(speed);
   panel.refresh();
   return { speed };

@@ -50,7 +50,7 @@ function filters({ submissions }: Marks, { filter, choose }: MarksTools, say: Sa
     </button>`;
   return html`<div class="choices" role="group" aria-label=${say("Submissions to show")}>
     ${button("all", say("All {0}", submissions.length))}
-    ${button("failed", say("Without full marks {0}", count("failed")))}
+    ${button("failed", say("Below full marks {0}", count("failed")))}
     ${count("byHand") === 0 ? nothing : button("byHand", say("By hand {0}", count("byHand")))}
   </div>`;
 }

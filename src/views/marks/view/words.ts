@@ -28,7 +28,7 @@ export function requirementOf(id: RequirementId, { entries }: Marks, say: Say): 
     case "leader":
       return say("A leader was elected");
     case "crash":
-      return say("The leader crashed, and another node followed it");
+      return say("The leader crashed, and another node took over");
     case "partition":
       return say("The network was partitioned and then healed");
     case "entries":

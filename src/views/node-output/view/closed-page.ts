@@ -31,7 +31,7 @@ function textOf(why: NothingBecause, say: Say): string {
       return say("The cluster is stopping");
     case "untrusted":
       return say(
-        "A cluster writes files and opens sockets, so it runs in trusted workspaces only.",
+        "A cluster writes files and opens sockets, so it only runs in a trusted workspace.",
       );
     default:
       return unreachable(why);

@@ -138,7 +138,7 @@ test("the teacher's task decides the steps and their points", async () => {
   });
   await one.does();
   assert.deepEqual((await one.sees()).lines, [
-    "note: 0 of 6 points by the task in lab.jsonc",
+    "note: 0 of 6 points for the task in lab.jsonc",
     "partition: The network was not partitioned in this run. [Isolate node1]!",
     "entries: The logs of only 3 of 5 nodes are here. [Add Node]",
   ]);
@@ -175,7 +175,7 @@ test("a report that was written too early must be updated, and then needs a name
   assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
   await one.does("crash n1", 'submit "x=1"', "restart n1");
   assert.deepEqual((await one.sees()).lines, [
-    "report: The report is older than your work: it earns 8 of 10 points. [Update the Report]!",
+    "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
   ]);
   await one.writesReport();
   assert.match(
@@ -183,7 +183,10 @@ test("a report that was written too early must be updated, and then needs a name
     /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
   );
   await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
-  assert.match((await one.sees()).lines.at(-1) ?? "", /lacks a question of your task. \[Update/);
+  assert.match(
+    (await one.sees()).lines.at(-1) ?? "",
+    /question that is not in the report yet. \[Update/,
+  );
 });
 
 test("the report has the teacher's questions, however they are spaced or spelt", async () => {

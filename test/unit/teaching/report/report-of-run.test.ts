@@ -83,7 +83,7 @@ test("it begins with what happened, in a few sentences", () => {
   const { summary } = usual.report();
   assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
   assert.match(summary, new RegExp(`, and ${second} takes over [\\d.]+ s later\\. 5 entries`));
-  assert.match(summary, /\. 5 entries are committed\. No rule of Raft was found to be broken\.$/);
+  assert.match(summary, /\. 5 entries are committed\. Raft Lab found no violations\.$/);
 });
 
 test("a vote that came too late did not help the winner", () => {

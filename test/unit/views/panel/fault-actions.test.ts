@@ -32,7 +32,7 @@ test("a link can be cut both ways or one, and healed where it is cut", () => {
   ];
   const at = (cutLinks: Picture["cutLinks"]) =>
     possible(linkFaults(there, { ...shown, cutLinks }, (id) => id, say));
-  const trouble = "Delay or Drop Messages…";
+  const trouble = "Delay or Lose Messages…";
   assert.deepEqual(at([]), ["Cut", "Cut n1 → n2", "Cut n2 → n1", trouble]);
   assert.deepEqual(at([there]), ["Cut", "Heal", trouble]);
   assert.deepEqual(at([there, back]), ["Heal", trouble]);

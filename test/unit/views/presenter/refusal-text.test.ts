@@ -10,7 +10,7 @@ test("a refusal says what to do about it where something can be done", () => {
     [{ kind: "alreadyRunning", node: "n1" }, /node1 is already running/],
     [{ kind: "noLeader" }, /a majority of the nodes is running/],
     [{ kind: "unknownNode", node: "n9" }, /no node n9/],
-    [{ kind: "tooLong", limit: 65_536 }, /at most 65536 characters/],
+    [{ kind: "tooLong", limit: 65_536 }, /limit is 65536 characters/],
     [{ kind: "badSpeed", slowest: 0.01, fastest: 100 }, /between 0\.01 and 100/],
     [{ kind: "linkIsCut", from: "n1", to: "n2" }, /from node1 to node2 is already cut/],
   ];

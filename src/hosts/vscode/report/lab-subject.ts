@@ -10,11 +10,16 @@ import type { Subject } from "./report-source.ts";
  */
 export async function labSubject(parts: Parts): Promise<Subject | undefined> {
   const { extension, lab, lastRun } = parts;
-  if (lab.latestStarted !== undefined) return { kind: "run", run: lab.latestStarted.run };
-  const folder = await labFolder(parts);
+  const { latestStarted } = lab;
+  // At rest the panel forgets the lab after an hour or two of heartbeats. The kept run leaves those out.
+  if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
+  const files = latestStarted?.files;
+  await files?.settled();
+  const folder = files ? Uri.file(files.folder) : await labFolder(parts);
   const { last } = keptRuns(extension);
   await lastRun.settled();
   if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
+  if (latestStarted !== undefined) return { kind: "run", run: latestStarted.run };
   if (folder !== undefined) return { kind: "file", uri: folder };
   return lab.front && { kind: "run", run: lab.front.run };
 }

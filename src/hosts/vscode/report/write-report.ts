@@ -42,7 +42,8 @@ export async function writeReport(raw: unknown, parts: Writing): Promise<Answer>
     if (lab === true) return await writeOfLab(await labSubject(parts), parts);
     const { run } = parts.panel;
     const subject = lab !== false && run !== undefined ? await labSubject(parts) : undefined;
-    const isShown = subject?.kind === "run" && subject.run === run;
+    const ofLab = subject?.kind === "run" ? subject.run : parts.lab.latestStarted?.run;
+    const isShown = subject !== undefined && ofLab === run;
     return await (isShown ? writeOfLab(subject, parts) : writeByHand(parts));
   }
   const { out, from, title, name, replaces } = given;

@@ -9,6 +9,7 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/report-source.ts");
+const { labSubject } = await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
 
 const lastRun = { settled: () => Promise.resolve(), keepForgotten: () => Promise.resolve() };
 const panelFrom = (seq: number) => ({
@@ -66,4 +67,24 @@ test("a report can be about work that the panel has forgotten", async (context) 
   assert.match(calls.shown[0]?.choices[1] ?? "", /^Work until .*11.45/);
   assert(calls.texts.includes("Only the most recent part: the panel no longer has the beginning"));
   assert.deepEqual(subject, { kind: "file", uri: { fsPath: copy } });
+});
+
+test("after a long rest the lab's report is about the kept run, which still has the lab", async () => {
+  const joinPath = (_base: unknown, ...names: readonly string[]) => ({ fsPath: names.join("/") });
+  Object.assign(vscode.Uri, { joinPath, file: (fsPath: string) => ({ fsPath }) });
+  Object.assign(vscode.workspace.fs, { stat: () => Promise.resolve({}) });
+  const subjectFrom = (seq: number) => {
+    const { run } = panelFrom(seq);
+    const files = { folder: "raft-lab", settled: () => Promise.resolve() };
+    const lab = { latestStarted: { run, history: run.history, files } };
+    return Reflect.apply(labSubject, undefined, [
+      { extension: { globalStorageUri: {} }, lastRun, lab },
+    ]);
+  };
+  assert.equal((await subjectFrom(0)).kind, "run");
+  assert.deepEqual(await subjectFrom(512), {
+    kind: "file",
+    uri: { fsPath: "last.rafttrace" },
+    folder: { fsPath: "raft-lab" },
+  });
 });

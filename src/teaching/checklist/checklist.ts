@@ -1,6 +1,7 @@
 import type { Button, Checklist, Item, Note } from "../../views/checklist/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { isBroken, nextMove, type Move } from "./next-move.ts";
+import { isViolation } from "../marking/index.ts";
+import { nextMove, type Move } from "./next-move.ts";
 import type { Progress, Situation } from "./progress.ts";
 import { labelOf, titleOf } from "./words.ts";
 
@@ -71,7 +72,10 @@ function requirementSteps(progress: Progress, situation: Situation, say: Say): r
     const step = { id, title: titleOf(id, task, say) };
     if (verdict === "met") return { ...step, state: "done", text: "", move: null };
     const move = nextMove(requirement, situation);
-    if (isBroken(requirement)) return { ...step, state: "broken", text: reason, move };
+    if (isViolation(requirement)) {
+      const text = say("{0} If you edited a file, undo your change.", reason);
+      return { ...step, state: "broken", text, move };
+    }
     if (waiting !== undefined && requirement !== waiting) {
       return { ...step, state: "open", text: "", move: null };
     }

@@ -1,3 +1,3 @@
 export { checklistOf, type LabChecklist } from "./checklist.ts";
-export { isBroken, type Move } from "./next-move.ts";
+export type { Move } from "./next-move.ts";
 export type { ClusterNow, Progress, Situation } from "./progress.ts";

@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { MarkedRequirement } from "../marking/index.ts";
+import { isViolation, type MarkedRequirement } from "../marking/index.ts";
 import type { ClusterNow, Situation } from "./progress.ts";
 
 /** What a button of the list does. */
@@ -25,16 +25,11 @@ export type Move =
 /** The move that brings a requirement closer; null if the student only has to wait. */
 export function nextMove(requirement: MarkedRequirement, { cluster }: Situation): Move | null {
   const { place } = requirement;
-  if (isBroken(requirement)) return place && { kind: "showFault", ...place };
+  if (isViolation(requirement)) return place && { kind: "showFault", ...place };
   if (cluster === "busy") return null;
   if (cluster === "none") return { kind: "start" };
   if (cluster === "hidden") return { kind: "closeSimulation" };
   return cluster.isPaused ? { kind: "resume" } : moveOnCluster(requirement, cluster);
-}
-
-/** True if the files show a fault. Doing more of the lab does not mend it. */
-export function isBroken({ id, verdict }: MarkedRequirement): boolean {
-  return (id === "agree" || id === "rules") && verdict === "missed";
 }
 
 function moveOnCluster(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {

@@ -1,6 +1,7 @@
 export {
   mainReason,
   isFull,
+  isViolation,
   type Likeness,
   type MarkedClass,
   type MarkedRequirement,

@@ -2,7 +2,7 @@ import type { LineForm } from "../../sources/files/index.ts";
 import type { HandIn } from "./hand-ins.ts";
 import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
-import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
+import { type MarkedRequirement, type MarkedSubmission, isViolation } from "./marked.ts";
 import { Unreadable, type HeldFile } from "./reading/held-file.ts";
 import { listed, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
@@ -142,10 +142,6 @@ function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly s
   if (hidden === undefined) return [];
   const judged = best.report ?? "the files outside the report";
   return [`The points are for ${judged}. The rest shows a problem: ${hidden.reason}`];
-}
-
-function isViolation({ id, verdict }: MarkedRequirement): boolean {
-  return (id === "agree" || id === "rules") && verdict === "missed";
 }
 
 function isMet({ verdict }: MarkedRequirement): boolean {

@@ -77,6 +77,11 @@ export interface MarkedClass {
   readonly notes: readonly string[];
 }
 
+/** True if the files show a fault. Doing more of the lab does not undo it. */
+export function isViolation({ id, verdict }: MarkedRequirement): boolean {
+  return (id === "agree" || id === "rules") && verdict === "missed";
+}
+
 /** Whether a submission has all points, and every requirement is met. */
 export function isFull({ requirements, problem }: MarkedSubmission): boolean {
   return problem === null && requirements.every(({ verdict }) => verdict === "met");

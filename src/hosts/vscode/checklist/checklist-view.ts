@@ -10,12 +10,12 @@ import {
 import { runInThread } from "../../../platform/node/index.ts";
 import {
   checklistOf,
-  isBroken,
   type LabChecklist,
   type Progress,
   type Situation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
+import { isViolation } from "../../../teaching/marking/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { decodeChecklistRequest, type Checklist } from "../../../views/checklist/index.ts";
 import { refuseFailed } from "../ui/notifications.ts";
@@ -150,7 +150,7 @@ export class ChecklistView implements Disposable {
       if (
         this.#refresher.isAsked &&
         this.#shown !== undefined &&
-        progress.requirements.some(isBroken)
+        progress.requirements.some(isViolation)
       )
         return;
       this.#shown = { ...checklistOf(progress, situation, say), places };

@@ -49,10 +49,7 @@ suite(`branches in VS Code ${version}`, () => {
     await panel.locator('.toolbar [data-command="playOrPause"]').click();
     await until("another leader", async () => ((await leader(panel)) === first ? undefined : true));
     assert.equal(await down(panel), 1);
-    assert.match(
-      await panel.locator(".difference").innerText(),
-      /^Differs from Your Cluster since/,
-    );
+    assert.match(await panel.locator(".difference").innerText(), /^Diverges from Your Cluster at/);
 
     await panel.locator(".run", { hasText: "Your Cluster" }).click();
     await shown(panel, "Your Cluster");

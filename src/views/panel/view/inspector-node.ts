@@ -194,7 +194,7 @@ function ballots(node: NodePicture, { picture, nameOf, say }: InspectorScene): T
     : old === undefined
       ? say("{0} of {1} needed", now.counted, now.needed)
       : say(
-          "{0} of {1} needed, and {2} of {3} of the old members",
+          "{0} of {1} required votes from the new members and {2} of {3} from the old",
           now.counted,
           now.needed,
           old.counted,

@@ -49,7 +49,7 @@ export function differenceLine(
   const { seq, time, here, there } = difference;
   return html`<p class="difference">
     <button class="link-button" @click=${() => send({ kind: "seek", seq })}>
-      ${say("Differs from {0} since {1}", other.name, timeText(time, 1))}</button
+      ${say("Diverges from {0} at {1}", other.name, timeText(time, 1))}</button
     >: ${say("in this run, {0}; in that one, {1}.", here, there)}
   </p>`;
 }

@@ -26,7 +26,7 @@ const punctuation = /[!-/:-@[-`{-~]/g;
 const inlineMarkup = /[\\`*[\]<>|~$&]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])/gu;
 
 /** The marks that begin a heading or a list at the start of a line, and the mark that closes a heading. */
-const blockMarkup = /(?<=^ {0,3})[#+=-]|(?<=^ {0,3}\d{1,9})[.)](?=\s|$)|#(?= *$)/g;
+const blockMarkup = /(?<=^ {0,3})[#+=-]|[.)](?<=^ {0,3}\d{1,9}.)(?=\s|$)|#(?= *$)/g;
 
 /** Some programs that show Markdown turn plain addresses into links, even right after a word. */
 const addressMarks = /(?<=https?|ftp|mailto):|(?<=www)\.|@/gi;

@@ -35,9 +35,9 @@ suite("the marks of a class", () => {
     }
     await writeFile(join(folder, "Cem_3_assignsubmission_file_report.pdf"), "%PDF");
     const uri = vscode.Uri.file(folder);
-    const { submissions } = await executeCommand<ClassMarked>("raftLab.markClass", uri);
+    const { submissions, byHand } = await executeCommand<ClassMarked>("raftLab.markClass", uri);
     assert.deepEqual(
-      submissions.map(({ name, points, problem, byHand }) => [name, points, byHand || problem]),
+      submissions.map((row) => [row.name, row.points, byHand.includes(row.folder) || row.problem]),
       [
         ["Anna", 8, null],
         ["Ben", 0, "The submission is empty."],

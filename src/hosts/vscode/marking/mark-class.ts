@@ -22,12 +22,12 @@ export async function markClass(
   const marks = await marksOf(folder, parts);
   if (marks === undefined || "refused" in marks) return marks;
   MarksPanel.show(marks, parts, () => marksOf(folder, parts));
+  const { submissions } = marks.marked;
   return {
-    submissions: marks.marked.submissions.map(
-      ({ name, folder: own, points, most, problem, byHand }) => {
-        return { name, folder: own, points, most, problem, byHand };
-      },
-    ),
+    submissions: submissions.map(({ name, folder: own, points, most, problem }) => {
+      return { name, folder: own, points, most, problem };
+    }),
+    byHand: submissions.filter(({ byHand }) => byHand).map((each) => each.folder),
   };
 }
 

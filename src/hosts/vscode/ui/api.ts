@@ -303,9 +303,9 @@ export interface ClassMarked {
     readonly most: number;
     /** Why the submission could not be judged; null if it could. */
     readonly problem: string | null;
-    /** True if it holds only what a person must read, such as a PDF. Then `points` means nothing. */
-    readonly byHand: boolean;
   }[];
+  /** The folders of the submissions that a person must mark, such as a PDF. Their `points` mean nothing. */
+  readonly byHand: readonly string[];
 }
 
 /**

@@ -42,7 +42,7 @@ test("the command runs the scenarios of these names, and writes its figures as J
   const json = join(folder, "figures.json");
   const { code, out } = await run("figure-7", "initial-election.raft", "--json", json);
   assert.equal(code, 0, out);
-  assert.match(out, /^passed +figure-7 +Followers lack/m);
+  assert.match(out, /^passed +figure-7 +Followers may be missing entries/m);
   assert.match(out, /\nscenarios=2 passed=2 failed=0\n$/);
   const figures: unknown = JSON.parse(await readFile(json, "utf8"));
   assert(typeof figures === "object" && figures !== null && "passed" in figures);

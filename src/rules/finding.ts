@@ -21,7 +21,30 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly details?: string;
   /** The name that the observed program gives to the call that broke the rule, such as `RequestVote`. */
   readonly method?: string;
+  /** The node of an observed program that made the mistake, counted from 0. */
+  readonly node?: number;
+  /** Where to look in the source of the observed program. The most important place comes first. */
+  readonly clues?: readonly Clue[];
 }
+
+/**
+ * A place in the source of an observed program. A rule knows no source, so it describes the place. `mentions`
+ * are words that the line probably has, such as `nextIndex`, the likeliest first; case does not matter.
+ */
+export type Clue =
+  /** The program itself has named the line, in a stack. */
+  | { readonly kind: "line"; readonly file: string; readonly line: number }
+  /** The method that handles a call, or the code that makes the call and handles its reply. */
+  | {
+      readonly kind: "handler" | "caller";
+      readonly method: string;
+      readonly mentions?: readonly string[];
+    }
+  /** The code that has this job in every Raft. */
+  | {
+      readonly kind: "start" | "snapshot" | "save" | "restart" | "apply" | "commit";
+      readonly mentions?: readonly string[];
+    };
 
 /** `likely`: a correct program may leave the same evidence. */
 export type Certainty = "proved" | "likely";

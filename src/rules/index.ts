@@ -15,5 +15,6 @@ export {
   type Certainty,
   type Citation,
   type ExportedFinding,
+  type Clue,
   type Finding,
 } from "./finding.ts";

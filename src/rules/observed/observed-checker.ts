@@ -97,10 +97,11 @@ export class ObservedChecker {
 
 function findingOf(
   { id }: ObservedRule,
-  { text, call, because = [], certainty = "proved" }: ObservedViolation,
+  { text, call, because = [], certainty = "proved", node, clues }: ObservedViolation,
   at: TraceEvent,
 ): Finding {
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
   const method = call === null ? {} : { method: call.method };
-  return { ...cite("observed", id), certainty, text, at, because: proof, ...method };
+  const blame = { ...(node !== undefined && { node }), ...(clues && { clues }) };
+  return { ...cite("observed", id), certainty, text, at, because: proof, ...method, ...blame };
 }

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { RuleFoundIn } from "../book.ts";
-import type { Certainty } from "../finding.ts";
+import type { Certainty, Clue } from "../finding.ts";
 import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
@@ -25,6 +25,9 @@ export interface ObservedViolation {
   readonly because?: readonly (TraceEvent | undefined)[];
   /** `proved` by default. */
   readonly certainty?: Certainty;
+  /** The node that made the mistake. */
+  readonly node?: NodeNumber;
+  readonly clues?: readonly Clue[];
 }
 
 /** A call with a request of this kind. */

@@ -31,6 +31,7 @@ export type Happened<OwnCall = Call, OwnState = SavedState> =
     }
   /** In this order: the call is sent; its handler begins; its handler answers; the caller gets the result. */
   | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
+  | ServiceHappened
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
   | {
       readonly kind: "applied";
@@ -43,7 +44,38 @@ export type Happened<OwnCall = Call, OwnState = SavedState> =
       readonly node: NodeNumber;
       readonly index: LogIndex;
       readonly term: Term;
+      readonly snapshot?: SnapshotDigest;
     };
+
+/** What happens between a node and the service above it, apart from what the node applies. */
+export type ServiceHappened = { readonly node: NodeNumber } &
+  /** `Start` has returned. `command` is written as in `applied`; it is empty unless the node leads. */
+  (
+    | {
+        readonly kind: "started";
+        readonly command: string;
+        readonly index: LogIndex;
+        readonly term: Term;
+        readonly isLeader: boolean;
+      }
+    /** The service calls `Snapshot`. */
+    | {
+        readonly kind: "snapshotTaken";
+        readonly index: LogIndex;
+        readonly snapshot: SnapshotDigest;
+      }
+    /** `CondInstallSnapshot` has returned false, so the service ignores the snapshot that the node applied. */
+    | { readonly kind: "snapshotDeclined"; readonly index: LogIndex }
+    /** The node saves a snapshot for the first time since it started, or saves another one than before. */
+    | { readonly kind: "snapshotSaved"; readonly snapshot: SnapshotDigest }
+  );
+
+/** Tells snapshots apart without their contents. */
+export interface SnapshotDigest {
+  /** In bytes. */
+  readonly size: number;
+  readonly hash: number;
+}
 
 /** A reason why the tester has failed a test. Some rules then look for its cause. */
 export type TesterComplaint =

@@ -7,6 +7,8 @@ export type {
   Reply,
   Request,
   SavedState,
+  ServiceHappened,
+  SnapshotDigest,
   TesterComplaint,
 } from "./facts.ts";
 export { ObservedChecker, observedRules } from "./observed-checker.ts";

@@ -2,6 +2,7 @@
 export const goRecorderImports: Readonly<Record<string, string>> = {
   raftlabBytes: "bytes",
   raftlabBinary: "encoding/binary",
+  raftlabCrc: "hash/crc32",
   raftlabFmt: "fmt",
   raftlabOs: "os",
   raftlabReflect: "reflect",
@@ -305,10 +306,10 @@ func RaftLabSave(persister interface{}, state []byte) {
 }
 
 // RaftLabApply is called where the tester receives what a node has applied.
-func RaftLabApply(node int, message interface{}) {
+func RaftLabApply(node int, message interface{}, channel interface{}) {
 	raftlab.Lock()
 	defer raftlab.Unlock()
-	if !raftlabOpen() {
+	if !raftlabOpen() || raftlabIsOldChannel(channel) {
 		return
 	}
 	v := raftlabReflect.ValueOf(message)
@@ -337,6 +338,9 @@ func RaftLabApply(node int, message interface{}) {
 	raftlabBool(is("SnapshotValid"))
 	raftlabInt(number("SnapshotIndex"))
 	raftlabInt(number("SnapshotTerm"))
+	if f := v.FieldByName("Snapshot"); is("SnapshotValid") && f.IsValid() && f.Type() == raftlabReflect.TypeOf(raftlab.record) {
+		raftlabSnapshot(raftlabDigestOf(f.Bytes()))
+	}
 	raftlabEnd()
 }
 `;

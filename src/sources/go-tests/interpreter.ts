@@ -92,6 +92,8 @@ export class Interpreter {
       case "answered":
       case "returned":
         return record.process === this.#tester ? this.#follow(record) : [];
+      case "service":
+        return this.#lifeOf(record.happened.node) > 0 ? [record.happened] : [];
       case "saved":
         if (this.#lifeOf(record.node) <= 0) return [];
         return [{ kind: "saved", node: record.node, state: this.#state(record.data) }];

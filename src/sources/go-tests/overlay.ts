@@ -1,7 +1,9 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { codeOnly } from "./go-source.ts";
 import type { Lab } from "./lab.ts";
-import { patchHarness, patchNetwork, patchPersister, type Patched } from "./patch.ts";
+import { patchHarness, patchNetwork, patchPersister, patchRaft, type Patched } from "./patch.ts";
+import { persisterFieldIn } from "./service-calls.ts";
 
 export interface Overlay {
   /** The file for `go build -overlay`; undefined if nothing can be recorded. */
@@ -40,7 +42,21 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
     const text = await readFile(path, "utf8");
     if (isOfTester(name, text)) patched.set(path, patchHarness(text, lab.module));
   }
+  await addRaft(patched, lab.folder, lab.module);
   return { path: await write(patched, folder), missing: [...missing, ...told(patched)] };
+}
+
+/** Adds the student's files in the folder of Raft, if the service calls one of their functions. */
+async function addRaft(patched: Map<string, Patched>, folder: string, module: string) {
+  const names = (await readdir(folder)).filter((name) => /(?<!_test)\.go$/.test(name));
+  const paths = names.map((name) => join(folder, name));
+  const texts = await Promise.all(paths.map((path) => readFile(path, "utf8")));
+  const field = texts.map((text) => persisterFieldIn(codeOnly(text))).find(Boolean);
+  if (field === undefined) return;
+  for (const [at, path] of paths.entries()) {
+    if (patched.get(path)?.text !== undefined) continue;
+    patched.set(path, patchRaft(texts[at] ?? "", module, field));
+  }
 }
 
 /**

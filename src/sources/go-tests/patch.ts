@@ -1,5 +1,7 @@
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
+import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, functionsIn, Insertions } from "./go-source.ts";
+import { addServiceCalls } from "./service-calls.ts";
 
 /** A file of the lab with the recorder in it. Every line keeps its line number. */
 export interface Patched {
@@ -71,7 +73,7 @@ export function patchNetwork(text: string): Patched {
     } else if (lost !== null) missing.push(`${lost}: labrpc.go has no function ${name}.`);
   }
   insertions.addImports(code, goRecorderImports);
-  return { text: `${insertions.toString()}\n${goRecorder}`, missing };
+  return { text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}`, missing };
 }
 
 /** The end of the expression that begins at `begin`. It ends with its line or its statement. */
@@ -89,10 +91,24 @@ export function patchPersister(text: string, module: string): Patched {
   const insertions = new Insertions(text);
   for (const { type, name, self, parameters, body } of functionsIn(code)) {
     const [state] = parameters;
-    if (type !== "Persister" || !name.startsWith("Save") || name === "SaveSnapshot") continue;
+    if (type !== "Persister" || !name.startsWith("Save")) continue;
     if (self === undefined || state?.type !== "[]byte") continue;
-    insertions.add(body + 1, ` raftlab.RaftLabSave(${self}, ${state.name});`);
+    const snapshot = name === "SaveSnapshot" ? state : parameters[1];
+    if (snapshot !== state) {
+      insertions.add(body + 1, ` raftlab.RaftLabSave(${self}, ${state.name});`);
+    }
+    if (snapshot?.type === "[]byte") {
+      insertions.add(body + 1, ` raftlab.RaftLabSaveSnapshot(${self}, ${snapshot.name});`);
+    }
   }
+  return withRecorder(insertions, code, module);
+}
+
+/** Adds the recorder to a file of the student's Raft. `field` holds the persister of a node. */
+export function patchRaft(text: string, module: string, field: string): Patched {
+  const code = codeOnly(text);
+  const insertions = new Insertions(text);
+  addServiceCalls(insertions, code, field);
   return withRecorder(insertions, code, module);
 }
 
@@ -116,7 +132,7 @@ export function patchHarness(text: string, module: string): Patched {
       if (found[2] !== channel.name) continue;
       const node = parameters.find(({ type }) => type === "int")?.name ?? `${self}.me`;
       const at = body + found.index + found[0].length;
-      insertions.add(at, ` raftlab.RaftLabApply(${node}, ${found[1]});`);
+      insertions.add(at, ` raftlab.RaftLabApply(${node}, ${found[1]}, ${channel.name});`);
     }
   }
   return withRecorder(insertions, code, module);

@@ -1,3 +1,6 @@
+import type { ServiceHappened, SnapshotDigest } from "../../rules/observed/index.ts";
+import { digestIn, serviceHappened } from "./service-records.ts";
+
 /** A record that the Go side wrote. The records are in the order in which things happened. */
 export type RawRecord = {
   /** The id of the process that wrote the record. */
@@ -26,6 +29,7 @@ export type RawHappening =
   | { readonly kind: "answered"; readonly id: number; readonly isOk: boolean; readonly data: Blob }
   /** The caller gets the reply, or learns that no reply will come. */
   | { readonly kind: "returned"; readonly id: number; readonly isOk: boolean }
+  | { readonly kind: "service"; readonly happened: ServiceHappened }
   | { readonly kind: "saved"; readonly node: number; readonly data: Blob }
   | ({ readonly kind: "applied"; readonly node: number } & RawApplied)
   /** The file has reached its size limit. No more records follow. */
@@ -35,7 +39,11 @@ export interface RawApplied {
   /** Null if the node did not apply a command. */
   readonly command: string | null;
   readonly index: number;
-  readonly snapshot: { readonly index: number; readonly term: number } | null;
+  readonly snapshot: {
+    readonly index: number;
+    readonly term: number;
+    readonly snapshot?: SnapshotDigest;
+  } | null;
 }
 
 /**
@@ -122,13 +130,21 @@ export class RecordDecoder {
       }
       case "F":
         return { kind: "returned", id: fields.int(), isOk: fields.bool() };
+      case "v": {
+        const happened = serviceHappened(fields);
+        return happened && { kind: "service", happened };
+      }
       case "S":
         return { kind: "saved", node: fields.int(), data: this.#blob(fields) };
       case "P": {
         const [node, isCommand, index] = [fields.int(), fields.bool(), fields.int()];
         const command = isCommand ? fields.text() : (fields.text(), null);
         const isSnapshot = fields.bool();
-        const snapshot = { index: fields.int(), term: fields.int() };
+        const snapshot = {
+          index: fields.int(),
+          term: fields.int(),
+          ...(fields.hasMore && { snapshot: digestIn(fields) }),
+        };
         return { kind: "applied", node, command, index, snapshot: isSnapshot ? snapshot : null };
       }
       case "L":
@@ -181,6 +197,10 @@ class Fields {
 
   get micros(): number {
     return Number(this.#bytes.readBigUInt64LE(9));
+  }
+
+  get hasMore(): boolean {
+    return this.#at < this.#bytes.length;
   }
 
   /** Go's varint: each byte holds seven bits, and the lowest bit of the number is its sign. */

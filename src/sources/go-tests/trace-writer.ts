@@ -103,6 +103,11 @@ export class TraceWriter {
         return this.#return(fact.call);
       case "saved":
         return this.#save(fact.node, fact.state);
+      case "started":
+      case "snapshotTaken":
+      case "snapshotDeclined":
+      case "snapshotSaved":
+        return;
       case "applied":
         return this.#apply(fact.node, fact.index, fact.command);
       case "restored": {

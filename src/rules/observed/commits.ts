@@ -1,6 +1,6 @@
 import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { NodeNumber } from "./facts.ts";
-import { callIn, counted, lastIndexOf, termIn, type ObservedRule } from "./rule.ts";
+import { callIn, counted, lastIndexOf, placedAppendIn, termIn, type ObservedRule } from "./rule.ts";
 
 export const observedQuorumHoldsCommitted: ObservedRule = {
   id: "quorum-holds-committed",
@@ -15,16 +15,16 @@ export const observedQuorumHoldsCommitted: ObservedRule = {
       held.set(node, Math.max(index, held.get(node) ?? 0));
     };
     return (fact, found) => {
-      const taken = callIn(fact, "answered", "AppendEntries");
+      const taken = placedAppendIn(fact, "answered");
       if (taken?.reply?.isGranted === true) {
         hold(taken.to, taken.request.prevLogIndex + taken.request.entries.length);
       }
       const installed = callIn(fact, "answered", "InstallSnapshot");
-      if (installed !== undefined) hold(installed.to, installed.request.lastIncludedIndex);
+      if (installed !== undefined) hold(installed.to, installed.request.lastIncludedIndex ?? 0);
       if (fact.kind === "saved" && fact.state.placed !== undefined) {
         hold(fact.node, lastIndexOf(fact.state.placed));
       }
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = placedAppendIn(fact, "called");
       if (call === undefined) return;
       const { from, request } = call;
       hold(from, request.prevLogIndex + request.entries.length);
@@ -61,7 +61,7 @@ export const observedLeaderCommitsOwnTerm: ObservedRule = {
       if (candidate !== undefined) learn(candidate, applied.get(candidate) ?? 0);
       const heard = callIn(fact, "arrived", "AppendEntries");
       if (heard !== undefined) learn(heard.to, heard.request.leaderCommit ?? 0);
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = placedAppendIn(fact, "called");
       if (call === undefined) return;
       const { from, request } = call;
       const log = cluster.savedBy(from)?.placed;

@@ -103,14 +103,21 @@ export interface Call {
   replyEvent?: TraceEvent;
 }
 
-/** A request as the paper defines it. A value is undefined if the student's request has no field for it. */
+/**
+ * A request as the paper defines it: the first entry has the index 1, and the term before it is 0. A value is
+ * undefined if the student's request has no field for it, or if we are not sure what the field means.
+ */
 export type Request =
   | ({ readonly kind: "RequestVote" } & Candidacy)
   | ({ readonly kind: "PreVote" } & Candidacy)
   | {
       readonly kind: "AppendEntries";
       readonly term: Term;
-      readonly prevLogIndex: LogIndex;
+      /**
+       * If undefined, the request only shows that its sender leads. If it has entries all the same, they
+       * change the receiver's log at a place that we do not know.
+       */
+      readonly prevLogIndex: LogIndex | undefined;
       readonly prevLogTerm: Term | undefined;
       readonly entries: readonly Entry[];
       readonly leaderCommit: LogIndex | undefined;
@@ -118,7 +125,7 @@ export type Request =
   | {
       readonly kind: "InstallSnapshot";
       readonly term: Term;
-      readonly lastIncludedIndex: LogIndex;
+      readonly lastIncludedIndex: LogIndex | undefined;
       readonly lastIncludedTerm: Term | undefined;
     };
 

@@ -1,11 +1,11 @@
 import type { Entry } from "../../raft/index.ts";
 import type { Call, Fact, NodeNumber, PlacedLog } from "./facts.ts";
 import {
-  callIn,
   lastIndexOf,
+  placedAppendIn,
   termIn,
-  type CallOf,
   type ObservedRule,
+  type PlacedAppend,
   type Watched,
 } from "./rule.ts";
 
@@ -16,7 +16,7 @@ export const observedLogMatching: ObservedRule = {
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
     const newest: Entry[] = [];
     return (fact, found) => {
-      const call = callIn(fact, "called", "AppendEntries");
+      const call = placedAppendIn(fact, "called");
       if (call === undefined) return;
       for (const [at, entry] of call.request.entries.entries()) {
         const index = call.request.prevLogIndex + 1 + at;
@@ -35,7 +35,7 @@ export const observedLogMatching: ObservedRule = {
 };
 
 interface Taken {
-  readonly call: CallOf<"AppendEntries">;
+  readonly call: PlacedAppend;
   /**
    * The logs that the receiver had on its disk while it handled the request, oldest first. A log is
    * undefined if its indexes are not known.
@@ -45,7 +45,7 @@ interface Taken {
 
 /** If the fact is a reply that accepts entries: the request, and the logs of the node that replied. */
 function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
-  const call = callIn(fact, "answered", "AppendEntries");
+  const call = placedAppendIn(fact, "answered");
   if (call?.reply?.isGranted !== true) return undefined;
   return { call, logs: cluster.statesDuring(call).map(({ placed }) => placed) };
 }

@@ -49,6 +49,24 @@ function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K>
   return call.request.kind === kind;
 }
 
+/** A call of AppendEntries whose place in the log is known. */
+export type PlacedAppend = CallOf<"AppendEntries"> & {
+  readonly request: { readonly prevLogIndex: LogIndex };
+};
+
+/** Like `callIn` for AppendEntries, but also undefined if the request's place in the log is not known. */
+export function placedAppendIn(
+  fact: Fact,
+  happened: "called" | "arrived" | "answered" | "returned",
+): PlacedAppend | undefined {
+  const call = callIn(fact, happened, "AppendEntries");
+  return call !== undefined && isPlaced(call) ? call : undefined;
+}
+
+function isPlaced(call: CallOf<"AppendEntries">): call is PlacedAppend {
+  return call.request.prevLogIndex !== undefined;
+}
+
 /** The log of a node, as far as it is known. */
 export type LogOf = (node: NodeNumber) => KnownLog | undefined;
 

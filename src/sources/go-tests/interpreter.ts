@@ -240,17 +240,17 @@ export class Interpreter {
       case "AppendEntries": {
         const { prevLogIndex, leaderCommit } = request;
         const commit = leaderCommit === undefined ? undefined : leaderCommit + 1;
-        return { ...request, prevLogIndex: prevLogIndex + 1, leaderCommit: commit };
+        return { ...request, prevLogIndex: (prevLogIndex ?? 0) + 1, leaderCommit: commit };
       }
       case "InstallSnapshot":
-        return { ...request, lastIncludedIndex: request.lastIncludedIndex + 1 };
+        return { ...request, lastIncludedIndex: (request.lastIncludedIndex ?? 0) + 1 };
       default:
         return unreachable(request);
     }
   }
 
   #place(request: Request): void {
-    if (request.kind !== "AppendEntries") return;
+    if (request.kind !== "AppendEntries" || request.prevLogIndex === undefined) return;
     for (const [at, entry] of request.entries.entries()) {
       this.#entries.place(entry, request.prevLogIndex + 1 + at);
     }

@@ -138,7 +138,7 @@ export class TraceWriter {
     if (request.kind === "AppendEntries" && request.term >= told.term) {
       this.#turn(from, told, request.term, "leader");
       this.#follow(from, told, from);
-      if (!this.#hasSavedLogs) {
+      if (!this.#hasSavedLogs && request.prevLogIndex !== undefined) {
         this.#change(from, told.log.merge(request.prevLogIndex + 1, request.entries));
       }
       this.#commit(from, told, request.leaderCommit ?? 0);
@@ -167,7 +167,7 @@ export class TraceWriter {
     if (request.kind === "AppendEntries" && request.term === told.term && term === told.term) {
       if (told.role !== "leader") this.#turn(to, told, term, "follower");
       this.#follow(to, told, from);
-      if (reply.isGranted === true) {
+      if (reply.isGranted === true && request.prevLogIndex !== undefined) {
         const last = request.prevLogIndex + request.entries.length;
         if (!this.#hasSavedLogs) {
           this.#change(to, told.log.merge(request.prevLogIndex + 1, request.entries));

@@ -25,6 +25,25 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly node?: number;
   /** Where to look in the source of the observed program. The most important place comes first. */
   readonly clues?: readonly Clue[];
+  /** The places in that source to which the clues have led. */
+  readonly places?: readonly SourcePlace[];
+}
+
+/** A line in the source of an observed program. */
+export interface SourcePlace {
+  /** The path from the folder of the tests, with forward slashes. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+  /**
+   * `exact`: the program itself has named the line. `probable`: the line is a guess. `function`: only the
+   * function is known, and it begins in this line.
+   */
+  readonly precision: "exact" | "probable" | "function";
+  /** The name of the function around the line; empty if it is not known. */
+  readonly function: string;
+  /** The text of the line, without the spaces around it; empty if it is not known. */
+  readonly code: string;
 }
 
 /**

@@ -17,4 +17,6 @@ export {
   type ExportedFinding,
   type Clue,
   type Finding,
+  type SourcePlace,
 } from "./finding.ts";
+export type { Cause, Diagnosis } from "./diagnosis.ts";

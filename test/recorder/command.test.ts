@@ -57,6 +57,11 @@ test("record prints the output of go test, then the findings, and returns the ex
     wrong.out,
     /\nerror {2}node \d says that it took entry .*AppendEntries; TestRejoin2B at/,
   );
+  assert.match(
+    wrong.out,
+    /\nTestRejoin2B failed\. The first cause:\nerror .*\n {7}.*raft\.go:\d+.*\n(?: {7}.*\n)* {7}The test ended with: config\.go/,
+  );
+  assert.match(wrong.out, / Failed: TestRejoin2B\.\n$/);
   assert.deepEqual(await readdir(folder), []);
 });
 

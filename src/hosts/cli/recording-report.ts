@@ -1,4 +1,11 @@
-import { exportedFinding, type Finding } from "../../rules/index.ts";
+import {
+  exportedFinding,
+  type Cause,
+  type Diagnosis,
+  type Finding,
+  type SourcePlace,
+} from "../../rules/index.ts";
+import { repeatsIn } from "../../rules/observed/index.ts";
 import { counted } from "./report.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import type { RecordedTests } from "../../sources/go-tests/index.ts";
@@ -9,36 +16,107 @@ export interface Chapter {
   readonly from: number;
 }
 
-/** The text that follows the output of the tests: one line for each finding, then a summary. */
-export function recordingText(
-  { findings, tests, messages, missing }: RecordedTests,
-  chapters: readonly Chapter[],
-): string {
-  const lines = findings.map((finding) => {
-    const { section, method, isHint } = exportedFinding(finding);
-    const { test, seconds } = placeOf(finding, chapters);
-    const about = [`Raft ${section}`, ...(method === null ? [] : [method])].join(", ");
-    const place = `${test} at ${seconds.toFixed(2)} s`;
-    return `${isHint ? "hint " : "error"}  ${visible(finding.text)} (${visible(about)}; ${place})`;
-  });
-  const errors = findings.filter(({ certainty }) => certainty === "proved").length;
-  const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
-  const summary =
-    tests.length === 0
-      ? "No test ran, so nothing was checked."
-      : `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.`;
-  return ["", ...lines, ...missing.map(visible), summary, ""].join("\n");
+/** A finding that stands for all its repeats. */
+type Listed = Omit<Cause, "node"> & { readonly test: string };
+
+/** The lines below a finding begin where its sentence begins. */
+const indent = "       ";
+
+/**
+ * The text that follows the output of the tests: the findings that are no first cause, the diagnosis of each
+ * failed test, and a summary. The end of a long output is read first, so the diagnoses come late.
+ */
+export function recordingText(recorded: RecordedTests, chapters: readonly Chapter[]): string {
+  const { findings, diagnoses, missing } = recorded;
+  const others = listed(findings, chapters).filter((each) => !isCause(each, diagnoses));
+  const hasCause = diagnoses.some(({ cause }) => cause !== null);
+  const lines = [
+    ...(hasCause && others.length > 0 ? ["Findings besides the first cause:"] : []),
+    ...others.flatMap(findingLines),
+    ...missing.map((sentence) => visible(sentence)),
+  ];
+  const summary = summaryOf(recorded);
+  const parts =
+    diagnoses.length === 0
+      ? [[...lines, summary]]
+      : [lines, ...diagnoses.map(diagnosisLines), [summary]];
+  const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
+  return `\n${texts.join("\n\n")}\n`;
 }
 
 /** The result as JSON, for other programs. It leaves out the trace. */
 export function recordingJson(recorded: RecordedTests, chapters: readonly Chapter[]): string {
   const findings = recorded.findings.map((finding) => {
-    return { ...exportedFinding(finding), ...placeOf(finding, chapters) };
+    const { places = [] } = finding;
+    return { ...exportedFinding(finding), ...momentOf(finding, chapters), places };
   });
   return `${JSON.stringify({ ...recorded, findings }, undefined, 2)}\n`;
 }
 
-function placeOf({ at }: Finding, chapters: readonly Chapter[]) {
+function listed(findings: readonly Finding[], chapters: readonly Chapter[]): readonly Listed[] {
+  const testOf = (finding: Finding): string => momentOf(finding, chapters).test;
+  return [...new Set(findings.map(testOf))]
+    .flatMap((test) => repeatsIn(findings.filter((finding) => testOf(finding) === test)))
+    .map(({ first, repeats }) => {
+      const { places = [] } = first;
+      return { ...exportedFinding(first), ...momentOf(first, chapters), repeats, places };
+    });
+}
+
+function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[]): boolean {
+  const { cause } = diagnoses.find((each) => each.test === test) ?? {};
+  return cause?.check === check && cause.places[0]?.line === places[0]?.line;
+}
+
+function diagnosisLines({ test, cause, complaint, lastEvents }: Diagnosis): readonly string[] {
+  const [words = ""] = complaint.split("\n", 1);
+  const ending = words === "" ? [] : [`${indent}The test ended with: ${visible(words)}`];
+  if (cause === null) {
+    const events = lastEvents.length === 0 ? "" : " The last events:";
+    const lines = lastEvents.map((sentence) => `${indent}${visible(sentence)}`);
+    return [`${visible(test)} failed, and the cause is not known.${events}`, ...lines, ...ending];
+  }
+  const label = cause.isHint ? "The likely cause" : "The first cause";
+  return [`${visible(test)} failed. ${label}:`, ...findingLines({ ...cause, test }), ...ending];
+}
+
+function findingLines(finding: Listed): readonly string[] {
+  const { text, section, method, isHint, test, seconds, repeats, places } = finding;
+  const about = [
+    ...(section === "" ? [] : [`Raft ${section}`]),
+    ...(method === null ? [] : [method]),
+  ];
+  const notes = [
+    ...(about.length === 0 ? [] : [about.join(", ")]),
+    `${test} at ${seconds.toFixed(2)} s`,
+    ...(repeats === 0 ? [] : [`and at least ${counted(repeats, "more time")}`]),
+  ];
+  return [
+    `${isHint ? "hint " : "error"}  ${visible(text)} (${visible(notes.join("; "))})`,
+    ...places.map((place) => `${indent}${visible(placeText(place))}`),
+  ];
+}
+
+function placeText({ file, line, precision, function: name, code }: SourcePlace): string {
+  if (precision === "function") return `look in ${name}, which begins at ${file}:${line}`;
+  const where = `${precision === "probable" ? "probably " : ""}at ${file}:${line}`;
+  return name === "" ? where : `${where}, in ${name}: ${code.replaceAll("\t", " ")}`;
+}
+
+function summaryOf({ findings, tests, messages, diagnoses, exitCode }: RecordedTests): string {
+  const names = diagnoses.map(({ test }) => visible(test)).join(", ");
+  const failed = names === "" ? "" : ` Failed: ${names}.`;
+  if (tests.length === 0) {
+    return names === "" ? "No test ran, so nothing was checked." : `Nothing was checked.${failed}`;
+  }
+  const errors = findings.filter(({ certainty }) => certainty === "proved").length;
+  const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
+  const isOutside = names === "" && exitCode !== 0 && exitCode !== null;
+  const ending = isOutside ? " go test failed, but not during a test." : failed;
+  return `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.${ending}`;
+}
+
+function momentOf({ at }: Finding, chapters: readonly Chapter[]) {
   const chapter = chapters.findLast(({ from }) => from <= at.time);
   return { test: chapter?.name ?? "", seconds: (at.time - (chapter?.from ?? 0)) / 1000 };
 }

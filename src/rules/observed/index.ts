@@ -11,4 +11,5 @@ export type {
   SnapshotDigest,
   TesterComplaint,
 } from "./facts.ts";
+export { firstCause, repeatsIn, type Repeats } from "./first-cause.ts";
 export { ObservedChecker, observedRules } from "./observed-checker.ts";

@@ -4,11 +4,13 @@ import { join } from "node:path";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./builds.ts";
+import { Diagnoses } from "./diagnoses.ts";
 import { followFile } from "./follow-file.ts";
 import { findLab } from "./lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
 import { RecordingReader } from "./recording-reader.ts";
 import { recordingName, runTests } from "./run-tests.ts";
+import { readStudentCode } from "./student-code.ts";
 import { runProgram } from "./test-program.ts";
 import { TesterOutput } from "./tester-output.ts";
 
@@ -32,12 +34,15 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const output = new TesterOutput();
     const tests = new TestList();
     const findings: Finding[] = [];
+    const diagnoses = new Diagnoses(await readStudentCode(lab.folder));
     const reader = new RecordingReader({
       onEvent: (event) => {
         tests.take(event);
+        diagnoses.take(event);
         options.onEvent?.(event);
       },
-      onFinding: (finding) => {
+      onFinding: (found) => {
+        const finding = diagnoses.note(found);
         findings.push(finding);
         options.onFinding?.(finding);
       },
@@ -83,6 +88,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       messages: reader.messages,
       missing: [...missing, ...reader.missing],
       findings,
+      diagnoses: diagnoses.list(output.failed, (test) => output.verdictOf(test)),
     };
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-import type { Finding } from "../../rules/index.ts";
+import type { Diagnosis, Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 
 export interface RecordOptions {
@@ -45,4 +45,6 @@ export interface RecordedTests {
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];
   readonly findings: readonly Finding[];
+  /** One for each test that has failed. */
+  readonly diagnoses: readonly Diagnosis[];
 }

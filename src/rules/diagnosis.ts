@@ -1,0 +1,24 @@
+import type { ExportedFinding, SourcePlace } from "./finding.ts";
+
+/** Why a test of an observed program has failed. It is plain data, and every view shows the same one. */
+export interface Diagnosis {
+  readonly test: string;
+  /** What went wrong first; null if no finding explains the failure. */
+  readonly cause: Cause | null;
+  /** The moment that shows the cause, or else the end of the test, as a number of events. */
+  readonly seq: number;
+  /** Why the test failed in the tester's words; empty if the tester gave no reason. */
+  readonly complaint: string;
+  /** If the cause is not known: sentences about the last events that matter, and about each node at the end. */
+  readonly lastEvents: readonly string[];
+}
+
+export interface Cause extends ExportedFinding {
+  /** The node that made the mistake; null if no single node did, or if it is not known. */
+  readonly node: number | null;
+  /** The time since the test began. */
+  readonly seconds: number;
+  /** How many more findings of the test show the same mistake. It may have happened more often. */
+  readonly repeats: number;
+  readonly places: readonly SourcePlace[];
+}

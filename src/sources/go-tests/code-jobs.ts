@@ -1,0 +1,124 @@
+import { unreachable } from "../../raft/index.ts";
+import type { Clue } from "../../rules/index.ts";
+import type { StudentCode, StudentFunction } from "./student-code.ts";
+
+export type JobClue = Exclude<Clue, { readonly kind: "line" }>;
+
+/** Functions that do a job, each with its distance in calls from those that the job is named after. */
+export type Scope = ReadonlyMap<StudentFunction, number>;
+
+/** Helpers that are more calls away than this have another job. */
+const farthest = 3;
+
+/** The functions that do the job which a clue names. The most likely one comes first. */
+export function scopeOf(clue: JobClue, code: StudentCode): Scope {
+  const named = (name: string) => code.functions.filter((each) => each.name === name);
+  const having = (pattern: RegExp) => code.functions.filter((each) => pattern.test(each.code));
+  switch (clue.kind) {
+    case "handler":
+      return handlerScope(clue.method, code);
+    case "caller":
+      return callerScope(clue.method, code);
+    case "start":
+      return withHelpers(named("Start"), code);
+    case "snapshot":
+      return withHelpers(named("Snapshot"), code);
+    case "save":
+      return withHelpers(having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), code);
+    case "restart":
+      // `Make` also starts the loops of the node, which are no part of a restart.
+      return new Map([
+        ...withHelpers([...having(/\.Decode\(/), ...named("readPersist")], code),
+        ...named("Make").map((make) => [make, 0] as const),
+      ]);
+    case "apply":
+      return withHelpers(having(/\b(?:CommandValid|SnapshotValid|CommandIndex)\b/), code);
+    case "commit":
+      return withHelpers(committers(code), code);
+    default:
+      return unreachable(clue);
+  }
+}
+
+function handlersOf(method: string, code: StudentCode): readonly StudentFunction[] {
+  return code.functions.filter(({ name, type }) => name === method && type !== undefined);
+}
+
+/** Some handlers only pass the request through a channel, to a function that has it as a parameter, too. */
+function handlerScope(method: string, code: StudentCode): Scope {
+  const handlers = handlersOf(method, code);
+  const scope = withHelpers(handlers, code);
+  if (!handlers.some((handler) => handler.code.includes("<-") && handler.lines.length < 15)) {
+    return scope;
+  }
+  const senders = sendersOf(method, code);
+  const workers = takersOf(handlers[0]?.parameters[0]?.type, code).filter((each) => {
+    return !senders.includes(each);
+  });
+  return withHelpers([...handlers, ...workers], code);
+}
+
+/** The functions that build the request, send it, and handle the reply. */
+function callerScope(method: string, code: StudentCode): Scope {
+  const handlers = handlersOf(method, code);
+  const ofHandler = withHelpers(handlers, code, 1);
+  const [request, reply] = (handlers[0]?.parameters ?? []).map(({ type }) => bare(type));
+  const senders = sendersOf(method, code).flatMap((sender) => {
+    // The lab's skeleton wraps each call in a function that does nothing else.
+    const isWrapper = !/\bif\b/.test(sender.code) && code.callersOf(sender).length > 0;
+    return isWrapper ? code.callersOf(sender) : [sender];
+  });
+  const builders = code.functions.filter((each) => each.code.includes(`${request}{`));
+  const others = [...builders, ...takersOf(reply, code)].filter((each) => !ofHandler.has(each));
+  const roots = [...senders, ...others];
+  const scope = new Map(withHelpers(roots, code));
+  for (const parent of roots.flatMap((root) => code.callersOf(root))) {
+    if (!scope.has(parent)) scope.set(parent, 1);
+  }
+  for (const handler of handlers) scope.delete(handler);
+  return scope;
+}
+
+/** The functions that name the method in a string, as in `Call("Raft.RequestVote", …)`. */
+function sendersOf(method: string, code: StudentCode): readonly StudentFunction[] {
+  const names = [`.${method}"`, `"${method}"`];
+  return code.functions.filter(({ lines }) =>
+    lines.some((line) => line.code.includes("(") && names.some((name) => line.text.includes(name))),
+  );
+}
+
+function takersOf(type: string | undefined, code: StudentCode): readonly StudentFunction[] {
+  if (type === undefined) return [];
+  return code.functions.filter(({ parameters }) => {
+    return parameters.some((parameter) => bare(parameter.type) === bare(type));
+  });
+}
+
+function bare(type: string): string {
+  return type.replace("*", "");
+}
+
+/** The code in which a leader advances its commit index. A follower does so without counting. */
+function committers(code: StudentCode): readonly StudentFunction[] {
+  const setters = code.functions.filter((each) => {
+    return each.name !== "Make" && /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i.test(each.code);
+  });
+  const counts = ({ code: body }: StudentFunction) => /match|\/ ?2\b|majority|quorum/i.test(body);
+  const isLeaders = (each: StudentFunction) =>
+    counts(each) && !/leaderCommit\b[^:]/i.test(each.code);
+  const callers = setters.flatMap((setter) => code.callersOf(setter));
+  const choices = [setters.filter(isLeaders), callers.filter(isLeaders), setters.filter(counts)];
+  return choices.find(({ length }) => length > 0) ?? setters;
+}
+
+function withHelpers(roots: readonly StudentFunction[], code: StudentCode, most = farthest): Scope {
+  const scope = new Map(roots.map((root) => [root, 0]));
+  // The loop also visits the functions that it adds, the nearest first.
+  for (const [each, distance] of scope) {
+    if (distance === most) break;
+    for (const helper of code.calledBy(each)) {
+      if (!scope.has(helper)) scope.set(helper, distance + 1);
+    }
+  }
+  return scope;
+}

@@ -1,0 +1,106 @@
+import { posix } from "node:path";
+import type { Clue, Finding, SourcePlace } from "../../rules/index.ts";
+import { scopeOf, type JobClue } from "./code-jobs.ts";
+import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
+
+/** A line loses this part of its score for each call that lies between it and the job's own function. */
+const lossPerCall = 0.15;
+
+/** If more lines than this fit equally well, a guess among them would probably be wrong. */
+const mostEqual = 2;
+
+const longestCode = 160;
+
+/** The lines of the student's source that a finding is about, the most important first. */
+export function placesOf(finding: Finding, code: StudentCode): readonly SourcePlace[] {
+  const placesFor = (clues: readonly Clue[]) =>
+    clues.flatMap((clue) => {
+      return (clue.kind === "line" ? namedPlace(clue, code) : likelyPlace(clue, code)) ?? [];
+    });
+  const found = placesFor(finding.clues ?? []);
+  const places = found.length > 0 ? found : placesFor(cluesInCall(finding));
+  return places.filter((place, at) => !places.slice(0, at).some((each) => covers(each, place)));
+}
+
+/** A mistake that shows in a reply was made by the handler, and one that shows in a request by its sender. */
+function cluesInCall({ method, at }: Finding): readonly Clue[] {
+  if (method === undefined) return [];
+  const isRequest = at.kind === "sent" && !at.message.kind.endsWith("Reply");
+  const isReply = at.kind === "sent" && !isRequest;
+  return [{ kind: isReply ? "handler" : "caller", method }];
+}
+
+function covers(place: SourcePlace, later: SourcePlace): boolean {
+  if (place.file !== later.file) return false;
+  return later.precision === "function"
+    ? place.function === later.function
+    : place.line === later.line;
+}
+
+/** A stack has whole paths, which may lead through links. So the name of the file decides. */
+function namedPlace(
+  { file: path, line: number }: Extract<Clue, { readonly kind: "line" }>,
+  code: StudentCode,
+): SourcePlace {
+  const name = posix.basename(path.replaceAll("\\", "/"));
+  const file = code.files.find((each) => posix.basename(each) === name) ?? name;
+  for (const owner of code.functions.filter((each) => each.file === file)) {
+    const line = owner.lines.find((each) => each.number === number);
+    if (line !== undefined) return placeAt(owner, line, "exact");
+  }
+  return { file, line: number, precision: "exact", function: "", code: "" };
+}
+
+function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined {
+  const scope = scopeOf(clue, code);
+  const words = (clue.mentions ?? []).map(plain);
+  const scored = [...scope].flatMap(([owner, distance]) =>
+    owner.lines.slice(1).map((line) => {
+      return {
+        owner,
+        line,
+        score: scoreOf(plain(line.code), words) * (1 - lossPerCall) ** distance,
+      };
+    }),
+  );
+  const most = scored.reduce((highest, { score }) => Math.max(highest, score), 0);
+  const equal = scored.filter(({ score }) => score === most && score > 0);
+  const [best] = equal;
+  if (best !== undefined && equal.length <= mostEqual) {
+    return placeAt(best.owner, best.line, "probable");
+  }
+  const [owner] = best === undefined ? scope.keys() : [best.owner];
+  const head = owner?.lines[0];
+  return owner && head && placeAt(owner, head, "function");
+}
+
+/** Earlier words count more. A line that changes a variable counts a little more than one that reads it. */
+function scoreOf(line: string, words: readonly string[]): number {
+  const change = line.search(/[^=!<>:]=[^=]|\+\+|--/);
+  return words.reduce((score, word, at) => {
+    const found = line.indexOf(word);
+    if (found === -1) return score;
+    return score + (found <= change ? 1.2 : 1) / (1 + at / 2);
+  }, 0);
+}
+
+/** Writes the usual spellings of a name in the same way: `next_idx` and `NextIndex` become `nextindex`. */
+function plain(text: string): string {
+  return text
+    .toLowerCase()
+    .replaceAll(/[\s_]/g, "")
+    .replaceAll("idx", "index")
+    .replaceAll(/previous|pre(?=log)/g, "prev")
+    .replaceAll(/committed|commited/g, "commit")
+    .replaceAll("voted", "vote")
+    .replaceAll("included", "include");
+}
+
+function placeAt(
+  { file, name }: StudentFunction,
+  { number, text }: StudentLine,
+  precision: SourcePlace["precision"],
+): SourcePlace {
+  const code = text.length > longestCode ? `${text.slice(0, longestCode)}…` : text;
+  return { file, line: number, precision, function: name, code };
+}

@@ -1,0 +1,96 @@
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { closing, codeOnly, functionsIn, type GoFunction } from "./go-source.ts";
+
+/** A function that the student has written. */
+export interface StudentFunction extends Pick<GoFunction, "name" | "type" | "parameters"> {
+  /** The path from the folder of the tests. */
+  readonly file: string;
+  /** The first line is the one with the name of the function. */
+  readonly lines: readonly StudentLine[];
+  /** The body, without comments, strings and statements that only print. */
+  readonly code: string;
+  /** The names of the functions that it calls. */
+  readonly calls: ReadonlySet<string>;
+}
+
+export interface StudentLine {
+  /** Counted from 1. */
+  readonly number: number;
+  readonly text: string;
+  /** The line without comments, strings and statements that only print. */
+  readonly code: string;
+}
+
+/** The types of the lab's tester, whose files lie among the student's. */
+const testerTypes: readonly (string | undefined)[] = ["config", "Persister", "Test", "rfsrv"];
+
+/** Reads the Go files of a package, apart from its tests. A file that cannot be read counts as empty. */
+export async function readStudentCode(folder: string): Promise<StudentCode> {
+  const all = await readdir(folder).catch(() => []);
+  const names = all.filter((name) => /^[^._].*\.go$/.test(name) && !name.endsWith("_test.go"));
+  const files = names.toSorted().map(async (name) => {
+    return [name, await readFile(join(folder, name), "utf8").catch(() => "")] as const;
+  });
+  return new StudentCode(new Map(await Promise.all(files)));
+}
+
+/** The functions of a student's Raft, and which of them calls which. It knows functions by name alone. */
+export class StudentCode {
+  readonly #texts: ReadonlyMap<string, string>;
+  #functions: readonly StudentFunction[] | undefined;
+
+  /** `texts` has the text of each file, by its path. */
+  constructor(texts: ReadonlyMap<string, string>) {
+    this.#texts = texts;
+  }
+
+  get files(): readonly string[] {
+    return [...this.#texts.keys()];
+  }
+
+  /** Most runs have no finding, so the files are parsed only when somebody asks. */
+  get functions(): readonly StudentFunction[] {
+    this.#functions ??= [...this.#texts].flatMap(([file, text]) => functionsOf(file, text));
+    return this.#functions;
+  }
+
+  calledBy({ calls }: StudentFunction): readonly StudentFunction[] {
+    return this.functions.filter(({ name }) => calls.has(name));
+  }
+
+  callersOf({ name }: StudentFunction): readonly StudentFunction[] {
+    return this.functions.filter((each) => each.name !== name && each.calls.has(name));
+  }
+}
+
+function functionsOf(file: string, text: string): readonly StudentFunction[] {
+  const code = withoutPrints(codeOnly(text));
+  const [texts, codes] = [text.split("\n"), code.split("\n")];
+  const lineAt = (offset: number): number => code.slice(0, offset).split("\n").length - 1;
+  const own = functionsIn(code).filter(({ type }) => !testerTypes.includes(type));
+  return own.map(({ name, type, parameters, body, end }) => {
+    const first = lineAt(code.lastIndexOf("\nfunc", body) + 1);
+    const lines = codes.slice(first, lineAt(end) + 1).map((line, at) => {
+      return { number: first + at + 1, text: texts[first + at]?.trim() ?? "", code: line };
+    });
+    const inside = code.slice(body, end);
+    const calls = new Set([...inside.matchAll(/\b(\w+)\(/g)].map(([, called = ""]) => called));
+    return { file, name, type, parameters, lines, code: inside, calls };
+  });
+}
+
+const printing = /print|debug|trace|^(?:log|logf|logger|dlog|info|infof|warn|warnf|errorf)$/i;
+
+/** A line that prints names the same variables as the line with the mistake, and must not be taken for it. */
+function withoutPrints(code: string): string {
+  const pieces: string[] = [];
+  let done = 0;
+  for (const { 0: head, 1: path = "", index } of code.matchAll(/^[ \t]+([\w.]+)\(/gm)) {
+    if (index < done || !printing.test(path.slice(path.lastIndexOf(".") + 1))) continue;
+    const end = closing(code, index + head.length - 1) + 1;
+    pieces.push(code.slice(done, index), code.slice(index, end).replace(/[^\n]/g, " "));
+    done = end;
+  }
+  return pieces.join("") + code.slice(done);
+}

@@ -1,0 +1,64 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { cite, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
+import { firstCause, repeatsIn } from "../../../../src/rules/observed/index.ts";
+
+function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
+  const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;
+  return { ...cite("observed", rule), certainty: "proved", text: "", at, because: [], ...more };
+}
+
+const likely = { certainty: "likely" } as const;
+const noRestarts = new Map<number, number>();
+
+test("the first cause is the earliest violation", () => {
+  const first = found("conflict-is-removed", 1000);
+  assert.equal(firstCause([found("one-vote-per-term", 5000), first], noRestarts), first);
+});
+
+test("of violations at the same moment, the cause is the one that leads to the other", () => {
+  const cause = found("conflict-is-removed", 1010);
+  assert.equal(firstCause([found("log-matching", 1000), cause], noRestarts), cause);
+});
+
+test("a hint is the cause of a later violation that can only be an effect", () => {
+  const hint = found("leader-commits-own-term", 1000, likely);
+  const effect = found("state-machine-safety", 3000);
+  assert.equal(firstCause([hint, effect], noRestarts), hint);
+  assert.equal(
+    firstCause([effect, { ...hint, at: found("log-matching", 9000).at }], noRestarts),
+    effect,
+  );
+  const proved = found("conflict-is-removed", 2000);
+  assert.equal(firstCause([hint, proved, effect], noRestarts), proved);
+});
+
+test("a vote that was not saved is a cause only if its node restarts afterwards", () => {
+  const unsaved = found("vote-is-saved", 1000, { node: 1 });
+  const hint = found("refusal-has-reason", 9000, likely);
+  const causeWith = (node: number, time: number) =>
+    firstCause([unsaved, hint], new Map([[node, time]]));
+  assert.equal(causeWith(1, 2000), unsaved);
+  assert.equal(causeWith(1, 500), hint);
+  assert.equal(causeWith(2, 2000), hint);
+});
+
+test("how far a command came is no cause", () => {
+  assert.equal(firstCause([found("command-is-agreed-on", 1000, likely)], noRestarts), undefined);
+});
+
+test("findings of one rule are repeats unless they are at different lines", () => {
+  const at = (line: number) => {
+    const place = { file: "raft.go", line, precision: "exact", function: "", code: "" } as const;
+    return found("log-matching", line, { places: [place] });
+  };
+  const findings = [at(1), at(2), at(1), found("one-vote-per-term", 1), at(1)];
+  assert.deepEqual(
+    repeatsIn(findings).map(({ first, repeats }) => [findings.indexOf(first), repeats]),
+    [
+      [0, 2],
+      [1, 0],
+      [3, 0],
+    ],
+  );
+});

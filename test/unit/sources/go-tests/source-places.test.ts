@@ -1,0 +1,125 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { cite, type Clue, type Finding } from "../../../../src/rules/index.ts";
+import { placesOf } from "../../../../src/sources/go-tests/source-places.ts";
+import { StudentCode } from "../../../../src/sources/go-tests/student-code.ts";
+import type { Message } from "../../../../src/raft/index.ts";
+
+const files = {
+  "config.go": `package raft
+func (cfg *config) applier(applyCh chan ApplyMsg) {
+	if (<-applyCh).CommandValid { cfg.last_applied++ }
+}`,
+  "node.go": `package raft
+func (n *Node) Replicate(in *Batch, out *Ack) {
+	// next_idx and PrevLogTerm in a comment
+	DPrintf("%v %v",
+		in.PrevLogTerm, in.Entries)
+	if !n.fits(in) {
+		return
+	}
+	n.commit_idx = in.LeaderCommit
+}
+func (n *Node) pump() {
+	n.last_applied++
+	n.out <- ApplyMsg{CommandValid: true}
+}
+func (n *Node) store() { n.disk.Save(n.encoded(), nil) }
+func Make() *Node {
+	n := &Node{last_applied: 0}
+	go n.pump()
+	return n
+}`,
+  "peers.go": `package raft
+func (n *Node) fits(in *Batch) bool {
+	return n.log[in.PrevLogIndex].Term == in.PrevLogTerm
+}
+func (n *Node) send(to int, in *Batch, out *Ack) bool {
+	return n.peers[to].Call("Node.Replicate", in, out)
+}
+func (n *Node) push(to int) {
+	in, out := Batch{PrevLogIndex: n.next_idx[to] - 1}, Ack{}
+	if n.send(to, &in, &out) {
+		n.heard(to, &out)
+	}
+}
+func (n *Node) heard(to int, out *Ack) {
+	n.next_idx[to]--
+	if n.holders() > len(n.peers)/2 {
+		n.commit_idx = n.match[to]
+	}
+}`,
+};
+
+function places(clues: readonly Clue[], more: Partial<Finding> = {}): readonly string[] {
+  const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
+  const cited = cite("observed", "log-matching");
+  const finding: Finding = { ...cited, certainty: "proved", text: "", at, because: [], clues };
+  return placesOf({ ...finding, ...more }, new StudentCode(new Map(Object.entries(files)))).map(
+    (place) => `${place.precision} ${place.file}:${place.line} ${place.function}`,
+  );
+}
+
+const method = "Replicate";
+
+test("a line of a stack is exact, whatever path leads to its file", () => {
+  const clues = [
+    { kind: "line", file: "/home/a b/src/raft/peers.go", line: 3 },
+    { kind: "line", file: "C:\\lab\\other.go", line: 7 },
+  ] as const;
+  assert.deepEqual(places(clues), ["exact peers.go:3 fits", "exact other.go:7 "]);
+});
+
+test("a handler's line is found in a helper in another file, not in a comment or a print", () => {
+  assert.deepEqual(places([{ kind: "handler", method, mentions: ["prevLogTerm"] }]), [
+    "probable peers.go:3 fits",
+  ]);
+});
+
+test("a caller's line is found through the wrapper of the call, in any spelling of a name", () => {
+  assert.deepEqual(places([{ kind: "caller", method, mentions: ["nextIndex", "--"] }]), [
+    "probable peers.go:15 heard",
+  ]);
+  assert.deepEqual(places([{ kind: "caller", method, mentions: ["prevLogIndex"] }]), [
+    "probable peers.go:9 push",
+  ]);
+});
+
+test("the code for a job is found by what it does, and never in the tester", () => {
+  const of = (kind: "apply" | "commit" | "restart" | "save", word: string) =>
+    places([{ kind, mentions: [word] }]);
+  assert.deepEqual(of("apply", "lastApplied"), ["probable node.go:12 pump"]);
+  assert.deepEqual(of("restart", "lastApplied"), ["probable node.go:17 Make"]);
+  assert.deepEqual(of("commit", "commitIndex"), ["probable peers.go:17 heard"]);
+  assert.deepEqual(of("save", "votedFor"), ["function node.go:15 store"]);
+});
+
+test("if no line fits, or too many do, the place is the function", () => {
+  for (const mentions of [[], ["nothing"]]) {
+    assert.deepEqual(places([{ kind: "handler", method, mentions }]), [
+      "function node.go:2 Replicate",
+    ]);
+  }
+  assert.deepEqual(places([{ kind: "caller", method, mentions: ["out"] }]), [
+    "function peers.go:8 push",
+  ]);
+});
+
+test("a job that the program lacks has no place", () => {
+  assert.deepEqual(places([{ kind: "snapshot" }, { kind: "handler", method: "None" }]), []);
+});
+
+test("without clues, a wrong reply leads to the handler and a wrong request to its sender", () => {
+  const envelope = { from: "n0", to: "n1", term: 1 };
+  const of = (message: Message) =>
+    places([], {
+      method,
+      at: { seq: 0, time: 0, node: "n0", kind: "sent", id: 1, message, arrival: null },
+    });
+  assert.deepEqual(of({ kind: "RequestVoteReply", ...envelope, voteGranted: true }), [
+    "function node.go:2 Replicate",
+  ]);
+  assert.deepEqual(of({ kind: "RequestVote", ...envelope, lastLogIndex: 0, lastLogTerm: 0 }), [
+    "function peers.go:8 push",
+  ]);
+});

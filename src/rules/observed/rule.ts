@@ -3,6 +3,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { RuleFoundIn } from "../book.ts";
 import type { Certainty, Clue } from "../finding.ts";
 import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
+import { RebuiltLogs } from "./rebuilt-logs.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
 export interface ObservedRule {
@@ -78,6 +79,8 @@ interface KnownLog {
 /** What the rules need to know about the cluster. */
 export class Watched {
   readonly logOf: LogOf;
+  /** What the messages show of each node's log, even if the nodes save nothing. */
+  readonly logs = new RebuiltLogs();
   /** How many nodes the cluster has. */
   members = 0;
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
@@ -148,6 +151,7 @@ export class Watched {
 
   /** Called after every rule has seen the fact. */
   settle(fact: Fact): void {
+    this.logs.take(fact);
     if (fact.kind === "called" && fact.call.request.kind !== "PreVote") {
       this.#tell(fact.call.from, fact.call.request.term);
     }

@@ -1,0 +1,65 @@
+import type { Entry, LogIndex } from "../../raft/index.ts";
+import type { Call } from "./facts.ts";
+import { endOf, type RebuiltLog, type Stretch } from "./rebuilt-log.ts";
+
+/** A request that a follower has handled, and the index at which it mattered. */
+export interface Handled {
+  readonly call: Call;
+  readonly index: LogIndex;
+}
+
+/**
+ * The last time that a follower met each case of AppendEntries, since it last showed that its log is right.
+ * If its log turns out to be wrong, these say which case its handler gets wrong.
+ */
+export class LogHistory {
+  /** The request made the log longer. `index` is its last entry. */
+  extended: Handled | undefined;
+  /** The log had the entry at `index` already. `count` sums up such entries over all requests. */
+  repeated: (Handled & { readonly count: number }) | undefined;
+  /** The request ended at `index`, before the end of the log. */
+  short: Handled | undefined;
+  /** The request conflicted with the log at `index`. `removed` are the entries from there on. */
+  replaced: (Handled & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
+  /** The node refused entries up to `index`. */
+  refused: Handled | undefined;
+  hasRestarted = false;
+
+  /** `log` is the log before the request. */
+  accept(call: Call, stretch: Stretch, log: RebuiltLog): void {
+    const [first, end] = [stretch.prevLogIndex + 1, endOf(stretch)];
+    const conflict = log.conflictIn(stretch);
+    if (conflict === undefined && end < log.least) {
+      // A heartbeat that names no entry is no late request.
+      if (end > 0 && end <= (this.short?.index ?? end)) this.short = { call, index: end };
+    } else if (first <= (this.short?.index ?? 0) + 1 || end > log.least) this.short = undefined;
+    if (end < first) return;
+    if (conflict !== undefined) {
+      const removed = [];
+      for (let index = conflict; log.termAt(index) !== undefined; index++) {
+        removed.push(log.entryAt(index));
+      }
+      this.replaced = { call, index: conflict, removed };
+    }
+    const count = Math.min(end, log.least, (conflict ?? Infinity) - 1) - first + 1;
+    if (count > 0)
+      this.repeated = { call, index: first, count: count + (this.repeated?.count ?? 0) };
+    if (conflict !== undefined || end > log.least) {
+      [this.extended, this.refused, this.hasRestarted] = [{ call, index: end }, undefined, false];
+    }
+  }
+
+  refuse(call: Call, stretch: Stretch): void {
+    if (stretch.entries.length > 0) this.refused = { call, index: endOf(stretch) };
+  }
+
+  crash(): void {
+    this.hasRestarted = true;
+  }
+
+  /** The node has named the last entry of its log. */
+  confirm(): void {
+    this.extended = this.repeated = this.short = this.replaced = this.refused = undefined;
+    this.hasRestarted = false;
+  }
+}

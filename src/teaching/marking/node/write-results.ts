@@ -1,7 +1,7 @@
 import { lstat, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
-import { basename, dirname, extname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { isAbsence, isPresence, temporaryBeside } from "../../../platform/node/index.ts";
+import { isAbsence, keepOld, temporaryBeside } from "../../../platform/node/index.ts";
 import { isWithin } from "../../../sources/files/node/index.ts";
 
 export type WrittenResults =
@@ -32,7 +32,7 @@ export async function writeResults(
     }
     // Marks are private. If only the teacher could read the old file, the same holds for the new one.
     await writeFile(temporary, text, { flag: "wx", mode: old?.isFile() ? old.mode : 0o666 });
-    const kept = old === undefined ? null : await keep(file);
+    const kept = old === undefined ? null : await keepOld(file);
     await rename(temporary, file);
     return { kind: "written", kept, wasLink };
   } catch (error) {
@@ -59,26 +59,6 @@ async function linkOnTheWay(folder: string, marked: string): Promise<string | un
     if (isWithin(await realpath(dirname(at)), marked)) return at;
   }
   return undefined;
-}
-
-/** Renames `marks.csv` to the first free name of `marks.old-1.csv`, `marks.old-2.csv` and so on. */
-async function keep(file: string): Promise<string> {
-  const ending = extname(file);
-  for (let count = 1; ; count++) {
-    const kept = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);
-    try {
-      // A rename would replace a file of this name, so we claim the name first.
-      await writeFile(kept, "", { flag: "wx" });
-    } catch (error) {
-      if (isPresence(error)) continue;
-      throw error;
-    }
-    await rename(file, kept).catch(async (error: unknown) => {
-      await rm(kept, { force: true });
-      throw error;
-    });
-    return kept;
-  }
 }
 
 /** Whether `path` is an old version of `file` that `writeResults` has kept. */

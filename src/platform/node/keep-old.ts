@@ -1,0 +1,23 @@
+import { rename, rm, writeFile } from "node:fs/promises";
+import { basename, dirname, extname, join } from "node:path";
+import { isPresence } from "./regular-file.ts";
+
+/** Renames `marks.csv` to the first free name of `marks.old-1.csv`, `marks.old-2.csv` and so on. */
+export async function keepOld(file: string): Promise<string> {
+  const ending = extname(file);
+  for (let count = 1; ; count++) {
+    const kept = join(dirname(file), `${basename(file, ending)}.old-${count}${ending}`);
+    try {
+      // A rename would replace a file of this name, so we claim the name first.
+      await writeFile(kept, "", { flag: "wx" });
+    } catch (error) {
+      if (isPresence(error)) continue;
+      throw error;
+    }
+    await rename(file, kept).catch(async (error: unknown) => {
+      await rm(kept, { force: true });
+      throw error;
+    });
+    return kept;
+  }
+}

@@ -144,6 +144,19 @@ test("errors of the compiler and of go vet are reported like those of go test", 
   }
 });
 
+test("Go may not download another version, and the user learns which one the lab needs", async (t) => {
+  const { root, folder } = await labWith(t, endings);
+  // Go 1.21 and later answer like this.
+  const old = join(root, "old-go");
+  const answer = "go: go.work requires go >= 1.99 (running go 1.21.0; GOTOOLCHAIN=$GOTOOLCHAIN)";
+  await writeFile(old, `#!/bin/sh\necho "${answer}"\nexit 1\n`);
+  await chmod(old, 0o755);
+  const environment = { GOTOOLCHAIN: "auto" };
+  const { output, missing } = await run({ folder, run: "TestPrints", go: old, environment });
+  assert.match(output, /GOTOOLCHAIN=local/);
+  assert.match(missing.join(), /^This lab needs Go 1\.99 or newer, but this is Go 1\.21\.0\./);
+});
+
 test("tests that hang are ended a minute after their timeout", async () => {
   assert.equal(longestRun(["-test.timeout=10m0s"]), 660_000);
   assert.equal(longestRun(["-test.timeout=1h0m1.5s", "-test.count=1"]), 3_661_500);

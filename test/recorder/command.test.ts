@@ -1,7 +1,7 @@
 /** Runs `raft-lab record` as a process of its own, with the tests of the stand-in lab. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -20,10 +20,10 @@ interface Ended {
 function run(
   folder: string,
   words: readonly string[],
-  { rule = "", until }: { readonly rule?: string; readonly until?: string } = {},
+  { rule = "", until, flags = "" }: Partial<Record<"rule" | "until" | "flags", string>> = {},
 ): Promise<Ended> {
   const program = join(root, "src/hosts/cli/main.ts");
-  const env = { ...process.env, TMPDIR: folder, RAFT_BREAK: rule };
+  const env = { ...process.env, TMPDIR: folder, RAFT_BREAK: rule, GOFLAGS: flags };
   const child = spawn(process.execPath, [program, "record", ...words], { env });
   let [out, err] = ["", ""];
   child.stdout.setEncoding("utf8").on("data", (text: string) => (out += text));
@@ -89,6 +89,48 @@ test("record leaves no files behind when it is stopped", async (t) => {
   const ended = await run(folder, words, { until: "run 1 of 1000 passed" });
   assert.equal(ended.code, 130);
   assert.deepEqual(await readdir(folder), []);
+});
+
+test("record reports and saves what it has found when it is stopped, and keeps the old file", async (t) => {
+  const [folder, saved] = [await emptyFolder(t), await emptyFolder(t)];
+  const path = join(saved, "run.rafttrace");
+  await writeFile(path, "an older run");
+  const words = [
+    lab,
+    "--run",
+    "TestBasicAgree2B|TestSnapshot2D",
+    "--format",
+    "json",
+    "--out",
+    path,
+  ];
+  const until = "RUN   TestSnapshot2D";
+  const ended = await run(folder, words, { rule: "entries-are-saved", flags: "-v", until });
+  assert.equal(ended.code, 130);
+  assert.equal(JSON.parse(ended.out).findings[0].check, "entries-are-saved");
+  assert.equal((await openRun(path)).kind, "run");
+  assert.match(ended.err, /The old .*run\.rafttrace is kept as .*run\.old-1\.rafttrace\.\n$/);
+  assert.equal(await readFile(join(saved, "run.old-1.rafttrace"), "utf8"), "an older run");
+});
+
+test("record does not replace a saved run if no test ran", async (t) => {
+  const saved = await emptyFolder(t);
+  const path = join(saved, "run.rafttrace");
+  await writeFile(path, "an older run");
+  const { err } = await run(await emptyFolder(t), [lab, "--run", "TestNothing", "--out", path]);
+  assert.match(err, /is not written, because no test was recorded/);
+  assert.deepEqual(await readdir(saved), ["run.rafttrace"]);
+  assert.equal(await readFile(path, "utf8"), "an older run");
+});
+
+test("record sees a test pass although GOFLAGS asks for coverage, and prints its warning whole", async (t) => {
+  const words = [lab, "--run", "TestBasicAgree2B"];
+  const json = await run(await emptyFolder(t), [...words, "--format", "json"], { flags: "-cover" });
+  const { tests, missing } = JSON.parse(json.out);
+  assert.equal(tests[0].outcome, "passed");
+  assert.match(missing[0], /^Coverage is not measured/);
+  const text = await run(await emptyFolder(t), words, { flags: "-covermode=count" });
+  assert(text.out.includes(`${missing[0]}\n`), text.out);
 });
 
 test("record does not report a clean run if no test has the name", async (t) => {

@@ -1,8 +1,9 @@
-import { access } from "node:fs/promises";
+import { access, lstat, rename, rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Run, type RunInput } from "../../run/index.ts";
 import { errorName } from "../../cluster/index.ts";
+import { keepOld, temporaryBeside } from "../../platform/node/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import {
@@ -29,11 +30,13 @@ changes no file in FOLDER, and nothing leaves this machine.
   --run NAME         the tests to run, as for go test -run
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
-  --out FILE         save the run as a .rafttrace file, which VS Code with Raft Lab opens
+  --out FILE         save the run as a .rafttrace file, which VS Code with Raft Lab opens.
+                     If FILE exists, it is kept under another name
   --format FORM      text or json; with json, the output of the tests goes to stderr
 
 The exit code is that of go test. It is 2 if the command is wrong, if the lab or Go is
-missing, or if FILE cannot be written. It is 130 if you stop the command.
+missing, or if FILE cannot be written. It is 130 if you stop the command; it then still
+reports and saves what it has recorded.
 `;
 
 const wrong = 2;
@@ -64,18 +67,11 @@ export async function record(words: readonly string[], terminal: Terminal): Prom
   if (go.path === undefined) return refuse(go.problem);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const recording = await recordUntilFailure(asked, go.path, terminal, signal);
-  if (signal.aborted || recording === undefined) return stopped;
-  const { result, chapters, run } = recording;
+  if (recording === undefined) return stopped;
   const report = asked.isJson ? recordingJson : recordingText;
-  terminal.out(report(result, chapters));
-  if (asked.out !== undefined && run !== undefined) {
-    const problem = await save(run, asked.out);
-    if (problem !== undefined) {
-      terminal.err(`raft-lab: ${visible(asked.out)} cannot be written (${visible(problem)})\n`);
-      return wrong;
-    }
-  }
-  return result.exitCode ?? stopped;
+  terminal.out(report(recording.result, recording.chapters));
+  if (asked.out !== undefined && !(await save(recording, asked.out, terminal))) return wrong;
+  return signal.aborted ? stopped : (recording.result.exitCode ?? stopped);
 }
 
 /** Reads the arguments. Returns a sentence if they are wrong, and null if they ask for help. */
@@ -183,6 +179,8 @@ async function recordRuns(
     // The past of a run costs time and memory, so it is kept only if it will be saved.
     const kept = asked.out === undefined ? undefined : new Run(source);
     const result = await (kept?.start(signal, { onEvent }) ?? source.feed(unkept(onEvent), signal));
+    // If the user stops a run before its first test, the run before it is the last one.
+    if (signal.aborted && result.tests.length === 0) break;
     last = { result, chapters, run: kept };
     if (isWrong(result) || round === times) write(output);
     if (isWrong(result)) break;
@@ -195,12 +193,25 @@ function unkept(take: RunInput["take"]): RunInput {
   return { take, begin() {}, note() {}, describe() {}, rest: () => undefined };
 }
 
-/** Saves the run. Returns the reason if it cannot be saved. */
-async function save(run: Run, path: string): Promise<string | undefined> {
+/** Saves the run, unless it is empty. Returns false if the file cannot be written. */
+async function save({ result, run }: Recording, path: string, { err }: Terminal): Promise<boolean> {
+  if (run === undefined || result.tests.length === 0) {
+    err(`${visible(path)} is not written, because no test was recorded.\n`);
+    return true;
+  }
+  const temporary = temporaryBeside(path);
   try {
-    await saveRun(run.history, path, aboutOf(run));
-    return undefined;
+    await saveRun(run.history, temporary, aboutOf(run));
+    // No two runs are the same, and the old one may show a failure that is rare.
+    const old = await lstat(path).catch(() => undefined);
+    if (old !== undefined && !old.isDirectory()) {
+      err(`The old ${visible(path)} is kept as ${visible(await keepOld(path))}.\n`);
+    }
+    await rename(temporary, path);
+    return true;
   } catch (error) {
-    return errorName(error);
+    await rm(temporary, { force: true }).catch(() => {});
+    err(`raft-lab: ${visible(path)} cannot be written (${visible(errorName(error))})\n`);
+    return false;
   }
 }

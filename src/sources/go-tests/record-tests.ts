@@ -6,6 +6,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./builds.ts";
 import { Diagnoses } from "./diagnoses.ts";
 import { followFile } from "./follow-file.ts";
+import { goEnvironment, newerGoIn } from "./go-environment.ts";
 import { findLab } from "./lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
 import { RecordingReader } from "./recording-reader.ts";
@@ -28,7 +29,11 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
   if (lab === undefined) throw new Error(`${options.folder} holds no tests of the Raft lab`);
   const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-record-")));
   try {
-    const program = await builds?.programFor(lab, options);
+    const settings = await goEnvironment({ ...options, folder: lab.folder });
+    const program = await builds?.programFor(lab, {
+      ...options,
+      environment: settings.environment,
+    });
     const recording = join(folder, recordingName);
     await writeFile(recording, "");
     const output = new TesterOutput();
@@ -53,7 +58,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const stopping = new AbortController();
     const signals = [stopping.signal, ...(options.signal === undefined ? [] : [options.signal])];
     const environment = {
-      ...options.environment,
+      ...settings.environment,
       RAFTLAB_RECORDING: recording,
       RAFTLAB_LIMIT: String(options.largestRecording ?? largestRecording),
     };
@@ -86,7 +91,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       exitCode,
       tests: tests.list(output.failed),
       messages: reader.messages,
-      missing: [...missing, ...reader.missing],
+      missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
       findings,
       diagnoses: diagnoses.list(output.failed, (test) => output.verdictOf(test)),
     };

@@ -1,6 +1,6 @@
 import type { Cluster, Member } from "../cluster/index.ts";
 import type { Millis } from "../raft/index.ts";
-import type { Finding } from "../rules/index.ts";
+import type { Diagnosis, Finding } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
 import type { About, TraceEvent } from "../trace/index.ts";
 import type { Excerpt } from "./history/index.ts";
@@ -51,6 +51,8 @@ export interface Description {
   readonly lesson?: { readonly shows: string; readonly total: number | null };
   /** The result of a test, once it is known. `complaint` is the tester's reason for a failure. */
   readonly verdict?: { readonly outcome: "passed" | "failed" | null; readonly complaint?: string };
+  /** One for each failed test. They come when the tests have ended. */
+  readonly diagnoses?: readonly Diagnosis[];
 }
 
 /** A user's text about a moment of a run. */

@@ -14,6 +14,7 @@ export {
   type TraceProblem,
   type TraceRemark,
 } from "./codec.ts";
+export { diagnosisIn, diagnosisSchema, sourcePlaceSchema } from "./diagnosis.ts";
 export type {
   ActionId,
   Answer,

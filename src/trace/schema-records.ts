@@ -160,7 +160,10 @@ export const recordSchema = v.variant("record", [
     date: v.nullable(countSchema),
     run: v.nullable(aboutSchema),
   }),
-  /** A remark about the moment before this line. `by` is `scenario`, or `user` for a bookmark. */
+  /**
+   * A remark about the moment before this line. `by` is `scenario`, `diagnosis`, or `user` for a bookmark.
+   * A reader skips the remarks of an author that it does not know.
+   */
   v.strictObject({
     record: v.literal("remark"),
     by: v.string(),

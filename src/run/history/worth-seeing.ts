@@ -1,3 +1,4 @@
+import type { Diagnosis } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { History } from "./history.ts";
 
@@ -13,11 +14,13 @@ const clearing: ReadonlySet<TraceEvent["kind"]> = new Set([
 const mostCleared = 1000;
 
 /**
- * The moment of a recording to show first: the first certain finding, else the last moment before the
- * tester shut down the cluster.
+ * The moment of a recording to show first: that of the first diagnosis, else the first certain finding, else
+ * the last moment before the tester shut down the cluster.
  */
-export function momentWorthSeeing(history: History): number {
+export function momentWorthSeeing(history: History, diagnoses: readonly Diagnosis[] = []): number {
   const { count, findings, start } = history;
+  const [first] = diagnoses;
+  if (first !== undefined && first.seq > start.seq) return Math.min(first.seq, count);
   const wrong = findings.find(({ at, certainty }) => certainty === "proved" && at.seq >= start.seq);
   if (wrong !== undefined) return wrong.at.seq + 1;
   const last = history

@@ -96,7 +96,9 @@ export class LastEvents {
       if (state !== undefined) state.role = "down";
       this.#say(event.time, `node ${numberOf(event.node)} crashes`);
     }
+    const hasLinks = this.#pending.some(({ kind }) => kind !== "crashed");
     this.#pending = [];
+    if (!hasLinks) return;
     const network = this.#networkText();
     if (network !== this.#network) this.#say(time, network);
     this.#network = network;

@@ -115,7 +115,8 @@ class DescribingInput {
     this.#into.take(event);
   }
 
-  end({ exitCode }: RecordedTests): void {
+  end({ exitCode, diagnoses }: RecordedTests): void {
+    if (diagnoses.length > 0) this.#into.describe({ diagnoses });
     if (exitCode === null) return;
     const outcome = exitCode === 0 ? "passed" : "failed";
     this.#into.describe({ verdict: { outcome, ...this.#complaint } });

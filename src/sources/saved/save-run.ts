@@ -1,4 +1,4 @@
-import { exportedFinding, type Finding } from "../../rules/index.ts";
+import { exportedFinding, type Diagnosis, type Finding } from "../../rules/index.ts";
 import { excerptOf, type History } from "../../run/history/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import { writeAtomically } from "../../platform/node/index.ts";
@@ -19,17 +19,22 @@ export const scenario = "scenario";
 /** The author of a bookmark. */
 export const user = "user";
 
+/** The author of a remark whose details are a diagnosis in JSON. Releases that do not know it skip it. */
+export const diagnosis = "diagnosis";
+
 /** What a run is about. */
 export interface RunAbout extends Pick<TraceAbout, "run"> {
   /** The members of the cluster before event 0. */
   readonly members: readonly Member[];
   /** The date of the run, in milliseconds since 1970; null if it is unknown. */
   readonly date: number | null;
+  readonly diagnoses?: readonly Diagnosis[];
 }
 
 /** What the file of a run says about the run. */
-export function aboutOf({ members, description: { about, date = null } }: Run): RunAbout {
-  return { members, date, run: about };
+export function aboutOf({ members, description }: Run): RunAbout {
+  const { about, date = null, diagnoses } = description;
+  return { members, date, run: about, ...(diagnoses && { diagnoses }) };
 }
 
 export interface SaveRunOptions {
@@ -86,7 +91,7 @@ export interface WrittenPiece {
 export function writtenRun(
   history: History,
   seq: number,
-  { members, date, run }: RunAbout,
+  { members, date, run, diagnoses = [] }: RunAbout,
   encoder: TraceEncoder,
   bookmarks: readonly Bookmark[] = [],
 ): Iterable<WrittenPiece> {
@@ -96,6 +101,11 @@ export function writtenRun(
   const notes = [
     ...notesOf(history),
     ...bookmarks.map(({ text, seq: at }) => remarked(at, { by: user, text, details: "" })),
+    // The moment of a cause may no longer be kept, but the last moment always is.
+    ...diagnoses.map((each) => {
+      const remark = { by: diagnosis, text: each.test, details: JSON.stringify(each) };
+      return remarked(history.count, remark);
+    }),
   ];
   return inPieces(encoder.beginning(about, from, landed), events, encoder, notes);
 }

@@ -77,6 +77,9 @@ export interface Target {
   readonly to?: NodeId;
   /** A method of the student's program. */
   readonly method?: string;
+  /** With `line`: a place in that program. The path begins at the folder of its tests. */
+  readonly file?: string;
+  readonly line?: number;
   /** Acts only on the direction from `from` to `to`. */
   readonly isOneWay?: boolean;
 }

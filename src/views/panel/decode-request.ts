@@ -28,6 +28,8 @@ const request = v.variant("kind", [
     from: v.exactOptional(name),
     to: v.exactOptional(name),
     method: v.exactOptional(name),
+    file: v.exactOptional(name),
+    line: v.exactOptional(count),
     isOneWay: v.exactOptional(v.boolean()),
   }),
   v.object({ kind: v.literal("showRun"), id: count }),

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { aboutSchema, figureRules } from "../../trace/index.ts";
+import { aboutSchema, diagnosisSchema, figureRules, sourcePlaceSchema } from "../../trace/index.ts";
 import type { PanelUpdate } from "./protocol.ts";
 
 const text = v.string();
@@ -35,6 +35,7 @@ const source = v.object({
   advice: v.exactOptional(text),
   file: v.exactOptional(v.object({ name: text, date: orNull(number), problem: orNull(text) })),
   lesson: v.exactOptional(v.object({ shows: text, total: orNull(count) })),
+  diagnoses: v.exactOptional(list(diagnosisSchema)),
   verdict: v.exactOptional(
     v.object({
       outcome: orNull(v.picklist(["passed", "failed", "unfinished"])),
@@ -209,6 +210,7 @@ const finding = v.object({
   because: list(v.object({ seq: count, text })),
   isHint: v.exactOptional(v.boolean()),
   method: v.exactOptional(text),
+  place: v.exactOptional(sourcePlaceSchema),
 });
 
 const reason = v.object({ seq: count, why });

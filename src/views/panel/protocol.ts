@@ -8,6 +8,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
+import type { SourcePlace } from "../../rules/index.ts";
 import type { Strings } from "../wording/index.ts";
 import type { Disturbance, FigureRule, OriginalMessage } from "../../trace/index.ts";
 import type { PanelCommand, Target } from "./commands.ts";
@@ -375,6 +376,8 @@ export interface FindingLine {
   readonly isHint?: boolean;
   /** The method of the student's program that the finding is about. */
   readonly method?: string;
+  /** The most important place in that program. */
+  readonly place?: SourcePlace;
 }
 
 /** What is selected. */

@@ -1,4 +1,5 @@
 import type { Millis } from "../../raft/index.ts";
+import type { Diagnosis } from "../../rules/index.ts";
 import type { About } from "../../trace/index.ts";
 
 /** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
@@ -20,6 +21,8 @@ export interface Source {
   readonly file?: FilePicture;
   readonly lesson?: LessonPicture;
   readonly verdict?: VerdictPicture;
+  /** One for each failed test of a recording. */
+  readonly diagnoses?: readonly Diagnosis[];
 }
 
 /** The file from which a run was read. */

@@ -1,7 +1,8 @@
 import { shortened, type Member } from "../../cluster/index.ts";
-import { detailsOf, type Finding } from "../../rules/index.ts";
+import { detailsOf, type Diagnosis, type Finding } from "../../rules/index.ts";
 import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
+import { causeText, diagnosisText, placeText } from "../panel/index.ts";
 import { escapeMarkdown, timeText } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { lineText, lookOf } from "./event-line.ts";
@@ -18,12 +19,18 @@ const pieceSize = 1024;
 const mostMessages = 6;
 const mostLeaders = 10;
 
+/** How many other failed tests are listed, and how many characters each of them gets. */
+const mostOthers = 5;
+const longestOther = 250;
+
 export interface Explained {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   /** The name of the test or the run. */
   readonly title: string;
+  /** One for each failed test. The first one is explained. */
+  readonly diagnoses?: readonly Diagnosis[] | undefined;
 }
 
 /**
@@ -31,10 +38,15 @@ export interface Explained {
  * readers who have not seen the run.
  */
 export function explanationOf(explained: Explained, say: Words["say"]): string {
-  const { history, members, title } = explained;
+  const { history, members, title, diagnoses = [] } = explained;
   const words = { say, nameOf: namesOf(members, history) };
-  const matter = matterOf(history);
-  const head = [`# ${inLine(title)}`, ...verdictText(matter, title, words)];
+  const [diagnosis, ...others] = diagnoses;
+  const matter = diagnosis === undefined ? matterOf(history) : diagnosedMatter(diagnosis, history);
+  const verdict =
+    diagnosis === undefined
+      ? verdictText(matter, title, words)
+      : [...diagnosedText(diagnosis, matter, words), ...othersText(others, words)];
+  const head = [`# ${inLine(title)}`, ...verdict];
   const leaders = leadersText(history, matter, words);
   const messages = messagesText(history, matter, words);
   const fixed = [...head, ...leaders, ...messages].join("\n\n");
@@ -57,8 +69,8 @@ interface Matter {
 }
 
 /**
- * Chooses what to explain: the first certain finding, else the newest hint, else the first failed test,
- * else the end of the run. The newest hint is the one about the tester's complaint.
+ * Chooses what to explain without a diagnosis: the first certain finding, else the newest hint, else the first
+ * failed test, else the end of the run. The newest hint is the one about the tester's complaint.
  */
 function matterOf(history: History): Matter {
   const { start, count, findings } = history;
@@ -72,6 +84,49 @@ function matterOf(history: History): Matter {
   const verdict = verdictOf(test, history);
   const end = verdict?.outcome === "failed" ? verdict.seq + 1 : count;
   return { finding, test, verdict, seq: finding === undefined ? end : finding.at.seq + 1 };
+}
+
+function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History): Matter {
+  const finding = history.findings.find(({ at, code }) => {
+    return at.seq + 1 === seq && code === cause?.check;
+  });
+  const test = history.tape.chapters.findLast((each) => each.name === name && each.seq <= seq);
+  return { finding, test, verdict: test && verdictOf(test, history), seq };
+}
+
+/** The cause comes before the tester's complaint, which is only its last effect. */
+function diagnosedText(
+  { test: name, cause, complaint, lastEvents }: Diagnosis,
+  { test, verdict }: Matter,
+  { say }: Words,
+): readonly string[] {
+  const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
+  const how =
+    time === undefined
+      ? say("The test {0} failed.", inLine(name))
+      : say("The test {0} failed after {1}.", inLine(name), time);
+  const ending = complaint === "" ? [] : [say("The test ended with:"), `> ${inLine(complaint)}`];
+  if (cause === null) {
+    return [how, `**${say("The cause is not known.")}**`, ...listOf(lastEvents), ...ending];
+  }
+  const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
+  const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
+  const what = `**${label}** ${inLine(causeText(cause, say) + paper)}`;
+  // Students paste this text into forums, where their course forbids code. So it names the lines only.
+  return [how, what, ...listOf(cause.places.map((place) => placeText(place, say))), ...ending];
+}
+
+function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {
+  if (others.length === 0) return [];
+  const texts = others.slice(0, mostOthers).map((each) => diagnosisText(each, say));
+  const count =
+    others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
+  return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, longestOther)))];
+}
+
+/** A list as one paragraph; no paragraph if the list is empty. */
+function listOf(items: readonly string[]): readonly string[] {
+  return items.length === 0 ? [] : [items.map((item) => `- ${inLine(item)}`).join("\n")];
 }
 
 function verdictOf(test: Chapter | undefined, history: History): Matter["verdict"] {

@@ -6,7 +6,7 @@ import { inNames, type Words } from "./words.ts";
 /** What the checks have found, as the panel shows it. */
 export function findingLines(findings: readonly Finding[], words: Words): readonly FindingLine[] {
   return findings.map((finding) => {
-    const { code, section, text, at, because, method } = finding;
+    const { code, section, text, at, because, method, places: [place] = [] } = finding;
     return {
       check: code,
       text: inNames(text, words),
@@ -16,6 +16,7 @@ export function findingLines(findings: readonly Finding[], words: Words): readon
       because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, words) })),
       ...(finding.certainty === "likely" && { isHint: true }),
       ...(method !== undefined && { method }),
+      ...(place && { place }),
     };
   });
 }

@@ -28,6 +28,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     file,
     lesson,
     verdict,
+    diagnoses,
   } = description;
   const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
   return {
@@ -43,5 +44,6 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     ...(file && { file: { ...file, date } }),
     ...(lesson && { lesson }),
     ...(verdict && { verdict: { ...verdict, outcome } }),
+    ...(diagnoses && { diagnoses }),
   };
 }

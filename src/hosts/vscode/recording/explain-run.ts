@@ -14,8 +14,9 @@ export async function explainRun({
     return refuse(l10n.t("There is no run to explain. Record a test or open a run first."));
   }
   const { history, members } = run;
+  const { diagnoses } = run.description;
   const title = nameOf(run) ?? l10n.t("A Raft cluster");
-  const text = explanationOf({ history, members, title }, say);
+  const text = explanationOf({ history, members, title, diagnoses }, say);
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);
   void offerCopy(text);

@@ -1,22 +1,27 @@
 import { l10n, ViewColumn, window, type Location } from "vscode";
+import type { Finding, SourcePlace } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { fieldsOf } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { handlerIn } from "./handlers.ts";
 import type { StudentLab } from "./labs.ts";
+import { locationOf } from "./place-location.ts";
 
 /**
- * Opens a method of the student: the named `{ method }`, or the method that handles the named
- * `{ message }`. By default, it opens the method for the message or finding selected on the panel.
+ * Opens the student's code: the named `{ file, line }` or `{ method }`, or the method that handles the named
+ * `{ message }`. By default, it opens the code for the message or finding selected on the panel.
  */
 export async function goToCode(
   raw: unknown,
   panel: Pick<ClusterPanel, "run" | "hasFocus" | "session">,
   labs: readonly StudentLab[],
 ): Promise<HandlerShown | Refused> {
-  const method =
-    methodNamed(raw) ?? methodOf(messageMeant(raw, panel), panel) ?? methodOfFinding(panel);
+  const meant = methodNamed(raw) ?? methodOf(messageMeant(raw, panel), panel);
+  const finding = meant === undefined ? selectedFinding(panel) : undefined;
+  const place = placeNamed(raw) ?? finding?.places?.[0];
+  if (place !== undefined) return await goToPlace(place, panel.hasFocus, labs);
+  const method = meant ?? finding?.method;
   if (method === undefined) {
     return refuse(
       l10n.t("Select a message or a finding of a recorded test on the cluster panel first."),
@@ -27,6 +32,27 @@ export async function goToCode(
     if (found !== undefined) return await show(found, panel.hasFocus);
   }
   return refuse(l10n.t("No method {0} was found in the Go files of the lab.", method));
+}
+
+type Place = Pick<SourcePlace, "file" | "line">;
+
+async function goToPlace(
+  place: Place,
+  isOnPanel: boolean,
+  labs: readonly StudentLab[],
+): Promise<HandlerShown | Refused> {
+  for (const lab of labs) {
+    const found = await locationOf(place, lab);
+    if (found !== undefined) return await show(found, isOnPanel);
+  }
+  return refuse(
+    l10n.t("No line {0} was found in the Go files of the lab.", `${place.file}:${place.line}`),
+  );
+}
+
+function placeNamed(raw: unknown): Place | undefined {
+  const { file, line } = fieldsOf(raw);
+  return typeof file === "string" && typeof line === "number" ? { file, line } : undefined;
 }
 
 function methodNamed(raw: unknown): string | undefined {
@@ -47,17 +73,15 @@ function methodOf(message: number | null, { run }: Pick<ClusterPanel, "run">): s
   return journey?.original?.method.replace(/^.*\./, "");
 }
 
-/** The method that the selected finding is about. */
-function methodOfFinding({
+function selectedFinding({
   run,
   session,
-}: Pick<ClusterPanel, "run" | "session">): string | undefined {
+}: Pick<ClusterPanel, "run" | "session">): Finding | undefined {
   const selection = session?.selection;
   if (selection?.kind !== "finding") return undefined;
-  const finding = run?.history.findings.find(
+  return run?.history.findings.find(
     ({ at, code }) => at.seq + 1 === selection.seq && code === selection.check,
   );
-  return finding?.method;
 }
 
 /** If the user works on the panel, the file opens beside it, so that both can be seen. */

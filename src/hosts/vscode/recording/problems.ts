@@ -12,62 +12,82 @@ import {
   type TextDocument,
   type Uri,
 } from "vscode";
-import type { Finding } from "../../../rules/index.ts";
+import type { Diagnosis, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
+import { placeText } from "../../../views/panel/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
-import { handlerIn } from "./handlers.ts";
+import { say } from "../ui/say.ts";
+import { diagnosisLines } from "./diagnosis-lines.ts";
+import { locationOf } from "./place-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
 const showFinding: CommandId = "raftLab.showFinding";
 
-/** A finding about a recorded test, with its place in VS Code's Problems. */
+/** A finding or the diagnosis of a recorded test, with its place in VS Code's Problems. */
 export interface Problem {
   readonly id: number;
+  /** A problem replaces the one that has the same key. */
+  readonly key: string;
+  readonly isDiagnosis: boolean;
   readonly test: LabTest;
-  readonly finding: Finding;
+  /** The moment that shows it, as a number of events. */
+  readonly seq: number;
   /** The reference is weak, because recordings are large: only the newest ones are kept. */
   readonly run: WeakRef<Run>;
   readonly uri: Uri;
   readonly diagnostic: Diagnostic;
 }
 
-/** Shows the findings of recordings in VS Code's Problems, at the student's handlers. */
+/** What a problem says, before its places are looked up. */
+interface Told extends Pick<Problem, "key" | "seq"> {
+  readonly isDiagnosis?: boolean;
+  readonly text: string;
+  readonly severity: DiagnosticSeverity;
+  readonly section: string;
+  readonly places: readonly SourcePlace[];
+}
+
+/** Shows the findings and diagnoses of recordings in VS Code's Problems, at the student's lines. */
 export class Problems {
   readonly #collection = languages.createDiagnosticCollection("raftLab.recording");
   #problems: readonly Problem[] = [];
-  /** The findings so far. Each test shows a broken rule only once for each handler. */
-  readonly #seen = new Set<string>();
+  /** The id of the newest problem for each key. A test shows a broken rule only once at each line. */
+  readonly #seen = new Map<string, number>();
   #count = 0;
 
   /** Removes the problems of these tests, because they are recorded again. */
   forget(tests: readonly LabTest[]): void {
     const ids = new Set(tests.map(({ item }) => item.id));
     this.#problems = this.#problems.filter(({ test }) => !ids.has(test.item.id));
-    for (const key of this.#seen) if (ids.has(key.split("\n")[0] ?? "")) this.#seen.delete(key);
+    for (const key of this.#seen.keys())
+      if (ids.has(key.split("\n")[0] ?? "")) this.#seen.delete(key);
     this.#show();
   }
 
+  /** Shows a finding while its test still runs. */
   async add(finding: Finding, test: LabTest, run: Run): Promise<void> {
-    const key = [test.item.id, finding.code, finding.method].join("\n");
-    if (this.#seen.has(key)) return;
-    this.#seen.add(key);
-    const { item, lab } = test;
-    if (item.uri === undefined || item.range === undefined) return;
-    const ofTest = new Location(item.uri, item.range);
-    const handler = finding.method === undefined ? undefined : await handlerIn(lab, finding.method);
-    const { uri, range } = handler ?? ofTest;
-    const diagnostic = new Diagnostic(range, textOf(finding), severityOf(finding));
-    diagnostic.source = l10n.t("Raft Lab: {0}", test.name);
-    if (finding.section !== "") diagnostic.code = finding.section;
-    diagnostic.relatedInformation = [
-      new DiagnosticRelatedInformation(ofTest, l10n.t("The recorded test")),
-    ];
-    // The test may have been recorded again during the search for the handler.
-    if (!this.#seen.has(key)) return;
-    const id = ++this.#count;
-    const problem = { id, test, finding, run: new WeakRef(run), uri, diagnostic };
-    this.#problems = [...this.#problems, problem];
-    this.#show();
+    const { code, section, places = [], at } = finding;
+    const key = keyOf(test, code, places);
+    const told = { key, text: textOf(finding), severity: severityOf(finding), section, places };
+    if (!this.#seen.has(key)) await this.#put({ ...told, seq: at.seq + 1 }, test, run);
+  }
+
+  /** Shows the diagnosis of each failed test, in place of the finding that is its cause. */
+  async diagnose(
+    diagnoses: readonly Diagnosis[],
+    tests: readonly LabTest[],
+    run: Run,
+  ): Promise<void> {
+    for (const diagnosis of diagnoses) {
+      const test = tests.find(({ name }) => name === diagnosis.test);
+      if (test === undefined) continue;
+      const { cause, seq } = diagnosis;
+      const { check = "", section = "", places = [] } = cause ?? {};
+      const key = keyOf(test, check, places);
+      const text = diagnosisLines(diagnosis).join("\n");
+      const severity = DiagnosticSeverity.Error;
+      await this.#put({ key, text, severity, section, places, seq, isDiagnosis: true }, test, run);
+    }
   }
 
   byId(id: unknown): Problem | undefined {
@@ -89,7 +109,7 @@ export class Problems {
       const title =
         shown.length === 1
           ? l10n.t("Show on the Cluster Panel")
-          : l10n.t("Show on the Cluster Panel: {0}", diagnostic.message);
+          : l10n.t("Show on the Cluster Panel: {0}", diagnostic.message.replaceAll("\n", " "));
       const action = new CodeAction(title, CodeActionKind.QuickFix);
       action.command = { title, command: showFinding, arguments: [problem.id] };
       action.diagnostics = [diagnostic];
@@ -101,7 +121,42 @@ export class Problems {
     this.#collection.dispose();
   }
 
+  async #put(told: Told, test: LabTest, run: Run): Promise<void> {
+    const { item, lab } = test;
+    if (item.uri === undefined || item.range === undefined) return;
+    const { key, text, severity, section, places, seq, isDiagnosis = false } = told;
+    const id = ++this.#count;
+    this.#seen.set(key, id);
+    const ofTest = new Location(item.uri, item.range);
+    const [first, ...further] = await Promise.all(places.map((place) => locationOf(place, lab)));
+    const { uri, range } = first ?? ofTest;
+    const diagnostic = new Diagnostic(range, text, severity);
+    diagnostic.source = l10n.t("Raft Lab: {0}", test.name);
+    if (section !== "") diagnostic.code = section;
+    diagnostic.relatedInformation = [
+      ...further.flatMap((location, at) => {
+        const code = places[at + 1]?.code ?? "";
+        return location === undefined ? [] : [new DiagnosticRelatedInformation(location, code)];
+      }),
+      new DiagnosticRelatedInformation(ofTest, l10n.t("The recorded test")),
+    ];
+    // While the files were read, the test may have been recorded again, or its diagnosis may have come.
+    if (this.#seen.get(key) !== id) return;
+    const problem = { id, key, isDiagnosis, test, seq, run: new WeakRef(run), uri, diagnostic };
+    this.#problems = [...this.#problems.filter((each) => each.key !== key), problem];
+    this.#show();
+  }
+
   #show(): void {
+    // The diagnosis is the only error of its test, so that it is listed above its effects.
+    const diagnosed = new Set(
+      this.#problems.filter((each) => each.isDiagnosis).map(({ test }) => test.item.id),
+    );
+    for (const { test, isDiagnosis, diagnostic } of this.#problems) {
+      if (isDiagnosis || !diagnosed.has(test.item.id)) continue;
+      if (diagnostic.severity === DiagnosticSeverity.Error)
+        diagnostic.severity = DiagnosticSeverity.Warning;
+    }
     this.#collection.clear();
     const files = new Map(this.#problems.map(({ uri }) => [uri.toString(), uri]));
     for (const [key, uri] of files) {
@@ -114,8 +169,13 @@ export class Problems {
   }
 }
 
-function textOf({ text, certainty }: Finding): string {
-  return certainty === "likely" ? l10n.t("Likely, not certain: {0}", text) : text;
+function keyOf({ item }: LabTest, code: string, [place]: readonly SourcePlace[]): string {
+  return [item.id, code, place?.file, place?.line].join("\n");
+}
+
+function textOf({ text, certainty, places: [place] = [] }: Finding): string {
+  const what = certainty === "likely" ? l10n.t("Likely, not certain: {0}", text) : text;
+  return place?.precision === "probable" ? `${what} (${placeText(place, say)})` : what;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */

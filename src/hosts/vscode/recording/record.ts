@@ -95,7 +95,8 @@ export async function record(order: Order, recorder: Recorder): Promise<TestReco
     show.end(told?.exitCode ?? null);
   }
   for (const text of told?.missing ?? []) report.print(`Raft Lab: ${text}\n`);
-  report.end(told ?? null);
+  await report.end(told ?? null);
+  await problems.diagnose(told?.diagnoses ?? [], tests, run);
   return told;
 }
 
@@ -137,7 +138,10 @@ class Show {
   end(exitCode: number | null): void {
     const { panel } = this.#recorder;
     const isFollowed = panel.guest === this.#run && panel.session?.isPast === false;
-    if (isFollowed && exitCode !== null) panel.session?.seek(momentWorthSeeing(this.#run.history));
+    if (isFollowed && exitCode !== null) {
+      const { history, description } = this.#run;
+      panel.session?.seek(momentWorthSeeing(history, description.diagnoses));
+    }
     this.#refreshing.ask();
   }
 

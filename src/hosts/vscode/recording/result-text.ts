@@ -1,6 +1,8 @@
 import { l10n } from "vscode";
+import { diagnosisText, placeText } from "../../../views/panel/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
+import { say } from "../ui/say.ts";
 
 export interface Told {
   /** The name of the test, or of the lab if several tests ran. */
@@ -13,10 +15,22 @@ export interface Told {
 
 /** Tells the user the result of a recording. */
 export function tellResult({ name, recorded, isRepeated, isShown }: Told): void {
-  const { exitCode, findings, run, tests } = recorded;
+  const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain: readonly Offer[] = isShown
     ? [{ label: l10n.t("Explain"), command: "raftLab.explainRun" }]
     : [];
+  const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
+  const [diagnosis] = diagnoses;
+  if (diagnosis !== undefined) {
+    const place = diagnosis.cause?.places[0];
+    const text = diagnosisText(diagnosis, say);
+    const sentences = [
+      ...(isRepeated ? [l10n.t("In run {0}:", run)] : []),
+      ...(diagnoses.length > 1 ? [l10n.t("{0} tests failed.", diagnoses.length)] : []),
+      place === undefined ? text : `${text} (${placeText(place, say)})`,
+    ];
+    return notify("warning", sentences.join(" "), [problems, ...explain]);
+  }
   const certain = findings.filter(({ isHint }) => !isHint);
   const [first] = certain;
   if (first !== undefined) {
@@ -24,7 +38,6 @@ export function tellResult({ name, recorded, isRepeated, isShown }: Told): void 
       exitCode === 0
         ? l10n.t("{0} passed, but breaks a rule of Raft: {1}", name, first.text)
         : l10n.t("{0} failed, and breaks a rule of Raft: {1}", name, first.text);
-    const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
     return notify("warning", text, [problems, ...explain]);
   }
   if (exitCode !== 0 && tests.length === 0) {

@@ -13,7 +13,7 @@ export function showFinding(
   if (problem === undefined || run === undefined) {
     return refuse(l10n.t("This recording is no longer kept. Record the test again."));
   }
-  const seq = problem.finding.at.seq + 1;
+  const { seq } = problem;
   panel.explore(run);
   panel.session?.seek(seq);
   panel.refresh();

@@ -1,7 +1,10 @@
 import { Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
+import type { Diagnosis } from "../../../rules/index.ts";
 import type { ToldTests } from "../../../sources/go-tests/index.ts";
+import { diagnosisLines } from "./diagnosis-lines.ts";
 import { failureOf, Lines, placeIn } from "./go-output.ts";
-import { goFilesOf } from "./labs.ts";
+import { goFilesOf, type StudentLab } from "./labs.ts";
+import { locationOf } from "./place-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
 /** How many characters of the output are kept to find out why a test failed. */
@@ -35,16 +38,31 @@ export class TestReport {
   }
 
   /** `result` is null if the tests were stopped. */
-  end(result: ToldTests | null): void {
+  async end(result: ToldTests | null): Promise<void> {
     this.#lines.end();
-    for (const { item, name } of this.#tests) {
+    for (const { item, name, lab } of this.#tests) {
       const told = result?.tests.find((each) => each.name === name);
-      if (result === null || (told === undefined && result.exitCode === 0)) this.#run.skipped(item);
+      const diagnosis = result?.diagnoses.find(({ test }) => test === name);
+      if (diagnosis !== undefined) {
+        this.#run.appendOutput(`\r\n${diagnosisLines(diagnosis).join("\r\n  ")}\r\n`);
+        this.#run.failed(item, await this.#messageWith(diagnosis, lab), told?.millis);
+      } else if (result === null || (told === undefined && result.exitCode === 0))
+        this.#run.skipped(item);
       else if (told?.outcome === "passed") this.#run.passed(item, told.millis);
       // The test has no outcome: the program was not built, or it ended before the test did.
       else if (told === undefined) this.#run.errored(item, this.#messageFor(name));
       else this.#run.failed(item, this.#messageFor(name), told.millis);
     }
+  }
+
+  /** The message is shown at the line of the cause. Without one, it is shown where the tester complains. */
+  async #messageWith(diagnosis: Diagnosis, lab: StudentLab): Promise<TestMessage> {
+    const message = new TestMessage(diagnosisLines(diagnosis).join("\n"));
+    const place = diagnosis.cause?.places[0];
+    const ofCause = place && (await locationOf(place, lab));
+    const location = ofCause ?? this.#messageFor(diagnosis.test).location;
+    if (location !== undefined) message.location = location;
+    return message;
   }
 
   #messageFor(test: string): TestMessage {

@@ -82,7 +82,8 @@ async function show(
   const isNew = known === undefined || !panel.isOpen;
   panel.explore(run);
   const { history } = run;
-  if (isNew && history.isObserved) panel.session?.seek(momentWorthSeeing(history));
+  if (isNew && history.isObserved)
+    panel.session?.seek(momentWorthSeeing(history, run.description.diagnoses));
   return {
     file: uri.fsPath,
     events: history.count - history.start.seq,

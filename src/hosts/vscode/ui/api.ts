@@ -1,6 +1,7 @@
 import type { Event } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
 import type { LogIndex, NodeId, Term } from "../../../raft/index.ts";
+import type { Diagnosis } from "../../../rules/index.ts";
 import type { Disturbance, MessageId, TraceEvent } from "../../../trace/index.ts";
 
 /**
@@ -271,9 +272,11 @@ export interface TestRecorded {
     /** The student's method that the finding is about; null if it is about no method. */
     readonly method: string | null;
   }[];
+  /** One for each failed test. */
+  readonly diagnoses: readonly Diagnosis[];
 }
 
-/** `raftLab.goToCode`, called with `{ message }` or `{ method }`. */
+/** `raftLab.goToCode`, called with `{ message }`, `{ method }` or `{ file, line }`. */
 export interface HandlerShown {
   /** The absolute path of the file. */
   readonly file: string;

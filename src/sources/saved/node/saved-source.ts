@@ -2,9 +2,10 @@ import { StringDecoder } from "node:string_decoder";
 import type { Member } from "../../../cluster/index.ts";
 import { InvariantViolation, type NodeId, type Timing } from "../../../raft/index.ts";
 import { Checker, checks, observedKinds, type Verdict } from "../../../rules/checks/index.ts";
-import { cite, importedFinding, type Finding } from "../../../rules/index.ts";
+import { cite, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
 import {
+  diagnosisIn,
   lineLimit,
   TraceDecoder,
   type TraceAbout,
@@ -15,7 +16,7 @@ import {
   storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
-import { scenario, user } from "../save-run.ts";
+import { diagnosis, scenario, user } from "../save-run.ts";
 
 /** A saved run: a file, or bytes in memory. */
 export interface RunFile {
@@ -73,6 +74,7 @@ class Reading {
   readonly #ignoring = new Set<string>();
   #timing: Timing | null = null;
   readonly #bookmarks: Bookmark[] = [];
+  readonly #diagnoses: Diagnosis[] = [];
   #lines = 0;
   #problem: RunProblem | undefined;
 
@@ -148,7 +150,7 @@ class Reading {
   }
 
   /**
-   * Adds a bookmark or the failure of a scenario. Findings of the checks are not in the file: the checks
+   * Adds a bookmark, a diagnosis or the failure of a scenario. Findings of the checks are not in the file: the checks
    * run again and find them again.
    */
   #note(remark: TraceRemark | undefined): void {
@@ -157,7 +159,10 @@ class Reading {
     const seq = hasBegun ? this.#count : (this.#decoder.from?.seq ?? 0);
     const { by, text, details } = remark;
     if (by === user) this.#bookmarks.push({ seq, text });
-    else if (by === scenario && hasBegun) {
+    else if (by === diagnosis) {
+      const read = diagnosisIn(details);
+      if (read !== undefined) this.#diagnoses.push(read);
+    } else if (by === scenario && hasBegun) {
       const cited = cite("scenario", "scenario");
       this.#into.note({ ...cited, certainty: "proved", text, details, at: seq - 1, because: [] });
     }
@@ -217,6 +222,7 @@ class Reading {
       file: { name, problem: problem?.text ?? null },
       ignoring: [...this.#ignoring],
       bookmarks: this.#bookmarks,
+      ...(this.#diagnoses.length > 0 && { diagnoses: this.#diagnoses }),
       ...(timing && { speed: scenarioSpeed(timing) }),
     });
     return { kind: "run", about, verdicts: this.#checker.verdicts, problem };

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { placeText } from "../diagnosis-words.ts";
 import { type FindingLine } from "../protocol.ts";
 import {
   actionButtons,
@@ -30,7 +31,9 @@ function findingItem(
   scene: InspectorScene,
 ): TemplateResult {
   const { say, send, select } = scene;
-  const { check, text, details, section, seq, because, isHint = false, method } = finding;
+  const { check, text, details, section, seq, because, isHint = false, method, place } = finding;
+  const handler = method === undefined ? undefined : { method };
+  const code = place === undefined ? handler : { file: place.file, line: place.line };
   const go = () => {
     select({ kind: "finding", seq, check });
     send({ kind: "seek", seq });
@@ -43,6 +46,7 @@ function findingItem(
       ${isHint ? html`<b>${say("likely, not certain")}</b>` : nothing}
       <span class="mono">${check}</span> ${sectionMark(section)}
     </p>
+    ${place === undefined ? nothing : html`<p>${placeText(place, say)}</p>`}
     ${details === "" ? nothing : html`<p>${details}</p>`}
     ${
       because.length === 0
@@ -66,7 +70,7 @@ function findingItem(
       <button class="button small" @click=${go}>
         <i class="codicon codicon-history" aria-hidden="true"></i>${say("Go to That Moment")}
       </button>
-      ${method === undefined ? nothing : actionButtons([toCode(say)], { method }, scene)}
+      ${code === undefined ? nothing : actionButtons([toCode(say)], code, scene)}
     </div>
   </li>`;
 }

@@ -3,6 +3,7 @@ import { unreachable } from "../../../raft/index.ts";
 import type { Say } from "../../wording/index.ts";
 import { seedOf, type About } from "../../../trace/index.ts";
 import type { FilePicture, Source, VerdictPicture } from "../protocol.ts";
+import { diagnosesHead } from "./diagnosis-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { Surroundings } from "./view.ts";
 
@@ -11,7 +12,7 @@ import type { Surroundings } from "./view.ts";
  * missing.
  */
 export function runHead(
-  { about: of, without, isObserved }: Source,
+  { about: of, without, isObserved, diagnoses = [] }: Source,
   { name, date, problem }: FilePicture,
   say: Say,
   surroundings: Surroundings,
@@ -23,6 +24,7 @@ export function runHead(
   const words = html`
     ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}</p>`}
     ${rulesLeftOut(without, say)} ${isObserved ? unrecorded(say, of) : null}
+    ${diagnosesHead(diagnoses, say, surroundings)}
     ${
       problem === null
         ? null
@@ -39,13 +41,14 @@ export function runHead(
 
 /** Shows the name and the result of the recorded test. */
 export function recordingHead(
-  { about }: Source,
+  { about, diagnoses = [] }: Source,
   { outcome, complaint }: VerdictPicture,
   say: Say,
   surroundings: Surroundings,
 ): TemplateResult {
   const words = html`<p class="muted">${outcomeText(outcome, say)}</p>
-    ${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say)}`;
+    ${complaint === undefined || diagnoses.length > 0 ? null : html`<p>${complaint}</p>`}
+    ${unrecorded(say)} ${diagnosesHead(diagnoses, say, surroundings)}`;
   const close = say("Close the Test");
   const name = about?.kind === "recording" ? about.test : "";
   return headOf({ label: say("Recording"), name, words, close }, surroundings);

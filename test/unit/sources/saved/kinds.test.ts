@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -7,6 +7,7 @@ import { observedKinds } from "../../../../src/rules/checks/index.ts";
 import { Run } from "../../../../src/run/index.ts";
 import { logsSource } from "../../../../src/sources/files/index.ts";
 import { aboutOf, openRun, saveRun } from "../../../../src/sources/saved/index.ts";
+import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { tourRun } from "../../../support/tour-run.ts";
 
 // A saved run stores the kind that its source has named.
@@ -52,6 +53,28 @@ test("a played log that release 0.2.0 has saved as a recorded test opens as befo
     recorded: observedKinds,
     findings: ["election-safety"],
   });
+});
+
+test("a recorded test keeps its diagnoses in version 2, as remarks that releases skip", async (context) => {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-kinds-"));
+  context.after(() => rm(folder, { recursive: true }));
+  const path = join(folder, "run.rafttrace");
+  const run = await playedLog();
+  const diagnoses = [diagnosis, undiagnosed];
+  const about = { kind: "recording", test: diagnosis.test } as const;
+  await saveRun(run.history, path, { ...aboutOf(run), run: about, diagnoses });
+  const diagnosesIn = async () => {
+    const opened = await openRun(path);
+    assert(opened.kind === "run" && opened.problem === null);
+    return opened.run.description.diagnoses;
+  };
+  assert.deepEqual(await diagnosesIn(), diagnoses);
+
+  const text = await readFile(path, "utf8");
+  assert.match(text, /^\{"rafttrace":2\}\n/);
+  assert.match(text, /\n\{"record":"remark","by":"diagnosis",/);
+  await writeFile(path, text.replace("probable", "unheard of"));
+  assert.deepEqual(await diagnosesIn(), [undiagnosed]);
 });
 
 test("every other run is still saved in version 2, which earlier releases read", async (context) => {

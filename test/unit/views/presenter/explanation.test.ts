@@ -4,6 +4,7 @@ import { History } from "../../../../src/run/history/index.ts";
 import { explanationLimit, explanationOf } from "../../../../src/views/presenter/explanation.ts";
 import { inEnglish } from "../../../../src/views/presenter/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
+import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { findingOf } from "../../../support/findings.ts";
 
 type Line = NodeHappening & { readonly node: string };
@@ -65,6 +66,28 @@ test("an explanation names the test, its verdict, the broken rule, and the stude
   assert.match(text, /- Raft\.RequestVote, node 1 → node 2, .*: Term 1, Candidate_Id 1\n/);
   assert.match(text, /No leader had been elected by then\./);
   assert.match(text, /The last events before this moment\n\n- .*\n/);
+});
+
+test("a diagnosis is explained with its line, and before the tester's complaint", () => {
+  const history = recorded();
+  const diagnoses = [{ ...diagnosis, seq: history.count - 1 }, undiagnosed];
+  const text = explanationOf({ history, members: [], title: "A lab", diagnoses }, inEnglish);
+  assert.deepEqual(text.split("\n\n").slice(2, 8), [
+    "**What is wrong:** node 2 votes twice (and at least 4 more times) (Raft paper §5.2)",
+    "- probably at raft.go:12, in RequestVote",
+    "The test ended with:",
+    "> expected one leader",
+    "**1 more test failed**",
+    "- TestBackup3B failed, and the cause is not known.",
+  ]);
+  assert.match(text, /- Raft\.RequestVote, node 1 → node 2/);
+});
+
+test("if the cause is not known, an explanation says so and blames no finding", () => {
+  const explained = { history: recorded(), members: [], title: "", diagnoses: [undiagnosed] };
+  const text = explanationOf(explained, inEnglish);
+  assert.match(text, /\*\*The cause is not known\.\*\*\n\n- at the end, node 1 is down\n/);
+  assert.doesNotMatch(text, /What is wrong/);
 });
 
 test("one line is enough to say that the tester cuts off a node", () => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TestRecorded } from "../../../../../src/hosts/vscode/ui/api.ts";
+import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -21,7 +22,12 @@ const finding = {
 function said(result: Partial<TestRecorded>, isRepeated = false, isShown = true) {
   const calls = vscodeCalls(vscode);
   const recorded = { tests: [passed], exitCode: 0, run: 1, messages: 9, missing: [], findings: [] };
-  tellResult({ name: "TestRejoin3B", recorded: { ...recorded, ...result }, isRepeated, isShown });
+  tellResult({
+    name: "TestRejoin3B",
+    recorded: { ...recorded, diagnoses: [], ...result },
+    isRepeated,
+    isShown,
+  });
   return calls.shown.map(({ text, choices }) => [text, ...choices].join(" | "));
 }
 
@@ -30,6 +36,15 @@ test("the user is told about a broken rule even if the test has passed", () => {
     `TestRejoin3B passed, but breaks a rule of Raft: ${finding.text} | Show Problems | Explain`,
   ]);
   assert.match(said({ findings: [finding], exitCode: 1 }).join(), /failed, and breaks a rule/);
+});
+
+test("a failed test is told with its diagnosis, whatever else was found", () => {
+  assert.deepEqual(said({ findings: [finding], exitCode: 1, diagnoses: [diagnosis] }), [
+    "TestReElection3A failed. The first cause: node 2 votes twice (and at least 4 more times) (probably at raft.go:12, in RequestVote) | Show Problems | Explain",
+  ]);
+  assert.deepEqual(said({ exitCode: 1, run: 7, diagnoses: [undiagnosed, diagnosis] }, true), [
+    "In run 7: 2 tests failed. TestBackup3B failed, and the cause is not known. | Show Problems | Explain",
+  ]);
 });
 
 test("a hint alone does not say that a solution is wrong", () => {

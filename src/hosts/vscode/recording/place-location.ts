@@ -1,0 +1,35 @@
+import { Location, Range, Uri, workspace } from "vscode";
+import type { SourcePlace } from "../../../rules/index.ts";
+import type { StudentLab } from "./labs.ts";
+
+type Place = Pick<SourcePlace, "file" | "line"> & Partial<SourcePlace>;
+
+/**
+ * The range of a place in the student's source: the name of the function, or the code of the line.
+ * Undefined if the lab has no such line. A saved run may name any path, so only Go files of the lab count.
+ */
+export async function locationOf(place: Place, lab: StudentLab): Promise<Location | undefined> {
+  const uri = Uri.joinPath(lab.uri, place.file);
+  // Both paths are made in the same way, because the letter of a drive has two spellings.
+  const [path, root] = [Uri.file(uri.fsPath).path, Uri.file(lab.root).path];
+  const isOfLab = path.startsWith(`${root}/`) && path.endsWith(".go");
+  const line = place.line - 1;
+  const text = isOfLab ? (await linesOf(uri))[line] : undefined;
+  if (text === undefined) return undefined;
+  const name = place.precision === "function" ? (place.function ?? "") : "";
+  const named = name === "" ? -1 : text.indexOf(`${name}(`);
+  const [from, to] =
+    named === -1
+      ? [text.length - text.trimStart().length, text.trimEnd().length]
+      : [named, named + name.length];
+  return new Location(uri, new Range(line, from, line, to));
+}
+
+/** Go has built the file on the disk, so the numbers of lines are those of that file. */
+async function linesOf(uri: Uri): Promise<readonly string[]> {
+  try {
+    return new TextDecoder().decode(await workspace.fs.readFile(uri)).split("\n");
+  } catch {
+    return [];
+  }
+}

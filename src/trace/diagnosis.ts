@@ -1,0 +1,44 @@
+import * as v from "valibot";
+import { countSchema } from "./schema-values.ts";
+
+// These objects are not strict, so that a later version can add fields to a saved diagnosis.
+
+const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+
+export const sourcePlaceSchema = v.object({
+  file: v.string(),
+  line: countSchema,
+  precision: v.picklist(["exact", "probable", "function"]),
+  function: v.string(),
+  code: v.string(),
+});
+
+/** A `Diagnosis`, as a saved run stores it and the panel gets it. */
+export const diagnosisSchema = v.object({
+  test: v.string(),
+  cause: v.nullable(
+    v.object({
+      check: v.string(),
+      text: v.string(),
+      isHint: v.boolean(),
+      section: v.string(),
+      method: v.nullable(v.string()),
+      node: v.nullable(countSchema),
+      seconds: v.number(),
+      repeats: countSchema,
+      places: list(sourcePlaceSchema),
+    }),
+  ),
+  seq: countSchema,
+  complaint: v.string(),
+  lastEvents: list(v.string()),
+});
+
+/** Reads a diagnosis from JSON; undefined if the text is none. */
+export function diagnosisIn(json: string): v.InferOutput<typeof diagnosisSchema> | undefined {
+  try {
+    return v.parse(diagnosisSchema, JSON.parse(json));
+  } catch {
+    return undefined;
+  }
+}

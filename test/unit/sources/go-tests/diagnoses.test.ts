@@ -1,0 +1,96 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { cite } from "../../../../src/rules/index.ts";
+import { Diagnoses } from "../../../../src/sources/go-tests/diagnoses.ts";
+import { StudentCode } from "../../../../src/sources/go-tests/student-code.ts";
+import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
+
+type Happening =
+  | (NodeHappening & { readonly node: string })
+  | (ClusterHappening & { readonly node: null });
+
+const members = ["n0", "n1", "n2"];
+
+/** A recording, which a test writes step by step. */
+function recording() {
+  const diagnoses = new Diagnoses(new StudentCode(new Map()));
+  let seq = 0;
+  const take = (time: number, happening: Happening): TraceEvent => {
+    const event = { ...happening, seq: seq++, time };
+    diagnoses.take(event);
+    return event;
+  };
+  return {
+    take,
+    begin: (time: number, name: string): void => {
+      take(time, { node: null, kind: "testBegan", name });
+      for (const node of members) take(time, { node, kind: "appeared", members });
+    },
+    reply: (time: number, node: string): TraceEvent => {
+      const envelope = { from: node, to: "n0", term: 1 };
+      const message = { kind: "RequestVoteReply", ...envelope, voteGranted: true } as const;
+      return take(time, { node, kind: "sent", id: seq, message, arrival: null });
+    },
+    find: (at: TraceEvent): void => {
+      const cited = cite("observed", "one-vote-per-term");
+      diagnoses.note({ ...cited, certainty: "proved", text: `at ${at.time}`, at, because: [] });
+    },
+    end: (time: number, outcome: "passed" | "failed"): void => {
+      for (const node of members) take(time, { node, kind: "crashed", unsaved: 0, action: null });
+      take(time, { node: null, kind: "testEnded", outcome, text: "no leader" });
+    },
+    list: (...failed: readonly string[]) => diagnoses.list(new Set(failed), () => "a race"),
+  };
+}
+
+test("each failed test has one diagnosis, from its own findings, with their repeats", () => {
+  const { begin, reply, find, end, list } = recording();
+  begin(0, "TestPassed");
+  find(reply(10, "n1"));
+  end(20, "passed");
+  begin(1000, "TestFailed");
+  for (const time of [1500, 1900, 2300]) find(reply(time, "n2"));
+  end(3000, "failed");
+  const [diagnosis, ...others] = list();
+  const { text, node, seconds, repeats } = diagnosis?.cause ?? assert.fail();
+  assert.deepEqual(
+    [diagnosis?.test, diagnosis?.complaint, others],
+    ["TestFailed", "no leader", []],
+  );
+  assert.deepEqual([text, node, seconds, repeats], ["at 1500", 2, 0.5, 2]);
+});
+
+test("without a cause, a diagnosis has the last events, but not the tester's shutdown", () => {
+  const { take, begin, reply, end, list } = recording();
+  begin(0, "TestFailed");
+  take(300, { node: "n0", kind: "termChanged", term: 1 });
+  take(300, { node: "n0", kind: "roleChanged", role: "leader", term: 1 });
+  for (const other of ["n1", "n2"]) {
+    take(500, { node: null, kind: "linkCut", from: "n0", to: other, action: "tester" });
+    take(500, { node: null, kind: "linkCut", from: other, to: "n0", action: "tester" });
+  }
+  take(700, { node: "n2", kind: "crashed", unsaved: 0, action: null });
+  reply(900, "n0");
+  end(2000, "failed");
+  assert.deepEqual(list()[0]?.lastEvents, [
+    "at 0.30 s, node 0 becomes leader of term 1",
+    "at 0.50 s, the network is split into {0} {1, 2}",
+    "at 0.70 s, node 2 crashes",
+    "at the end, node 0 is leader in term 1: last entry 0, last applied 0, last message sent at 0.90 s",
+    "at the end, node 1 has never sent a request or a reply",
+    "at the end, node 2 is down",
+  ]);
+});
+
+test("a test that only Go has failed has a diagnosis, even if it was not recorded", () => {
+  const { begin, end, list } = recording();
+  begin(0, "TestRaced");
+  end(20, "passed");
+  assert.deepEqual(
+    list("TestRaced", "TestUnrecorded").map((each) => [each.test, each.cause, each.complaint]),
+    [
+      ["TestRaced", null, "a race"],
+      ["TestUnrecorded", null, "a race"],
+    ],
+  );
+});

@@ -1,7 +1,16 @@
-import type { Millis, Term } from "../../raft/index.ts";
+import { unreachable, type Entry, type Millis, type Term } from "../../raft/index.ts";
 import type { Call, Reply, Request } from "../../rules/observed/index.ts";
-import type { StudentEntry } from "./entries.ts";
-import { boolOf, fieldOf, numberOf, type Fields, type Meaning } from "./figure-names.ts";
+import type { MethodCorrection } from "./corrections.ts";
+import type { Entries } from "./entries.ts";
+import {
+  boolOf,
+  fieldOf,
+  isFields,
+  numberOf,
+  type Fields,
+  type Meaning,
+  type Names,
+} from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
@@ -13,69 +22,140 @@ export interface GoCall extends Call {
    */
   readonly barrier: "cut" | "down" | null;
   readonly values: Fields;
+  /** The request for the trace. Where `request` has no index because we are not sure, this has our guess. */
+  readonly shown: Request;
   arrived?: Millis;
   answered?: Millis;
   reply?: { readonly values: Fields } & Reply;
 }
 
+/** Where the entries of a request are kept. `stream` is as in `Entries.list`. */
+interface EntryStore {
+  readonly entries: Entries;
+  readonly stream: string;
+}
+
 /**
- * Turns a call into a request of the paper; undefined if it matches none. Students name their methods
- * differently, so we also look at the fields.
+ * Turns a call into a request of the paper, with the student's own indexes; undefined if it matches none.
  */
 export function requestOf(
   method: string,
   values: Fields,
-  entriesIn: (list: GobValue | undefined) => readonly StudentEntry[] | undefined,
+  store: EntryStore,
+  { is, request: names }: MethodCorrection = {},
 ): Request | undefined {
-  const term = numberOf(values, "term");
+  const number = (meaning: Meaning) => numberOf(values, meaning, names);
+  // Before the first entry, the term is 0 in the paper. Some students use -1.
+  const termOf = (meaning: Meaning): Term | undefined => {
+    const term = number(meaning);
+    return term === undefined ? undefined : Math.max(term, 0);
+  };
+  const kind = is ?? kindOf(method, values, names);
+  const term = number("term");
   if (term === undefined) return undefined;
+  switch (kind) {
+    case "RequestVote":
+    case "PreVote":
+      return {
+        kind,
+        term,
+        lastLogIndex: number("lastLogIndex"),
+        lastLogTerm: termOf("lastLogTerm"),
+      };
+    case "AppendEntries": {
+      const { entries, isClear } = entriesIn(values, term, store, names);
+      const prevLogIndex =
+        isClear || isHeartbeat(method, entries) ? number("prevLogIndex") : undefined;
+      const [prevLogTerm, leaderCommit] = [termOf("prevLogTerm"), number("leaderCommit")];
+      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit };
+    }
+    case "InstallSnapshot": {
+      const lastIncludedIndex = number("lastIncludedIndex");
+      return { kind, term, lastIncludedIndex, lastIncludedTerm: termOf("lastIncludedTerm") };
+    }
+    case "other":
+      return undefined;
+    default:
+      return unreachable(kind);
+  }
+}
+
+/** The name of the method tells what a call is. If it does not, a field for prevLogIndex may. */
+function kindOf(method: string, values: Fields, names?: Names): Request["kind"] | "other" {
+  // Some solutions send a reply as a call of its own. Its sender is neither a candidate nor a leader.
+  if (/reply|resp|result/i.test(method) || method.endsWith("Ack")) return "other";
   if (/vote/i.test(method)) {
     const isTrial = Object.entries(values).some(
       ([name, value]) => value === true && /pre/i.test(name),
     );
-    const kind = isTrial || /pre/i.test(method) ? "PreVote" : "RequestVote";
-    const [lastLogIndex, lastLogTerm] = [
-      numberOf(values, "lastLogIndex"),
-      termOf(values, "lastLogTerm"),
-    ];
-    return { kind, term, lastLogIndex, lastLogTerm };
+    return isTrial || /pre/i.test(method) ? "PreVote" : "RequestVote";
   }
-  const prevLogIndex = numberOf(values, "prevLogIndex");
-  if (prevLogIndex !== undefined && !/snap/i.test(method)) {
-    const [prevLogTerm, leaderCommit] = [
-      termOf(values, "prevLogTerm"),
-      numberOf(values, "leaderCommit"),
-    ];
-    const list = entriesIn(fieldOf(values, "entries")) ?? [];
-    const sent = list.map(({ entry }) => entry);
-    return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries: sent, leaderCommit };
-  }
-  const lastIncludedIndex = numberOf(values, "lastIncludedIndex");
-  if (lastIncludedIndex === undefined || !/snap/i.test(method)) return undefined;
-  const lastIncludedTerm = termOf(values, "lastIncludedTerm");
-  return { kind: "InstallSnapshot", term, lastIncludedIndex, lastIncludedTerm };
+  if (/snap/i.test(method)) return "InstallSnapshot";
+  const hasPlace = numberOf(values, "prevLogIndex", names) !== undefined;
+  return hasPlace || /append|heart/i.test(method) ? "AppendEntries" : "other";
 }
 
-/** Before the first entry, the term is 0 in the paper. Some students use -1. */
-function termOf(values: Fields, meaning: Meaning): Term | undefined {
-  const term = numberOf(values, meaning);
-  return term === undefined ? undefined : Math.max(term, 0);
+/** A method that is only for heartbeats needs no field for entries. */
+function isHeartbeat(method: string, entries: readonly Entry[] = []): boolean {
+  return entries.length === 0 && /heart/i.test(method);
 }
 
-export function replyOf({ kind }: Request, values: Fields): Reply {
-  const term = numberOf(values, "term");
+/**
+ * The entries of a request: a list, one entry, or one command. They are not clear if the request has no field
+ * for them, or if they have no terms. Entries without terms get the term of the request.
+ */
+function entriesIn(
+  values: Fields,
+  term: Term,
+  { entries, stream }: EntryStore,
+  names?: Names,
+): { readonly entries: readonly Entry[]; readonly isClear: boolean } {
+  const field = fieldOf(values, "entries", names);
+  if (field === undefined || field === null) return { entries: [], isClear: field === null };
+  const list: readonly GobValue[] = Array.isArray(field) ? field : [field];
+  const read = entries.list(list, stream)?.map(({ entry }) => entry);
+  if (read !== undefined) {
+    // A struct cannot be left out, so a heartbeat has an entry of the term 0 there.
+    return { entries: isFields(field) && read[0]?.term === 0 ? [] : read, isClear: true };
+  }
+  const own = Array.isArray(field) ? undefined : numberOf(values, "entryTerm", names);
+  if (own === 0) return { entries: [], isClear: true };
+  const guessed = list.map((command) => entries.single(own ?? term, command));
+  return { entries: guessed, isClear: own !== undefined };
+}
+
+export function replyOf({ kind }: Request, values: Fields, names?: Names): Reply {
+  const term = numberOf(values, "term", names);
   if (kind === "InstallSnapshot") return { term, isGranted: undefined };
-  const named = boolOf(values, kind === "AppendEntries" ? "success" : "voteGranted");
-  return { term, isGranted: named ?? onlyBool(values) };
+  const meaning = kind === "AppendEntries" ? "success" : "voteGranted";
+  const named = boolOf(values, meaning, names);
+  return { term, isGranted: names?.[meaning] === undefined ? (named ?? onlyBool(values)) : named };
 }
 
-/** If a reply has only one boolean field, this field is the answer, whatever its name is. */
+/** If a reply has only one boolean field, this field is the answer, unless its name sounds like a refusal. */
 function onlyBool(values: Fields): boolean | undefined {
-  const all = Object.values(values).filter((value) => typeof value === "boolean");
-  return all.length === 1 ? all[0] : undefined;
+  const [only, other] = Object.entries(values).filter(([, value]) => typeof value === "boolean");
+  if (only === undefined || other !== undefined) return undefined;
+  const isRefusal = /reject|refus|den[iy]|fail|err|conflict|mismatch|stale|old|outdate|expire|not/i;
+  return isRefusal.test(only[0]) ? undefined : only[1] === true;
 }
 
-/** The fields of Figure 2 that were not found in a request. */
-export function missingFields(request: Request): readonly string[] {
-  return Object.entries(request).flatMap(([name, value]) => (value === undefined ? [name] : []));
+const fieldsOfFigure = {
+  RequestVote: ["lastLogIndex", "lastLogTerm"],
+  PreVote: ["lastLogIndex", "lastLogTerm"],
+  AppendEntries: ["prevLogIndex", "prevLogTerm", "entries", "leaderCommit"],
+  InstallSnapshot: ["lastIncludedIndex", "lastIncludedTerm"],
+} as const;
+
+/** The fields of the paper that we do not find in a request, and about which the student has said nothing. */
+export function absentFields(
+  method: string,
+  kind: Request["kind"],
+  values: Fields,
+  names?: Names,
+): readonly Meaning[] {
+  const meanings: readonly Meaning[] = isHeartbeat(method) ? [] : fieldsOfFigure[kind];
+  return meanings.filter(
+    (each) => names?.[each] === undefined && fieldOf(values, each) === undefined,
+  );
 }

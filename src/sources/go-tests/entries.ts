@@ -1,5 +1,5 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
-import { fieldOf, isFields, numberOf } from "./figure-names.ts";
+import { fieldOf, isFields, numberOf, type Names } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
 
 /** An entry of a student's log. */
@@ -35,6 +35,12 @@ export class Entries {
    * count the empty entry with which a leader begins its term.
    */
   #isOwnCount = false;
+  readonly #names: Names;
+
+  /** `names` are the student's corrections for the fields of an entry. */
+  constructor(names: Names = {}) {
+    this.#names = names;
+  }
 
   /**
    * Turns a list of values into log entries; undefined if the list is not a log.
@@ -59,6 +65,11 @@ export class Entries {
     return entries;
   }
 
+  /** The entry of a request that has its command and its term in fields of their own. */
+  single(term: number, command: GobValue): Entry {
+    return this.#once(Math.max(term, 0), command);
+  }
+
   place(entry: Entry, index: LogIndex): void {
     if (this.#newest[index] === entry) return;
     this.#newest[index] = entry;
@@ -79,11 +90,13 @@ export class Entries {
   }
 
   #entryOf(fields: { readonly [name: string]: GobValue }): StudentEntry | undefined {
-    const term = numberOf(fields, "term");
-    if (term === undefined) return undefined;
-    const command = fieldOf(fields, "command") ?? null;
-    const index = numberOf(fields, "index");
+    const term = numberOf(fields, "term", this.#names);
+    const command = fieldOf(fields, "command", this.#names);
+    if (term === undefined || command === undefined) return undefined;
+    const index = numberOf(fields, "index", this.#names);
     const entry = this.#once(Math.max(term, 0), command);
+    // A solution that counts from 0 stores this index in its first command.
+    if (index === 0 && term > 0 && command !== null) this.#isOwnCount = true;
     if (index !== undefined && index > 0) {
       const noted = this.#noted.get(entry) ?? index;
       this.#noted.set(entry, this.#noted.get(entry) === null || noted !== index ? null : index);
@@ -101,6 +114,11 @@ export class Entries {
     }
     return entry;
   }
+}
+
+/** Whether the entry is Go's zero value: a placeholder, or a place that is not in use. */
+export function isBlank(entry: Entry | undefined): boolean {
+  return entry?.kind === "noOp" && entry.term === 0;
 }
 
 export function commandText(command: GobValue): string {

@@ -9,4 +9,8 @@ export type GoHappened = Happened<GoCall, GoState>;
 export interface GoState extends SavedState {
   /** The list of entries as it was saved. */
   readonly log: readonly StudentEntry[] | undefined;
+  /** Whether the list begins with an entry like the one that stands in an empty log. */
+  readonly hasPlaceholder: boolean;
+  /** False if we are not sure how the solution counts its entries. The rules then get no indexes. */
+  readonly isCounted: boolean;
 }

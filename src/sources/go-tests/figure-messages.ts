@@ -12,7 +12,7 @@ import type { GobValue } from "./gob.ts";
 
 /** Turns the request into a message of the paper. A value that the student does not send becomes 0. */
 export function requestMessage(call: GoCall, members: readonly NodeId[]): Message {
-  const { request } = call;
+  const { shown: request } = call;
   const envelope = { from: idOf(call.from), to: idOf(call.to), term: count(request.term) };
   switch (request.kind) {
     case "RequestVote":
@@ -45,9 +45,11 @@ export function requestMessage(call: GoCall, members: readonly NodeId[]): Messag
   }
 }
 
-export function replyMessage({ from, to, request, reply }: GoCall): Message {
-  const envelope = { from: idOf(to), to: idOf(from), term: count(reply?.term) };
+export function replyMessage({ from, to, shown: request, reply }: GoCall): Message {
   const isGranted = reply?.isGranted === true;
+  // A vote is for the term of the request. A student's reply may lack the term, or have the one before it.
+  const term = isGranted && request.kind === "RequestVote" ? request.term : reply?.term;
+  const envelope = { from: idOf(to), to: idOf(from), term: count(term) };
   switch (request.kind) {
     case "RequestVote":
       return { kind: "RequestVoteReply", ...envelope, voteGranted: isGranted };

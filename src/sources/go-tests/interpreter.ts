@@ -1,11 +1,12 @@
 import { unreachable, type Millis } from "../../raft/index.ts";
-import type { Request } from "../../rules/observed/index.ts";
-import { missingFields, replyOf, requestOf, type GoCall } from "./calls.ts";
-import { Entries } from "./entries.ts";
-import type { GoFact, GoHappened, GoState } from "./facts.ts";
+import type { GoCall } from "./calls.ts";
+import { Conventions } from "./conventions.ts";
+import { noCorrections } from "./corrections.ts";
+import type { Entries } from "./entries.ts";
+import type { GoFact, GoHappened } from "./facts.ts";
 import { isFields } from "./figure-names.ts";
-import { GobDecoder, type GobValue } from "./gob.ts";
-import type { Blob, RawRecord } from "./records.ts";
+import { GobDecoder } from "./gob.ts";
+import type { RawRecord } from "./records.ts";
 import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {
@@ -18,9 +19,7 @@ interface OpenCall {
 export class Interpreter {
   readonly #gob = new GobDecoder();
   readonly #missing = new Set<string>();
-  /** For each method that matches no message of the paper: how often it was called. */
-  readonly #others = new Map<string, number>();
-  #entries = new Entries();
+  readonly #conventions: Conventions;
   #wiring = new Wiring();
   #calls = new Map<number, OpenCall>();
   /** The number of each node's life. It is negative while the node is down. */
@@ -33,9 +32,11 @@ export class Interpreter {
   #tester: number | undefined;
   #start: number | undefined;
   #time: Millis = 0;
-  /** What we add to the student's indexes: 1 if the student's first entry has index 0. */
-  #shift = 0;
   #messages = 0;
+
+  constructor(corrections = noCorrections) {
+    this.#conventions = new Conventions(corrections);
+  }
 
   /** How many requests nodes have sent to each other. */
   get messages(): number {
@@ -43,16 +44,12 @@ export class Interpreter {
   }
 
   get entries(): Entries {
-    return this.#entries;
+    return this.#conventions.entries;
   }
 
   /** What we could not understand in the records, as sentences for the user. */
   get missing(): readonly string[] {
-    const others = [...this.#others].map(([method, count]) => {
-      const calls = count === 1 ? "1 call" : `${count} calls`;
-      return `The trace leaves out ${calls} of ${method}: the paper has no such message.`;
-    });
-    return [...this.#missing, ...others];
+    return [...this.#missing, ...this.#conventions.missing];
   }
 
   take(record: RawRecord): readonly GoFact[] {
@@ -94,12 +91,17 @@ export class Interpreter {
         return record.process === this.#tester ? this.#follow(record) : [];
       case "service":
         return this.#lifeOf(record.happened.node) > 0 ? [record.happened] : [];
-      case "saved":
-        if (this.#lifeOf(record.node) <= 0) return [];
-        return [{ kind: "saved", node: record.node, state: this.#state(record.data) }];
+      case "saved": {
+        const { node, data } = record;
+        if (this.#lifeOf(node) <= 0) return [];
+        const state = this.#conventions.state(this.#gob.values(data) ?? [], data.stream);
+        return [{ kind: "saved", node, state }];
+      }
       case "applied": {
         const { node, index, command, snapshot } = record;
         if (this.#lifeOf(node) <= 0) return [];
+        if (command !== null) this.#conventions.counting.applied(node, index, command);
+        else if (snapshot !== null) this.#conventions.counting.restored(node, snapshot.index);
         if (command !== null) return [{ kind: "applied", node, index, command }];
         return snapshot === null ? [] : [{ kind: "restored", node, ...snapshot }];
       }
@@ -115,7 +117,7 @@ export class Interpreter {
 
   #begin(name: string): readonly GoHappened[] {
     this.#gob.forget();
-    this.#entries = new Entries();
+    this.#conventions.beginTest();
     this.#wiring = new Wiring();
     this.#calls = new Map();
     this.#lives = new Map();
@@ -172,22 +174,13 @@ export class Interpreter {
     if (route === undefined || route.from === route.to) return [];
     // A crashed node may still run for a moment, but no other node receives its calls.
     if (this.#lifeOf(route.from) < 0) return [];
-    const [values] = this.#gob.values(record.data) ?? [];
+    const [value] = this.#gob.values(record.data) ?? [];
+    const values = isFields(value) ? value : {};
     const method = record.method.slice(record.method.lastIndexOf(".") + 1);
-    const entriesIn = (list: GobValue | undefined) => this.#entries.list(list, record.data.stream);
-    const request = isFields(values) ? requestOf(method, values, entriesIn) : undefined;
+    const read = this.#conventions.request({ ...route, method }, values, record.data.stream);
     this.#messages++;
-    if (request === undefined || !isFields(values)) {
-      this.#others.set(method, (this.#others.get(method) ?? 0) + 1);
-      return [];
-    }
-    for (const name of missingFields(request)) {
-      this.#missing.add(`The request of ${method} has no field whose name looks like ${name}.`);
-    }
-    const shifted = this.#shifted(request);
-    this.#place(shifted);
-    const sent = this.#time;
-    const call: GoCall = { ...route, method, sent, values, request: shifted };
+    if (read === undefined) return [];
+    const call: GoCall = { ...route, method, sent: this.#time, values, ...read };
     const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
     this.#calls.set(record.id, { call, lives });
     return [{ kind: "called", call }];
@@ -211,7 +204,7 @@ export class Interpreter {
         call.answered = this.#time;
         const [values] = this.#gob.values(record.data) ?? [];
         if (record.isOk && isFields(values)) {
-          call.reply = { values, ...replyOf(call.request, values) };
+          call.reply = { values, ...this.#conventions.reply(call, values) };
         }
         break;
       }
@@ -223,55 +216,4 @@ export class Interpreter {
     }
     return [{ kind: record.kind, call }];
   }
-
-  /**
-   * Changes the student's indexes to those of the paper and the tester, which count entries from 1. Some
-   * students count from 0, and use -1 for the index before the first entry.
-   */
-  #shifted(request: Request): Request {
-    const before = request.kind === "AppendEntries" ? request.prevLogIndex : undefined;
-    const last = "lastLogIndex" in request ? request.lastLogIndex : undefined;
-    if (before === -1 || last === -1) this.#shift = 1;
-    if (this.#shift === 0) return request;
-    switch (request.kind) {
-      case "RequestVote":
-      case "PreVote":
-        return { ...request, lastLogIndex: last === undefined ? undefined : last + 1 };
-      case "AppendEntries": {
-        const { prevLogIndex, leaderCommit } = request;
-        const commit = leaderCommit === undefined ? undefined : leaderCommit + 1;
-        return { ...request, prevLogIndex: (prevLogIndex ?? 0) + 1, leaderCommit: commit };
-      }
-      case "InstallSnapshot":
-        return { ...request, lastIncludedIndex: (request.lastIncludedIndex ?? 0) + 1 };
-      default:
-        return unreachable(request);
-    }
-  }
-
-  #place(request: Request): void {
-    if (request.kind !== "AppendEntries" || request.prevLogIndex === undefined) return;
-    for (const [at, entry] of request.entries.entries()) {
-      this.#entries.place(entry, request.prevLogIndex + 1 + at);
-    }
-  }
-
-  #state(data: Blob): GoState {
-    const values = (this.#gob.values(data) ?? []).flatMap((value) => partsOf(value, 2));
-    const numbers = values.filter((value) => typeof value === "number");
-    const lists = values.flatMap((value) => {
-      const list = this.#entries.list(value, data.stream);
-      return list === undefined ? [] : [list];
-    });
-    return { numbers, log: lists.find((list) => list.length > 0) ?? lists[0] };
-  }
-}
-
-/**
- * The values in a saved struct. Some students save everything as one struct, and some have a struct for
- * the log.
- */
-function partsOf(value: GobValue, depth: number): readonly GobValue[] {
-  if (!isFields(value) || depth === 0) return [value];
-  return Object.values(value).flatMap((each) => partsOf(each, depth - 1));
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./builds.ts";
+import { findCorrections } from "./corrections.ts";
 import { Diagnoses } from "./diagnoses.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "./go-environment.ts";
@@ -52,6 +53,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
         options.onFinding?.(finding);
       },
       verdictOf: (test) => output.verdictOf(test),
+      corrections: await findCorrections(lab.folder),
     });
     let isOver = false;
     // If we cannot read the recording, we stop the tests, because nobody can use their result.

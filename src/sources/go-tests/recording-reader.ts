@@ -2,6 +2,7 @@ import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { ObservedChecker } from "../../rules/observed/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
+import type { Corrections } from "./corrections.ts";
 import type { GoFact } from "./facts.ts";
 import { Interpreter } from "./interpreter.ts";
 import { RecordDecoder, type RawRecord } from "./records.ts";
@@ -13,6 +14,7 @@ export interface ReaderOptions {
   readonly onFinding: (finding: Finding) => void;
   /** What the tester printed about a failed test; undefined if it has not printed it yet. */
   readonly verdictOf: (test: string) => string | undefined;
+  readonly corrections?: Corrections;
 }
 
 /**
@@ -26,7 +28,7 @@ const lookahead: Millis = 40;
 export class RecordingReader {
   readonly #options: ReaderOptions;
   readonly #decoder = new RecordDecoder();
-  readonly #interpreter = new Interpreter();
+  readonly #interpreter: Interpreter;
   readonly #writer: TraceWriter;
   readonly #rules: ObservedChecker;
   /** The test that is running. */
@@ -38,6 +40,7 @@ export class RecordingReader {
 
   constructor(options: ReaderOptions) {
     this.#options = options;
+    this.#interpreter = new Interpreter(options.corrections);
     this.#writer = new TraceWriter(options.onEvent, () => this.#interpreter.entries);
     this.#rules = new ObservedChecker(options.onFinding, (node) => this.#writer.logOf(node));
   }

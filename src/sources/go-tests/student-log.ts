@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
 import type { PlacedLog } from "../../rules/observed/index.ts";
-import type { Entries, StudentEntry } from "./entries.ts";
+import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
 
 /** How the log changes when the node saves a list of entries. */
 export interface LogChange {
@@ -15,6 +15,19 @@ export interface SavedList {
   readonly change: LogChange;
 }
 
+/** What else tells where a saved list begins. */
+interface Hints {
+  /** The numbers that were saved with the list. The last index of the snapshot is usually among them. */
+  readonly numbers: readonly number[];
+  readonly hasPlaceholder: boolean;
+}
+
+/** A saved list, and the index of its first entry. */
+interface Before {
+  readonly list: readonly StudentEntry[];
+  readonly index: LogIndex;
+}
+
 /**
  * The log of a student's node. The node saves it as a list, and nothing in the list says at which index
  * it begins. Some lists begin with a placeholder at index 0, some with entry 1. After a snapshot, a list
@@ -24,8 +37,14 @@ export class StudentLog {
   /** We know nothing about the entries up to this index. */
   #start: LogIndex = 0;
   #entries: Entry[] = [];
-  /** The first entry of the list that was saved last, and the index of that entry. */
-  #first: { readonly entry: Entry; readonly index: LogIndex } | undefined;
+  /** The last list whose place we found. */
+  #before: Before | undefined;
+  /** True if the node has saved a list since then. */
+  #isLost = false;
+  /** True once the node has saved an empty list. Its solution then has no placeholders. */
+  #isBare = false;
+  /** The last index of the newest snapshot that a leader has sent to the node. */
+  #offered: LogIndex = 0;
 
   get lastIndex(): LogIndex {
     return this.#start + this.#entries.length;
@@ -35,18 +54,29 @@ export class StudentLog {
     return this.#entries[index - this.#start - 1];
   }
 
+  /** Notes that a snapshot has arrived. The node may replace its log by it. */
+  offer(lastIncludedIndex: LogIndex): void {
+    this.#offered = Math.max(this.#offered, lastIncludedIndex);
+  }
+
   /**
    * Updates the log from a list that the node has saved. Undefined if we cannot find out at which index
    * the list begins.
    */
-  save(list: readonly StudentEntry[], entries: Entries): SavedList | undefined {
+  save(
+    list: readonly StudentEntry[],
+    entries: Entries,
+    hints: Hints = { numbers: [], hasPlaceholder: false },
+  ): SavedList | undefined {
     const [first] = list;
-    if (first === undefined) return undefined;
-    const place = this.#placeOf(list, first, entries);
-    if (place === undefined) return undefined;
-    this.#first = { entry: first.entry, index: place };
+    this.#isBare ||= first === undefined;
+    const place = first && this.#placeOf(list, first, entries, hints);
+    this.#isLost = place === undefined;
+    if (first === undefined || place === undefined) return undefined;
+    this.#before = { list, index: place };
     const start = this.#isPlaceholder(first.entry, place) ? place : place - 1;
-    const startTerm = start === place ? first.entry.term : (this.entryAt(start)?.term ?? 0);
+    const hasStartTerm = start === place && start > 0 && !isBlank(first.entry);
+    const startTerm = (hasStartTerm ? first.entry : this.entryAt(start))?.term ?? 0;
     const saved = list.slice(start + 1 - place).map(({ entry }) => entry);
     const change = this.replace(start + 1, saved);
     return { placed: { start, startTerm, entries: saved }, change };
@@ -56,22 +86,30 @@ export class StudentLog {
     list: readonly StudentEntry[],
     first: StudentEntry,
     entries: Entries,
+    { numbers, hasPlaceholder }: Hints,
   ): LogIndex | undefined {
     const places = placesOf(list, entries);
-    const place = commonest(places);
-    const before = this.#first;
-    if (first.entry === before?.entry) {
-      // The list begins with the same entry as the last one, so it probably begins at the same index. A
-      // few other entries do not prove the opposite, since a test may send the same command twice. But
-      // the placeholder of a snapshot proves nothing: it looks the same after the next snapshot.
-      const isTelling = first.entry.kind !== "noOp" || first.entry.term === 0;
-      const isAsBefore = before.index + list.length - 1 === this.lastIndex;
-      if (places.length === 0 && (isTelling || isAsBefore)) return before.index;
-      if (isTelling && places.includes(before.index)) return before.index;
+    const before = this.#before;
+    if (before === undefined) {
+      // Before the first snapshot, a list begins with entry 1, or with a placeholder before entry 1.
+      const usual = hasPlaceholder || first.entry.term === 0 ? 0 : 1;
+      return commonest(places) ?? (this.#offered === 0 ? usual : undefined);
     }
-    if (place !== undefined || before !== undefined) return place;
-    // Before the first snapshot, a list begins with entry 1, or with a placeholder before entry 1.
-    return first.entry.term === 0 ? 0 : 1;
+    const beginsAsBefore = !this.#isLost && first.entry === before.list[0]?.entry;
+    // The placeholder of a snapshot proves nothing: it looks the same after the next snapshot.
+    const isTelling = first.entry.kind !== "noOp" || first.entry.term === 0;
+    // A few other entries do not prove a new beginning, since a test may send the same command twice.
+    if (beginsAsBefore && isTelling && places.includes(before.index)) return before.index;
+    if (places.length > 0) return commonest(places);
+    const isAsBefore = beginsAsBefore && list.length >= before.list.length;
+    if (list.length > 1 || this.#isBare) return isAsBefore ? before.index : undefined;
+    if (isAsBefore && this.#offered <= this.lastIndex) return before.index;
+    // Only a placeholder is left. It stands for the leader's snapshot, or for one of the whole log.
+    return [this.#offered, this.lastIndex].find((index) => {
+      return (
+        index >= Math.max(this.lastIndex, 1) && (index === first.index || numbers.includes(index))
+      );
+    });
   }
 
   /**
@@ -79,6 +117,7 @@ export class StudentLog {
    * the index of the last entry that the snapshot replaces.
    */
   #isPlaceholder(entry: Entry, place: LogIndex): boolean {
+    if (isBlank(entry)) return true;
     if (place <= 1) return place === 0;
     const known = this.entryAt(place);
     return known === undefined ? entry.kind === "noOp" : known.term === entry.term;

@@ -94,9 +94,13 @@ export class TraceWriter {
       }
       case "called":
         return this.#call(fact.call);
-      case "arrived":
-        this.#node(fact.call.to, { kind: "received", id: this.#idsOf(fact.call).request });
+      case "arrived": {
+        const { to, shown } = fact.call;
+        if (shown.kind === "InstallSnapshot")
+          this.#told(to).log.offer(shown.lastIncludedIndex ?? 0);
+        this.#node(to, { kind: "received", id: this.#idsOf(fact.call).request });
         return;
+      }
       case "answered":
         return this.#answer(fact.call);
       case "returned":
@@ -129,7 +133,7 @@ export class TraceWriter {
   }
 
   #call(call: GoCall): void {
-    const { from, request } = call;
+    const { from, shown: request } = call;
     const told = this.#told(from);
     if (request.kind === "RequestVote" && isCandidacy(request.term, from, told)) {
       this.#turn(from, told, request.term, "candidate");
@@ -156,7 +160,7 @@ export class TraceWriter {
   }
 
   #answer(call: GoCall): void {
-    const { to, from, request, reply } = call;
+    const { to, from, shown: request, reply } = call;
     if (reply === undefined) return;
     const told = this.#told(to);
     const term = Math.max(reply.term ?? 0, reply.isGranted === true ? request.term : 0);
@@ -207,12 +211,12 @@ export class TraceWriter {
     const { log } = state;
     if (log === undefined) return;
     const told = this.#told(node);
-    const saved = told.log.save(log, this.#entriesOf());
+    const saved = told.log.save(log, this.#entriesOf(), state);
     if (saved === undefined) return;
     this.#hasSavedLogs = true;
     const { placed, change } = saved;
     const { start, startTerm } = placed;
-    state.placed = placed;
+    if (state.isCounted) state.placed = placed;
     if (start > told.logStart) {
       told.logStart = start;
       this.#node(node, { kind: "compacted", index: start, term: startTerm, logStart: start });

@@ -5,8 +5,7 @@ import { Entries } from "../../../../src/sources/go-tests/entries.ts";
 import type { Fields } from "../../../../src/sources/go-tests/figure-names.ts";
 
 function read(method: string, values: Fields) {
-  const entries = new Entries();
-  return requestOf(method, values, (list) => entries.list(list, ""));
+  return requestOf(method, values, { entries: new Entries(), stream: "" });
 }
 
 test("a request for a vote is recognized by many different field names", () => {

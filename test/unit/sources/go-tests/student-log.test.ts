@@ -57,3 +57,31 @@ test("before the first snapshot, a log begins with entry 1 or with a placeholder
     assert.equal(log.lastIndex, term === 0 ? 1 : 2);
   }
 });
+
+test("a placeholder with a term stays before entry 1 while the log grows", () => {
+  const entries = new Entries();
+  const log = new StudentLog();
+  const hints = { numbers: [], hasPlaceholder: true };
+  const empty = log.save(saved(entries, [1, 0]), entries, hints);
+  assert.deepEqual(empty?.placed, { start: 0, startTerm: 0, entries: [] });
+  const unsent = entries.list(
+    [null, "c1"].map((Command) => ({ Term: 1, Command })),
+    "save",
+  );
+  assert.equal(log.save(unsent ?? [], entries, hints)?.placed.entries.length, 1);
+});
+
+test("a lone placeholder stands for the snapshot whose index is saved with it, or has no place", () => {
+  for (const term of [0, 1]) {
+    const { entries, all } = sent(12);
+    const log = new StudentLog();
+    const startWith = (...numbers: readonly number[]) => {
+      const hints = { numbers, hasPlaceholder: false };
+      return log.save(saved(entries, [term, 0]), entries, hints)?.placed.start;
+    };
+    log.save(saved(entries, [0, 0], ...all), entries);
+    assert.equal(startWith(1, 12), 12);
+    log.offer(20);
+    assert.deepEqual([startWith(1), startWith(1, 12), startWith(1, 20)], [undefined, 12, 20]);
+  }
+});

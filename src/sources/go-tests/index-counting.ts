@@ -1,0 +1,302 @@
+import { unreachable, type Entry, type LogIndex, type Term } from "../../raft/index.ts";
+import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
+import { correctionsPlace } from "./corrections.ts";
+import { isBlank } from "./entries.ts";
+
+type Candidacy = Extract<Request, { readonly kind: "RequestVote" | "PreVote" }>;
+type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
+type Route = Pick<Call, "from" | "to" | "method">;
+
+/** A request with the indexes of the paper. */
+export interface CountedRequest {
+  /** For the rules. An index is undefined unless we are sure of it. */
+  readonly request: Request;
+  /** For the trace, which shows our best guess. */
+  readonly shown: Request;
+}
+
+/** After the tester has confirmed so many indexes, another index for a command is a bug, not a convention. */
+const enoughConfirmed = 2;
+
+/** We look for an applied command at most this far from the index with which it was applied. */
+const mostDistance = 8;
+
+/**
+ * Learns how one solution counts its entries, and changes its indexes to those of the paper and the tester.
+ *
+ * Students count from 1 or from 0, and may send a length in one field and an index in another. Every log is
+ * empty when a test begins, so the first requests show which values stand for "no entry". The commands that
+ * the nodes apply then confirm or refute our count.
+ */
+export class IndexCounting {
+  /** What we add to the student's prevLogIndex. */
+  #shift = 0;
+  #isSure = false;
+  /** True once the student, the tester or a request with the first entry has told us the shift. */
+  #isFinal = false;
+  readonly #isCorrected: boolean;
+  /** The highest index that the tester has confirmed, and how many it has. */
+  #confirmed = { index: 0, count: 0 };
+  /** Why no index of this solution can be trusted, as a sentence for the user. */
+  #doubt: string | undefined;
+  /** True if a request had entries while we were not sure of the shift. */
+  #hasGuessed = false;
+  /** What the first candidate said about its empty log. */
+  #empty: { readonly index: number; readonly term: Term } | undefined;
+  readonly #lastLog = new FieldShift(2);
+  /** A request may be older than the last commit, so a few requests prove nothing. */
+  readonly #commit = new FieldShift(8);
+  readonly #snapshot = new FieldShift(1);
+  #test = newTest();
+
+  constructor(firstIndex?: number) {
+    this.#isCorrected = firstIndex !== undefined;
+    if (firstIndex !== undefined) this.#settle(1 - firstIndex, true);
+  }
+
+  /** Whether the entries that were sent so far are at the indexes that we gave them. */
+  get isEstablished(): boolean {
+    return this.#doubt === undefined && (this.#isSure || !this.#hasGuessed);
+  }
+
+  /** The term that a candidate names for its empty log. It is the term of the placeholder, if there is one. */
+  get emptyTerm(): Term {
+    return this.#empty?.term ?? 0;
+  }
+
+  get missing(): readonly string[] {
+    if (this.#doubt !== undefined) return [this.#doubt];
+    if (this.isEstablished) return [];
+    return [
+      `The recording does not show whether your first entry has the index 0 or 1, so the rules about logs cannot judge. Set "firstIndex" in ${correctionsPlace}.`,
+    ];
+  }
+
+  beginTest(): void {
+    this.#test = newTest();
+    this.#confirmed = { ...this.#confirmed, index: 0 };
+  }
+
+  /** `request` has the student's own indexes. */
+  count(route: Route, request: Request): CountedRequest {
+    switch (request.kind) {
+      case "RequestVote":
+      case "PreVote":
+        return this.#candidacy(route, request);
+      case "AppendEntries":
+        return this.#append(route, withoutBlanks(request));
+      case "InstallSnapshot": {
+        const value = request.lastIncludedIndex;
+        if (value === undefined) return { request, shown: request };
+        this.#test.offered.set(route.to, value);
+        const { sure, guess } = this.#indexOf(value, this.#snapshot);
+        const shown = { ...request, lastIncludedIndex: guess };
+        return { request: { ...request, lastIncludedIndex: sure }, shown };
+      }
+      default:
+        return unreachable(request);
+    }
+  }
+
+  /** Notes that a node has accepted a request that `count` has returned. */
+  accepted(node: NodeNumber, request: Request): void {
+    if (request.kind !== "AppendEntries" || request.prevLogIndex === undefined) return;
+    const { term, prevLogIndex, entries } = request;
+    if (entries.at(-1)?.term !== term) return;
+    const before = this.#test.held.get(node);
+    const least = before?.term === term ? before.index : 0;
+    this.#test.held.set(node, { term, index: Math.max(least, prevLogIndex + entries.length) });
+  }
+
+  /** Compares our count with a command that the tester has received. */
+  applied(node: NodeNumber, index: LogIndex, command: string): void {
+    const { sent, applied } = this.#test;
+    applied.set(node, index);
+    const isAt = (at: LogIndex): boolean => {
+      const entry = sent.get(at);
+      return entry?.kind === "command" && entry.command === command;
+    };
+    const { index: highest, count } = this.#confirmed;
+    if (isAt(index)) {
+      if (index > highest) this.#confirmed = { index, count: count + 1 };
+      if (this.#confirmed.count >= enoughConfirmed) this.#settle(this.#shift, true);
+      return;
+    }
+    // Some solutions hide their empty entries from the tester, and may send the first one much later.
+    const isHidden = sent.get(index)?.kind === "noOp";
+    if (!isHidden && (this.#isCorrected || count >= enoughConfirmed)) return;
+    const near = Array.from({ length: 2 * mostDistance + 1 }, (_, at) => index - mostDistance + at);
+    const place = near.find(isAt);
+    if (place === undefined) return;
+    const advice = isHidden
+      ? "The tester's indexes seem to leave out your empty entries."
+      : `If CommandIndex is right, set "firstIndex" in ${correctionsPlace}.`;
+    this.#doubt ??= `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot judge. ${advice}`;
+  }
+
+  /** Compares our count with a snapshot that the tester has received. */
+  restored(node: NodeNumber, index: LogIndex): void {
+    const value = this.#test.offered.get(node);
+    if (value !== undefined) this.#snapshot.observe(value, index, this.#shift);
+  }
+
+  #settle(shift: number, isSure: boolean): void {
+    [this.#shift, this.#isSure, this.#isFinal] = [shift, isSure, true];
+  }
+
+  #candidacy({ from }: Route, request: Candidacy): CountedRequest {
+    const { lastLogIndex: value, lastLogTerm: term } = request;
+    if (this.#empty === undefined) {
+      this.#empty = { index: value ?? 0, term: term ?? 0 };
+      this.#lastLog.empty = this.#empty.index;
+      if (!this.#isFinal) this.#shift = 0 - this.#empty.index;
+    }
+    if (value === undefined) return { request, shown: request };
+    if (value === this.#empty.index && (term ?? this.emptyTerm) === this.emptyTerm) {
+      const empty = { ...request, lastLogIndex: 0, lastLogTerm: term === undefined ? term : 0 };
+      return { request: empty, shown: empty };
+    }
+    const held = this.#test.held.get(from);
+    if (held !== undefined && held.term === term) {
+      this.#lastLog.observe(value, held.index, this.#shift);
+    }
+    const { sure, guess } = this.#indexOf(value, this.#lastLog);
+    const shown = { ...request, lastLogIndex: guess };
+    return { request: { ...request, lastLogIndex: sure }, shown };
+  }
+
+  #append({ from, method }: Route, request: Append): CountedRequest {
+    const { prevLogIndex: value, entries } = request;
+    if (value === undefined && entries.length > 0) {
+      this.#doubt ??= `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot judge. Name the fields in ${correctionsPlace}.`;
+    }
+    if (value !== undefined && !this.#isFinal) this.#learn(value, request);
+    const index = this.#placeOf(request);
+    if (index !== undefined && entries.length > 0) this.#note(index, entries);
+    const isFirst = index === 0 && request.prevLogTerm === this.emptyTerm;
+    const counted = { ...request, prevLogTerm: isFirst ? 0 : request.prevLogTerm };
+    // A request that says nothing about the log may have left leaderCommit at Go's zero, too.
+    const isUnset = index === undefined && request.leaderCommit === 0;
+    const commit = isUnset ? undefined : this.#commitOf(from, request.leaderCommit);
+    const sure = this.#isSure && this.#doubt === undefined ? index : undefined;
+    return {
+      request: { ...counted, prevLogIndex: sure, leaderCommit: commit?.sure },
+      shown: { ...counted, prevLogIndex: index, leaderCommit: commit?.guess },
+    };
+  }
+
+  #learn(value: number, { prevLogTerm = 0, entries }: Append): void {
+    const isAsCandidate = value === (this.#empty?.index ?? 0);
+    if (entries.length === 0) {
+      // A heartbeat alone proves nothing: some leaders send -1 in it, whatever their log holds.
+      this.#isSure ||= isAsCandidate;
+    } else if (prevLogTerm === 0 || (isAsCandidate && prevLogTerm === this.emptyTerm)) {
+      // No entry comes before these.
+      this.#settle(0 - value, isAsCandidate || value === 0);
+    }
+  }
+
+  /** Undefined if the request says nothing about the log. */
+  #placeOf({ prevLogIndex: value, prevLogTerm = 0, entries }: Append): LogIndex | undefined {
+    if (value === undefined) return undefined;
+    const index = value + this.#shift;
+    const isUnset = value === 0 && index !== 0 && prevLogTerm === 0 && entries.length === 0;
+    return index < 0 || isUnset ? undefined : index;
+  }
+
+  #note(prevLogIndex: LogIndex, entries: readonly Entry[]): void {
+    this.#hasGuessed ||= !this.#isSure;
+    const test = this.#test;
+    test.highest = Math.max(test.highest, prevLogIndex + entries.length);
+    const isConfirmed = this.#confirmed.count >= enoughConfirmed;
+    // Once the count is confirmed, only an empty entry can change it.
+    if (isConfirmed && !test.hasEmpty && entries.every(({ kind }) => kind !== "noOp")) return;
+    for (const [at, entry] of entries.entries()) {
+      const index = prevLogIndex + 1 + at;
+      test.hasEmpty ||= entry.kind === "noOp";
+      if (entry.term >= (test.sent.get(index)?.term ?? 0)) test.sent.set(index, entry);
+    }
+  }
+
+  #commitOf(leader: NodeNumber, value: number | undefined): CountedIndex | undefined {
+    if (value === undefined) return undefined;
+    this.#commit.empty = Math.min(this.#commit.empty ?? value, value);
+    const { applied, highest } = this.#test;
+    if (applied.get(leader) === highest) this.#commit.observe(value, highest, this.#shift);
+    return value === this.#commit.empty
+      ? { sure: 0, guess: 0 }
+      : this.#indexOf(value, this.#commit);
+  }
+
+  #indexOf(value: number, field: FieldShift): CountedIndex {
+    const shift = field.beside(this.#shift);
+    const guess = Math.max(value + (shift ?? Math.min(this.#shift, field.own)), 0);
+    return { sure: shift !== undefined && this.isEstablished ? guess : undefined, guess };
+  }
+}
+
+interface CountedIndex {
+  readonly sure: LogIndex | undefined;
+  readonly guess: LogIndex;
+}
+
+/** What we know about the cluster of one test. */
+function newTest() {
+  return {
+    /** The entry of the newest term that was sent for each index. */
+    sent: new Map<LogIndex, Entry>(),
+    highest: 0,
+    hasEmpty: false,
+    /** The last entry that each follower has accepted from the leader of that entry's term. */
+    held: new Map<NodeNumber, { readonly index: LogIndex; readonly term: Term }>(),
+    applied: new Map<NodeNumber, LogIndex>(),
+    /** The student's lastIncludedIndex in the last snapshot that was sent to each node. */
+    offered: new Map<NodeNumber, number>(),
+  };
+}
+
+/**
+ * What we add to a field other than prevLogIndex. The field counts either like prevLogIndex, or from its own
+ * value for an empty log. If these two differ, we wait until the recording shows which one is true.
+ */
+class FieldShift {
+  /** The value of the field while the log is empty. */
+  empty: number | undefined;
+  readonly #needed: number;
+  #seen = { shift: 0, times: 0 };
+
+  /** A shift is established when so many requests in a row have shown it. */
+  constructor(needed: number) {
+    this.#needed = needed;
+  }
+
+  get own(): number {
+    return 0 - (this.empty ?? 0);
+  }
+
+  /** The shift of this field if prevLogIndex has the shift `usual`; undefined if it is not established. */
+  beside(usual: number): number | undefined {
+    if (usual === this.own) return usual;
+    return this.#seen.times >= this.#needed ? this.#seen.shift : undefined;
+  }
+
+  /** Notes that the field had this value when it should have named this index. */
+  observe(value: number, index: LogIndex, usual: number): void {
+    const shift = index - value;
+    if (this.beside(usual) !== undefined || (shift !== usual && shift !== this.own)) return;
+    this.#seen = { shift, times: shift === this.#seen.shift ? this.#seen.times + 1 : 1 };
+  }
+}
+
+/** Some leaders also send the placeholder before their log, or the unused places after it. */
+function withoutBlanks(request: Append): Append {
+  const { prevLogIndex, entries } = request;
+  if (!isBlank(entries[0]) && !isBlank(entries.at(-1))) return request;
+  const first = entries.findIndex((entry) => !isBlank(entry));
+  if (first === -1) return { ...request, entries: [] };
+  return {
+    ...request,
+    prevLogIndex: prevLogIndex === undefined ? undefined : prevLogIndex + first,
+    entries: entries.slice(first, entries.findLastIndex((entry) => !isBlank(entry)) + 1),
+  };
+}

@@ -11,6 +11,7 @@ import {
   findLab,
   goFor,
   isWrong,
+  obstacleIn,
   oneRunSource,
   type RecordedTests,
 } from "../../sources/go-tests/index.ts";
@@ -115,6 +116,9 @@ async function goIn(folder: string): Promise<GoFound> {
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
     if (unread !== undefined) return { problem: unreadText(folder, unread) };
+    const cause = await obstacleIn(folder);
+    if (cause !== undefined)
+      return { problem: `the tests in ${folder} cannot be recorded: ${cause}` };
     const problem = `${folder} holds no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`;
     return { problem };
   }

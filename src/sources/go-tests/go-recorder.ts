@@ -323,8 +323,13 @@ func RaftLabApply(node int, message interface{}, channel interface{}) {
 		f := v.FieldByName(name)
 		return f.IsValid() && f.Kind() == raftlabReflect.Bool && f.Bool()
 	}
+	isCommand, index := is("CommandValid"), number("CommandIndex")
+	if !v.FieldByName("CommandValid").IsValid() {
+		// Before 2018, the fields have other names.
+		isCommand, index = !is("UseSnapshot"), number("Index")
+	}
 	command := ""
-	if f := v.FieldByName("Command"); f.IsValid() && is("CommandValid") {
+	if f := v.FieldByName("Command"); f.IsValid() && isCommand {
 		command = raftlabName(f.Interface())
 	}
 	if len(command) > 200 {
@@ -332,8 +337,8 @@ func RaftLabApply(node int, message interface{}, channel interface{}) {
 	}
 	raftlabBegin('P')
 	raftlabInt(node)
-	raftlabBool(is("CommandValid"))
-	raftlabInt(number("CommandIndex"))
+	raftlabBool(isCommand)
+	raftlabInt(index)
 	raftlabText(command)
 	raftlabBool(is("SnapshotValid"))
 	raftlabInt(number("SnapshotIndex"))

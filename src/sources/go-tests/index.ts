@@ -1,7 +1,7 @@
 export { Builds } from "./builds.ts";
 export { closing, codeOnly } from "./go-source.ts";
 export { findGo, goFor, type GoForLab } from "./go.ts";
-export { findLab, type Lab } from "./lab.ts";
+export { findLab, obstacleIn, type Lab } from "./lab.ts";
 export { recordTests } from "./record-tests.ts";
 export { isWrong } from "./recording.ts";
 export { failureIn } from "./tester-output.ts";

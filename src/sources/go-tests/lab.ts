@@ -1,66 +1,73 @@
-import { readdir, readFile, stat } from "node:fs/promises";
-import { basename, dirname, join, resolve } from "node:path";
+import { stat } from "node:fs/promises";
+import { dirname, join, posix, resolve } from "node:path";
+import { layoutOf, type GoLayout } from "./go-layout.ts";
+import { readPackage, textOf, type GoPackage } from "./go-package.ts";
 
 /** A folder with the tests of the Raft lab of MIT 6.5840, which was 6.824 until 2022. */
-export interface Lab {
-  /** The year of the lab's tester, as far as its files show: 2021 to 2026. */
+export interface Lab extends GoLayout {
+  /** The year of the lab's tester, as far as its files show: 2018, or 2020 to 2026. */
   readonly edition: number;
   /** The folder of the package that holds the tests, such as …/src/raft. */
   readonly folder: string;
-  /** The folder that holds go.mod. */
+  /** The folder that holds the lab's packages, such as …/src. */
   readonly root: string;
-  /** The name of the module, such as `6.5840`. */
+  /** What stands before `/labrpc` in an import: `6.5840`, or `..` in 2020, or nothing in 2018. */
   readonly module: string;
-  /** The Go version that go.mod asks for, such as `1.22`. */
-  readonly minimumGo: string;
   /** Since 2026 each server is a process of its own. */
   readonly shape: "oneProcess" | "processes";
 }
 
-/** Finds the lab whose tests are in the folder; undefined if there are none. It only reads files. */
+/** Finds the lab whose tests are in the folder; undefined if none can be recorded. It only reads files. */
 export async function findLab(folder: string): Promise<Lab | undefined> {
-  const path = resolve(folder);
-  const names = await readdir(path).catch(() => []);
-  const tests = await Promise.all(
-    names.filter((name) => name.endsWith("_test.go")).map((name) => textOf(join(path, name))),
-  );
-  if (!tests.some((text) => /^package raft\b/m.test(text) && labTest.test(text))) return undefined;
-  const root = await rootAbove(path);
-  if (root === undefined) return undefined;
-  const network = await textOf(join(root, "labrpc", "labrpc.go"));
-  if (!/\breqMsg\b/.test(network)) return undefined;
-  const goMod = await textOf(join(root, "go.mod"));
-  return {
-    edition: await editionOf(root, path, tests.join("\n")),
-    folder: path,
-    root,
-    module: /^module\s+"?([^\s"]+)/m.exec(goMod)?.[1] ?? basename(root),
-    minimumGo: /^go\s+(\d+\.\d+(?:\.\d+)?)/m.exec(goMod)?.[1] ?? "1.13",
-    shape: (await hasServerProgram(root)) ? "processes" : "oneProcess",
-  };
+  const found = await examine(resolve(folder));
+  return typeof found === "string" ? undefined : found;
 }
 
-/** The name of each lab test ends with its part of the lab: `TestBasicAgree3B` belongs to part 3B. */
-const labTest = /^func Test\w+[234][A-D]\(/m;
-
-async function editionOf(root: string, folder: string, tests: string): Promise<number> {
-  if (await hasServerProgram(root)) return 2026;
-  if (await exists(join(root, "tester1"))) return 2025;
-  if (/^func Test\w+3[A-D]\(/m.test(tests)) return 2024;
-  const persister = await textOf(join(folder, "persister.go"));
-  if (/\)\s*Save\(/.test(persister)) return 2023;
-  return /^func TestSnapshotInit2D\(/m.test(tests) ? 2022 : 2021;
+/** Why the tests in the folder cannot be recorded; undefined if they can, or if it holds no tests of a lab. */
+export async function obstacleIn(folder: string): Promise<string | undefined> {
+  const found = await examine(resolve(folder));
+  return typeof found === "string" ? found : undefined;
 }
 
-function hasServerProgram(root: string): Promise<boolean> {
-  return exists(join(root, "main", "raft1d.go"));
-}
-
-async function rootAbove(folder: string): Promise<string | undefined> {
-  for (let at = folder; ; at = dirname(at)) {
-    if (await exists(join(at, "go.mod"))) return at;
-    if (dirname(at) === at) return undefined;
+async function examine(folder: string): Promise<Lab | string | undefined> {
+  const own = await readPackage(folder);
+  if (!/^func Test/m.test(own.tests) || !isRaft(own)) return undefined;
+  const network = own.imports.find((path) => posix.basename(path) === "labrpc");
+  if (network === undefined) return otherNetwork(own);
+  const root = dirname(folder);
+  const text = await textOf(join(root, "labrpc", "labrpc.go"));
+  if (text === "") return `they import "${network}", but labrpc/labrpc.go is not in ${root}`;
+  if (!/\breqMsg\b/.test(text)) {
+    return "their labrpc.go is not the network of MIT's lab: it has no type reqMsg, at which Raft Lab records the messages";
   }
+  const module = network.slice(0, Math.max(network.lastIndexOf("/"), 0));
+  const layout = await layoutOf(root, folder, module);
+  if (layout === undefined) {
+    return `they import "labrpc", which Go finds only in a folder named src. Move the lab's packages into such a folder`;
+  }
+  const edition = await editionOf(root, module, own);
+  const shape = edition === 2026 ? "processes" : "oneProcess";
+  return { ...layout, edition, folder, root, module, shape };
+}
+
+function isRaft({ tests }: GoPackage): boolean {
+  return /^package raft\b/m.test(tests);
+}
+
+function otherNetwork({ imports }: GoPackage): string {
+  const other = imports.find((path) => /rpc/i.test(posix.basename(path)));
+  const how = other === undefined ? "do not use" : `send their messages through "${other}", not`;
+  return `their nodes ${how} labrpc, the network of MIT's lab. Raft Lab records only that network`;
+}
+
+async function editionOf(root: string, module: string, raft: GoPackage): Promise<number> {
+  if (await exists(join(root, "main", "raft1d.go"))) return 2026;
+  if (await exists(join(root, "tester1"))) return 2025;
+  if (/^func Test\w+3[A-D]\(/m.test(raft.tests)) return 2024;
+  if (/\*Persister\) Save\(/.test(raft.text)) return 2023;
+  if (/^func TestSnapshotInit2D\(/m.test(raft.tests)) return 2022;
+  if (/\bSnapshotValid\b/.test(raft.text)) return 2021;
+  return module === "" ? 2018 : 2020;
 }
 
 async function exists(path: string): Promise<boolean> {
@@ -68,8 +75,4 @@ async function exists(path: string): Promise<boolean> {
     () => true,
     () => false,
   );
-}
-
-async function textOf(path: string): Promise<string> {
-  return readFile(path, "utf8").catch(() => "");
 }

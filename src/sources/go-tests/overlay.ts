@@ -6,7 +6,7 @@ import { patchHarness, patchNetwork, patchPersister, patchRaft, type Patched } f
 import { persisterFieldIn } from "./service-calls.ts";
 
 export interface Overlay {
-  /** The file for `go build -overlay`; undefined if nothing can be recorded. */
+  /** The file for `go build -overlay`; undefined if nothing can be recorded and Go needs no overlay. */
   readonly path: string | undefined;
   /** Says what the recording lacks, in one sentence for each thing. */
   readonly missing: readonly string[];
@@ -21,7 +21,8 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
   const patched = new Map<string, Patched>();
   patched.set(network, patchNetwork(await readFile(network, "utf8")));
   if (patched.get(network)?.text === undefined) {
-    return { path: undefined, missing: patched.get(network)?.missing ?? [] };
+    const path = await writePlainOverlay(lab, folder);
+    return { path, missing: patched.get(network)?.missing ?? [] };
   }
   const missing: string[] = [];
   for (const path of [
@@ -43,7 +44,12 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
     if (isOfTester(name, text)) patched.set(path, patchHarness(text, lab.module));
   }
   await addRaft(patched, lab.folder, lab.module);
-  return { path: await write(patched, folder), missing: [...missing, ...told(patched)] };
+  return { path: await write(patched, lab, folder), missing: [...missing, ...told(patched)] };
+}
+
+/** Writes the overlay with which the lab builds without the recorder; undefined if it needs none. */
+export async function writePlainOverlay(lab: Lab, folder: string): Promise<string | undefined> {
+  return lab.goMod === undefined ? undefined : await write(new Map(), lab, folder);
 }
 
 /** Adds the student's files in the folder of Raft, if the service calls one of their functions. */
@@ -67,7 +73,11 @@ function isOfTester(name: string, text: string): boolean {
   return name !== "raft.go" && /\*testing\.T\b|\bchan (?:\w+\.)?ApplyMsg\b/.test(text);
 }
 
-async function write(patched: ReadonlyMap<string, Patched>, folder: string): Promise<string> {
+async function write(
+  patched: ReadonlyMap<string, Patched>,
+  lab: Lab,
+  folder: string,
+): Promise<string> {
   const replaced: Record<string, string> = {};
   let count = 0;
   for (const [path, { text }] of patched) {
@@ -75,6 +85,12 @@ async function write(patched: ReadonlyMap<string, Patched>, folder: string): Pro
     const copy = join(folder, `${count++}.go`);
     await writeFile(copy, text);
     replaced[path] = copy;
+  }
+  if (lab.goMod !== undefined) {
+    // Go would take a file named go.mod for a module in the temporary folder.
+    const copy = join(folder, "module");
+    await writeFile(copy, lab.goMod);
+    replaced[join(lab.root, "go.mod")] = copy;
   }
   const overlay = join(folder, "overlay.json");
   await writeFile(overlay, JSON.stringify({ Replace: replaced }));

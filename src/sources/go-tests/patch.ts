@@ -1,3 +1,4 @@
+import { posix } from "node:path";
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, functionsIn, Insertions } from "./go-source.ts";
@@ -125,17 +126,25 @@ export function patchHarness(text: string, module: string): Patched {
     if (tester !== undefined && !name.startsWith("Test")) {
       insertions.add(body + 1, ` raftlab.RaftLabTest(${tester.name});`);
     }
-    const channel = parameters.find(({ type }) => /^(?:<-[ ]?)?chan .*ApplyMsg$/.test(type));
+    const channel =
+      parameters.find(({ type }) => /^(?:<-[ ]?)?chan .*ApplyMsg$/.test(type))?.name ??
+      channelMadeIn(code.slice(body, end));
     if (channel === undefined) continue;
     const loop = /\bfor[ \t]+(\w+)[ \t]*:=[ \t]*range[ \t]+(\w+)[ \t]*\{/g;
     for (const found of code.slice(body, end).matchAll(loop)) {
-      if (found[2] !== channel.name) continue;
+      if (found[2] !== channel) continue;
       const node = parameters.find(({ type }) => type === "int")?.name ?? `${self}.me`;
       const at = body + found.index + found[0].length;
-      insertions.add(at, ` raftlab.RaftLabApply(${node}, ${found[1]}, ${channel.name});`);
+      insertions.add(at, ` raftlab.RaftLabApply(${node}, ${found[1]}, ${channel});`);
     }
   }
   return withRecorder(insertions, code, module);
+}
+
+/** Until 2020, one function of the tester makes a node and its channel, and also reads the channel. */
+function channelMadeIn(body: string): string | undefined {
+  if (!/\bMake\(/.test(body)) return undefined;
+  return /\b(\w+) := make\(chan ApplyMsg\b/.exec(body)?.[1];
 }
 
 /** Adds a call before each `rf := Make(ends, i, persister, applyCh)` that is a statement of its own. */
@@ -152,6 +161,6 @@ function addNodes(insertions: Insertions, code: string, text: string): void {
 
 function withRecorder(insertions: Insertions, code: string, module: string): Patched {
   if (insertions.count === 0) return { text: undefined, missing: [] };
-  insertions.addImports(code, { raftlab: `${module}/labrpc` });
+  insertions.addImports(code, { raftlab: posix.join(module, "labrpc") });
   return { text: insertions.toString(), missing: [] };
 }

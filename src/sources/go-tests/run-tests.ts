@@ -2,7 +2,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { BuildErrors } from "./build-errors.ts";
 import type { Lab } from "./lab.ts";
-import { writeOverlay } from "./overlay.ts";
+import { writeOverlay, writePlainOverlay } from "./overlay.ts";
 import type { RecordOptions } from "./recording.ts";
 import { runProcess, type ProcessRun } from "./run-process.ts";
 import { prepareServers } from "./server-processes.ts";
@@ -40,7 +40,7 @@ export async function runTests(
   }
   const own = new BuildErrors(order.onOutput);
   const onOwnOutput = (text: string): void => own.take(text);
-  const again = await runOnce(lab, folder, options, undefined, {
+  const again = await runOnce(lab, folder, options, await writePlainOverlay(lab, folder), {
     ...order,
     onOutput: onOwnOutput,
   });
@@ -84,8 +84,14 @@ export function goTest(
   flags: readonly string[],
   order: Order,
 ): Promise<number | null> {
+  const environment = { ...order.environment, ...lab.environment };
+  // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
+  const vet = lab.edition === 2018 ? ["-vet=off"] : [];
   // Without `-count=1`, Go may show an old result from its cache and record nothing.
-  return runGo(["test", "-count=1", "-run", run, ...flags], lab.folder, order);
+  return runGo(["test", "-count=1", "-run", run, ...vet, ...flags], lab.folder, {
+    ...order,
+    environment,
+  });
 }
 
 export async function runGo(

@@ -14,6 +14,7 @@ export async function sourcesOf(lab: Lab, order: Order): Promise<readonly string
   const list = (folder: string, ...what: readonly string[]) =>
     runGo(["list", "-deps", "-f", listed, ...what], folder, {
       ...order,
+      environment: { ...order.environment, ...lab.environment },
       onOutput: (text) => void (output += text),
     });
   if ((await list(lab.folder, "-test", ".")) !== 0) return undefined;

@@ -1,5 +1,5 @@
-import { FileType, Uri, workspace, type TextDocument } from "vscode";
-import { findLab, type Lab } from "../../../sources/go-tests/index.ts";
+import { FileType, l10n, Uri, workspace, type TextDocument } from "vscode";
+import { findLab, obstacleIn, type Lab } from "../../../sources/go-tests/index.ts";
 
 /** A student's Raft, with the tests of the lab. */
 export interface StudentLab extends Lab {
@@ -23,6 +23,18 @@ export async function findLabs(folders: readonly Uri[]): Promise<readonly Studen
   }
   const found = await Promise.all([...roots.values()].map(labsIn));
   return found.flat().toSorted((one, other) => one.name.localeCompare(other.name));
+}
+
+/** Says why the tests in these folders, or beside an open file, cannot be recorded; undefined if none are. */
+export async function obstacleText(folders: readonly Uri[]): Promise<string | undefined> {
+  const open = workspace.textDocuments.filter(isGoFile).map(({ uri }) => Uri.joinPath(uri, ".."));
+  for (const folder of folders.length > 0 ? folders : open) {
+    const cause = await obstacleIn(folder.fsPath);
+    if (cause === undefined) continue;
+    const name = workspace.asRelativePath(folder);
+    return l10n.t("The tests in {0} cannot be recorded: {1}.", name, cause);
+  }
+  return undefined;
 }
 
 async function networks(): Promise<readonly Uri[]> {

@@ -21,7 +21,7 @@ import { Throttle } from "../ui/throttle.ts";
 import { CodeLenses } from "./code-lenses.ts";
 import { explainRun } from "./explain-run.ts";
 import { goToCode } from "./go-to-code.ts";
-import { findLabs, type StudentLab } from "./labs.ts";
+import { findLabs, obstacleText, type StudentLab } from "./labs.ts";
 import { Problems } from "./problems.ts";
 import { readyFor } from "./readiness.ts";
 import { record } from "./record.ts";
@@ -107,6 +107,10 @@ export class Recordings implements Disposable {
     const folder = folderNamed(raw);
     if (folder !== null) this.#named.set(folder.toString(), folder);
     if (!isKnown) await this.refresh();
+    if (!isKnown && (folder !== null || this.tests.length === 0)) {
+      const obstacle = await obstacleText(folder === null ? [] : [folder]);
+      if (obstacle !== undefined) return refuse(obstacle);
+    }
     if (this.tests.length === 0) {
       return refuse(
         l10n.t(

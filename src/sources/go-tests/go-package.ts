@@ -1,0 +1,43 @@
+import { readdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { closing, codeOnly } from "./go-source.ts";
+
+/** The Go files of one folder. */
+export interface GoPackage {
+  readonly folder: string;
+  /** The text of all files that end with `_test.go`. */
+  readonly tests: string;
+  /** The text of all other files. */
+  readonly text: string;
+  /** The paths that the files import. */
+  readonly imports: readonly string[];
+}
+
+/** Reads a package. A folder or a file that cannot be read counts as empty. */
+export async function readPackage(folder: string): Promise<GoPackage> {
+  const all = await readdir(folder).catch(() => []);
+  const names = all.filter((name) => /^[^._].*\.go$/.test(name));
+  const texts = await Promise.all(names.map((name) => textOf(join(folder, name))));
+  const isTest = (at: number): boolean => names[at]?.endsWith("_test.go") === true;
+  return {
+    folder,
+    tests: texts.filter((_, at) => isTest(at)).join("\n"),
+    text: texts.filter((_, at) => !isTest(at)).join("\n"),
+    imports: [...new Set(texts.flatMap(importsIn))],
+  };
+}
+
+/** The text of a file; empty if it cannot be read. */
+export function textOf(path: string): Promise<string> {
+  return readFile(path, "utf8").catch(() => "");
+}
+
+function importsIn(text: string): readonly string[] {
+  const code = codeOnly(text);
+  return [...code.matchAll(/^import\b[ \t]*(\(?)/gm)].flatMap(({ 0: head, 1: bracket, index }) => {
+    const begin = index + "import".length;
+    const end = bracket === "" ? code.indexOf("\n", begin) : closing(code, index + head.length - 1);
+    const list = text.slice(begin, end === -1 ? undefined : end);
+    return list.split("\n").flatMap((line) => /^[\w \t.(]*"([^"]+)"/.exec(line)?.[1] ?? []);
+  });
+}

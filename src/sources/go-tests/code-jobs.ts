@@ -32,7 +32,7 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
         ...named("Make").map((make) => [make, 0] as const),
       ]);
     case "apply":
-      return withHelpers(having(/\b(?:CommandValid|SnapshotValid|CommandIndex)\b/), code);
+      return withHelpers(appliers(code), code);
     case "commit":
       return withHelpers(committers(code), code);
     default:
@@ -44,18 +44,19 @@ function handlersOf(method: string, code: StudentCode): readonly StudentFunction
   return code.functions.filter(({ name, type }) => name === method && type !== undefined);
 }
 
-/** Some handlers only pass the request through a channel, to a function that has it as a parameter, too. */
+/** Some handlers only wrap the request and pass it through a channel. Another function then does the work. */
 function handlerScope(method: string, code: StudentCode): Scope {
   const handlers = handlersOf(method, code);
-  const scope = withHelpers(handlers, code);
-  if (!handlers.some((handler) => handler.code.includes("<-") && handler.lines.length < 15)) {
-    return scope;
+  const [handler] = handlers;
+  if (handler === undefined || !handler.code.includes("<-") || /\bif\b/.test(handler.code)) {
+    return withHelpers(handlers, code);
   }
-  const senders = sendersOf(method, code);
-  const workers = takersOf(handlers[0]?.parameters[0]?.type, code).filter((each) => {
-    return !senders.includes(each);
-  });
-  return withHelpers([...handlers, ...workers], code);
+  const wrappers = [...handler.code.matchAll(/\b([A-Za-z]\w*)\{/g)].map(([, type]) => type);
+  const sending = sendersOf(method, code).flatMap((each) => [each, ...code.callersOf(each)]);
+  const workers = [handler.parameters[0]?.type, ...wrappers]
+    .flatMap((type) => takersOf(type, code))
+    .filter((each) => each !== handler && !sending.includes(each));
+  return withHelpers([...workers, handler], code);
 }
 
 /** The functions that build the request, send it, and handle the reply. */
@@ -64,13 +65,17 @@ function callerScope(method: string, code: StudentCode): Scope {
   const ofHandler = withHelpers(handlers, code, 1);
   const [request, reply] = (handlers[0]?.parameters ?? []).map(({ type }) => bare(type));
   const senders = sendersOf(method, code).flatMap((sender) => {
-    // The lab's skeleton wraps each call in a function that does nothing else.
-    const isWrapper = !/\bif\b/.test(sender.code) && code.callersOf(sender).length > 0;
-    return isWrapper ? code.callersOf(sender) : [sender];
+    // The lab's skeleton wraps each call in a function that looks at no term.
+    const callers = /term\b/i.test(sender.code) ? [] : code.callersOf(sender);
+    return callers.length > 0 ? callers : [sender];
   });
-  const builders = code.functions.filter((each) => each.code.includes(`${request}{`));
-  const others = [...builders, ...takersOf(reply, code)].filter((each) => !ofHandler.has(each));
-  const roots = [...senders, ...others];
+  const builders = code.functions.filter((each) => request && each.code.includes(`${request}{`));
+  // A reply that travels through a channel has no type of its own at the other end. The name still tells.
+  const readers = code.functions.filter(({ name }) => {
+    return name.includes(`${method}Res`) || name.includes(`${method}Reply`);
+  });
+  const others = [...builders, ...takersOf(reply, code), ...readers];
+  const roots = [...senders, ...others.filter((each) => !ofHandler.has(each))];
   const scope = new Map(withHelpers(roots, code));
   for (const parent of roots.flatMap((root) => code.callersOf(root))) {
     if (!scope.has(parent)) scope.set(parent, 1);
@@ -96,6 +101,17 @@ function takersOf(type: string | undefined, code: StudentCode): readonly Student
 
 function bare(type: string): string {
   return type.replace("*", "");
+}
+
+/** The code that hands entries to the service. Code that hands on only snapshots comes after it. */
+function appliers({ functions }: StudentCode): readonly StudentFunction[] {
+  const signs = [
+    /\bCommandIndex ?[:=][^=]/,
+    /\blastApplied ?(?:\+\+|\+=)/i,
+    /\bApplyMsg\{/,
+    /apply\w{0,12} ?<-/i,
+  ];
+  return signs.flatMap((sign) => functions.filter(({ code }) => sign.test(code)));
 }
 
 /** The code in which a leader advances its commit index. A follower does so without counting. */

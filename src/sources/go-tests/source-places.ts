@@ -84,11 +84,15 @@ function scoreOf(line: string, words: readonly string[]): number {
   }, 0);
 }
 
-/** Writes the usual spellings of a name in the same way: `next_idx` and `NextIndex` become `nextindex`. */
+/**
+ * Writes the usual spellings of a name in the same way: `next_idx` and `NextIndex` become `nextindex`.
+ * Only spaces after a word and before another are kept, so that `go ` finds a goroutine.
+ */
 function plain(text: string): string {
   return text
     .toLowerCase()
-    .replaceAll(/[\s_]/g, "")
+    .replaceAll(/\s/g, " ")
+    .replaceAll(/_|\B | (?=\W)/g, "")
     .replaceAll("idx", "index")
     .replaceAll(/previous|pre(?=log)/g, "prev")
     .replaceAll(/committed|commited/g, "commit")

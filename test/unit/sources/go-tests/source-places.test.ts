@@ -30,6 +30,15 @@ func Make() *Node {
 	go n.pump()
 	return n
 }`,
+  "loop.go": `package raft
+func (n *Node) Vote(in *Ballot, out *Answer) {
+	n.asked <- question{in, n.done}
+	*out = <-n.done
+}
+func (n *Node) decide(q question) {
+	n.cargo = q.in.LastLogTerm
+	go n.tell(q)
+}`,
   "peers.go": `package raft
 func (n *Node) fits(in *Batch) bool {
 	return n.log[in.PrevLogIndex].Term == in.PrevLogTerm
@@ -74,6 +83,12 @@ test("a handler's line is found in a helper in another file, not in a comment or
   assert.deepEqual(places([{ kind: "handler", method, mentions: ["prevLogTerm"] }]), [
     "probable peers.go:3 fits",
   ]);
+});
+
+test("a handler that only passes the request through a channel leads to the code at the other end", () => {
+  const of = (word: string) => places([{ kind: "handler", method: "Vote", mentions: [word] }]);
+  assert.deepEqual(of("lastLogTerm"), ["probable loop.go:7 decide"]);
+  assert.deepEqual(of("go "), ["probable loop.go:8 decide"]);
 });
 
 test("a caller's line is found through the wrapper of the call, in any spelling of a name", () => {

@@ -352,6 +352,33 @@ const progress = {
     otherwise: "The messages load the network and the nodes, and the tester reports too many RPCs.",
     foundIn: ["observed"],
   },
+  "no-deadlock": {
+    claim: "A node releases its lock, and waits for nothing else while it holds the lock.",
+    section: "",
+    otherwise:
+      "The node answers neither the other nodes nor the tester, and the test may never end.",
+    foundIn: ["observed"],
+  },
+  "no-panic": {
+    claim: "A node never panics, and never ends the program.",
+    section: "",
+    otherwise: "The test ends at once, and the tests after it do not run.",
+    foundIn: ["observed"],
+  },
+  "snapshot-entries-are-not-read": {
+    claim: "A node reads no entry that its snapshot has replaced.",
+    section: "§7",
+    otherwise:
+      "The entry is no longer in the log, so the node panics. It must send or apply the snapshot instead.",
+    foundIn: ["observed"],
+  },
+  "no-data-race": {
+    claim: "Goroutines hold the lock while they use a variable that one of them changes.",
+    section: "",
+    otherwise:
+      "A goroutine may act on a term or a log that has changed meanwhile, and Go's race detector fails the test.",
+    foundIn: ["observed"],
+  },
   "logs-diverge": {
     claim: "Eventually, all logs have the same entry at each index.",
     section: "§5.3",

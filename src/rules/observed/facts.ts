@@ -1,5 +1,6 @@
 import type { Entry, LogIndex, Millis, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
+import type { ProgramFault } from "./program-faults.ts";
 
 /**
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
@@ -20,6 +21,7 @@ export type Happened<OwnCall = Call, OwnState = SavedState> =
       /** What the tester printed about the test. */
       readonly text: string;
       readonly complaints: readonly TesterComplaint[];
+      readonly faults?: readonly ProgramFault[];
     }
   | { readonly kind: "appeared"; readonly node: NodeNumber; readonly members: number }
   | { readonly kind: "crashed"; readonly node: NodeNumber }

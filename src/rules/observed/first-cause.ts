@@ -35,7 +35,7 @@ export function firstCause(
   });
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
-  const ending = proved.findLast(hasEndedTest);
+  const ending = highest(proved.filter(hasEndedTest));
   if (ending !== undefined) return ending;
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));

@@ -13,3 +13,13 @@ export type {
 } from "./facts.ts";
 export { firstCause, repeatsIn, type Repeats } from "./first-cause.ts";
 export { ObservedChecker, observedRules } from "./observed-checker.ts";
+export type {
+  Access,
+  Blockage,
+  CodeLine,
+  Hang,
+  LockLeak,
+  Panic,
+  ProgramFault,
+  Wait,
+} from "./program-faults.ts";

@@ -15,6 +15,7 @@ import {
   observedLogMatching,
   observedStateMachineSafety,
 } from "./logs.ts";
+import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program.ts";
 import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
 import {
   observedElectionSafety,
@@ -31,6 +32,10 @@ import {
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
 export const observedRules: readonly ObservedRule[] = [
+  snapshotEntriesAreNotRead,
+  noPanic,
+  noDeadlock,
+  noDataRace,
   observedOneVotePerTerm,
   voteIsSaved,
   voteForUpToDateLog,

@@ -30,6 +30,7 @@ export const goRecorder = `
 var raftlab struct {
 	raftlabLocks.Mutex
 	isOpen bool
+	isBusy bool
 	file   *raftlabOs.File
 	limit  int64
 	left   int64
@@ -51,6 +52,7 @@ func raftlabOpen() bool {
 		raftlab.limit, _ = raftlabStrconv.ParseInt(raftlabOs.Getenv("RAFTLAB_LIMIT"), 10, 64)
 		if name := raftlabOs.Getenv("RAFTLAB_RECORDING"); name != "" {
 			raftlab.file, _ = raftlabOs.OpenFile(name, raftlabOs.O_APPEND|raftlabOs.O_WRONLY, 0600)
+			go raftlabWatch()
 		}
 	}
 	return raftlab.file != nil
@@ -164,6 +166,7 @@ func raftlabControl(rn *Network, what string, args ...interface{}) {
 			return
 		}
 	}
+	raftlab.isBusy = true
 	raftlabBegin('X')
 	raftlabText(what)
 	for i := 0; i < 2; i++ {

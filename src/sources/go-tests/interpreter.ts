@@ -105,6 +105,9 @@ export class Interpreter {
         if (command !== null) return [{ kind: "applied", node, index, command }];
         return snapshot === null ? [] : [{ kind: "restored", node, ...snapshot }];
       }
+      case "made":
+      case "stacks":
+        return [];
       case "full":
         this.#missing.add(
           "The recording reached its size limit. It does not show what happened after that.",

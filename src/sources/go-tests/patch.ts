@@ -2,6 +2,7 @@ import { posix } from "node:path";
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, functionsIn, Insertions } from "./go-source.ts";
+import { goWatchdog } from "./go-watchdog.ts";
 import { addServiceCalls } from "./service-calls.ts";
 
 /** A file of the lab with the recorder in it. Every line keeps its line number. */
@@ -74,7 +75,10 @@ export function patchNetwork(text: string): Patched {
     } else if (lost !== null) missing.push(`${lost}: labrpc.go has no function ${name}.`);
   }
   insertions.addImports(code, goRecorderImports);
-  return { text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}`, missing };
+  return {
+    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goWatchdog}`,
+    missing,
+  };
 }
 
 /** The end of the expression that begins at `begin`. It ends with its line or its statement. */

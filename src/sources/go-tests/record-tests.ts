@@ -6,8 +6,10 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { Builds } from "./builds.ts";
 import { findCorrections } from "./corrections.ts";
 import { Diagnoses } from "./diagnoses.ts";
+import { FaultFinder } from "./fault-finder.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "./go-environment.ts";
+import { readLabCode } from "./lab-code.ts";
 import { findLab } from "./lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
 import { RecordingReader } from "./recording-reader.ts";
@@ -18,6 +20,8 @@ import { TesterOutput } from "./tester-output.ts";
 
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
 const largestRecording = 1024 * 1024 * 1024;
+
+const hangVerdict = "Raft Lab has ended the test, because a node hangs. No later test has run.";
 
 /**
  * Runs tests of the lab with `go test`, and records what happens in them. It writes only to a temporary
@@ -41,7 +45,9 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const tests = new TestList();
     const findings: Finding[] = [];
     const diagnoses = new Diagnoses(await readStudentCode(lab.folder));
+    const faults = new FaultFinder(await readLabCode(lab));
     const reader = new RecordingReader({
+      faults,
       onEvent: (event) => {
         tests.take(event);
         diagnoses.take(event);
@@ -66,6 +72,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     };
     const onOutput = (text: string) => {
       output.add(text);
+      faults.read(text);
       options.onOutput?.(text);
     };
     const signal = AbortSignal.any(signals);
@@ -81,14 +88,22 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       recording,
       () => isOver,
       (piece) => reader.take(piece),
-      () => reader.flush(),
+      () => {
+        reader.flush();
+        // Only now have we read everything, so the node that hangs belongs to the test that is running.
+        if (faults.isHopeless) stopping.abort(hangVerdict);
+      },
       options.rest,
     ).finally(() => stopping.abort());
     // Wait for both, even if one of them fails: after this, the folder is removed.
     await Promise.allSettled([run, reading]);
-    const { exitCode, missing } = await run;
+    const { exitCode: ownCode, missing } = await run;
     await reading;
-    reader.end(exitCode === null || exitCode === 0 ? null : output.lastWords);
+    const hasHung = ownCode === null && signal.reason === hangVerdict;
+    if (hasHung) onOutput(`${hangVerdict}\n`);
+    const exitCode = hasHung ? 1 : ownCode;
+    const lastWords = hasHung ? hangVerdict : output.lastWords;
+    reader.end(exitCode === null || exitCode === 0 ? null : lastWords);
     return {
       exitCode,
       tests: tests.list(output.failed),

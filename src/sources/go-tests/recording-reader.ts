@@ -4,6 +4,8 @@ import { ObservedChecker } from "../../rules/observed/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Corrections } from "./corrections.ts";
 import type { GoFact } from "./facts.ts";
+import { FaultFinder } from "./fault-finder.ts";
+import type { Sight } from "./hang-watch.ts";
 import { Interpreter } from "./interpreter.ts";
 import { RecordDecoder, type RawRecord } from "./records.ts";
 import { complaintsIn } from "./tester-output.ts";
@@ -15,6 +17,8 @@ export interface ReaderOptions {
   /** What the tester printed about a failed test; undefined if it has not printed it yet. */
   readonly verdictOf: (test: string) => string | undefined;
   readonly corrections?: Corrections;
+  /** Finds hangs, panics and data races. The caller gives it the output of the tests. */
+  readonly faults?: FaultFinder;
 }
 
 /**
@@ -24,6 +28,9 @@ export interface ReaderOptions {
  */
 const lookahead: Millis = 40;
 
+/** Go reports a panic or a data race only after the end of the test. So that end is held back this long. */
+const aftermath: Millis = 100;
+
 /** Reads a recording piece by piece while the tests write it, and reports events and findings at once. */
 export class RecordingReader {
   readonly #options: ReaderOptions;
@@ -31,16 +38,18 @@ export class RecordingReader {
   readonly #interpreter: Interpreter;
   readonly #writer: TraceWriter;
   readonly #rules: ObservedChecker;
+  readonly #faults: FaultFinder;
   /** The test that is running. */
   #test: string | null = null;
   #isDamaged = false;
-  #waiting: GoFact[] = [];
+  #waiting: (GoFact | (Sight & { readonly time: Millis }))[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
     this.#interpreter = new Interpreter(options.corrections);
+    this.#faults = options.faults ?? new FaultFinder();
     this.#writer = new TraceWriter(options.onEvent, () => this.#interpreter.entries);
     this.#rules = new ObservedChecker(options.onFinding, (node) => this.#writer.logOf(node));
   }
@@ -60,6 +69,9 @@ export class RecordingReader {
     for (const record of this.#recordsIn(piece)) {
       for (const fact of this.#interpreter.take(record)) this.#waiting.push(fact);
       const newest = this.#waiting.at(-1)?.time ?? 0;
+      if (record.kind === "made" || record.kind === "stacks") {
+        this.#waiting.push({ ...record, time: newest });
+      }
       this.#tell(newest - lookahead);
       yield;
     }
@@ -100,14 +112,16 @@ export class RecordingReader {
   end(words: string | null): void {
     this.#tell(Number.POSITIVE_INFINITY, true);
     if (words === null || this.#test === null) return;
-    const time = this.#writer.last?.time ?? 0;
-    this.#take({ kind: "testEnded", time, name: this.#test, hasFailed: true, ...verdict(words) });
+    const [time, name] = [this.#writer.last?.time ?? 0, this.#test];
+    const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
+    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...verdict(words) });
   }
 
   #take(fact: GoFact): void {
     if (fact.kind === "testBegan") this.#test = fact.name;
     if (fact.kind === "testEnded") this.#test = null;
     this.#writer.take(fact);
+    this.#faults.take(fact);
     const event = eventOf(fact) ?? this.#writer.last;
     if (event !== undefined) this.#rules.take(fact, event);
   }
@@ -116,15 +130,28 @@ export class RecordingReader {
     for (; this.#told < this.#waiting.length; this.#told++) {
       const fact = this.#waiting[this.#told];
       if (fact === undefined || fact.time > until) break;
-      const hasFailed = fact.kind === "testEnded" && fact.hasFailed;
-      const text = hasFailed ? this.#options.verdictOf(fact.name) : "";
-      // The tester prints the reason a moment after the test has ended.
-      if (text === undefined && !isEnd) break;
-      this.#take(fact.kind === "testEnded" ? { ...fact, ...verdict(text ?? "") } : fact);
+      if (fact.kind === "made" || fact.kind === "stacks") this.#faults.see(fact);
+      else if (fact.kind !== "testEnded") this.#take(fact);
+      else if (!this.#tellEnd(fact, isEnd)) break;
     }
     if (this.#told < mostTold && this.#told < this.#waiting.length) return;
     this.#waiting = this.#waiting.slice(this.#told);
     this.#told = 0;
+  }
+
+  /** Passes on the end of a test. Returns false if Go may still print something about the test. */
+  #tellEnd(fact: Extract<GoFact, { readonly kind: "testEnded" }>, isEnd: boolean): boolean {
+    if (!isEnd && (this.#waiting.at(-1)?.time ?? 0) < fact.time + aftermath) return false;
+    const text = this.#options.verdictOf(fact.name);
+    // The tester prints the reason a moment after the test has ended.
+    if (!isEnd && fact.hasFailed && text === undefined) return false;
+    const isLast =
+      isEnd && !this.#waiting.slice(this.#told).some(({ kind }) => kind === "testBegan");
+    const faults = this.#faults.end(fact.name, { isLast });
+    // If the goroutine of the test panics, Go ends the test before it counts it as failed.
+    const hasFailed = fact.hasFailed || faults.some(({ kind }) => kind === "panic");
+    this.#take({ ...fact, hasFailed, faults, ...verdict(hasFailed ? (text ?? "") : "") });
+    return true;
   }
 }
 

@@ -32,6 +32,15 @@ export type RawHappening =
   | { readonly kind: "service"; readonly happened: ServiceHappened }
   | { readonly kind: "saved"; readonly node: number; readonly data: Blob }
   | ({ readonly kind: "applied"; readonly node: number } & RawApplied)
+  /** The memory of a node that the tester has just made. */
+  | {
+      readonly kind: "made";
+      readonly node: number;
+      readonly address: number;
+      readonly size: number;
+    }
+  /** The stacks of all goroutines, as Go prints them; empty if no goroutine waits any longer. */
+  | { readonly kind: "stacks"; readonly text: string }
   /** The file has reached its size limit. No more records follow. */
   | { readonly kind: "full" };
 
@@ -147,6 +156,10 @@ export class RecordDecoder {
         };
         return { kind: "applied", node, command, index, snapshot: isSnapshot ? snapshot : null };
       }
+      case "M":
+        return { kind: "made", node: fields.int(), address: fields.int(), size: fields.int() };
+      case "G":
+        return { kind: "stacks", text: fields.text() };
       case "L":
         return { kind: "full" };
       default:

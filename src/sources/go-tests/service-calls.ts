@@ -9,7 +9,23 @@ export function addServiceCalls(insertions: Insertions, code: string, field: str
   for (const each of functionsIn(code)) {
     const call = callFor(each, field, (types) => resultsOf(each, types, insertions, code));
     if (call !== undefined) insertions.add(each.body + 1, ` ${call};`);
+    if (call !== undefined && each.name === "Make") addAddress(each, insertions, code);
   }
+}
+
+/** Records the address of the node as early as we can, because `Make` itself may hang or panic. */
+function addAddress(
+  { body, end, parameters }: GoFunction,
+  insertions: Insertions,
+  code: string,
+): void {
+  const inside = code.slice(body, end);
+  const call = (node = "") => `raftlab.RaftLabMade(${parameters[2]?.name}, ${node})`;
+  const made = /^(?:\t| {2,4})(\w+) := &Raft\{/m.exec(inside);
+  const returned = /^(?:\t| {2,4})return (&?\w+)$/m.exec(inside);
+  if (made !== null) {
+    insertions.add(closing(code, body + made.index + made[0].length - 1) + 1, `; ${call(made[1])}`);
+  } else if (returned !== null) insertions.add(body + returned.index, `${call(returned[1])};`);
 }
 
 /** The name of the field that holds the persister; undefined if the code has no such struct `Raft`. */

@@ -1,6 +1,6 @@
 import type { TesterComplaint } from "../../rules/observed/index.ts";
 
-/** We keep only the last characters of the output, this many. The tester's reasons are at the end. */
+/** We keep only the last characters of the output, at least this many. The tester's reasons are at the end. */
 const keptLength = 64 * 1024;
 const longestVerdict = 500;
 
@@ -37,19 +37,33 @@ function commandIn(verdict: string): string | null {
 /** Keeps the output of `go test`, and finds in it why a test failed. */
 export class TesterOutput {
   #text = "";
+  /** The verdict on each failed test. It stays when the student's prints push it out of the text. */
+  readonly #verdicts = new Map<string, string>();
 
   add(text: string): void {
-    this.#text = (this.#text + text).slice(-keptLength);
+    this.#text += text;
+    if (this.#text.length < 2 * keptLength) return;
+    for (const test of this.#failedInText) this.#verdicts.set(test, this.verdictOf(test) ?? "");
+    this.#text = this.#text.slice(-keptLength);
   }
 
   /** The names of the tests that have failed, according to Go. */
   get failed(): ReadonlySet<string> {
-    const names = this.#text.matchAll(/^--- FAIL: (\w+)/gm);
-    return new Set([...names].map(([, name = ""]) => name));
+    return new Set([...this.#verdicts.keys(), ...this.#failedInText]);
+  }
+
+  get #failedInText(): readonly string[] {
+    return [...this.#text.matchAll(/^--- FAIL: (\w+)/gm)].map(([, name = ""]) => name);
   }
 
   /** Why the test failed, in the tester's words; undefined if these have not been printed yet. */
   verdictOf(test: string): string | undefined {
+    const [kept, now] = [this.#verdicts.get(test), this.#verdictInText(test)];
+    // Either of them may have been cut.
+    return (now?.length ?? -1) > (kept?.length ?? -1) ? now : kept;
+  }
+
+  #verdictInText(test: string): string | undefined {
     const [first, ...lines] = failureIn(this.#text, test);
     if (first === undefined) return undefined;
     const told = lines.map((line) => line.trim());

@@ -35,3 +35,13 @@ test("if a program ends in the middle of a test, its last line or its panic is t
   const panic = "panic: runtime error: index out of range [3] with length 3";
   assert.equal(outputOf(`${panic}\n\ngoroutine 7 [running]:\n`, end).lastWords, panic);
 });
+
+test("a failed test and its reason are known after any amount of later output", () => {
+  const flood = Array.from({ length: 10 }, () => "node 1 sends a heartbeat\n".repeat(2000));
+  const output = outputOf(
+    "--- FAIL: TestCount2B (1.00s)\n    config.go:9: too many RPCs\n",
+    ...flood,
+  );
+  assert.deepEqual([...output.failed], ["TestCount2B"]);
+  assert.equal(output.verdictOf("TestCount2B"), "config.go:9: too many RPCs");
+});

@@ -1,0 +1,85 @@
+import type { LogIndex } from "../../raft/index.ts";
+
+/** A fault that the program's own stacks show. Its `node` counts from 0, and is undefined if they do not show it. */
+export type ProgramFault = Hang | Panic | Exit | Race;
+
+/** A line of the observed program. `name` is its function. */
+export interface CodeLine {
+  readonly name: string;
+  readonly file: string;
+  readonly line: number;
+}
+
+export interface Hang {
+  readonly kind: "hang";
+  readonly node: number | undefined;
+  readonly blockage: Blockage;
+  /** False if the wait has lasted only a few seconds, and might have ended. */
+  readonly isCertain: boolean;
+}
+
+/** Why a node does not go on. `waiter` waits for the lock, which was `taken` at that line. */
+export type Blockage =
+  | {
+      readonly kind: "held";
+      readonly holder: CodeLine;
+      readonly taken: CodeLine;
+      readonly wait: Wait;
+      readonly waiter: CodeLine;
+    }
+  /** The waiter's own goroutine holds the lock. `call` leads from the function that took it to the waiter. */
+  | {
+      readonly kind: "twice";
+      readonly taken: CodeLine;
+      readonly call: CodeLine | undefined;
+      readonly waiter: CodeLine;
+    }
+  /** We have found no goroutine that holds the lock. */
+  | { readonly kind: "abandoned"; readonly waiter: CodeLine; readonly leaks: readonly LockLeak[] }
+  /** A call of the tester waits, but not for a lock. */
+  | { readonly kind: "alone"; readonly holder: CodeLine; readonly wait: Wait };
+
+export type Wait =
+  /** `name` is the channel or the other lock. */
+  | { readonly kind: "send" | "receive" | "lock"; readonly name: string }
+  /** `work`: it computes or sleeps. */
+  | { readonly kind: "select" | "reply" | "goroutines" | "work" | "panic" };
+
+/** A way through a function that takes the lock and does not release it. */
+export interface LockLeak {
+  readonly taken: CodeLine;
+  readonly left: CodeLine;
+  readonly by: "return" | "continue";
+}
+
+export interface Panic {
+  readonly kind: "panic";
+  readonly node: number | undefined;
+  readonly message: string;
+  readonly at: CodeLine;
+  /** The call of the function, if the function is so short that its caller is the likelier cause. */
+  readonly caller: CodeLine | undefined;
+  /** The last entry in the node's snapshot; 0 if it has none. */
+  readonly snapshot: LogIndex;
+  /** The entry that the node tried to read, if that lies before the beginning of its log. */
+  readonly missed: LogIndex | undefined;
+}
+
+/** The student's code has ended the program on purpose. */
+interface Exit {
+  readonly kind: "exit";
+  readonly message: string;
+  readonly at: CodeLine;
+}
+
+interface Race {
+  readonly kind: "race";
+  readonly accesses: readonly [Access, Access];
+}
+
+export interface Access {
+  readonly at: CodeLine;
+  readonly isWrite: boolean;
+  /** True if the source shows that the goroutine holds no lock there. */
+  readonly lacksLock: boolean;
+}

@@ -1,0 +1,109 @@
+import type { Access, Panic, ProgramFault } from "../../rules/observed/index.ts";
+import type { GoFact } from "./facts.ts";
+import { fatalCallIn } from "./fatal-calls.ts";
+import { GoReports, type GoAccess, type GoReport } from "./go-reports.ts";
+import type { Frame } from "./goroutines.ts";
+import { HangWatch, type Sight } from "./hang-watch.ts";
+import { LabCode } from "./lab-code.ts";
+import { LogBeginnings } from "./log-beginnings.ts";
+
+/** Finds the hangs, panics and data races of each test, in the recording and in the output. */
+export class FaultFinder {
+  readonly #code: LabCode;
+  readonly #reports = new GoReports();
+  /** The pairs of lines whose race is already reported. */
+  readonly #races = new Set<string>();
+  /** Undefined between two tests. */
+  #watch: HangWatch | undefined;
+  #beginnings = new LogBeginnings();
+
+  constructor(code = new LabCode()) {
+    this.#code = code;
+  }
+
+  /** Whether a node hangs, and the test will not end by itself. */
+  get isHopeless(): boolean {
+    return this.#watch?.isHopeless ?? false;
+  }
+
+  read(output: string): void {
+    this.#reports.add(output);
+  }
+
+  see(sight: Sight): void {
+    this.#watch?.see(sight);
+  }
+
+  take(fact: GoFact): void {
+    if (fact.kind === "testBegan") {
+      this.#watch = new HangWatch(this.#code);
+      this.#beginnings = new LogBeginnings();
+    }
+    this.#beginnings.take(fact);
+    this.#watch?.take(fact);
+  }
+
+  /** The faults of the test that ends now. `wasCutShort` is true if the program ended in the middle of it. */
+  end(test: string, { isLast = false, wasCutShort = false } = {}): readonly ProgramFault[] {
+    const reports = this.#reports.takeFor(test, isLast);
+    const faults = reports.flatMap((report) => this.#faultOf(report) ?? []);
+    const hang = this.#watch?.hang;
+    const hasExited =
+      wasCutShort && !this.isHopeless && !reports.some(({ kind }) => kind === "panic");
+    const fatal = hasExited ? fatalCallIn(this.#reports.lastLines, this.#code.files) : undefined;
+    this.#watch = undefined;
+    return [
+      ...(hang === undefined ? [] : [hang]),
+      ...faults,
+      ...(fatal === undefined ? [] : [{ kind: "exit", ...fatal } as const]),
+    ];
+  }
+
+  #faultOf(report: GoReport): ProgramFault | undefined {
+    if (report.kind === "panic") return this.#panicOf(report.message, report.frames);
+    if (report.accesses.every(({ frames }) => this.#code.own(frames).length === 0))
+      return undefined;
+    const [one, other] = report.accesses.map((access) => this.#accessOf(access));
+    if (one === undefined || other === undefined) return undefined;
+    const pair = [one, other]
+      .map(({ at }) => `${at.file}:${at.line}`)
+      .toSorted()
+      .join();
+    if (this.#races.has(pair)) return undefined;
+    this.#races.add(pair);
+    return { kind: "race", accesses: [one, other] };
+  }
+
+  #accessOf({ isWrite, frames }: GoAccess): Access | undefined {
+    const [own] = this.#code.own(frames);
+    const frame = own ?? frames.find(({ name }) => !name.startsWith("runtime."));
+    if (frame === undefined) return undefined;
+    const lacksLock = own !== undefined && !this.#code.mayHoldLock(frames);
+    return { at: this.#code.lineOf(frame), isWrite, lacksLock };
+  }
+
+  #panicOf(message: string, stack: readonly Frame[]): Panic | undefined {
+    // Above the innermost panic are the deferred calls that it has run.
+    const frames = stack.slice(stack.findLastIndex(({ name }) => name === "panic") + 1);
+    const own = this.#code.own(frames);
+    const [top, caller] = own;
+    if (top === undefined) return undefined;
+    const node = this.#watch?.nodeIn(own);
+    const isHelper = this.#code.functionOf(top).split("\n").length <= longestHelper;
+    const isLog = /log|entr/i.test(this.#code.statementOf(top));
+    const position = isLog ? /out of range \[:?(-\d{1,15})/.exec(message)?.[1] : undefined;
+    const isBelow = node !== undefined && position !== undefined;
+    return {
+      kind: "panic",
+      node,
+      message: message.replace(/^runtime error: /, ""),
+      at: this.#code.lineOf(top),
+      caller: isHelper && caller !== undefined ? this.#code.lineOf(caller) : undefined,
+      snapshot: node === undefined ? 0 : this.#beginnings.snapshotOf(node),
+      missed: isBelow ? this.#beginnings.indexAt(node, Number(position)) : undefined,
+    };
+  }
+}
+
+/** A function of this many lines only looks something up, so its caller has probably made the mistake. */
+const longestHelper = 8;

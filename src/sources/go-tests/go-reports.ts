@@ -1,0 +1,107 @@
+import { framesIn, goroutineHead, type Frame } from "./goroutines.ts";
+
+/** What Go's runtime has printed about a fault of the program. */
+export type GoReport =
+  | { readonly kind: "panic"; readonly message: string; readonly frames: readonly Frame[] }
+  | { readonly kind: "race"; readonly accesses: readonly [GoAccess, GoAccess] };
+
+export interface GoAccess {
+  readonly isWrite: boolean;
+  readonly frames: readonly Frame[];
+}
+
+/** A report that is not complete yet. */
+interface Open {
+  readonly message: string;
+  readonly lines: string[];
+}
+
+const longestLine = 2000;
+const longestReport = 400;
+/** A test that finds a race in every round must not fill the memory. */
+const mostReports = 100;
+const lastLinesKept = 50;
+
+/** Finds panics and data races in the output while it passes, so that later output cannot push them out. */
+export class GoReports {
+  #rest = "";
+  #last: string[] = [];
+  #panic: Open | undefined;
+  #race: Open | undefined;
+  /** `test` is undefined until Go names the next test that has failed. */
+  #found: { readonly report: GoReport; test?: string }[] = [];
+
+  add(text: string): void {
+    const lines = (this.#rest + text).split("\n");
+    this.#rest = (lines.pop() ?? "").slice(-longestLine);
+    for (const line of lines) this.#take(line.slice(-longestLine).trimEnd());
+    this.#last = [...this.#last, ...lines.slice(-lastLinesKept)].slice(-lastLinesKept);
+  }
+
+  /** The last lines of the output. */
+  get lastLines(): readonly string[] {
+    return this.#last;
+  }
+
+  /** Hands over the reports about a test. The last test also gets those that Go has tied to no test. */
+  takeFor(test: string, isLast: boolean): readonly GoReport[] {
+    if (isLast) this.#endPanic();
+    const own = this.#found.filter((each) => isLast || each.test === test);
+    this.#found = this.#found.filter((each) => !own.includes(each));
+    return own.map(({ report }) => report);
+  }
+
+  #take(line: string): void {
+    const failed = /^--- FAIL: (\w+)/.exec(line)?.[1];
+    if (failed !== undefined) for (const each of this.#found) each.test ??= failed;
+    this.#readRace(line);
+    this.#readPanic(line);
+  }
+
+  #readPanic(line: string): void {
+    const open = this.#panic;
+    const hasStack = open !== undefined && open.lines.length > 0;
+    if (hasStack) {
+      if (line === "" || line.startsWith("created by ") || open.lines.push(line) > longestReport)
+        this.#endPanic();
+      return;
+    }
+    // The student's last print may lack its newline. Go indents a panic that repeats the one before it.
+    const begin = line.startsWith("\t") ? null : /(?:panic|fatal error): /.exec(line);
+    if (begin !== null) {
+      const message = line
+        .slice(begin.index + begin[0].length)
+        .replace(/ \[recovered.{0,20}\]$/, "");
+      this.#panic = { message, lines: [] };
+    } else if (goroutineHead(line)?.state === "running") open?.lines.push(line);
+  }
+
+  #endPanic(): void {
+    const { message = "", lines = [] } = this.#panic ?? {};
+    this.#panic = undefined;
+    // Without a stack, the line was the student's own print. A timeout is the panic of Go's test runner.
+    if (lines.length === 0 || message.startsWith("test timed out")) return;
+    this.#keep({ kind: "panic", message, frames: framesIn(lines) });
+  }
+
+  #readRace(line: string): void {
+    if (line.endsWith("WARNING: DATA RACE")) this.#race = { message: "", lines: [] };
+    if (this.#race === undefined) return;
+    const { lines } = this.#race;
+    if (lines.push(line) <= longestReport && line !== "==================") return;
+    this.#race = undefined;
+    const [one, other] = lines.flatMap((head, at) => {
+      const how = /^(?:Previous )?(?:atomic )?(read|write) at 0x/i.exec(head)?.[1];
+      if (how === undefined) return [];
+      const frames = framesIn(lines.slice(at + 1, lines.indexOf("", at)));
+      return [{ isWrite: how.toLowerCase() === "write", frames }];
+    });
+    if (one !== undefined && other !== undefined)
+      this.#keep({ kind: "race", accesses: [one, other] });
+  }
+
+  #keep(report: GoReport): void {
+    const same = this.#found.filter((each) => each.report.kind === report.kind);
+    if (same.length < mostReports) this.#found.push({ report });
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * The part of the Go side that looks for nodes that hang. `hang-watch.ts` judges what it writes.
+ *
+ * To take the stacks, Go stops all goroutines. So the watchdog looks only while the tester leaves the network
+ * alone, and it rests much longer than a look takes. It never touches a node, so it causes no data race.
+ */
+export const goWatchdog = `
+// RaftLabMade is called in Make. The address of a node shows which goroutines work for it.
+func RaftLabMade(persister interface{}, node interface{}) {
+	raftlab.Lock()
+	defer raftlab.Unlock()
+	v := raftlabReflect.ValueOf(node)
+	me, ok := raftlab.nodes[persister]
+	if !ok || raftlab.file == nil || v.Kind() != raftlabReflect.Ptr {
+		return
+	}
+	raftlabBegin('M')
+	raftlabInt(me)
+	raftlabInt(int(v.Pointer()))
+	raftlabInt(int(v.Type().Elem().Size()))
+	raftlabEnd()
+}
+
+func raftlabWatch() {
+	const tick = 500 * raftlabTime.Millisecond
+	room := make([]byte, 1<<16)
+	quiet, hasWritten := 0, false
+	for pause := tick; ; {
+		raftlabTime.Sleep(pause)
+		pause = tick
+		raftlab.Lock()
+		if quiet++; raftlab.isBusy {
+			quiet, raftlab.isBusy = 0, false
+		}
+		raftlab.Unlock()
+		var stacks []byte
+		if quiet%4 == 1 || quiet > 0 && hasWritten {
+			begin := raftlabTime.Now()
+			stacks = raftlabStacks(&room)
+			if pause += 30 * raftlabTime.Since(begin); pause > 3*tick {
+				pause = 3 * tick
+			}
+		}
+		if !raftlabMayHang(stacks) {
+			stacks = nil
+		}
+		raftlab.Lock()
+		isOver := raftlab.file == nil
+		// A record without stacks says that the wait is over.
+		if !isOver && (stacks != nil || hasWritten) {
+			raftlabBegin('G')
+			raftlabText(string(stacks))
+			raftlabEnd()
+		}
+		raftlab.Unlock()
+		if isOver {
+			return
+		}
+		hasWritten = stacks != nil
+	}
+}
+
+// Returns the stacks of all goroutines or of none, because the one that is left out could hold the lock.
+func raftlabStacks(room *[]byte) []byte {
+	for {
+		if length := raftlabRuntime.Stack(*room, true); length < len(*room) {
+			return (*room)[:length]
+		}
+		if len(*room) >= 1<<26 {
+			return nil
+		}
+		*room = make([]byte, 4*len(*room))
+	}
+}
+
+// Reports whether a goroutine waits for a lock, or the test waits for a channel inside a node.
+func raftlabMayHang(stacks []byte) bool {
+	for _, stack := range raftlabBytes.Split(stacks, []byte("\\n\\n")) {
+		has := func(text string) bool { return raftlabBytes.Contains(stack, []byte(text)) }
+		if has("Mutex).Lock(") || has("Mutex).RLock(") {
+			return true
+		}
+		if has("testing.tRunner(") && (has("[chan ") || has("[select")) && (has("Raft).") || has(".Make(")) {
+			return true
+		}
+	}
+	return false
+}
+`;

@@ -1,0 +1,177 @@
+import type { Millis } from "../../raft/index.ts";
+import type { Hang, NodeNumber } from "../../rules/observed/index.ts";
+import type { GoFact } from "./facts.ts";
+import { goroutinesIn, type Frame } from "./goroutines.ts";
+import type { RawRecord } from "./records.ts";
+import { stallsIn, type Life, type Stall } from "./stalls.ts";
+import type { LabCode } from "./lab-code.ts";
+
+/** A record of the watchdog. */
+export type Sight = Extract<RawRecord, { readonly kind: "made" | "stacks" }>;
+
+interface PlacedLife extends Life {
+  readonly process: number;
+  readonly address: number;
+  readonly size: number;
+  isKilled: boolean;
+  /** When it last sent or answered a call. */
+  lastSign: Millis;
+}
+
+/** A stall that several looks in a row have shown. */
+interface Lasting {
+  readonly process: number;
+  readonly stall: Stall<PlacedLife>;
+  /** The goroutines that waited at the first look. If one of them has gone on, the node does not hang. */
+  readonly first: readonly string[];
+  readonly looks: number;
+}
+
+/**
+ * How many looks in a row must show a stall; they are at least half a second apart. We count looks and not
+ * seconds, because a program that gets no processor does not look either.
+ */
+const looksFor = {
+  /** To mention it, if the test fails anyway. */
+  suspicion: 3,
+  circle: 5,
+  /** The tester's network holds a call for up to 7 s, and the tester waits 10 s for a command. */
+  wait: 22,
+  /** A goroutine that computes or sleeps with the lock held may only be slow. */
+  work: 60,
+};
+
+/** Watches one test for a node that hangs. */
+export class HangWatch {
+  readonly #code: LabCode;
+  #lives: PlacedLife[] = [];
+  #lasting: readonly Lasting[] = [];
+  /** The first node that hung for certain before the tester killed it. */
+  #killed: Lasting | undefined;
+
+  constructor(code: LabCode) {
+    this.#code = code;
+  }
+
+  /** The hang that has lasted longest; undefined if there is none. */
+  get hang(): Hang | undefined {
+    const worst = worstOf([
+      ...this.#lasting,
+      ...(this.#killed === undefined ? [] : [this.#killed]),
+    ]);
+    if (worst === undefined) return undefined;
+    const { life, blockage } = worst.stall;
+    return { kind: "hang", node: life?.node, blockage, isCertain: isCertain(worst) };
+  }
+
+  /** Whether a node hangs for certain, and the test will not end by itself. */
+  get isHopeless(): boolean {
+    return this.#lasting.some((each) => {
+      return (
+        isCertain(each) && (each.stall.testerWaitsIn !== undefined || each.looks >= looksFor.wait)
+      );
+    });
+  }
+
+  /** The node that a stack works for, if one of its methods shows that. */
+  nodeIn(frames: readonly Frame[]): NodeNumber | undefined {
+    // Nodes in processes of their own may have the same address. The one that has crashed is silent.
+    const lives = frames.flatMap(({ receiver }) =>
+      this.#lives.filter((life) => isAt(life, receiver)),
+    );
+    const running = lives.filter(({ isKilled }) => !isKilled);
+    return (running.toSorted((one, other) => one.lastSign - other.lastSign)[0] ?? lives[0])?.node;
+  }
+
+  see(sight: Sight): void {
+    const { process } = sight;
+    if (sight.kind === "made") {
+      const life = { ...sight, isKilled: false, lastSign: 0 };
+      // Go reuses the memory of a node that is gone.
+      const others = this.#lives.filter(
+        (old) => old.process !== process || !isAt(old, life.address),
+      );
+      this.#lives = [...others.slice(-mostLives), life];
+      return;
+    }
+    const lifeAt = (address: number) =>
+      this.#lives.findLast((life) => life.process === process && isAt(life, address));
+    const stalls = stallsIn(goroutinesIn(sight.text), this.#code, lifeAt)
+      // The tester takes a node off the network before it calls Kill, and that call may hang.
+      .filter(({ life, testerWaitsIn }) => life?.isKilled !== true || testerWaitsIn === "Kill");
+    this.#lasting = [
+      ...this.#lasting.filter((each) => each.process !== process),
+      ...stalls.map((stall) => this.#continued(process, stall)),
+    ];
+  }
+
+  #continued(process: number, stall: Stall<PlacedLife>): Lasting {
+    const waiters = new Set(stall.waiters);
+    const before = this.#lasting.find((each) => {
+      const isSame =
+        each.process === process && each.stall.life === stall.life && each.stall.key === stall.key;
+      return isSame && each.first.every((waiter) => waiters.has(waiter));
+    });
+    return {
+      process,
+      stall,
+      first: before?.first ?? stall.waiters,
+      looks: (before?.looks ?? 0) + 1,
+    };
+  }
+
+  take(fact: GoFact): void {
+    if (fact.kind === "crashed") this.#kill(fact.node);
+    if (fact.kind === "saved" || fact.kind === "applied" || fact.kind === "restored") {
+      this.#forget(fact.node, () => true);
+    }
+    if (fact.kind !== "called" && fact.kind !== "answered") return;
+    const node = fact.kind === "called" ? fact.call.from : fact.call.to;
+    const life = this.#lives.findLast((each) => each.node === node);
+    if (life !== undefined) life.lastSign = fact.time;
+    // A node that makes one call after the other with the lock held is slow, but it does not hang.
+    if (fact.kind === "called") {
+      this.#forget(
+        node,
+        ({ blockage }) => blockage.kind === "held" && blockage.wait.kind === "reply",
+      );
+    }
+  }
+
+  /** The node has made progress, so these stalls are no hang. */
+  #forget(node: NodeNumber, isOver: (stall: Stall<PlacedLife>) => boolean): void {
+    if (this.#lasting.length === 0) return;
+    this.#lasting = this.#lasting.filter(
+      ({ stall }) => (stall.life?.node ?? node) !== node || !isOver(stall),
+    );
+  }
+
+  #kill(node: NodeNumber): void {
+    const own = this.#lasting.filter(({ stall }) => stall.life?.node === node);
+    this.#killed ??= own.find(isCertain);
+    this.#forget(node, () => true);
+    for (const life of this.#lives) life.isKilled ||= life.node === node;
+  }
+}
+
+/** A long test restarts its nodes hundreds of times. The goroutines of very old lives have no node. */
+const mostLives = 1000;
+
+function isAt({ address, size }: PlacedLife, at: number | undefined): boolean {
+  return at !== undefined && at >= address && at < address + size;
+}
+
+function isCertain({ stall: { isCircle, blockage }, looks }: Lasting): boolean {
+  if (isCircle) return looks >= looksFor.circle;
+  const mayWork =
+    blockage.kind === "abandoned" || ("wait" in blockage && blockage.wait.kind === "work");
+  return looks >= (mayWork ? looksFor.work : looksFor.wait);
+}
+
+/** A circle is the cause of other stalls, such as that of a node that calls the hanging one. */
+function worstOf(all: readonly Lasting[]): Lasting | undefined {
+  const rank = (each: Lasting) => 2 * Number(isCertain(each)) + Number(each.stall.isCircle);
+  return all
+    .filter(({ looks }) => looks >= looksFor.suspicion)
+    .toSorted((one, other) => rank(other) - rank(one) || other.looks - one.looks)[0];
+}

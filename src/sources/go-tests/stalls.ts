@@ -1,0 +1,228 @@
+import type { Blockage, CodeLine, NodeNumber, Wait } from "../../rules/observed/index.ts";
+import type { Frame, Goroutine } from "./goroutines.ts";
+import type { LabCode } from "./lab-code.ts";
+
+/** One life of a node. A restarted node is another one, at another address. */
+export interface Life {
+  readonly node: NodeNumber;
+}
+
+/** Goroutines of one node that wait at this moment. Only later looks show whether they hang. */
+export interface Stall<Owner extends Life> {
+  /** Undefined if the stacks do not show the node. */
+  readonly life: Owner | undefined;
+  readonly blockage: Blockage;
+  /** Stays the same for as long as the same goroutine blocks the others in the same way. */
+  readonly key: string;
+  /** The goroutines that wait, each with its line. */
+  readonly waiters: readonly string[];
+  /** Whether the stacks and the source show that the wait cannot end. */
+  readonly isCircle: boolean;
+  /** The tester's call that has not returned, such as `GetState`. */
+  readonly testerWaitsIn: string | undefined;
+}
+
+/** A goroutine that runs the student's code. */
+interface Worker<Owner> extends Goroutine {
+  /** Its frames in the student's code, without functions that only wrap a lock. */
+  readonly own: readonly [Frame, ...Frame[]];
+  readonly life: Owner | undefined;
+  /** The student's lock that it waits for. */
+  readonly wanted: string | undefined;
+}
+
+/** Finds what the goroutines of each node wait for. `lifeAt` knows the node that lives at an address. */
+export function stallsIn<Owner extends Life>(
+  goroutines: readonly Goroutine[],
+  code: LabCode,
+  lifeAt: (address: number) => Owner | undefined,
+): readonly Stall<Owner>[] {
+  const workers = goroutines.flatMap((goroutine) => workerOf(goroutine, code, lifeAt) ?? []);
+  const queues: [Worker<Owner>, ...Worker<Owner>[]][] = [];
+  for (const worker of workers.filter(({ wanted }) => wanted !== undefined)) {
+    const queue = queues.find(
+      ([{ life, wanted }]) => life === worker.life && wanted === worker.wanted,
+    );
+    if (queue === undefined) queues.push([worker]);
+    else queue.push(worker);
+  }
+  const tests = workers.filter((each) => isTest(each) && each.wanted === undefined);
+  return [
+    ...queues.flatMap((queue) => lockStall(queue, workers, code) ?? []),
+    ...tests.flatMap((test) => testStall(test, code) ?? []),
+  ];
+}
+
+function workerOf<Owner>(
+  goroutine: Goroutine,
+  code: LabCode,
+  lifeAt: (address: number) => Owner | undefined,
+): Worker<Owner> | undefined {
+  const { frames } = goroutine;
+  const all = code.own(frames);
+  const [innermost] = all;
+  if (innermost === undefined) return undefined;
+  const below = frames.slice(0, frames.indexOf(innermost));
+  const isLocking = /Mutex\)\.R?Lock$/.test(below.at(-1)?.name ?? "") && !isAtWork(goroutine);
+  const [top = innermost, ...rest] = isLocking && code.isWrapper(innermost) ? all.slice(1) : all;
+  const life = [...(isLocking ? below : []), ...all]
+    .map(({ receiver }) => (receiver === undefined ? undefined : lifeAt(receiver)))
+    .find((each) => each !== undefined);
+  const wanted = isLocking ? code.lockTakenBy(innermost) : undefined;
+  return { ...goroutine, own: [top, ...rest], life, wanted };
+}
+
+function isAtWork({ state }: Goroutine): boolean {
+  return ["running", "runnable", "syscall"].includes(state);
+}
+
+function isTest({ frames }: Goroutine): boolean {
+  return frames.some(({ name }) => name === "testing.tRunner");
+}
+
+/** Since 2026 the tester's calls come from another process, so the name of the method must show them. */
+function testersCall(worker: Worker<unknown>, code: LabCode): string | undefined {
+  const outermost = worker.own.at(-1) ?? worker.own[0];
+  const { name } = code.lineOf(outermost);
+  const isCalled = /\.(?:GetState|Start|Kill)$/.test(outermost.name);
+  return isTest(worker) || isCalled ? name : undefined;
+}
+
+function lockStall<Owner extends Life>(
+  queue: readonly [Worker<Owner>, ...Worker<Owner>[]],
+  workers: readonly Worker<Owner>[],
+  code: LabCode,
+): Stall<Owner> | undefined {
+  const [{ life, wanted: lock = "" }] = queue;
+  const tester = queue.find(isTest) ?? queue.find((each) => testersCall(each, code) !== undefined);
+  // Such goroutines may be left over from an earlier test.
+  if (life === undefined && (tester === undefined || !isTest(tester))) return undefined;
+  const stall = {
+    life,
+    waiters: queue.map(({ id, own }) => `${id}:${own[0].line}`),
+    testerWaitsIn: tester && testersCall(tester, code),
+  };
+  const twice = queue.flatMap((each) => lockedTwice(each, lock, code) ?? []).at(0);
+  if (twice !== undefined) return { ...stall, blockage: twice, key: "twice", isCircle: true };
+  const waiter = code.lineOf((tester ?? queue[0]).own[0]);
+  const found = holderAmong(workers, life, lock, code);
+  if (found === undefined) {
+    const leaks = code.leaksOf(lock);
+    const isCircle =
+      leaks.length > 0 && !workers.some((each) => each.life === life && isAtWork(each));
+    return { ...stall, blockage: { kind: "abandoned", waiter, leaks }, key: "abandoned", isCircle };
+  }
+  const { holder, taken } = found;
+  const wait = waitOf(holder, code);
+  const needed = queue.find((each) => isNeededBy(holder, wait, each, code));
+  const blockage = {
+    kind: "held",
+    holder: code.lineOf(holder.own[0]),
+    taken,
+    wait,
+    waiter: needed === undefined ? waiter : code.lineOf(needed.own[0]),
+  } as const;
+  const key = `${holder.id} ${wait.kind === "work" ? "" : holder.own[0].line}`;
+  return { ...stall, blockage, key, isCircle: needed !== undefined };
+}
+
+function lockedTwice(worker: Worker<unknown>, lock: string, code: LabCode): Blockage | undefined {
+  const holding = code.holding(worker.own, lock);
+  if (holding.kind !== "surely") return undefined;
+  // A panic first runs the deferred calls. If one of them waits for the lock, the panic is never printed.
+  const panic = worker.frames.findIndex(({ name }) => name === "panic");
+  const [panicked] = panic === -1 ? [] : code.own(worker.frames.slice(panic));
+  const waiter = code.lineOf(worker.own[0]);
+  if (panicked !== undefined) {
+    return {
+      kind: "held",
+      holder: code.lineOf(panicked),
+      taken: holding.taken,
+      wait: { kind: "panic" },
+      waiter,
+    };
+  }
+  const call = worker.own
+    .slice(1)
+    .map((frame) => code.lineOf(frame))
+    .find(({ name }) => name === holding.taken.name);
+  return { kind: "twice", taken: holding.taken, call, waiter };
+}
+
+/** The goroutine that holds the lock. The stack of a function literal does not show its node. */
+function holderAmong<Owner>(
+  workers: readonly Worker<Owner>[],
+  life: Owner | undefined,
+  lock: string,
+  code: LabCode,
+): { readonly holder: Worker<Owner>; readonly taken: CodeLine } | undefined {
+  const holders = workers.flatMap((holder) => {
+    if (holder.life !== life && holder.life !== undefined && life !== undefined) return [];
+    // Cond.Wait releases the lock.
+    const isWaiting =
+      holder.wanted === lock || holder.frames.some(({ name }) => name.endsWith("Cond).Wait"));
+    const holding = code.holding(holder.own, lock);
+    if (isWaiting || holding.kind === "free") return [];
+    const doubts = Number(holding.kind === "perhaps") + 2 * Number(holder.life !== life);
+    return [{ holder, taken: holding.taken, doubts }];
+  });
+  return holders.toSorted(
+    (one, other) => one.doubts - other.doubts || other.holder.id - one.holder.id,
+  )[0];
+}
+
+function waitOf({ frames, own: [top], state, wanted }: Worker<unknown>, code: LabCode): Wait {
+  const below = frames.slice(0, frames.indexOf(top)).map(({ name }) => name);
+  if (below.some((name) => name.endsWith("ClientEnd).Call"))) return { kind: "reply" };
+  if (below.some((name) => name.endsWith("WaitGroup).Wait"))) return { kind: "goroutines" };
+  if (wanted !== undefined) return { kind: "lock", name: wanted };
+  const [left = "", right = ""] = code.statementOf(top).split("<-");
+  if (below.some((name) => !name.startsWith("runtime."))) return { kind: "work" };
+  if (state === "chan send")
+    return { kind: "send", name: channelIn(left.replace(/^\s*case /, "")) };
+  if (state === "chan receive") return { kind: "receive", name: channelIn(right) };
+  return { kind: state === "select" ? "select" : "work" };
+}
+
+/** `applyCh` for `rf.applyCh`, `wake` for `rf.wake[peer]`, and `timer.C` for `rf.timer.C`. */
+function channelIn(expression: string): string {
+  const parts = /^[\w.]*/.exec(expression.trim())?.[0].split(".") ?? [];
+  return parts.slice(parts.at(-1) === "C" ? -2 : -1).join(".") || "a channel";
+}
+
+/** Whether the holder of the lock cannot go on before this goroutine has got the lock. */
+function isNeededBy(
+  holder: Worker<unknown>,
+  wait: Wait,
+  waiter: Worker<unknown>,
+  code: LabCode,
+): boolean {
+  if (wait.kind === "lock") return code.holding(waiter.own, wait.name).kind === "surely";
+  if (wait.kind !== "send") return false;
+  // The service reads applyCh under a name of its own, and it calls these methods between two reads.
+  const isApplier = ({ own }: Worker<unknown>) =>
+    own.some(({ name }) => /\.(?:CondInstall)?Snapshot$/.test(name));
+  if (/apply/i.test(wait.name) && (isApplier(waiter) || isApplier(holder))) return true;
+  return waiter.own.some((frame) => {
+    const reads = code.functionOf(frame).matchAll(/(?:<-|\brange)[ ]?([\w.]+)/g);
+    return [...reads].some(([, channel = ""]) => channelIn(channel) === wait.name);
+  });
+}
+
+/** The test itself waits for a channel in the student's code, for example in Make. */
+function testStall<Owner extends Life>(
+  test: Worker<Owner>,
+  code: LabCode,
+): Stall<Owner> | undefined {
+  const wait = waitOf(test, code);
+  if (!["send", "receive", "select"].includes(wait.kind)) return undefined;
+  const holder = code.lineOf(test.own[0]);
+  return {
+    life: test.life,
+    blockage: { kind: "alone", holder, wait },
+    key: "alone",
+    waiters: [`${test.id}:${holder.line}`],
+    isCircle: false,
+    testerWaitsIn: testersCall(test, code),
+  };
+}

@@ -1,0 +1,97 @@
+/** Variants of the stand-in lab that hang or panic. The many other cases are unit tests. */
+import assert from "node:assert/strict";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, describe, test } from "node:test";
+import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+
+const start = "func (rf *Raft) Start(command interface{}) (int, int, bool) {\n";
+
+/** More variants, which we add at the beginning of Start. */
+const variants = `	if broken == "returns-with-the-lock" {
+		rf.mu.Lock()
+		if command == 102 {
+			return -1, 0, false
+		}
+		rf.mu.Unlock()
+	}
+	if broken == "slow" && command == 102 {
+		rf.mu.Lock()
+		time.Sleep(3500 * time.Millisecond)
+		rf.mu.Unlock()
+	}
+	if broken == "panics-in-start" {
+		_ = rf.log[len(rf.log)]
+	}
+`;
+
+let [root, go] = ["", ""];
+
+before(async () => {
+  go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  root = await mkdtemp(join(tmpdir(), "raft-lab-faults-"));
+  await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
+  const path = join(root, "raft", "raft.go");
+  await writeFile(path, (await readFile(path, "utf8")).replace(start, start + variants));
+});
+
+after(() => rm(root, { recursive: true, force: true }));
+
+async function record(variant: string, run: string) {
+  let output = "";
+  const onOutput = (text: string) => void (output += text);
+  const environment = { RAFT_BREAK: variant };
+  const result = await recordTests({ folder: join(root, "raft"), run, go, environment, onOutput });
+  const cause = result.diagnoses[0]?.cause;
+  const lines = cause?.places.map(({ code }) => code);
+  return { ...result, output, text: cause?.text.replaceAll(/:\d+/g, "") ?? "", lines };
+}
+
+// These tests mostly wait.
+describe("faults of the program", { concurrency: true, timeout: 120_000 }, () => {
+  test("a send on applyCh under the lock ends the test, with both lines and without a dump", async () => {
+    const { text, lines, exitCode, output, tests } = await record(
+      "applies-under-the-lock",
+      "TestSnapshot2D",
+    );
+    assert.match(
+      text,
+      /^node \d hangs: apply \(raft\.go\) sends on applyCh with the lock held, while Snapshot \(raft\.go\) waits for it$/,
+    );
+    assert.deepEqual(lines, ["applyCh <- message", "rf.mu.Lock()"]);
+    assert.deepEqual([exitCode, tests[0]?.outcome], [1, "failed"]);
+    assert.doesNotMatch(output, /goroutine/);
+  });
+
+  test("a return without Unlock is named", async () => {
+    const { text, lines } = await record("returns-with-the-lock", "TestBasicAgree2B");
+    assert.match(text, /^node \d hangs: Start \(raft\.go\) takes the lock and returns at/);
+    assert.equal(lines?.[0], "return -1, 0, false");
+  });
+
+  test("a node that is slow with the lock held is neither ended nor accused", async () => {
+    const { findings, output } = await record("slow", "TestBasicAgree2B");
+    assert.doesNotMatch(output, /Raft Lab has ended/);
+    assert.deepEqual(
+      findings.filter(({ certainty }) => certainty === "proved"),
+      [],
+    );
+  });
+
+  test("a read below the snapshot is named with both indexes", async () => {
+    const { text, lines } = await record("reads-below-the-snapshot", "TestSnapshot2D");
+    const [, read, snapshot, position] =
+      /^node \d reads entry (\d+) in apply .* entries up to (\d+); .*\[(-\d+)\]/.exec(text) ??
+      assert.fail(text);
+    assert.equal(Number(read) - Number(snapshot), Number(position));
+    assert.equal(Number(snapshot) % 10, 0);
+    assert.deepEqual(lines, ["entry := rf.log[rf.lastApplied-rf.start]"]);
+  });
+
+  test("a panic in a call of the tester fails that test", async () => {
+    const { text, lines, tests } = await record("panics-in-start", "TestBasicAgree2B");
+    assert.match(text, /panics in Start \(raft\.go\) with "index out of range/);
+    assert.deepEqual([lines, tests[0]?.outcome], [["_ = rf.log[len(rf.log)]"], "failed"]);
+  });
+});

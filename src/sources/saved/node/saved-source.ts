@@ -62,6 +62,8 @@ export function savedSource(file: RunFile, progress: (share: number) => void): R
 
 const chunkBytes = 256 * 1024;
 
+const oneVote = "one-vote-per-term";
+
 class Reading {
   readonly #decoder = new TraceDecoder();
   readonly #into: RunInput;
@@ -75,6 +77,8 @@ class Reading {
   #timing: Timing | null = null;
   readonly #bookmarks: Bookmark[] = [];
   readonly #diagnoses: Diagnosis[] = [];
+  /** True if the file has a finding that proves two votes of a node in one term. */
+  #hasTwoVotes = false;
   #lines = 0;
   #problem: RunProblem | undefined;
 
@@ -146,7 +150,9 @@ class Reading {
   /** Notes a finding that was made while another program was recorded, or its logs were read. */
   #find(finding: TraceFinding | undefined): void {
     if (finding === undefined || this.#checker === undefined) return;
-    this.#into.note(importedFinding(finding, this.#count - 1, finding.because));
+    const imported = importedFinding(finding, this.#count - 1, finding.because);
+    this.#hasTwoVotes ||= imported.rule === oneVote && imported.certainty === "proved";
+    this.#into.note(imported);
   }
 
   /**
@@ -225,7 +231,13 @@ class Reading {
       ...(this.#diagnoses.length > 0 && { diagnoses: this.#diagnoses }),
       ...(timing && { speed: scenarioSpeed(timing) }),
     });
-    return { kind: "run", about, verdicts: this.#checker.verdicts, problem };
+    const verdicts = new Map(this.#checker.verdicts);
+    // The check takes every RequestVote for a vote of its sender, and a vote's term from the reply. Neither
+    // is certain in a student's program, so the recorder's own finding decides.
+    const isUnproved = about?.run?.kind === "recording" && !this.#hasTwoVotes;
+    if (isUnproved && verdicts.get(oneVote)?.kind === "broken")
+      verdicts.set(oneVote, { kind: "holds" });
+    return { kind: "run", about, verdicts, problem };
   }
 
   /** What the file says about the run, without a date that no calendar has. */

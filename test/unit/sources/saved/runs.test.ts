@@ -496,6 +496,27 @@ test("a check that needs events which a recording lacks says that it cannot judg
   assert.deepEqual(judged, ["election-safety", "one-vote-per-term"]);
 });
 
+test("a recording breaks one-vote-per-term only if the recorder has found two votes", async (context) => {
+  const path = join(await folderOf(context), "recorded.rafttrace");
+  const observer = new Observer();
+  observer.begin("TestOne", 3);
+  observer.elect("n0", 1, ["n2"]);
+  // The node votes in term 2, but its reply has the term that it had before.
+  observer.tell("n1", "n2", { kind: "RequestVote", term: 2, lastLogIndex: 0, lastLogTerm: 0 });
+  observer.tell("n2", "n1", { kind: "RequestVoteReply", term: 1, voteGranted: true });
+  const run = historyOf(observer.events);
+  const verdict = async () => {
+    await saveRun(run, path, { members: [], date: null, run: { kind: "recording", test: "" } });
+    return (await opened(path)).verdicts.get("one-vote-per-term")?.kind;
+  };
+  assert.equal(await verdict(), "holds");
+  const at = observer.events.at(-1);
+  assert(at !== undefined);
+  const cited = cite("observed", "one-vote-per-term");
+  run.note({ ...cited, certainty: "proved", text: "node 2 votes twice", at, because: [] });
+  assert.equal(await verdict(), "broken");
+});
+
 const heartbeat = {
   kind: "AppendEntries",
   term: 1,

@@ -197,10 +197,11 @@ export class IndexCounting {
   }
 
   /** Undefined if the request says nothing about the log. */
-  #placeOf({ prevLogIndex: value, prevLogTerm = 0, entries }: Append): LogIndex | undefined {
+  #placeOf({ prevLogIndex: value, prevLogTerm, entries }: Append): LogIndex | undefined {
     if (value === undefined) return undefined;
     const index = value + this.#shift;
-    const isUnset = value === 0 && index !== 0 && prevLogTerm === 0 && entries.length === 0;
+    // No entry has the term 0, so the leader has not filled in the fields of such a heartbeat.
+    const isUnset = index > 0 && entries.length === 0 && (prevLogTerm ?? value) === 0;
     return index < 0 || isUnset ? undefined : index;
   }
 

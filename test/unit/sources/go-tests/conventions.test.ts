@@ -47,6 +47,7 @@ test("a heartbeat with prevLogIndex -1 says nothing about the log, and shifts no
   assert.equal(append(0, 0, [101]).prevLogIndex, 0);
   assert.equal(append(-1, 0, []).prevLogIndex, undefined);
   assert.equal(append(1, 1, [], 1).leaderCommit, 1);
+  assert.equal(append(1, -1, []).prevLogIndex, undefined);
   conventions.beginTest();
   assert.equal(append(0, 0, [101]).prevLogIndex, 0);
   assert.equal(missing(), "");

@@ -1,5 +1,5 @@
 import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
-import type { NodeNumber } from "./facts.ts";
+import type { Fact, NodeNumber } from "./facts.ts";
 import { callIn, counted, lastIndexOf, placedAppendIn, termIn, type ObservedRule } from "./rule.ts";
 
 export const observedQuorumHoldsCommitted: ObservedRule = {
@@ -11,10 +11,12 @@ export const observedQuorumHoldsCommitted: ObservedRule = {
      */
     const held = new Map<NodeNumber, LogIndex>();
     let committed = 0;
+    let isBlind = false;
     const hold = (node: NodeNumber, index: LogIndex): void => {
       held.set(node, Math.max(index, held.get(node) ?? 0));
     };
     return (fact, found) => {
+      isBlind ||= hidesEntries(fact);
       const taken = placedAppendIn(fact, "answered");
       if (taken?.reply?.isGranted === true) {
         hold(taken.to, taken.request.prevLogIndex + taken.request.entries.length);
@@ -24,59 +26,84 @@ export const observedQuorumHoldsCommitted: ObservedRule = {
       if (fact.kind === "saved" && fact.state.placed !== undefined) {
         hold(fact.node, lastIndexOf(fact.state.placed));
       }
-      const call = placedAppendIn(fact, "called");
-      if (call === undefined) return;
-      const { from, request } = call;
-      hold(from, request.prevLogIndex + request.entries.length);
+      const call = callIn(fact, "called", "AppendEntries");
+      if (call === undefined || isBlind) return;
+      const { from, method, request } = call;
       const index = request.leaderCommit ?? 0;
       if (index <= committed) return;
       committed = index;
-      const holders = [...held].filter(([node, last]) => node === from || last >= index);
-      if (holders.length >= majorityOf(cluster.members)) return;
-      const text = `node ${from} says that entry ${index} is committed, but only ${counted(holders.length, "node")} of ${cluster.members} had it by then`;
-      found({ about: `${index}`, text, call });
+      const holders = 1 + [...held].filter(([node, last]) => node !== from && last >= index).length;
+      if (holders >= majorityOf(cluster.members)) return;
+      const text = `node ${from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
+      const clues = [
+        { kind: "commit", mentions: ["commitIndex", "matchIndex"] },
+        { kind: "caller", method, mentions: ["matchIndex", "len("] },
+      ] as const;
+      found({ about: `${index}`, text, call, node: from, clues });
     };
   },
 };
 
 /**
- * A leader may commit an entry and lose its leadership before it has told any node. If it leads again, it
- * may rightly report that commit. The entries that it has applied reveal most such commits, but not all.
- * So the finding is only a hint.
+ * A leader may name any index that it or an earlier leader could rightly commit, even if no message has
+ * named that index before. So we count the replies ourselves. The finding is only a hint, because a leader
+ * may also learn from messages that we cannot read what its followers hold.
  */
 export const observedLeaderCommitsOwnTerm: ObservedRule = {
   id: "leader-commits-own-term",
   watch(cluster) {
-    /** The terms of the entries that leaders have sent, by leader, the leader's term, and index. */
+    /** The terms of the entries that leaders have sent, by the leader's term and the index. */
     const terms = new Map<string, Term>();
-    const known = new Map<NodeNumber, LogIndex>();
-    const applied = new Map<NodeNumber, LogIndex>();
-    const learn = (node: NodeNumber, index: LogIndex): void => {
-      known.set(node, Math.max(index, known.get(node) ?? 0));
-    };
+    /** For each term: the last entry of that term that each follower has accepted from its leader. */
+    const accepted = new Map<Term, Map<NodeNumber, LogIndex>>();
+    /** The highest index that a leader could rightly commit, or that one has already named. */
+    let committed = 0;
+    let isBlind = false;
     return (fact, found) => {
-      if (fact.kind === "crashed") for (const each of [known, applied]) each.delete(fact.node);
-      if (fact.kind === "applied" || fact.kind === "restored") applied.set(fact.node, fact.index);
-      const candidate = callIn(fact, "called", "RequestVote")?.from;
-      if (candidate !== undefined) learn(candidate, applied.get(candidate) ?? 0);
-      const heard = callIn(fact, "arrived", "AppendEntries");
-      if (heard !== undefined) learn(heard.to, heard.request.leaderCommit ?? 0);
+      isBlind ||= hidesEntries(fact);
+      const taken = placedAppendIn(fact, "answered");
+      if (taken?.reply?.isGranted === true) {
+        const { term, prevLogIndex, prevLogTerm = term, entries } = taken.request;
+        if ((entries.at(-1)?.term ?? prevLogTerm) !== term) return;
+        const followers = accepted.get(term) ?? new Map<NodeNumber, LogIndex>();
+        const last = Math.max(prevLogIndex + entries.length, followers.get(taken.to) ?? 0);
+        accepted.set(term, followers.set(taken.to, last));
+        const highestFirst = [...followers.values()].toSorted((one, other) => other - one);
+        // The leader itself is one of the majority.
+        committed = Math.max(committed, highestFirst[majorityOf(cluster.members) - 2] ?? 0);
+      }
       const call = placedAppendIn(fact, "called");
-      if (call === undefined) return;
+      if (call === undefined || isBlind) return;
       const { from, request } = call;
       const log = cluster.savedBy(from)?.placed;
       // If the student does not save the log yet, the entries that the leader sends show their terms.
       for (const [at, entry] of log === undefined ? request.entries.entries() : []) {
-        terms.set(`${from} ${request.term} ${request.prevLogIndex + 1 + at}`, entry.term);
+        terms.set(`${request.term} ${request.prevLogIndex + 1 + at}`, entry.term);
       }
       const index = request.leaderCommit ?? 0;
-      if (index <= (known.get(from) ?? 0)) return;
-      learn(from, index);
+      if (index <= committed) return;
+      committed = index;
       const saved = log === undefined ? undefined : termIn(log, index);
-      const term = saved ?? terms.get(`${from} ${request.term} ${index}`);
+      const term = saved ?? terms.get(`${request.term} ${index}`);
       if (term === undefined || term >= request.term) return;
       const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}: it must first commit an entry of its own term`;
-      found({ about: `${from} ${request.term}`, text, call, certainty: "likely" });
+      const clues = [{ kind: "commit", mentions: ["commitIndex", "term"] }] as const;
+      found({
+        about: `${from} ${request.term}`,
+        text,
+        call,
+        certainty: "likely",
+        node: from,
+        clues,
+      });
     };
   },
 };
+
+/** Whether a node may have accepted entries, and we cannot tell which ones. */
+function hidesEntries(fact: Fact): boolean {
+  const call = callIn(fact, "answered", "AppendEntries");
+  if (call === undefined || call.request.entries.length === 0) return false;
+  const isGranted = call.reply?.isGranted;
+  return isGranted === undefined || (isGranted && call.request.prevLogIndex === undefined);
+}

@@ -39,11 +39,7 @@ function whereItStopped(
   applied: readonly NodeNumber[],
   last: Call | undefined,
 ): string {
-  const places = Array.from({ length: cluster.members }, (_, node) => {
-    return { node, index: indexOf(command, node, cluster) };
-  });
-  const holders = places.filter(({ index }) => index !== undefined).map(({ node }) => node);
-  const index = places.find((place) => place.index !== undefined)?.index;
+  const { index, holders = [] } = widestPlaceOf(command, cluster) ?? {};
   const leader =
     last === undefined
       ? "no node has led"
@@ -57,14 +53,25 @@ function whereItStopped(
   return `${place} only, but ${needed} of ${cluster.members} nodes must hold it; ${leader}`;
 }
 
-function indexOf(command: string, node: NodeNumber, cluster: Watched): LogIndex | undefined {
-  const log = cluster.logOf(node);
-  for (let index = log?.lastIndex ?? 0; index > 0; index--) {
-    const entry = log?.entryAt(index);
-    if (entry === undefined) return undefined;
-    if (entry.kind === "command" && entry.command === command) return index;
+/**
+ * The index at which most nodes hold the command; the highest, if several are equal. The tester submits a
+ * command again and again, so it may be in a log at many indexes.
+ */
+function widestPlaceOf(command: string, cluster: Watched) {
+  const places = new Map<LogIndex, NodeNumber[]>();
+  for (let node = 0; node < cluster.members; node++) {
+    const log = cluster.logOf(node);
+    for (let index = log?.lastIndex ?? 0; index > 0; index--) {
+      const entry = log?.entryAt(index);
+      if (entry === undefined) break;
+      if (entry.kind !== "command" || entry.command !== command) continue;
+      places.set(index, [...(places.get(index) ?? []), node]);
+    }
   }
-  return undefined;
+  return [...places]
+    .map(([index, holders]) => ({ index, holders }))
+    .toSorted((one, other) => other.holders.length - one.holders.length || other.index - one.index)
+    .at(0);
 }
 
 function nodesText(nodes: readonly NodeNumber[]): string {

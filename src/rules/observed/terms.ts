@@ -1,5 +1,6 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import { TermLeaders } from "../checks/index.ts";
+import type { Clue } from "../finding.ts";
 import type { Call, NodeNumber } from "./facts.ts";
 import { callIn, counted, type ObservedRule } from "./rule.ts";
 
@@ -15,10 +16,25 @@ export const observedElectionSafety: ObservedRule = {
       const before = leaders.rivalOf(from, request.term, call);
       if (before === undefined) return;
       const text = `nodes ${before.from} and ${from} both lead term ${request.term}: both send ${call.method}`;
-      found({ about: `${request.term}`, text, call, because: [before.requestEvent] });
+      const because = [before.requestEvent];
+      found({ about: `${request.term}`, text, call, because, node: from, clues: [senderOf(call)] });
     };
   },
 };
+
+/** The code that builds the call, at the line that reads the sender's term. */
+function senderOf({ method }: Call): Clue {
+  return { kind: "caller", method, mentions: ["term:", "currentTerm"] };
+}
+
+/** What has reached a candidate since it asked for votes in a term. */
+interface Election {
+  readonly method: string;
+  readonly votes: Map<NodeNumber, Call>;
+  refusals: number;
+  /** Votes that it had asked for in earlier terms. */
+  lateVotes: number;
+}
 
 /**
  * A vote counts if it is for this term and its reply reaches the candidate before the candidate sends its
@@ -27,31 +43,82 @@ export const observedElectionSafety: ObservedRule = {
 export const observedLeaderElectedByQuorum: ObservedRule = {
   id: "leader-elected-by-quorum",
   watch(cluster) {
-    const votes = new Map<string, Map<NodeNumber, Call>>();
+    const elections = new Map<string, Election>();
     const leaders = new Set<string>();
     let isReadable = true;
+    const electionOf = ({ from, method, request }: Call): Election => {
+      const about = `${from} ${request.term}`;
+      const election = elections.get(about) ?? {
+        method,
+        votes: new Map(),
+        refusals: 0,
+        lateVotes: 0,
+      };
+      elections.set(about, election);
+      return election;
+    };
     return (fact, found) => {
+      const asked = callIn(fact, "called", "RequestVote");
+      if (asked !== undefined) electionOf(asked);
       const heard = callIn(fact, "returned", "RequestVote");
-      if (heard?.returned?.isOk === true && heard.reply !== undefined) {
-        if (heard.reply.isGranted === undefined) isReadable = false;
-        const about = `${heard.from} ${heard.request.term}`;
-        const voters = votes.get(about) ?? new Map<NodeNumber, Call>();
-        if (heard.reply.isGranted === true) votes.set(about, voters.set(heard.to, heard));
+      if (heard?.returned?.isOk === true) {
+        const isGranted = heard.reply?.isGranted;
+        const newest = elections.get(`${heard.from} ${cluster.termOf(heard.from)}`);
+        const election = electionOf(heard);
+        if (isGranted === undefined) isReadable = false;
+        else if (isGranted) election.votes.set(heard.to, heard);
+        else election.refusals++;
+        if (isGranted === true && newest !== undefined && newest !== election) newest.lateVotes++;
       }
       const call = callIn(fact, "called", "AppendEntries");
-      if (call === undefined || !isReadable) return;
+      // If no node has asked for a vote, the solution may do so by calls that we cannot read.
+      if (call === undefined || !isReadable || elections.size === 0) return;
       const about = `${call.from} ${call.request.term}`;
       if (leaders.has(about)) return;
       leaders.add(about);
-      const voters = [...(votes.get(about)?.values() ?? [])];
-      const count = voters.length + 1;
-      const needed = majorityOf(cluster.members);
-      if (count >= needed) return;
-      const text = `node ${call.from} leads term ${call.request.term} with ${counted(count, "vote")}, its own included, but a majority of ${cluster.members} nodes is ${needed}`;
-      found({ about, text, call, because: voters.map(({ replyEvent }) => replyEvent) });
+      const election = elections.get(about);
+      const voters = [...(election?.votes.values() ?? [])];
+      if (voters.length + 1 >= majorityOf(cluster.members)) return;
+      const because = voters.map(({ replyEvent }) => replyEvent);
+      found({
+        about,
+        call,
+        because,
+        node: call.from,
+        ...unelected(call, election, cluster.members),
+      });
     };
   },
 };
+
+/** Says why the sender of the call acts as a leader without a majority. */
+function unelected(
+  call: Call,
+  election: Election | undefined,
+  members: number,
+): { readonly text: string; readonly clues: readonly Clue[] } {
+  const { from, request } = call;
+  if (election === undefined) {
+    const text = `node ${from} sends ${call.method} in term ${request.term}, but it has not asked for votes in this term: it must check that it still leads, under the same lock with which it reads its term`;
+    return { text, clues: [senderOf(call)] };
+  }
+  const { method, votes, refusals, lateVotes } = election;
+  const needed = majorityOf(members);
+  const lacking = needed - votes.size - 1;
+  const facts = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
+  const blame = (reason: string, ...mentions: readonly string[]) => {
+    return { text: `${facts}${reason}`, clues: [{ kind: "caller", method, mentions }] as const };
+  };
+  if (lateVotes >= lacking) {
+    const late = counted(lateVotes, "late vote");
+    return blame(`: it seems to count ${late} of an earlier term`, "voteGranted", "++");
+  }
+  if (refusals >= lacking) {
+    const replies = counted(refusals, "refusal");
+    return blame(`: it seems to count ${replies}, too`, "++", "+=", "vote", "count");
+  }
+  return blame("", "/2", "majority", "vote");
+}
 
 export const oldTermsAreRefused: ObservedRule = {
   id: "old-terms-are-refused",
@@ -63,7 +130,11 @@ export const oldTermsAreRefused: ObservedRule = {
       const term = cluster.termBefore(call);
       if (request.kind === "PreVote" || request.term >= term) return;
       const text = `node ${to} accepts ${method} of term ${request.term} from node ${from}, but it was in term ${term} before: it must refuse older terms`;
-      found({ about: `${to} ${request.term}`, text, call, because: [call.requestEvent] });
+      const clues = [
+        { kind: "handler", method, mentions: ["term<", "currentTerm>", "term"] },
+      ] as const;
+      const because = [call.requestEvent];
+      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
     };
   },
 };
@@ -83,7 +154,11 @@ export const observedTermsNeverGoBack: ObservedRule = {
       before.delete(call.from);
       if (call.request.term > term) return;
       const text = `node ${call.from} asks for votes in term ${call.request.term} after a restart, but it was in term ${term} before it crashed: it has forgotten its term`;
-      found({ about: `${call.from} ${term}`, text, call });
+      const clues = [
+        { kind: "restart", mentions: ["currentTerm", "Decode", "term"] },
+        { kind: "save", mentions: ["currentTerm", "Encode", "term"] },
+      ] as const;
+      found({ about: `${call.from} ${term}`, text, call, node: call.from, clues });
     };
   },
 };

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Finding } from "../../../../src/rules/index.ts";
+import {
+  ObservedChecker,
+  type Call,
+  type Happened,
+  type Request,
+} from "../../../../src/rules/observed/index.ts";
+import { findingsIn, heartbeat, vote } from "./facts.ts";
+
+type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
+
+/** `terms` are those of the entries. Unless `fields` say otherwise, they are the first of the log. */
+function append(
+  [from, to]: readonly [number, number],
+  term: number,
+  terms: readonly number[],
+  fields: Partial<Append> = {},
+  answer: { readonly isGranted: boolean | undefined } = { isGranted: true },
+): readonly Happened[] {
+  const entries = terms.map((each) => ({ kind: "noOp", term: each }) as const);
+  const start = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+  const request = { kind: "AppendEntries", term, entries, ...start, ...fields } as const;
+  const call: Call = { from, to, method: "Append", request, reply: { term, ...answer } };
+  return (["called", "arrived", "answered"] as const).map((kind) => ({ kind, call }));
+}
+
+function found(rule: Finding["rule"], ...facts: readonly (readonly Happened[])[]) {
+  return findingsIn(facts.flat(), "").filter((finding) => finding.rule === rule);
+}
+
+test("a leader that commits an entry of an older term by counting gets a hint at its commit code", () => {
+  const [hint] = found(
+    "leader-commits-own-term",
+    append([0, 1], 2, [1]),
+    append([0, 2], 2, [1], { leaderCommit: 1 }),
+  );
+  assert.deepEqual([hint?.node, hint?.clues?.[0]?.kind], [0, "commit"]);
+});
+
+test("a leader may name an old entry that an earlier leader could commit, or that its own entry covers", () => {
+  const naming = append([0, 2], 2, [1], { leaderCommit: 1 });
+  for (const before of [append([0, 1], 1, [1]), append([0, 1], 2, [1, 2])]) {
+    assert.deepEqual(found("leader-commits-own-term", before, naming), []);
+  }
+});
+
+test("a commit needs a majority, but is not judged if a node has taken entries that we cannot place", () => {
+  const commit = append([0, 2], 1, [1], { leaderCommit: 1 });
+  const refused = append([0, 1], 1, [1], {}, { isGranted: false });
+  assert.equal(found("quorum-holds-committed", refused, commit)[0]?.node, 0);
+  const unplaced = append([0, 1], 1, [1], { prevLogIndex: undefined });
+  const unread = append([0, 1], 1, [1], {}, { isGranted: undefined });
+  for (const before of [unplaced, unread]) {
+    assert.deepEqual(found("quorum-holds-committed", before, commit), []);
+  }
+});
+
+test("a leader without a majority is told what it seems to have counted", () => {
+  const [asked, ...late] = vote(0, 1, 1, true);
+  assert(asked !== undefined);
+  const again = vote(0, 2, 2).slice(0, 1);
+  for (const [facts, reason, method] of [
+    [vote(0, 1, 2), /seems to count 1 refusal/, "RequestVote"],
+    [[asked, ...again, ...late], /1 late vote of an earlier term/, "RequestVote"],
+    [again, /a majority of 3 nodes is 2$/, "RequestVote"],
+    [vote(0, 1, 1, true), /has not asked for votes in this term/, "AppendEntries"],
+  ] as const) {
+    const [finding] = found("leader-elected-by-quorum", facts, heartbeat(0, 1, 2));
+    assert.match(finding?.text ?? "", reason);
+    const clue = finding?.clues?.[0];
+    assert.deepEqual([finding?.node, clue?.kind === "caller" && clue.method], [0, method]);
+  }
+});
+
+test("a leader is not judged if we have seen no request for a vote", () => {
+  assert.deepEqual(found("leader-elected-by-quorum", heartbeat(0, 1, 1)), []);
+});
+
+test("a command that the nodes hold at different indexes is not said to be on a majority", () => {
+  const texts: string[] = [];
+  const logOf = (node: number) => ({
+    lastIndex: node,
+    entryAt: (index: number) => {
+      return { kind: "command", term: 1, command: index === node ? "7" : "6" } as const;
+    },
+  });
+  const rules = new ObservedChecker(({ text }) => texts.push(text), logOf);
+  const event = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
+  const complaints = [{ kind: "noAgreement", command: "7" }] as const;
+  rules.take({ kind: "appeared", time: 0, node: 0, members: 3 }, event);
+  rules.take(
+    { kind: "testEnded", time: 0, name: "", hasFailed: true, text: "", complaints },
+    event,
+  );
+  assert.match(texts.join(), /the command 7 is entry 2 on node 2 only/);
+});

@@ -126,7 +126,7 @@ const safety = {
     section: "§5.3",
     otherwise:
       "Adding 10 and then doubling is not the same as doubling and then adding 10. A node that skips, repeats or swaps an entry has a different state from then on.",
-    foundIn: ["trace", "files"],
+    foundIn: ["trace", "observed", "files"],
     printedAs: { files: { code: "applied-out-of-order" } },
   },
   "indices-in-order": {
@@ -297,6 +297,39 @@ const conduct = {
     otherwise: "The leader commits an entry that a crash can still remove from a majority.",
     foundIn: ["observed"],
   },
+  "save-keeps-snapshot": {
+    claim: "A node keeps its snapshot on the disk when it saves its state.",
+    section: "§7",
+    otherwise:
+      "The entries that the snapshot replaces are gone from the log. After a restart, nothing is left of them.",
+    foundIn: ["observed"],
+  },
+  "snapshot-matches-index": {
+    claim: "A snapshot holds the state as of the index with which it is sent and applied.",
+    section: "§7",
+    otherwise:
+      "The service continues from a wrong state, and lacks the commands in between for good.",
+    foundIn: ["observed"],
+  },
+  "snapshot-is-newer": {
+    claim: "A node applies a snapshot only if it is newer than all that the node has applied.",
+    section: "§7",
+    otherwise: "A delayed snapshot would take the service back to an earlier state.",
+    foundIn: ["observed"],
+  },
+  "snapshot-trims-log": {
+    claim: "A node removes the entries that its snapshot replaces.",
+    section: "§7",
+    otherwise: "The log grows without limit, and the tester reports that it is too large.",
+    foundIn: ["observed"],
+  },
+  "start-returns-index": {
+    claim: "Start returns the index at which the command is applied if it is committed.",
+    section: "",
+    otherwise:
+      "The service waits for the command at the wrong index, and finds another command there, or none.",
+    foundIn: ["observed"],
+  },
   "index-gap": {
     claim: "A log has no gaps in its indexes.",
     section: "§5.3",
@@ -344,6 +377,93 @@ const progress = {
     claim: "A node grants its vote unless its term, its earlier vote or its log forbids that.",
     section: "§5.2",
     otherwise: "No candidate gets a majority, although enough nodes are running.",
+    foundIn: ["observed"],
+  },
+  "votes-are-asked-at-once": {
+    claim: "A candidate asks all nodes for their votes in parallel.",
+    section: "§5.2",
+    otherwise: "One node that does not answer keeps the candidate from asking the others.",
+    foundIn: ["observed"],
+  },
+  "majority-makes-leader": {
+    claim: "A candidate leads as soon as a majority has voted for it.",
+    section: "§5.2",
+    otherwise: "No leader is elected while one node is down, or none at all.",
+    foundIn: ["observed"],
+  },
+  "leader-says-so": {
+    claim: "GetState and Start of a leader say that it leads.",
+    section: "",
+    otherwise: "The tester and the service find no leader, although there is one.",
+    foundIn: ["observed"],
+  },
+  "newer-term-is-adopted": {
+    claim:
+      "A node that sees a newer term in a request or a reply takes it over, and becomes a follower.",
+    section: "§5.1",
+    otherwise:
+      "The other nodes reject all its requests. If it has the newest log, no node can win an election.",
+    foundIn: ["observed"],
+  },
+  "refusal-keeps-timer": {
+    claim: "A node that refuses its vote does not reset its election timer.",
+    section: "Figure 2",
+    otherwise:
+      "Candidates with old logs keep the only node that can win from starting an election.",
+    foundIn: ["observed"],
+  },
+  "timeout-starts-election": {
+    claim: "A node that hears from no leader for an election timeout starts a new election.",
+    section: "§5.2",
+    otherwise: "The cluster stays without a leader, although a majority is running.",
+    foundIn: ["observed"],
+  },
+  "leader-sends-heartbeats": {
+    claim:
+      "A leader sends to each follower several times within an election timeout, whatever the others do.",
+    section: "§5.2",
+    otherwise:
+      "Followers start elections although the leader is running, and no leader lasts long enough to commit.",
+    foundIn: ["observed"],
+  },
+  "heartbeat-resets-timer": {
+    claim: "Each request of the current leader resets the follower's election timer.",
+    section: "§5.2",
+    otherwise:
+      "Followers start elections although they hear the leader, and no leader lasts long enough to commit.",
+    foundIn: ["observed"],
+  },
+  "snapshot-reaches-follower": {
+    claim:
+      "A follower that needs entries from before the leader's log gets the snapshot, and then the entries after it.",
+    section: "§7",
+    otherwise: "A follower that has fallen behind never catches up.",
+    foundIn: ["observed"],
+  },
+  "next-index-finds-match": {
+    claim:
+      "After a follower has refused AppendEntries, the leader soon finds the last entry at which both logs match.",
+    section: "§5.3",
+    otherwise: "The follower gets no new entries, or gets them only after the tester has given up.",
+    foundIn: ["observed"],
+  },
+  "started-entry-is-sent": {
+    claim: "A leader sends each new entry to its followers.",
+    section: "§5.3",
+    otherwise: "The entry never reaches a majority, so it is never committed.",
+    foundIn: ["observed"],
+  },
+  "majority-commits": {
+    claim:
+      "A leader commits an entry of its term as soon as a majority holds it, and tells the followers.",
+    section: "§5.3",
+    otherwise: "No node applies the entry, or one node that is down stops the whole cluster.",
+    foundIn: ["observed"],
+  },
+  "committed-is-applied": {
+    claim: "A node applies each entry up to its commitIndex, which follows the leader's.",
+    section: "Figure 2",
+    otherwise: "The service never sees the command, although it is committed.",
     foundIn: ["observed"],
   },
   "messages-are-few": {

@@ -1,5 +1,5 @@
 import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
-import type { Call, Fact, NodeNumber, TesterComplaint } from "./facts.ts";
+import type { Call, NodeNumber } from "./facts.ts";
 import {
   callIn,
   counted,
@@ -9,6 +9,7 @@ import {
   type ObservedRule,
   type Watched,
 } from "./rule.ts";
+import { complains, nodesText } from "./stall.ts";
 
 // The complaints of the tester are not rules of Raft. The rules in this file explain their cause.
 
@@ -28,7 +29,11 @@ export const commandIsAgreedOn: ObservedRule = {
       const command = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
       if (command === null) return;
       const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
-      found({ about: command, text, call: last ?? null, certainty: "likely" });
+      const blame = last && {
+        node: last.from,
+        clues: [{ kind: "caller", method: last.method }] as const,
+      };
+      found({ about: command, text, call: last ?? null, certainty: "likely", ...blame });
     };
   },
 };
@@ -74,11 +79,6 @@ function widestPlaceOf(command: string, cluster: Watched) {
     .at(0);
 }
 
-function nodesText(nodes: readonly NodeNumber[]): string {
-  if (nodes.length === 1) return `node ${nodes[0]}`;
-  return `nodes ${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`;
-}
-
 /** So many elections in a row are not split by chance. */
 const leastSplit = 4;
 
@@ -109,7 +109,11 @@ export const electionsAreApart: ObservedRule = {
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       if (split < leastSplit || split <= candidates.size / 2) return;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
-      found({ about: "", text, call: last, at: last.requestEvent, certainty: "likely" });
+      const clues = [
+        { kind: "caller", method: last.method, mentions: ["rand", "timeout"] },
+      ] as const;
+      const at = last.requestEvent;
+      found({ about: "", text, call: last, at, certainty: "likely", node: last.from, clues });
     };
   },
 };
@@ -157,14 +161,17 @@ export const refusalHasReason: ObservedRule = {
         at: replyEvent,
         because: [requestEvent],
         certainty: "likely",
+        node: to,
+        clues: [{ kind: "handler", method: call.method, mentions: reasonsIn(call) }],
       });
     };
   },
 };
 
-/** Whether the fact ends a test with one of these complaints. */
-function complains(fact: Fact, ...kinds: readonly TesterComplaint["kind"][]): boolean {
-  return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
+/** Words of the line that has probably refused the vote. Empty logs are hardly ever compared wrongly. */
+function reasonsIn({ request }: CallOf<"RequestVote">): readonly string[] {
+  const [log, vote] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
+  return (request.lastLogTerm ?? 0) > 0 ? [...log, ...vote] : [...vote, ...log];
 }
 
 /** Whether neither the term nor the log of the receiver speaks against its vote. */
@@ -210,7 +217,10 @@ export const messagesAreFew: ObservedRule = {
       const { call, count, empty } = most;
       const heartbeats = empty === 0 ? "" : `, ${empty} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${heartbeats}`;
-      found({ about: "", text, call, certainty: "likely" });
+      const clues = [
+        { kind: "caller", method: call.method, mentions: ["Sleep", "heartbeat"] },
+      ] as const;
+      found({ about: "", text, call, certainty: "likely", node: call.from, clues });
     };
   },
 };

@@ -84,6 +84,20 @@ export type TesterComplaint =
   | { readonly kind: "noLeader" }
   /** `command` is null if the tester does not name it. */
   | { readonly kind: "noAgreement"; readonly command: string | null }
+  /** The leader or the term has changed, although the tester has done nothing. */
+  | { readonly kind: "leaderChanges" }
+  /** The node has applied the entry with this index out of order. */
+  | { readonly kind: "applyOrder"; readonly node: NodeNumber; readonly index: LogIndex }
+  /** The node has applied another command at this index than was applied there before. */
+  | { readonly kind: "otherCommand"; readonly node: NodeNumber; readonly index: LogIndex }
+  /** An applied snapshot is empty, or does not fit its index. */
+  | { readonly kind: "badSnapshot" }
+  | { readonly kind: "logTooLarge" }
+  /** A command is not at the index that `Start` has returned, or that the tester expects. */
+  | {
+      readonly kind: "wrongIndex";
+      readonly indexes?: { readonly got: LogIndex; readonly expected: LogIndex };
+    }
   | { readonly kind: "tooManyMessages" };
 
 /** The nodes of a cluster are numbered from 0. */
@@ -129,6 +143,8 @@ export type Request =
       readonly term: Term;
       readonly lastIncludedIndex: LogIndex | undefined;
       readonly lastIncludedTerm: Term | undefined;
+      /** How many bytes the snapshot has. */
+      readonly size?: number;
     };
 
 interface Candidacy {

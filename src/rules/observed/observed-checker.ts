@@ -1,5 +1,6 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
+import { observedAppliedInOrder } from "./applied-order.ts";
 import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,
@@ -8,6 +9,7 @@ import {
   refusalHasReason,
 } from "./complaints.ts";
 import type { Fact } from "./facts.ts";
+import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./heartbeats.ts";
 import {
   conflictIsRemoved,
   entriesAreSaved,
@@ -15,8 +17,26 @@ import {
   observedLogMatching,
   observedStateMachineSafety,
 } from "./logs.ts";
+import { newerTermIsAdopted } from "./newer-terms.ts";
 import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program.ts";
 import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
+import {
+  saveKeepsSnapshot,
+  snapshotIsNewer,
+  snapshotMatchesIndex,
+  snapshotTrimsLog,
+} from "./snapshots.ts";
+import {
+  leaderSaysSo,
+  majorityMakesLeader,
+  refusalKeepsTimer,
+  timeoutStartsElection,
+  votesAreAskedAtOnce,
+} from "./stalled-elections.ts";
+import { committedIsApplied, majorityCommits, startedEntryIsSent } from "./stalled-entries.ts";
+import { nextIndexFindsMatch } from "./stalled-followers.ts";
+import { snapshotReachesFollower } from "./stalled-snapshots.ts";
+import { startReturnsIndex } from "./started-index.ts";
 import {
   observedElectionSafety,
   observedLeaderElectedByQuorum,
@@ -50,10 +70,29 @@ export const observedRules: readonly ObservedRule[] = [
   observedLogMatching,
   observedQuorumHoldsCommitted,
   observedLeaderCommitsOwnTerm,
+  saveKeepsSnapshot,
+  snapshotMatchesIndex,
+  snapshotIsNewer,
+  observedAppliedInOrder,
   observedStateMachineSafety,
-  commandIsAgreedOn,
-  electionsAreApart,
+  snapshotTrimsLog,
+  startReturnsIndex,
+  votesAreAskedAtOnce,
+  majorityMakesLeader,
+  leaderSaysSo,
+  newerTermIsAdopted,
   refusalHasReason,
+  refusalKeepsTimer,
+  timeoutStartsElection,
+  snapshotReachesFollower,
+  leaderSendsHeartbeats,
+  heartbeatResetsTimer,
+  electionsAreApart,
+  nextIndexFindsMatch,
+  startedEntryIsSent,
+  majorityCommits,
+  committedIsApplied,
+  commandIsAgreedOn,
   messagesAreFew,
 ];
 
@@ -84,11 +123,12 @@ export class ObservedChecker {
     }
     this.#cluster.note(fact);
     for (const { rule, take, told } of this.#watchers) {
-      take(fact, (violation) => {
+      const found = (violation: ObservedViolation): void => {
         if (told.has(violation.about) || told.size >= mostFindings) return;
         told.add(violation.about);
         this.#onFinding(findingOf(rule, violation, violation.at ?? at));
-      });
+      };
+      take(fact, found, at);
     }
     this.#cluster.settle(fact);
   }

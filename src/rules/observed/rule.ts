@@ -4,13 +4,18 @@ import type { RuleFoundIn } from "../book.ts";
 import type { Certainty, Clue } from "../finding.ts";
 import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
+import { RecentPast } from "./recent-past.ts";
+import { Services } from "./services.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
 export interface ObservedRule {
   /** The rule of the book that it detects. */
   readonly id: RuleFoundIn<"observed">;
-  /** Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. */
-  watch(cluster: Watched): (fact: Fact, found: Found) => void;
+  /**
+   * Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. `at` is
+   * the trace event that shows the fact.
+   */
+  watch(cluster: Watched): (fact: Fact, found: Found, at: TraceEvent) => void;
 }
 
 export type Found = (violation: ObservedViolation) => void;
@@ -81,6 +86,8 @@ export class Watched {
   readonly logOf: LogOf;
   /** What the messages show of each node's log, even if the nodes save nothing. */
   readonly logs = new RebuiltLogs();
+  readonly past = new RecentPast();
+  readonly services = new Services();
   /** How many nodes the cluster has. */
   members = 0;
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
@@ -125,6 +132,7 @@ export class Watched {
   }
 
   note(fact: Fact): void {
+    this.past.note(fact);
     switch (fact.kind) {
       case "appeared":
         this.members = Math.max(this.members, fact.members);
@@ -152,6 +160,7 @@ export class Watched {
   /** Called after every rule has seen the fact. */
   settle(fact: Fact): void {
     this.logs.take(fact);
+    this.services.settle(fact);
     if (fact.kind === "called" && fact.call.request.kind !== "PreVote") {
       this.#tell(fact.call.from, fact.call.request.term);
     }

@@ -71,13 +71,22 @@ export function requestOf(
     }
     case "InstallSnapshot": {
       const lastIncludedIndex = number("lastIncludedIndex");
-      return { kind, term, lastIncludedIndex, lastIncludedTerm: termOf("lastIncludedTerm") };
+      const lastIncludedTerm = termOf("lastIncludedTerm");
+      return { kind, term, lastIncludedIndex, lastIncludedTerm, ...snapshotSizeIn(values) };
     }
     case "other":
       return undefined;
     default:
       return unreachable(kind);
   }
+}
+
+/** The size of the snapshot, if the request has exactly one `[]byte`. gob.ts gives only its length. */
+function snapshotSizeIn(values: Fields): { readonly size?: number } {
+  const [data, other] = Object.values(values)
+    .filter((value) => typeof value === "string")
+    .filter((text) => /^\d+ bytes$/.test(text));
+  return data === undefined || other !== undefined ? {} : { size: Number.parseInt(data, 10) };
 }
 
 /** The name of the method tells what a call is. If it does not, a field for prevLogIndex may. */

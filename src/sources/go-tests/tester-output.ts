@@ -1,4 +1,5 @@
 import type { TesterComplaint } from "../../rules/observed/index.ts";
+import { progressComplaintsIn } from "./progress-complaints.ts";
 
 /** We keep only the last characters of the output, at least this many. The tester's reasons are at the end. */
 const keptLength = 64 * 1024;
@@ -24,7 +25,7 @@ export function complaintsIn(verdict: string): readonly TesterComplaint[] {
     complaints.push({ kind: "noAgreement", command: commandIn(verdict) });
   }
   if (/too many RPCs/i.test(verdict)) complaints.push({ kind: "tooManyMessages" });
-  return complaints;
+  return [...complaints, ...progressComplaintsIn(verdict)];
 }
 
 /** The command in the complaint `one(COMMAND) failed to reach agreement`. */

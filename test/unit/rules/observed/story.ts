@@ -1,0 +1,146 @@
+import type { Entry } from "../../../../src/raft/index.ts";
+import type { Finding } from "../../../../src/rules/index.ts";
+import {
+  ObservedChecker,
+  type Call,
+  type Fact,
+  type Happened,
+  type NodeNumber,
+  type Reply,
+  type Request,
+} from "../../../../src/rules/observed/index.ts";
+import { complaintsIn } from "../../../../src/sources/go-tests/tester-output.ts";
+
+/** Facts with their times, in any order. */
+export type Story = readonly Fact[];
+
+export const noLeader = "config.go:460: expected one leader, got none";
+export const noAgreement = "config.go:594: one(101) failed to reach agreement";
+
+/** What a rule finds in a test with three nodes that ends at this time. Without a complaint, it passes. */
+export function foundBy(
+  rule: string,
+  complaint: string | null,
+  end: number,
+  ...stories: readonly Story[]
+): readonly Finding[] {
+  const findings: Finding[] = [];
+  const rules = new ObservedChecker(
+    (finding) => findings.push(finding),
+    () => undefined,
+  );
+  const [name, text] = ["TestStory3B", complaint ?? ""];
+  const verdict = { hasFailed: complaint !== null, text, complaints: complaintsIn(text) };
+  const facts: Story = [
+    { kind: "testBegan", time: 0, name },
+    ...[0, 1, 2].map((node) => ({ kind: "appeared", time: 0, node, members: 3 }) as const),
+    ...stories.flat().filter(({ time }) => time < end),
+    { kind: "testEnded", time: end, name, ...verdict },
+  ];
+  for (const [seq, fact] of facts.toSorted((one, other) => one.time - other.time).entries()) {
+    rules.take(fact, { seq, time: fact.time, node: null, kind: "testBegan", name: "" });
+  }
+  return findings.filter((finding) => finding.rule === rule);
+}
+
+/** Like `foundBy`, with each finding as `node: text`. */
+export function saidBy(...test: Parameters<typeof foundBy>): string {
+  return foundBy(...test)
+    .map(({ node, text }) => `${node}: ${text}`)
+    .join("\n");
+}
+
+export function at(time: number, ...happened: readonly Happened[]): Story {
+  return happened.map((each) => ({ time, ...each }));
+}
+
+/** The story for each time from `from` to before `until`. */
+export function every(
+  step: number,
+  from: number,
+  until: number,
+  story: (time: number, round: number) => Story,
+): Story {
+  const length = Math.ceil((until - from) / step);
+  return Array.from({ length }, (_, round) => story(from + round * step, round)).flat();
+}
+
+export function cutOff(time: number, node: NodeNumber, isWhole = false): Story {
+  return [0, 1, 2]
+    .filter((other) => other !== node)
+    .flatMap((other) =>
+      at(
+        time,
+        { kind: "linkChanged", from: node, to: other, isWhole },
+        { kind: "linkChanged", from: other, to: node, isWhole },
+      ),
+    );
+}
+
+export function restart(time: number, node: NodeNumber): Story {
+  return at(time, { kind: "crashed", node }, { kind: "appeared", node, members: 3 });
+}
+
+/** A call that returns after three milliseconds. Without a reply, it never arrives and never returns. */
+export function exchange(
+  time: number,
+  [from, to]: readonly [NodeNumber, NodeNumber],
+  request: Request,
+  reply: Partial<Reply> | null,
+): Story {
+  const call: Call = { from, to, method: request.kind, request };
+  if (reply === null) return at(time, { kind: "called", call });
+  call.reply = { term: request.term, isGranted: undefined, ...reply };
+  call.returned = { time: time + 3, isOk: true };
+  const kinds = ["called", "arrived", "answered", "returned"] as const;
+  return kinds.map((kind, step) => ({ kind, call, time: time + step }));
+}
+
+export const [yes, no] = [{ isGranted: true }, { isGranted: false }];
+
+export function requestVote(term: number, lastLogIndex = 0, lastLogTerm = 0): Request {
+  return { kind: "RequestVote", term, lastLogIndex, lastLogTerm };
+}
+
+/** AppendEntries with so many entries of the leader's term. The command of entry 1 is 101. */
+export function append(term: number, prevLogIndex = 0, count = 0, leaderCommit = 0): Request {
+  const entries = Array.from({ length: count }, (_, each): Entry => {
+    return { kind: "command", term, command: `${101 + prevLogIndex + each}` };
+  });
+  const prevLogTerm = prevLogIndex === 0 ? 0 : term;
+  return { kind: "AppendEntries", term, prevLogIndex, prevLogTerm, entries, leaderCommit };
+}
+
+export function install(
+  term: number,
+  lastIncludedIndex: number,
+  size = lastIncludedIndex,
+): Request {
+  return { kind: "InstallSnapshot", term, lastIncludedIndex, lastIncludedTerm: term, size };
+}
+
+export function started(node: NodeNumber, index: number, command = `${100 + index}`): Happened {
+  return { kind: "started", node, command, index, term: 1, isLeader: true };
+}
+
+export function applied(node: NodeNumber, index: number, command = `${100 + index}`): Happened {
+  return { kind: "applied", node, index, command };
+}
+
+/** The snapshot up to an index has that number as its size and its hash. The one up to 0 is empty. */
+export function digest(index: number) {
+  return { size: index, hash: index };
+}
+
+/** The node applies the entries from `first` to `index`, is told to take a snapshot, and saves it. */
+export function snapshotted(node: NodeNumber, index: number, first = 1): readonly Happened[] {
+  return [
+    ...Array.from({ length: index + 1 - first }, (_, each) => applied(node, first + each)),
+    { kind: "snapshotTaken", node, index, snapshot: digest(index) },
+    { kind: "snapshotSaved", node, snapshot: digest(index) },
+  ];
+}
+
+export function restored(node: NodeNumber, index: number, data = index): Happened {
+  return { kind: "restored", node, index, term: 1, snapshot: digest(data) };
+}

@@ -36,6 +36,8 @@ export type Blockage =
     }
   /** We have found no goroutine that holds the lock. */
   | { readonly kind: "abandoned"; readonly waiter: CodeLine; readonly leaks: readonly LockLeak[] }
+  /** The service will read applyCh only after `call` has returned, and that call waits for the sender. */
+  | { readonly kind: "unread"; readonly sender: CodeLine; readonly call: CodeLine }
   /** A call of the tester waits, but not for a lock. */
   | { readonly kind: "alone"; readonly holder: CodeLine; readonly wait: Wait };
 
@@ -61,7 +63,9 @@ export interface Panic {
   readonly caller: CodeLine | undefined;
   /** The last entry in the node's snapshot; 0 if it has none. */
   readonly snapshot: LogIndex;
-  /** The entry that the node tried to read, if that lies before the beginning of its log. */
+  /** Whether it has read its log at a negative position, after snapshots have shortened the logs. */
+  readonly isBeforeLog: boolean;
+  /** The entry at that position, if we can tell. */
   readonly missed: LogIndex | undefined;
 }
 

@@ -43,11 +43,12 @@ export const snapshotEntriesAreNotRead: ObservedRule = {
     return (fact, found) => {
       past.take(fact);
       for (const panic of faultsIn(fact, "panic")) {
-        const { node, message, missed } = panic;
-        if (missed === undefined) continue;
+        const { node, message, missed = -1, snapshot, isBeforeLog } = panic;
+        if (!isBeforeLog) continue;
         // An index below 0 is no entry: the code may have subtracted the snapshot's index twice.
-        const entry = missed < 0 ? `before the beginning of its log` : `entry ${missed}`;
-        const text = `${nodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced the entries up to ${panic.snapshot}; it panics with "${message}"${past.textOf(node)}`;
+        const entry = missed < 0 ? "before the beginning of its log" : `entry ${missed}`;
+        const replaced = snapshot === 0 ? "the first entries" : `the entries up to ${snapshot}`;
+        const text = `${nodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}; it panics with "${message}"${past.textOf(node)}`;
         found({
           about: named(panic.at),
           text,
@@ -66,8 +67,8 @@ export const noPanic: ObservedRule = {
     return (fact, found) => {
       past.take(fact);
       for (const panic of faultsIn(fact, "panic")) {
-        const { node, message, missed } = panic;
-        if (missed !== undefined) continue;
+        const { node, message, isBeforeLog } = panic;
+        if (isBeforeLog) continue;
         const snapshot =
           panic.snapshot === 0 ? "" : `; its snapshot ends with entry ${panic.snapshot}`;
         const text = `${nodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}${past.textOf(node)}`;
@@ -137,6 +138,11 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
     }
     case "abandoned":
       return abandoned(blockage.waiter, blockage.leaks, lastAnswer);
+    case "unread": {
+      const { sender, call } = blockage;
+      const text = `${named(sender)} sends on applyCh, but the service reads applyCh only after ${named(call)} has returned, which waits for this send`;
+      return { text, lines: [sender, call] };
+    }
     case "alone": {
       const { holder, wait } = blockage;
       return {

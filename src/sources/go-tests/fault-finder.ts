@@ -11,7 +11,7 @@ import { LogBeginnings } from "./log-beginnings.ts";
 export class FaultFinder {
   readonly #code: LabCode;
   readonly #reports = new GoReports();
-  /** The pairs of lines whose race is already reported. */
+  /** The pairs of lines whose race is already reported in this test. */
   readonly #races = new Set<string>();
   /** Undefined between two tests. */
   #watch: HangWatch | undefined;
@@ -38,6 +38,7 @@ export class FaultFinder {
     if (fact.kind === "testBegan") {
       this.#watch = new HangWatch(this.#code);
       this.#beginnings = new LogBeginnings();
+      this.#races.clear();
     }
     this.#beginnings.take(fact);
     this.#watch?.take(fact);
@@ -92,15 +93,23 @@ export class FaultFinder {
     const isHelper = this.#code.functionOf(top).split("\n").length <= longestHelper;
     const isLog = /log|entr/i.test(this.#code.statementOf(top));
     const position = isLog ? /out of range \[:?(-\d{1,15})/.exec(message)?.[1] : undefined;
-    const isBelow = node !== undefined && position !== undefined;
+    const snapshot = node === undefined ? 0 : this.#beginnings.snapshotOf(node);
+    // If the stack does not show the node, a position of -1 may as well come from an empty log.
+    const isShortened =
+      node === undefined ? this.#beginnings.hasSnapshots && position !== "-1" : snapshot > 0;
+    const isBeforeLog = position !== undefined && isShortened;
     return {
       kind: "panic",
       node,
       message: message.replace(/^runtime error: /, ""),
       at: this.#code.lineOf(top),
       caller: isHelper && caller !== undefined ? this.#code.lineOf(caller) : undefined,
-      snapshot: node === undefined ? 0 : this.#beginnings.snapshotOf(node),
-      missed: isBelow ? this.#beginnings.indexAt(node, Number(position)) : undefined,
+      snapshot,
+      isBeforeLog,
+      missed:
+        isBeforeLog && node !== undefined
+          ? this.#beginnings.indexAt(node, Number(position))
+          : undefined,
     };
   }
 }

@@ -73,14 +73,15 @@ func raftlabStacks(room *[]byte) []byte {
 	}
 }
 
-// Reports whether a goroutine waits for a lock, or the test waits for a channel inside a node.
+// Reports whether a goroutine waits for a lock, or a call of the tester waits for a channel.
 func raftlabMayHang(stacks []byte) bool {
 	for _, stack := range raftlabBytes.Split(stacks, []byte("\\n\\n")) {
 		has := func(text string) bool { return raftlabBytes.Contains(stack, []byte(text)) }
 		if has("Mutex).Lock(") || has("Mutex).RLock(") {
 			return true
 		}
-		if has("testing.tRunner(") && (has("[chan ") || has("[select")) && (has("Raft).") || has(".Make(")) {
+		isCall := has("Snapshot(") || has("testing.tRunner(") && (has("Raft).") || has(".Make("))
+		if isCall && (has("[chan ") || has("[select")) {
 			return true
 		}
 	}

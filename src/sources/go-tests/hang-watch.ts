@@ -94,9 +94,9 @@ export class HangWatch {
       this.#lives = [...others.slice(-mostLives), life];
       return;
     }
-    const lifeAt = (address: number) =>
-      this.#lives.findLast((life) => life.process === process && isAt(life, address));
-    const stalls = stallsIn(goroutinesIn(sight.text), this.#code, lifeAt)
+    const own = this.#lives.filter((life) => life.process === process);
+    const at = (address: number) => own.findLast((life) => isAt(life, address));
+    const stalls = stallsIn(goroutinesIn(sight.text), this.#code, { at, newest: own.at(-1) })
       // The tester takes a node off the network before it calls Kill, and that call may hang.
       .filter(({ life, testerWaitsIn }) => life?.isKilled !== true || testerWaitsIn === "Kill");
     this.#lasting = [

@@ -27,6 +27,10 @@ export class LogBeginnings {
     this.#placeholders = log.length - placed.entries.length;
   }
 
+  get hasSnapshots(): boolean {
+    return this.#taken.size > 0;
+  }
+
   /** The last entry in the node's snapshot; 0 if we know of none. */
   snapshotOf(node: NodeNumber): LogIndex {
     return this.#snapshots.get(node) ?? 0;

@@ -7,6 +7,13 @@ export interface Life {
   readonly node: NodeNumber;
 }
 
+export interface Lives<Owner> {
+  /** The node whose memory has this address. */
+  at(address: number): Owner | undefined;
+  /** The node that was made last. */
+  readonly newest: Owner | undefined;
+}
+
 /** Goroutines of one node that wait at this moment. Only later looks show whether they hang. */
 export interface Stall<Owner extends Life> {
   /** Undefined if the stacks do not show the node. */
@@ -31,13 +38,13 @@ interface Worker<Owner> extends Goroutine {
   readonly wanted: string | undefined;
 }
 
-/** Finds what the goroutines of each node wait for. `lifeAt` knows the node that lives at an address. */
+/** Finds what the goroutines of each node wait for. */
 export function stallsIn<Owner extends Life>(
   goroutines: readonly Goroutine[],
   code: LabCode,
-  lifeAt: (address: number) => Owner | undefined,
+  lives: Lives<Owner>,
 ): readonly Stall<Owner>[] {
-  const workers = goroutines.flatMap((goroutine) => workerOf(goroutine, code, lifeAt) ?? []);
+  const workers = goroutines.flatMap((goroutine) => workerOf(goroutine, code, lives) ?? []);
   const queues: [Worker<Owner>, ...Worker<Owner>[]][] = [];
   for (const worker of workers.filter(({ wanted }) => wanted !== undefined)) {
     const queue = queues.find(
@@ -46,17 +53,19 @@ export function stallsIn<Owner extends Life>(
     if (queue === undefined) queues.push([worker]);
     else queue.push(worker);
   }
-  const tests = workers.filter((each) => isTest(each) && each.wanted === undefined);
+  const callers = workers.filter(
+    (each) => each.wanted === undefined && (isTest(each) || isApplier(each)),
+  );
   return [
     ...queues.flatMap((queue) => lockStall(queue, workers, code) ?? []),
-    ...tests.flatMap((test) => testStall(test, code) ?? []),
+    ...callers.flatMap((caller) => channelStall(caller, workers, code) ?? []),
   ];
 }
 
 function workerOf<Owner>(
   goroutine: Goroutine,
   code: LabCode,
-  lifeAt: (address: number) => Owner | undefined,
+  lives: Lives<Owner>,
 ): Worker<Owner> | undefined {
   const { frames } = goroutine;
   const all = code.own(frames);
@@ -66,10 +75,16 @@ function workerOf<Owner>(
   const isLocking = /Mutex\)\.R?Lock$/.test(below.at(-1)?.name ?? "") && !isAtWork(goroutine);
   const [top = innermost, ...rest] = isLocking && code.isWrapper(innermost) ? all.slice(1) : all;
   const life = [...(isLocking ? below : []), ...all]
-    .map(({ receiver }) => (receiver === undefined ? undefined : lifeAt(receiver)))
+    .map(({ receiver }) => (receiver === undefined ? undefined : lives.at(receiver)))
     .find((each) => each !== undefined);
   const wanted = isLocking ? code.lockTakenBy(innermost) : undefined;
-  return { ...goroutine, own: [top, ...rest], life, wanted };
+  const isMaking = isTest(goroutine) && all.at(-1)?.name.endsWith(".Make") === true;
+  return {
+    ...goroutine,
+    own: [top, ...rest],
+    life: life ?? (isMaking ? lives.newest : undefined),
+    wanted,
+  };
 }
 
 function isAtWork({ state }: Goroutine): boolean {
@@ -199,30 +214,57 @@ function isNeededBy(
 ): boolean {
   if (wait.kind === "lock") return code.holding(waiter.own, wait.name).kind === "surely";
   if (wait.kind !== "send") return false;
-  // The service reads applyCh under a name of its own, and it calls these methods between two reads.
-  const isApplier = ({ own }: Worker<unknown>) =>
-    own.some(({ name }) => /\.(?:CondInstall)?Snapshot$/.test(name));
-  if (/apply/i.test(wait.name) && (isApplier(waiter) || isApplier(holder))) return true;
+  if (isApplying(wait) && (isApplier(waiter) || isApplier(holder))) return true;
   return waiter.own.some((frame) => {
     const reads = code.functionOf(frame).matchAll(/(?:<-|\brange)[ ]?([\w.]+)/g);
     return [...reads].some(([, channel = ""]) => channelIn(channel) === wait.name);
   });
 }
 
-/** The test itself waits for a channel in the student's code, for example in Make. */
-function testStall<Owner extends Life>(
-  test: Worker<Owner>,
+function isApplying(wait: Wait): boolean {
+  return wait.kind === "send" && /apply/i.test(wait.name);
+}
+
+/** The service calls these methods between two reads of applyCh. */
+function isApplier({ own }: Worker<unknown>): boolean {
+  return /Raft\)\.(?:CondInstall)?Snapshot$/.test(own.at(-1)?.name ?? "");
+}
+
+/** A call of the tester waits for a channel. Nodes that have an event loop in place of a lock hang this way. */
+function channelStall<Owner extends Life>(
+  caller: Worker<Owner>,
+  workers: readonly Worker<Owner>[],
   code: LabCode,
 ): Stall<Owner> | undefined {
-  const wait = waitOf(test, code);
+  const { life, own, id } = caller;
+  const wait = waitOf(caller, code);
   if (!["send", "receive", "select"].includes(wait.kind)) return undefined;
-  const holder = code.lineOf(test.own[0]);
-  return {
-    life: test.life,
-    blockage: { kind: "alone", holder, wait },
-    key: "alone",
-    waiters: [`${test.id}:${holder.line}`],
-    isCircle: false,
-    testerWaitsIn: testersCall(test, code),
+  if (life === undefined && !isTest(caller)) return undefined;
+  const waiter = code.lineOf(own[0]);
+  const isOfNode = (each: Worker<Owner>) => each.life === life;
+  const tester = isTest(caller) ? caller : workers.find((each) => isOfNode(each) && isTest(each));
+  const stall = {
+    life,
+    waiters: [`${id}:${waiter.line}`],
+    testerWaitsIn: tester && testersCall(tester, code),
   };
+  const sender = isApplier(caller)
+    ? workers.find((each) => isOfNode(each) && isApplying(waitOf(each, code)))
+    : undefined;
+  const isMaking = stall.testerWaitsIn === "Make" && isApplying(wait);
+  if (sender === undefined && !isMaking) {
+    return {
+      ...stall,
+      blockage: { kind: "alone", holder: waiter, wait },
+      key: "alone",
+      isCircle: false,
+    };
+  }
+  const blockage = {
+    kind: "unread",
+    sender: code.lineOf((sender ?? caller).own[0]),
+    call: code.lineOf(own.at(-1) ?? own[0]),
+  } as const;
+  // Snapshot may also wait for another goroutine than the sender, and that one may only be slow.
+  return { ...stall, blockage, key: `unread ${sender?.id}`, isCircle: isMaking };
 }

@@ -34,6 +34,14 @@ func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	rf.mu.Unlock()
 }
 
+func (rf *Raft) CondInstallSnapshot() bool {
+	return <-rf.answers // answer
+}
+
+func (rf *Raft) Start() {
+	rf.commands <- 1 // command
+}
+
 func (rf *Raft) termAt(index int) int {
 	return rf.log[index-rf.start].Term // index
 }
@@ -244,15 +252,30 @@ test("a wait under the lock is the likely cause if the tester fails the test for
   assert.deepEqual([isHopeless, certainty], [false, "likely"]);
 });
 
-test("a Make that sends on applyCh before anybody reads it is named", () => {
+test("a Make that sends on applyCh before anybody reads it hangs the node that is made", () => {
   const { isHopeless, texts } = judged(
-    looks(22, [stack(1, "chan send", ["Make make", "testing.tRunner"])]),
+    looks(5, [stack(1, "chan send", ["Make make", "testing.tRunner"])]),
   );
   assert.match(
     texts.join(),
-    /Make \(@make\) sends on applyCh, so the tester's call does not return$/,
+    /^node 2 hangs: Make \(@make\) sends on applyCh, but the service reads/,
   );
   assert(isHopeless);
+});
+
+test("an event loop that sends on applyCh while the service waits for it hangs without a lock", () => {
+  const starting = stack(1, "chan send", ["Start command", "testing.tRunner"]);
+  const stacks = [
+    starting,
+    stack(2, "chan send", ["deliver free"]),
+    stack(3, "chan receive", ["CondInstallSnapshot answer"]),
+  ];
+  const { isHopeless, clues } = judged(looks(22, stacks));
+  assert.deepEqual([isHopeless, clues], [true, ["free", "answer"]]);
+  assert.equal(judged(looks(5, [starting])).isHopeless, false);
+  assert.deepEqual(judged(looks(22, [starting])).texts, [
+    "node 1 hangs: Start (@command) sends on commands, so the tester's call does not return",
+  ]);
 });
 
 test("a node that goes on between the looks does not hang", () => {
@@ -294,6 +317,20 @@ test("a panic is found in a flood of prints, and the caller of a short function 
     'node 1 panics in termAt (@index), called by Snapshot (@lookup) with "index out of range [3] with length 2"',
   ]);
   assert.deepEqual(clues, ["lookup", "index"]);
+});
+
+test("a negative position is a read below the snapshot only if the node has a snapshot", () => {
+  const output = panic("panic: runtime error: index out of range [-3]");
+  assert.match(judged([output]).texts.join(), /^node 1 panics in termAt/);
+  const snapshot = { size: 1, hash: 7 };
+  const facts: readonly GoFact[] = [
+    { kind: "snapshotTaken", node: 0, index: 20, snapshot, time: 0 },
+    { kind: "snapshotSaved", node: 1, snapshot, time: 0 },
+  ];
+  assert.match(
+    judged([...facts, output]).texts.join(),
+    /^node 1 reads before .* has replaced the entries up to 20;/,
+  );
 });
 
 test("a fatal error is a panic, and the timeout of the test is none", () => {

@@ -44,8 +44,8 @@ export type Blockage =
 export type Wait =
   /** `name` is the channel or the other lock. */
   | { readonly kind: "send" | "receive" | "lock"; readonly name: string }
-  /** `work`: it computes or sleeps. */
-  | { readonly kind: "select" | "reply" | "goroutines" | "work" | "panic" };
+  /** `work`: it runs, or waits for the processor. */
+  | { readonly kind: "select" | "reply" | "goroutines" | "sleep" | "work" | "panic" };
 
 /** A way through a function that takes the lock and does not release it. */
 export interface LockLeak {

@@ -26,7 +26,7 @@ export const noDeadlock: ObservedRule = {
         const { text, lines } = explained(blockage, past.lastAnswerOf(node));
         found({
           about: "hang",
-          text: `${nodeText(node)} ${isCertain ? "hangs" : "has stopped answering"}: ${text}`,
+          text: `${nodeText(node)} ${isCertain ? "hangs" : "does not answer for seconds"}: ${text}`,
           certainty: isCertain ? "proved" : "likely",
           because: past.eventsOf(node),
           ...blamed(node, lines),
@@ -195,8 +195,10 @@ function waitText(wait: Wait): string {
       return "waits for the reply to a call";
     case "goroutines":
       return "waits for a WaitGroup";
+    case "sleep":
+      return "sleeps";
     case "work":
-      return "loops or sleeps";
+      return "keeps running";
     case "panic":
       return "has panicked";
     default:

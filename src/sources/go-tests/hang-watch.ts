@@ -41,6 +41,9 @@ const looksFor = {
   work: 60,
 };
 
+/** The tester waits this long for a leader. */
+const recentMillis: Millis = 5000;
+
 /** Watches one test for a node that hangs. */
 export class HangWatch {
   readonly #code: LabCode;
@@ -48,6 +51,9 @@ export class HangWatch {
   #lasting: readonly Lasting[] = [];
   /** The first node that hung for certain before the tester killed it. */
   #killed: Lasting | undefined;
+  /** The last stall of some seconds. It may be over, and still be the reason why the tester gives up. */
+  #latest: { readonly stall: Stall<PlacedLife>; readonly time: Millis } | undefined;
+  #now: Millis = 0;
 
   constructor(code: LabCode) {
     this.#code = code;
@@ -59,9 +65,16 @@ export class HangWatch {
       ...this.#lasting,
       ...(this.#killed === undefined ? [] : [this.#killed]),
     ]);
-    if (worst === undefined) return undefined;
-    const { life, blockage } = worst.stall;
-    return { kind: "hang", node: life?.node, blockage, isCertain: isCertain(worst) };
+    const isRecent = this.#now - (this.#latest?.time ?? 0) <= recentMillis;
+    const { stall } = worst ?? (isRecent ? this.#latest : undefined) ?? {};
+    if (stall === undefined) return undefined;
+    const { life, blockage } = stall;
+    return {
+      kind: "hang",
+      node: life?.node,
+      blockage,
+      isCertain: worst !== undefined && isCertain(worst),
+    };
   }
 
   /** Whether a node hangs for certain, and the test will not end by itself. */
@@ -103,6 +116,8 @@ export class HangWatch {
       ...this.#lasting.filter((each) => each.process !== process),
       ...stalls.map((stall) => this.#continued(process, stall)),
     ];
+    const long = worstOf(this.#lasting.filter(({ looks }) => looks >= looksFor.circle));
+    if (long !== undefined) this.#latest = { stall: long.stall, time: this.#now };
   }
 
   #continued(process: number, stall: Stall<PlacedLife>): Lasting {
@@ -121,6 +136,7 @@ export class HangWatch {
   }
 
   take(fact: GoFact): void {
+    this.#now = fact.time;
     if (fact.kind === "crashed") this.#kill(fact.node);
     if (fact.kind === "saved" || fact.kind === "applied" || fact.kind === "restored") {
       this.#forget(fact.node, () => true);
@@ -161,17 +177,27 @@ function isAt({ address, size }: PlacedLife, at: number | undefined): boolean {
   return at !== undefined && at >= address && at < address + size;
 }
 
-function isCertain({ stall: { isCircle, blockage }, looks }: Lasting): boolean {
-  if (isCircle) return looks >= looksFor.circle;
-  const mayWork =
-    blockage.kind === "abandoned" || ("wait" in blockage && blockage.wait.kind === "work");
-  return looks >= (mayWork ? looksFor.work : looksFor.wait);
+/** Whether the node may only lack the processor. */
+function mayBeStarved({ blockage, isCircle }: Stall<PlacedLife>): boolean {
+  if (blockage.kind === "abandoned") return !isCircle;
+  return blockage.kind === "held" && blockage.wait.kind === "work";
+}
+
+function isCertain({ stall, looks }: Lasting): boolean {
+  if (stall.isCircle) return looks >= looksFor.circle;
+  const isAsleep = stall.blockage.kind === "held" && stall.blockage.wait.kind === "sleep";
+  return looks >= (isAsleep || mayBeStarved(stall) ? looksFor.work : looksFor.wait);
 }
 
 /** A circle is the cause of other stalls, such as that of a node that calls the hanging one. */
 function worstOf(all: readonly Lasting[]): Lasting | undefined {
-  const rank = (each: Lasting) => 2 * Number(isCertain(each)) + Number(each.stall.isCircle);
+  const rank = (each: Lasting) => {
+    const { isCircle, blockage } = each.stall;
+    return 4 * Number(isCertain(each)) + 2 * Number(isCircle) + Number(blockage.kind !== "alone");
+  };
   return all
-    .filter(({ looks }) => looks >= looksFor.suspicion)
+    .filter(
+      ({ stall, looks }) => looks >= (mayBeStarved(stall) ? looksFor.wait : looksFor.suspicion),
+    )
     .toSorted((one, other) => rank(other) - rank(one) || other.looks - one.looks)[0];
 }

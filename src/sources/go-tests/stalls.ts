@@ -137,7 +137,7 @@ function lockStall<Owner extends Life>(
     wait,
     waiter: needed === undefined ? waiter : code.lineOf(needed.own[0]),
   } as const;
-  const key = `${holder.id} ${wait.kind === "work" ? "" : holder.own[0].line}`;
+  const key = `${holder.id} ${["work", "sleep"].includes(wait.kind) ? "" : holder.own[0].line}`;
   return { ...stall, blockage, key, isCircle: needed !== undefined };
 }
 
@@ -190,6 +190,7 @@ function waitOf({ frames, own: [top], state, wanted }: Worker<unknown>, code: La
   const below = frames.slice(0, frames.indexOf(top)).map(({ name }) => name);
   if (below.some((name) => name.endsWith("ClientEnd).Call"))) return { kind: "reply" };
   if (below.some((name) => name.endsWith("WaitGroup).Wait"))) return { kind: "goroutines" };
+  if (below.includes("time.Sleep")) return { kind: "sleep" };
   if (wanted !== undefined) return { kind: "lock", name: wanted };
   const [left = "", right = ""] = code.statementOf(top).split("<-");
   if (below.some((name) => !name.startsWith("runtime."))) return { kind: "work" };

@@ -245,11 +245,15 @@ test("a wait under the lock is the likely cause if the tester fails the test for
     stack(2, "sleep", ["time.Sleep", "ticker.func1 sleep"]),
   ];
   const { isHopeless, texts, certainty } = judged(looks(8, stacks));
-  assert.match(
-    texts.join(),
-    /^node 1 has stopped answering: ticker \(@sleep\) loops or sleeps with/,
-  );
+  assert.match(texts.join(), /^node 1 does not answer for seconds: ticker \(@sleep\) sleeps with/);
   assert.deepEqual([isHopeless, certainty], [false, "likely"]);
+  const endingAt = (time: number) =>
+    judged([...looks(8, stacks), [], { kind: "crashed", node: 0, time }]);
+  assert.deepEqual([endingAt(1000).texts, endingAt(9000).texts], [texts, []]);
+});
+
+test("a node that waits for the processor with the lock held is not accused", () => {
+  assert.deepEqual(judged(looks(20, [tester, stack(2, "runnable", ["applier apply"])])), nothing);
 });
 
 test("a Make that sends on applyCh before anybody reads it hangs the node that is made", () => {

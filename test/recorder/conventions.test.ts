@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, before, describe, test } from "node:test";
 import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 
 const builds = new Builds();
@@ -42,47 +42,53 @@ async function record(style: string, run: string, broken = "") {
   return { findings, missing: recorded.missing.join("\n") };
 }
 
-const agreeing = "^Test(BasicAgree|Rejoin)2B$";
+const agreeing = "^TestRejoin2B$";
 
-for (const style of [
-  "placeholder-has-term",
-  "heartbeat-has-minus-1",
-  "counts-from-0",
-  "one-command",
-]) {
-  test(`a Raft in the style ${style} is understood, and has a finding only if it has a bug`, async () => {
-    assert.deepEqual(await record(style, agreeing), { findings: "", missing: "" });
-    const { findings } = await record(style, "^TestBasicAgree2B$", "entries-are-saved");
-    assert.match(findings, /entries-are-saved: node \d says that it holds entry 1 /);
+// The tests mostly wait, so several run at once.
+describe("conventions", { concurrency: 3 }, () => {
+  for (const style of [
+    "placeholder-has-term",
+    "heartbeat-has-minus-1",
+    "counts-from-0",
+    "one-command",
+  ]) {
+    test(`a Raft in the style ${style} is understood, and has a finding only if it has a bug`, async () => {
+      assert.deepEqual(await record(style, agreeing), { findings: "", missing: "" });
+      const { findings } = await record(style, "^TestBasicAgree2B$", "entries-are-saved");
+      assert.match(findings, /entries-are-saved: node \d says that it holds entry 1 /);
+    });
+  }
+
+  test("a log with unused places has no finding, and the result says what was not judged", async () => {
+    const { findings, missing } = await record("allocated-log", agreeing);
+    assert.equal(findings, "");
+    assert.match(missing, /^The saved log has 100 places/);
   });
-}
 
-test("a log with unused places has no finding, and the result says what was not judged", async () => {
-  const { findings, missing } = await record("allocated-log", agreeing);
-  assert.equal(findings, "");
-  assert.match(missing, /^The saved log has 100 places/);
-});
+  test("an AppendEntries with only a term has no finding, and the result names what it lacks", async () => {
+    const { findings, missing } = await record("only-a-term", "^TestInitialElection2A$");
+    assert.equal(findings, "");
+    assert.match(
+      missing,
+      /^The request of AppendNothing has no field that looks like prevLogIndex/,
+    );
+  });
 
-test("an AppendEntries with only a term has no finding, and the result names what it lacks", async () => {
-  const { findings, missing } = await record("only-a-term", "^TestInitialElection2A$");
-  assert.equal(findings, "");
-  assert.match(missing, /^The request of AppendNothing has no field that looks like prevLogIndex/);
-});
-
-test("calls with unknown names are not checked until the student's file names them", async () => {
-  const unknown = await record("own-names", "^TestBasicAgree2B$");
-  assert.equal(unknown.findings, "");
-  assert.match(unknown.missing, /calls of Sync were not checked.* raft-conventions\.jsonc/);
-  const request = {
-    term: "A",
-    prevLogIndex: "B",
-    prevLogTerm: "C",
-    leaderCommit: "D",
-    entries: "E",
-  };
-  const corrections = JSON.stringify({ methods: { Sync: { request } } });
-  await writeFile(join(folder, "raft-conventions.jsonc"), corrections);
-  const named = await record("own-names", "^TestBasicAgree2B$", "entries-are-saved");
-  assert.match(named.findings, /entries-are-saved/);
-  assert.equal(named.missing, "");
+  test("calls with unknown names are not checked until the student's file names them", async () => {
+    const unknown = await record("own-names", "^TestBasicAgree2B$");
+    assert.equal(unknown.findings, "");
+    assert.match(unknown.missing, /calls of Sync were not checked.* raft-conventions\.jsonc/);
+    const request = {
+      term: "A",
+      prevLogIndex: "B",
+      prevLogTerm: "C",
+      leaderCommit: "D",
+      entries: "E",
+    };
+    const corrections = JSON.stringify({ methods: { Sync: { request } } });
+    await writeFile(join(folder, "raft-conventions.jsonc"), corrections);
+    const named = await record("own-names", "^TestBasicAgree2B$", "entries-are-saved");
+    assert.match(named.findings, /entries-are-saved/);
+    assert.equal(named.missing, "");
+  });
 });

@@ -1,8 +1,8 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import { TermLeaders } from "../checks/index.ts";
 import type { Clue } from "../finding.ts";
-import type { Call, NodeNumber } from "./facts.ts";
-import { callIn, counted, type ObservedRule } from "./rule.ts";
+import type { Call, Fact, NodeNumber } from "./facts.ts";
+import { callIn, counted, type ObservedRule, type Watched } from "./rule.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
 export const observedElectionSafety: ObservedRule = {
@@ -123,7 +123,9 @@ function unelected(
 export const oldTermsAreRefused: ObservedRule = {
   id: "old-terms-are-refused",
   watch(cluster) {
+    const crashes = new CrashTerms(cluster);
     return (fact, found) => {
+      if (crashes.forgottenIn(fact) !== undefined) return;
       if (fact.kind !== "answered" || fact.call.reply?.isGranted !== true) return;
       const { call } = fact;
       const { from, to, method, request } = call;
@@ -142,23 +144,47 @@ export const oldTermsAreRefused: ObservedRule = {
 export const observedTermsNeverGoBack: ObservedRule = {
   id: "terms-never-go-back",
   watch(cluster) {
-    /** The last term of each crashed node, until the node asks for votes again. */
-    const before = new Map<NodeNumber, Term>();
+    const crashes = new CrashTerms(cluster);
     return (fact, found) => {
-      if (fact.kind === "crashed" && cluster.hasSaved) {
-        before.set(fact.node, cluster.termOf(fact.node));
-      }
-      const call = callIn(fact, "called", "RequestVote");
-      const term = call === undefined ? undefined : before.get(call.from);
-      if (call === undefined || term === undefined) return;
-      before.delete(call.from);
-      if (call.request.term > term) return;
-      const text = `node ${call.from} asks for votes in term ${call.request.term} after a restart, but it was in term ${term} before it crashed: it has forgotten its term`;
+      const forgotten = crashes.forgottenIn(fact);
+      if (forgotten === undefined) return;
+      const { node, term, call } = forgotten;
+      const act = node === call.from ? "asks for votes in" : `accepts ${call.method} of`;
+      const text = `node ${node} ${act} term ${call.request.term} after a restart, but it was in term ${term} before it crashed: it has forgotten its term`;
       const clues = [
         { kind: "restart", mentions: ["currentTerm", "Decode", "term"] },
         { kind: "save", mentions: ["currentTerm", "Encode", "term"] },
       ] as const;
-      found({ about: `${call.from} ${term}`, text, call, node: call.from, clues });
+      found({ about: `${node} ${term}`, text, call, node, clues });
     };
   },
 };
+
+/** Remembers the term in which each node crashed. */
+class CrashTerms {
+  readonly #cluster: Watched;
+  readonly #terms = new Map<NodeNumber, Term>();
+
+  constructor(cluster: Watched) {
+    this.#cluster = cluster;
+  }
+
+  /** Gets every fact. Answers if a restarted node acts in it as if it had never reached that term. */
+  forgottenIn(fact: Fact): { node: NodeNumber; term: Term; call: Call } | undefined {
+    if (fact.kind === "crashed" && this.#cluster.hasSaved) {
+      this.#terms.set(fact.node, this.#cluster.termOf(fact.node));
+    }
+    if (fact.kind !== "called" && fact.kind !== "answered") return undefined;
+    const { call } = fact;
+    const { request, reply } = call;
+    const node = fact.kind === "called" ? call.from : call.to;
+    const term = this.#terms.get(node);
+    if (term === undefined || request.kind === "PreVote") return undefined;
+    // A node that answers in a newer term has not forgotten it. It accepts an old request for another reason.
+    const hasForgotten =
+      fact.kind === "called"
+        ? request.kind === "RequestVote" && request.term <= term
+        : reply?.isGranted === true && Math.max(request.term, reply.term ?? 0) < term;
+    return hasForgotten ? { node, term, call } : undefined;
+  }
+}

@@ -78,6 +78,20 @@ test("a leader is not judged if we have seen no request for a vote", () => {
   assert.deepEqual(found("leader-elected-by-quorum", heartbeat(0, 1, 1)), []);
 });
 
+test("a restarted node that accepts an older term has forgotten its own, unless its reply names it", () => {
+  const restart: readonly Happened[] = [
+    ...heartbeat(0, 1, 5),
+    { kind: "saved", node: 1, state: { numbers: [] } },
+    { kind: "crashed", node: 1 },
+    { kind: "appeared", node: 1, members: 3 },
+  ];
+  const rulesAfter = (told: number) => {
+    return findingsIn([...restart, ...vote(2, 1, 3, true, told)], "").map(({ rule }) => rule);
+  };
+  assert.deepEqual(rulesAfter(3), ["terms-never-go-back"]);
+  assert.deepEqual(rulesAfter(5), ["old-terms-are-refused"]);
+});
+
 test("a command that the nodes hold at different indexes is not said to be on a majority", () => {
   const texts: string[] = [];
   const logOf = (node: number) => ({

@@ -131,6 +131,7 @@ test("record sees a test pass although GOFLAGS asks for coverage, and prints its
   assert.match(missing[0], /^Coverage is not measured/);
   const text = await run(await emptyFolder(t), words, { flags: "-covermode=count" });
   assert(text.out.includes(`${missing[0]}\n`), text.out);
+  assert.match(text.out, /0 hints\. Not everything was recorded or checked: see above\.\n$/);
 });
 
 test("record does not report a clean run if no test has the name", async (t) => {

@@ -103,7 +103,8 @@ function placeText({ file, line, precision, function: name, code }: SourcePlace)
   return name === "" ? where : `${where}, in ${name}: ${code.replaceAll("\t", " ")}`;
 }
 
-function summaryOf({ findings, tests, messages, diagnoses, exitCode }: RecordedTests): string {
+function summaryOf(recorded: RecordedTests): string {
+  const { findings, tests, messages, diagnoses, exitCode, missing } = recorded;
   const names = diagnoses.map(({ test }) => visible(test)).join(", ");
   const failed = names === "" ? "" : ` Failed: ${names}.`;
   if (tests.length === 0) {
@@ -113,7 +114,8 @@ function summaryOf({ findings, tests, messages, diagnoses, exitCode }: RecordedT
   const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
   const isOutside = names === "" && exitCode !== 0 && exitCode !== null;
   const ending = isOutside ? " go test failed, but not during a test." : failed;
-  return `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.${ending}`;
+  const gaps = missing.length === 0 ? "" : " Not everything was recorded or checked: see above.";
+  return `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.${gaps}${ending}`;
 }
 
 function momentOf({ at }: Finding, chapters: readonly Chapter[]) {

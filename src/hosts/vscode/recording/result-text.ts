@@ -59,7 +59,12 @@ export function tellResult({ name, recorded, isRepeated, isShown }: Told): void 
   if (isRepeated) {
     return notify("information", l10n.t("{0} did not fail in {1} runs.", name, run), []);
   }
-  sayDone(l10n.t("{0} passed", name));
+  const isWhole = recorded.missing.length === 0;
+  sayDone(
+    isWhole
+      ? l10n.t("{0} passed", name)
+      : l10n.t("{0} passed; the test output says what was not checked", name),
+  );
 }
 
 const showProblems = "workbench.actions.view.problems";

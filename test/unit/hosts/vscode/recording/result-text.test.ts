@@ -65,3 +65,12 @@ test("after repeated runs, the user is told which run failed, or how many runs p
   assert.match(said({ exitCode: 1, run: 37 }, true).join(), /failed in run 37\./);
   assert.match(said({ run: 500 }, true).join(), /did not fail in 500 runs\./);
 });
+
+test("a test that passes with unchecked calls does not simply pass", () => {
+  const calls = vscodeCalls(vscode);
+  const missing = ["3 calls of Sync were not checked."];
+  const recorded = { tests: [passed], exitCode: 0, run: 1, messages: 9, missing };
+  const told = { ...recorded, findings: [], diagnoses: [] };
+  tellResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
+  assert.match(calls.texts.join(), /passed; the test output says what was not checked/);
+});

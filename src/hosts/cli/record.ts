@@ -22,15 +22,18 @@ import type { Terminal } from "./terminal.ts";
 import { unreadText } from "./unread.ts";
 
 const recordHelp = `Usage: raft-lab record FOLDER --run NAME [--race] [--until-failure N]
-                       [--out FILE.rafttrace] [--format text|json]
+                       [--group NAME] [--out FILE.rafttrace] [--format text|json]
 
 record runs tests of the MIT 6.5840 Raft lab with go test, and reports which rules of Raft
-the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft. The command
-changes no file in FOLDER, and nothing leaves this machine.
+the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft, or that of
+a key/value lab on top of Raft. The command changes no file in FOLDER, and nothing leaves
+this machine.
 
   --run NAME         the tests to run, as for go test -run
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
+  --group NAME       in a sharded lab, the group that the saved run shows, such as 101 or
+                     controller. The rules are checked for all groups
   --out FILE         save the run as a .rafttrace file, which VS Code with Raft Lab opens.
                      If FILE exists, it is kept under another name
   --format FORM      text or json; with json, the output of the tests goes to stderr
@@ -47,6 +50,7 @@ interface Asked {
   readonly folder: string;
   readonly run: string;
   readonly isRace: boolean;
+  readonly group: string | undefined;
   readonly times: number;
   readonly out: string | undefined;
   readonly isJson: boolean;
@@ -64,7 +68,7 @@ export async function record(words: readonly string[], terminal: Terminal): Prom
     return 0;
   }
   if (typeof asked === "string") return refuse(asked);
-  const go = await goIn(asked.folder);
+  const go = await goIn(asked);
   if (go.path === undefined) return refuse(go.problem);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const recording = await recordUntilFailure(asked, go.path, terminal, signal);
@@ -86,6 +90,7 @@ function read(words: readonly string[]): Asked | string | null {
         run: { type: "string" },
         race: { type: "boolean", default: false },
         "until-failure": { type: "string", default: "1" },
+        group: { type: "string" },
         out: { type: "string" },
         format: { type: "string", default: "text" },
         help: { type: "boolean", short: "h", default: false },
@@ -102,16 +107,24 @@ function read(words: readonly string[]): Asked | string | null {
   if (values.run === undefined) return "name the tests: --run TestInitialElection3A";
   const times = Number(values["until-failure"]);
   if (!Number.isInteger(times) || times < 1) return "--until-failure needs a whole number above 0";
-  const { format, out } = values;
+  const { format, group, out } = values;
   if (format !== "text" && format !== "json") return `--format must be text or json, not ${format}`;
   if (out !== undefined && !out.endsWith(".rafttrace")) return "--out needs a .rafttrace file";
-  return { folder, run: values.run, isRace: values.race, times, out, isJson: format === "json" };
+  return {
+    folder,
+    run: values.run,
+    isRace: values.race,
+    group,
+    times,
+    out,
+    isJson: format === "json",
+  };
 }
 
 type GoFound = { readonly path: string } | { readonly path?: undefined; readonly problem: string };
 
 /** Finds the `go` program for the tests in the folder, or says why they cannot run. */
-async function goIn(folder: string): Promise<GoFound> {
+async function goIn({ folder, group }: Asked): Promise<GoFound> {
   const lab = await findLab(folder);
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
@@ -121,6 +134,9 @@ async function goIn(folder: string): Promise<GoFound> {
       return { problem: `the tests in ${folder} cannot be recorded: ${cause}` };
     const problem = `${folder} holds no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`;
     return { problem };
+  }
+  if (group !== undefined && lab.groups.length === 0) {
+    return { problem: "--group is for a sharded lab, but these tests have only one group" };
   }
   const found = await goFor(lab);
   switch (found.kind) {
@@ -168,7 +184,7 @@ async function recordRuns(
   signal: AbortSignal,
   builds: Builds | undefined,
 ): Promise<Recording | undefined> {
-  const { folder, run, isRace, times } = asked;
+  const { folder, run, isRace, group, times } = asked;
   const write = asked.isJson ? terminal.err : terminal.out;
   let last: Recording | undefined;
   for (let round = 1; round <= times && !signal.aborted; round++) {
@@ -179,7 +195,10 @@ async function recordRuns(
     const onEvent = (event: TraceEvent) => {
       if (event.kind === "testBegan") chapters.push({ name: event.name, from: event.time });
     };
-    const source = oneRunSource({ folder: resolve(folder), run, isRace, go, onOutput }, builds);
+    const source = oneRunSource(
+      { folder: resolve(folder), run, isRace, group, go, onOutput },
+      builds,
+    );
     // The past of a run costs time and memory, so it is kept only if it will be saved.
     const kept = asked.out === undefined ? undefined : new Run(source);
     const result = await (kept?.start(signal, { onEvent }) ?? source.feed(unkept(onEvent), signal));

@@ -45,7 +45,8 @@ func raftlabWatch() {
 			stacks = nil
 		}
 		raftlab.Lock()
-		isOver := raftlab.file == nil
+		// In a lab on top of Raft, nobody reads the stacks.
+		isOver := raftlab.file == nil || raftlabMembers.lives > 0
 		// A record without stacks says that the wait is over.
 		if !isOver && (stacks != nil || hasWritten) {
 			raftlabBegin('G')

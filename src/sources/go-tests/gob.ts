@@ -102,6 +102,8 @@ export class GobDecoder {
 class Reader {
   readonly elements: Known = { begins: [], ends: [], values: [] };
   readonly #bytes: Buffer;
+  /** How many values of an interface type, such as the command of an entry, we are inside. */
+  #interfaces = 0;
   readonly #runs: readonly number[];
   readonly #known: Known | undefined;
   readonly #definitions: Definitions;
@@ -216,7 +218,9 @@ class Reader {
           const key = this.#value(type.key);
           value[typeof key === "string" ? key : JSON.stringify(key)] = this.#value(type.element);
         }
-        return value;
+        // Go writes a map in any order, and many services go on changing a map that is in a command.
+        // With its contents, one entry would look different from message to message.
+        return this.#interfaces > 0 ? "a map" : value;
       }
       case "opaque":
         return `${this.#raw().length} bytes`;
@@ -233,10 +237,11 @@ class Reader {
     this.#depth++;
     const values: GobValue[] = [];
     for (let index = 0; index < length; index++) {
-      const begin = this.#at;
+      const [begin, types] = [this.#at, this.#types.size];
       const before = isKept ? this.#knownAt(begin) : undefined;
       const value = before ?? this.#value(element);
-      if (isKept) {
+      // The first command of a struct type describes that type. Later elements need the description.
+      if (isKept && this.#types.size === types) {
         this.elements.begins.push(begin);
         this.elements.ends.push(this.#at);
         this.elements.values.push(value);
@@ -272,7 +277,10 @@ class Reader {
       this.#uint();
     }
     this.#uint();
-    return this.#top(id);
+    this.#interfaces++;
+    const value = this.#top(id);
+    this.#interfaces--;
+    return value;
   }
 
   #zero(id: number): GobValue {

@@ -83,6 +83,9 @@ export class Interpreter {
         this.#knowsNodes = true;
         this.#wiring.own(record.node, record.ends);
         return this.#appear(record.node, record.ends.length);
+      case "member":
+        // `Groups` turns this record into a `node` record.
+        return [];
       case "call":
         return record.process === this.#tester ? this.#call(record) : [];
       case "arrived":

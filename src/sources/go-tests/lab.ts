@@ -1,14 +1,18 @@
 import { stat } from "node:fs/promises";
-import { dirname, join, posix, resolve } from "node:path";
+import { basename, dirname, join, posix, resolve } from "node:path";
 import { layoutOf, type GoLayout } from "./go-layout.ts";
 import { readPackage, textOf, type GoPackage } from "./go-package.ts";
 
-/** A folder with the tests of the Raft lab of MIT 6.5840, which was 6.824 until 2022. */
+/** A folder with the tests of MIT 6.5840 (6.824 until 2022): of the Raft lab, or of a lab on top of Raft. */
 export interface Lab extends GoLayout {
   /** The year of the lab's tester, as far as its files show: 2018, or 2020 to 2026. */
   readonly edition: number;
   /** The folder of the package that holds the tests, such as …/src/raft. */
   readonly folder: string;
+  /** The folder of the student's Raft. In the Raft lab itself, this is `folder`. */
+  readonly raftFolder: string;
+  /** The names that the tester gives to its groups of nodes; empty unless the lab is sharded. */
+  readonly groups: readonly string[];
   /** The folder that holds the lab's packages, such as …/src. */
   readonly root: string;
   /** What stands before `/labrpc` in an import: `6.5840`, or `..` in 2020, or nothing in 2018. */
@@ -31,10 +35,10 @@ export async function obstacleIn(folder: string): Promise<string | undefined> {
 
 async function examine(folder: string): Promise<Lab | string | undefined> {
   const own = await readPackage(folder);
-  if (!/^func Test/m.test(own.tests) || !isRaft(own)) return undefined;
+  if (!/^func Test/m.test(own.tests)) return undefined;
   const network = own.imports.find((path) => posix.basename(path) === "labrpc");
-  if (network === undefined) return otherNetwork(own);
-  const root = dirname(folder);
+  if (network === undefined) return isRaft(own) ? otherNetwork(own) : undefined;
+  const root = await rootAbove(folder);
   const text = await textOf(join(root, "labrpc", "labrpc.go"));
   if (text === "") return `they import "${network}", but labrpc/labrpc.go is not in ${root}`;
   if (!/\breqMsg\b/.test(text)) {
@@ -45,13 +49,51 @@ async function examine(folder: string): Promise<Lab | string | undefined> {
   if (layout === undefined) {
     return `they import "labrpc", which Go finds only in a folder named src. Move the lab's packages into such a folder`;
   }
-  const edition = await editionOf(root, module, own);
+  const raft = await raftBelow(own, root, module);
+  if (raft === undefined) return "the code that they test does not use Raft";
+  const edition = await editionOf(root, module, raft);
   const shape = edition === 2026 ? "processes" : "oneProcess";
-  return { ...layout, edition, folder, root, module, shape };
+  if (shape === "processes" && raft !== own) {
+    return "each server of this edition is a process of its own. Raft Lab records such servers only in the Raft lab itself";
+  }
+  const groups = groupsOf(folder, edition);
+  return { ...layout, edition, folder, raftFolder: raft.folder, groups, root, module, shape };
 }
 
-function isRaft({ tests }: GoPackage): boolean {
-  return /^package raft\b/m.test(tests);
+function isRaft({ text }: GoPackage): boolean {
+  return /^package raft\b/m.test(text);
+}
+
+/** Most packages lie beside labrpc. The package rsm lies one folder deeper. */
+async function rootAbove(folder: string): Promise<string> {
+  const [above, higher] = [dirname(folder), dirname(dirname(folder))];
+  const isHigher = !(await exists(join(above, "labrpc"))) && (await exists(join(higher, "labrpc")));
+  return isHigher ? higher : above;
+}
+
+/** The package itself if it is Raft, or else the Raft that it imports, directly or through other packages. */
+async function raftBelow(
+  own: GoPackage,
+  root: string,
+  module: string,
+): Promise<GoPackage | undefined> {
+  const prefix = module === "" ? "" : `${module}/`;
+  const packages = new Map([[own.folder, own]]);
+  for (const each of packages.values()) {
+    if (isRaft(each)) return each;
+    for (const path of each.imports.filter((imported) => imported.startsWith(prefix))) {
+      const folder = join(root, path.slice(prefix.length));
+      if (!packages.has(folder)) packages.set(folder, await readPackage(folder));
+    }
+  }
+  return undefined;
+}
+
+/** Since 2025 the tests add groups as they need them, and the controller does not use Raft. */
+function groupsOf(folder: string, edition: number): readonly string[] {
+  if (!basename(folder).startsWith("shardkv")) return [];
+  if (edition < 2025) return ["100", "101", "102", "controller"];
+  return Array.from({ length: 9 }, (_, at) => String(at + 1));
 }
 
 function otherNetwork({ imports }: GoPackage): string {

@@ -2,7 +2,14 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { codeOnly } from "./go-source.ts";
 import type { Lab } from "./lab.ts";
-import { patchHarness, patchNetwork, patchPersister, patchRaft, type Patched } from "./patch.ts";
+import {
+  patchHarness,
+  patchNetwork,
+  patchPersister,
+  patchRaft,
+  patchService,
+  type Patched,
+} from "./patch.ts";
 import { persisterFieldIn } from "./service-calls.ts";
 
 export interface Overlay {
@@ -26,7 +33,7 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
   }
   const missing: string[] = [];
   for (const path of [
-    join(lab.folder, "persister.go"),
+    join(lab.raftFolder, "persister.go"),
     join(lab.root, "tester1", "persister.go"),
   ]) {
     const text = await readFile(path, "utf8").catch(() => undefined);
@@ -36,6 +43,10 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
     missing.push(
       "Saved state is not recorded: persister.go has no Save method that takes it as []byte.",
     );
+  }
+  if (lab.raftFolder !== lab.folder) {
+    missing.push(...(await addService(patched, lab)));
+    return { path: await write(patched, lab, folder), missing };
   }
   const names = (await readdir(lab.folder)).filter((name) => name.endsWith(".go"));
   for (const name of names.filter((each) => each !== "persister.go")) {
@@ -50,6 +61,21 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
 /** Writes the overlay with which the lab builds without the recorder; undefined if it needs none. */
 export async function writePlainOverlay(lab: Lab, folder: string): Promise<string | undefined> {
   return lab.goMod === undefined ? undefined : await write(new Map(), lab, folder);
+}
+
+/** Adds the tester of a lab on top of Raft, and the file with `Make`. Returns what the recording lacks. */
+async function addService(patched: Map<string, Patched>, lab: Lab): Promise<readonly string[]> {
+  for (const folder of [lab.folder, lab.raftFolder]) {
+    const paths = (await readdir(folder)).map((name) => join(folder, name));
+    for (const path of paths.filter((each) => each.endsWith(".go") && !patched.has(each))) {
+      patched.set(path, patchService(await readFile(path, "utf8"), lab.module));
+    }
+  }
+  const all = [...patched.values()];
+  if (all.some(({ text }) => text?.includes("raftlab.RaftLabMember("))) {
+    return all.flatMap(({ missing }) => missing);
+  }
+  return ["No node is recorded: the function Make of your Raft lacks the lab's parameters."];
 }
 
 /** Adds the student's files in the folder of Raft, if the service calls one of their functions. */

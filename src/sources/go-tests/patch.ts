@@ -1,4 +1,5 @@
 import { posix } from "node:path";
+import { goGroupRecorder } from "./go-group-recorder.ts";
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, functionsIn, Insertions } from "./go-source.ts";
@@ -76,7 +77,7 @@ export function patchNetwork(text: string): Patched {
   }
   insertions.addImports(code, goRecorderImports);
   return {
-    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goWatchdog}`,
+    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}`,
     missing,
   };
 }
@@ -125,11 +126,8 @@ export function patchHarness(text: string, module: string): Patched {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
   addNodes(insertions, code, text);
-  for (const { self, name, parameters, body, end } of functionsIn(code)) {
-    const tester = parameters.find(({ type }) => type === "*testing.T");
-    if (tester !== undefined && !name.startsWith("Test")) {
-      insertions.add(body + 1, ` raftlab.RaftLabTest(${tester.name});`);
-    }
+  addTests(insertions, code);
+  for (const { self, parameters, body, end } of functionsIn(code)) {
     const channel =
       parameters.find(({ type }) => /^(?:<-[ ]?)?chan .*ApplyMsg$/.test(type))?.name ??
       channelMadeIn(code.slice(body, end));
@@ -143,6 +141,32 @@ export function patchHarness(text: string, module: string): Patched {
     }
   }
   return withRecorder(insertions, code, module);
+}
+
+/**
+ * Adds the recorder to a file of a lab on top of Raft, or of the Raft below it. There, the student's service
+ * makes the nodes, so we learn of them in `Make` itself.
+ */
+export function patchService(text: string, module: string): Patched {
+  const code = codeOnly(text);
+  const insertions = new Insertions(text);
+  addTests(insertions, code);
+  for (const { type, name, parameters, body } of functionsIn(code)) {
+    const [ends, me, persister] = parameters;
+    if (type !== undefined || name !== "Make" || !persister?.type.endsWith("Persister")) continue;
+    const values = `${ends?.name}, ${me?.name}, ${persister.name}`;
+    insertions.add(body + 1, ` raftlab.RaftLabMember(${values});`);
+  }
+  return withRecorder(insertions, code, module);
+}
+
+function addTests(insertions: Insertions, code: string): void {
+  for (const { name, parameters, body } of functionsIn(code)) {
+    const tester = parameters.find(({ type }) => type === "*testing.T");
+    if (tester !== undefined && !name.startsWith("Test")) {
+      insertions.add(body + 1, ` raftlab.RaftLabTest(${tester.name});`);
+    }
+  }
 }
 
 /** Until 2020, one function of the tester makes a node and its channel, and also reads the channel. */

@@ -10,10 +10,11 @@ import { FaultFinder } from "./fault-finder.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "./go-environment.ts";
 import { readLabCode } from "./lab-code.ts";
-import { findLab } from "./lab.ts";
+import { findLab, type Lab } from "./lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "./recording.ts";
-import { RecordingReader } from "./recording-reader.ts";
+import { RecordingReader, type ReaderOptions } from "./recording-reader.ts";
 import { recordingName, runTests } from "./run-tests.ts";
+import { ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "./student-code.ts";
 import { runProgram } from "./test-program.ts";
 import { TesterOutput } from "./tester-output.ts";
@@ -44,9 +45,9 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const output = new TesterOutput();
     const tests = new TestList();
     const findings: Finding[] = [];
-    const diagnoses = new Diagnoses(await readStudentCode(lab.folder));
+    const diagnoses = new Diagnoses(await readStudentCode(lab.raftFolder, lab.folder));
     const faults = new FaultFinder(await readLabCode(lab));
-    const reader = new RecordingReader({
+    const reader = readerFor(lab, options.group, {
       faults,
       onEvent: (event) => {
         tests.take(event);
@@ -115,6 +116,12 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+function readerFor(lab: Lab, group: string | undefined, options: ReaderOptions): RecordingReader {
+  if (lab.raftFolder === lab.folder) return new RecordingReader(options);
+  const [first] = lab.groups;
+  return new ServiceReader(options, first && (group ?? first));
 }
 
 /** The tests in the trace, and how each one ended. */

@@ -19,6 +19,8 @@ export interface ReaderOptions {
   readonly corrections?: Corrections;
   /** Finds hangs, panics and data races. The caller gives it the output of the tests. */
   readonly faults?: FaultFinder;
+  /** If true, the logs are known from the messages alone. */
+  readonly skipsSavedLogs?: boolean;
 }
 
 /**
@@ -67,14 +69,21 @@ export class RecordingReader {
   /** Yields after each record, so that the caller can pause. */
   *take(piece: Buffer): Generator<void, void> {
     for (const record of this.#recordsIn(piece)) {
-      for (const fact of this.#interpreter.take(record)) this.#waiting.push(fact);
-      const newest = this.#waiting.at(-1)?.time ?? 0;
-      if (record.kind === "made" || record.kind === "stacks") {
-        this.#waiting.push({ ...record, time: newest });
-      }
-      this.#tell(newest - lookahead);
+      this.takeRecord(record);
       yield;
     }
+  }
+
+  takeRecord(record: RawRecord): void {
+    for (const fact of this.#interpreter.take(record)) {
+      const skipsLog = fact.kind === "saved" && this.#options.skipsSavedLogs === true;
+      this.#waiting.push(skipsLog ? { ...fact, state: { ...fact.state, log: undefined } } : fact);
+    }
+    const newest = this.#waiting.at(-1)?.time ?? 0;
+    if (record.kind === "made" || record.kind === "stacks") {
+      this.#waiting.push({ ...record, time: newest });
+    }
+    this.#tell(newest - lookahead);
   }
 
   /**

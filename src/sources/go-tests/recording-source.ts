@@ -7,7 +7,10 @@ import { Builds } from "./builds.ts";
 import { recordTests } from "./record-tests.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./recording.ts";
 
-export interface RecordingTask extends Pick<RecordOptions, "folder" | "go" | "isRace" | "run"> {
+export interface RecordingTask extends Pick<
+  RecordOptions,
+  "folder" | "go" | "group" | "isRace" | "run"
+> {
   /** The names of the tests that `run` matches, in their order. The run has one of them as its title. */
   readonly names: readonly string[];
   /** Null to run the tests once. */

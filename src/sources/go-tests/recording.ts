@@ -7,6 +7,8 @@ export interface RecordOptions {
   /** Which tests to run, as for `go test -run`. */
   readonly run: string;
   readonly isRace?: boolean;
+  /** In a sharded lab, the group whose events make the trace; the first one by default. */
+  readonly group?: string | undefined;
   /** The path of the program `go`. */
   readonly go: string;
   /** Environment variables for the tests, in addition to those of this process. */

@@ -17,6 +17,14 @@ export type RawHappening =
   | { readonly kind: "control"; readonly method: string; readonly values: readonly string[] }
   /** The tester makes a node. The node sends its calls through these ends. */
   | { readonly kind: "node"; readonly node: number; readonly ends: readonly string[] }
+  /** A service makes its node. `isEmpty` is true if nothing is saved on the node's disk. */
+  | {
+      readonly kind: "member";
+      readonly life: number;
+      readonly node: number;
+      readonly isEmpty: boolean;
+      readonly ends: readonly string[];
+    }
   | {
       readonly kind: "call";
       readonly id: number;
@@ -121,6 +129,11 @@ export class RecordDecoder {
           node,
           ends: Array.from({ length: fields.int() }, () => fields.text()),
         };
+      }
+      case "m": {
+        const [life, node, isEmpty] = [fields.int(), fields.int(), fields.bool()];
+        const ends = Array.from({ length: fields.int() }, () => fields.text());
+        return { kind: "member", life, node, isEmpty, ends };
       }
       case "C": {
         const [id, end, method] = [fields.int(), fields.text(), fields.text()];

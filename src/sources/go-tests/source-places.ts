@@ -1,4 +1,3 @@
-import { posix } from "node:path";
 import type { Clue, Finding, SourcePlace } from "../../rules/index.ts";
 import { scopeOf, type JobClue } from "./code-jobs.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
@@ -42,8 +41,9 @@ function namedPlace(
   { file: path, line: number }: Extract<Clue, { readonly kind: "line" }>,
   code: StudentCode,
 ): SourcePlace {
-  const name = posix.basename(path.replaceAll("\\", "/"));
-  const file = code.files.find((each) => posix.basename(each) === name) ?? name;
+  const [folder, name = ""] = `/${path}`.split(/[\\/]/).slice(-2);
+  // Raft and the service on top of it may have files of the same name.
+  const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
   for (const owner of code.functions.filter((each) => each.file === file)) {
     const line = owner.lines.find((each) => each.number === number);
     if (line !== undefined) return placeAt(owner, line, "exact");

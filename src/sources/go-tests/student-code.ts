@@ -1,5 +1,5 @@
 import { readdir, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, relative, sep } from "node:path";
 import { closing, codeOnly, functionsIn, type GoFunction } from "./go-source.ts";
 
 /** A function that the student has written. */
@@ -25,12 +25,16 @@ export interface StudentLine {
 /** The types of the lab's tester, whose files lie among the student's. */
 const testerTypes: readonly (string | undefined)[] = ["config", "Persister", "Test", "rfsrv"];
 
-/** Reads the Go files of a package, apart from its tests. A file that cannot be read counts as empty. */
-export async function readStudentCode(folder: string): Promise<StudentCode> {
+/**
+ * Reads the Go files of a package, apart from its tests. A file that cannot be read counts as empty. Their
+ * paths begin in the folder `tests`.
+ */
+export async function readStudentCode(folder: string, tests = folder): Promise<StudentCode> {
   const all = await readdir(folder).catch(() => []);
   const names = all.filter((name) => /^[^._].*\.go$/.test(name) && !name.endsWith("_test.go"));
   const files = names.toSorted().map(async (name) => {
-    return [name, await readFile(join(folder, name), "utf8").catch(() => "")] as const;
+    const path = relative(tests, join(folder, name)).replaceAll(sep, "/");
+    return [path, await readFile(join(folder, name), "utf8").catch(() => "")] as const;
   });
   return new StudentCode(new Map(await Promise.all(files)));
 }

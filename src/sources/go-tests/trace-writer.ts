@@ -107,6 +107,16 @@ export class TraceWriter {
         return this.#return(fact.call);
       case "saved":
         return this.#save(fact.node, fact.state);
+      case "clientCalled": {
+        const requests = [{ id: `client-${fact.id}`, command: fact.text }];
+        this.#node(fact.node, { kind: "requested", requests });
+        return;
+      }
+      case "clientRefused": {
+        const answer = { kind: "notLeader", leaderId: null } as const;
+        this.#node(fact.node, { kind: "answered", action: `client-${fact.id}`, answer });
+        return;
+      }
       case "started":
       case "snapshotTaken":
       case "snapshotDeclined":

@@ -1,10 +1,10 @@
-import { Location, Range } from "vscode";
+import { Location, Range, Uri } from "vscode";
 import { methodIn, type GoFunction } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
 /** Finds the student's method with this name, such as `RequestVote`; undefined if there is none. */
 export async function handlerIn(lab: StudentLab, method: string): Promise<Location | undefined> {
-  for (const { uri, name, text } of await goFilesOf(lab.uri)) {
+  for (const { uri, name, text } of await goFilesOf(Uri.file(lab.raftFolder))) {
     const found = name.endsWith("_test.go") ? undefined : methodIn(text, method);
     if (found !== undefined) return new Location(uri, rangeOf(found));
   }

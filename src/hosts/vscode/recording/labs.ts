@@ -11,24 +11,29 @@ export interface StudentLab extends Lab {
 
 /** The lab's own network. We recognise a lab by this file. */
 const network = "labrpc/labrpc.go";
+/** The only package with tests that does not lie beside the network. */
+const deeper = "kvraft1/rsm";
 const mostFound = 50;
 
 /** Finds the labs anywhere in the workspace, the labs of open files, and those in these folders. */
 export async function findLabs(folders: readonly Uri[]): Promise<readonly StudentLab[]> {
   const roots = new Map<string, Uri>();
-  const named = folders.map((folder) => Uri.joinPath(folder, "..", network));
+  const named = folders.map(networkAbove);
   for (const uri of [...(await networks()), ...named]) {
     const root = Uri.joinPath(uri, "../..");
     roots.set(root.toString(), root);
   }
   const found = await Promise.all([...roots.values()].map(labsIn));
-  return found.flat().toSorted((one, other) => one.name.localeCompare(other.name));
+  // A command that names no folder means the first lab, and that must be Raft's own.
+  const rank = ({ folder, raftFolder }: Lab) => Number(folder !== raftFolder);
+  return found
+    .flat()
+    .toSorted((one, other) => rank(one) - rank(other) || one.name.localeCompare(other.name));
 }
 
 /** Says why the tests in these folders, or beside an open file, cannot be recorded; undefined if none are. */
 export async function obstacleText(folders: readonly Uri[]): Promise<string | undefined> {
-  const open = workspace.textDocuments.filter(isGoFile).map(({ uri }) => Uri.joinPath(uri, ".."));
-  for (const folder of folders.length > 0 ? folders : open) {
+  for (const folder of folders.length > 0 ? folders : openFolders()) {
     const cause = await obstacleIn(folder.fsPath);
     if (cause === undefined) continue;
     const name = workspace.asRelativePath(folder);
@@ -38,7 +43,7 @@ export async function obstacleText(folders: readonly Uri[]): Promise<string | un
 }
 
 async function networks(): Promise<readonly Uri[]> {
-  const beside = workspace.textDocuments.filter(isGoFile).map(networkBeside);
+  const beside = openFolders().map(networkAbove);
   try {
     return [...(await workspace.findFiles(`**/${network}`, undefined, mostFound)), ...beside];
   } catch {
@@ -47,21 +52,26 @@ async function networks(): Promise<readonly Uri[]> {
   }
 }
 
-/** The path of the lab's network, if this file belongs to a lab. */
-function networkBeside({ uri }: TextDocument): Uri {
-  return Uri.joinPath(uri, "../..", network);
+function openFolders(): readonly Uri[] {
+  return workspace.textDocuments.filter(isGoFile).map(({ uri }) => Uri.joinPath(uri, ".."));
+}
+
+/** Where the lab's network is, if this folder is a package of a lab. */
+function networkAbove(folder: Uri): Uri {
+  const isDeeper = folder.path.endsWith(`/${deeper}`);
+  return Uri.joinPath(folder, isDeeper ? "../.." : "..", network);
 }
 
 function isGoFile({ languageId, uri }: TextDocument): boolean {
   return languageId === "go" && uri.scheme === "file";
 }
 
-/** The folder is `raft`, or `raft1` since 2025. A student may keep copies beside it. */
+/** Raft's folder and those of the labs on top of it. A student may keep copies beside them. */
 async function labsIn(root: Uri): Promise<readonly StudentLab[]> {
   if (root.scheme !== "file") return [];
   const folders = (await entriesOf(root)).filter(([, type]) => (type & FileType.Directory) !== 0);
   const labs = await Promise.all(
-    folders.map(async ([name]): Promise<readonly StudentLab[]> => {
+    [...folders.map(([name]) => name), deeper].map(async (name): Promise<readonly StudentLab[]> => {
       const uri = Uri.joinPath(root, name);
       const lab = await findLab(uri.fsPath);
       return lab === undefined ? [] : [{ ...lab, uri, name: workspace.asRelativePath(uri) }];

@@ -26,6 +26,8 @@ export interface Order {
   /** Null to run the tests once. */
   readonly repeat: Repeat | null;
   readonly go: string;
+  /** In a sharded lab, the group that the panel shows. */
+  readonly group?: string | undefined;
 }
 
 export interface Recorder extends Pick<Parts, "extension" | "panel"> {
@@ -53,7 +55,7 @@ const restMillis = 33;
 /** Runs tests and shows on the panel what the nodes do. Answers undefined if the run was stopped. */
 export async function record(order: Order, recorder: Recorder): Promise<TestRecorded | undefined> {
   const { extension, problems, testRun, signal, tell } = recorder;
-  const { tests, isRace, repeat, go } = order;
+  const { tests, isRace, repeat, go, group } = order;
   const report = await TestReport.of(testRun, tests);
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
@@ -65,6 +67,7 @@ export async function record(order: Order, recorder: Recorder): Promise<TestReco
       names,
       isRace,
       go,
+      group,
       repeat,
       keep: keptEvents,
     } satisfies RecordingTask,

@@ -12,6 +12,7 @@ import {
 } from "vscode";
 import type { Run } from "../../../run/index.ts";
 import type { FindingShown, HandlerShown, RunExplained, TestRecorded } from "../ui/api.ts";
+import { fieldsOf } from "../ui/arguments.ts";
 import { confirmed } from "../ui/ask.ts";
 import { keepOpen } from "../window/keep-open.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -29,7 +30,7 @@ import { tellResult } from "./result-text.ts";
 import { showFinding } from "./show-finding.ts";
 import { chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
 import { groupsOf, TestTree, type LabTest } from "./test-tree.ts";
-import { askedWay, chosenWay, once, wayNamed, type Way } from "./way-choice.ts";
+import { askedWay, chosenWay, once, wayNamed, withGroup, type Way } from "./way-choice.ts";
 
 /** The parts of the extension that recordings use. */
 export type RecordingParts = Pick<Parts, "extension" | "lab" | "panel">;
@@ -121,11 +122,14 @@ export class Recordings implements Disposable {
     const named = testsNamed(raw, this.tests);
     const tests = named ?? (await chosenTests(this.tests));
     if (tests === undefined) return undefined;
-    if (tests.length === 0) return refuse(l10n.t("The lab has no test or part with this name."));
+    const [first] = tests;
+    if (first === undefined) return refuse(l10n.t("The lab has no test or part with this name."));
     const way = await (named === null ? chosenWay() : wayNamed(raw));
     if (way === undefined || "refused" in way) return way;
+    const chosen = await withGroup(way, first.lab, fieldsOf(raw)["group"]);
+    if (chosen === undefined) return undefined;
     const request = new TestRunRequest(tests.map(({ item }) => item));
-    return await this.#run(request, tests, way);
+    return await this.#run(request, tests, chosen);
   }
 
   /** `raftLab.goToCode`. */
@@ -169,7 +173,9 @@ export class Recordings implements Disposable {
       const tests = [...new Set(wanted)].filter((test) => !left.has(test));
       // Each lab is its own Go package, and one `go test` runs one package.
       for (const ofLab of groupsOf(tests, ({ lab }) => lab.folder)) {
-        await this.#run(request, ofLab, way, token);
+        const chosen = ofLab[0] && (await withGroup(way, ofLab[0].lab));
+        if (chosen === undefined) return;
+        await this.#run(request, ofLab, chosen, token);
       }
     };
     this.#tree.controller.createRunProfile(label, TestRunProfileKind.Run, run, isDefault);

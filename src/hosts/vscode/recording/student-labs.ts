@@ -18,7 +18,8 @@ export function watchStudentLabs(found: () => Promise<void>): Disposable {
 /** Every edition of the lab keeps its network beside the packages that use it. */
 async function isOfLab({ languageId, uri }: TextDocument): Promise<boolean> {
   if (languageId !== "go" || uri.scheme !== "file") return false;
-  return await workspace.fs.stat(Uri.joinPath(uri, "../../labrpc/labrpc.go")).then(
+  const root = uri.path.includes("/kvraft1/rsm/") ? "../../.." : "../..";
+  return await workspace.fs.stat(Uri.joinPath(uri, root, "labrpc/labrpc.go")).then(
     () => true,
     () => false,
   );

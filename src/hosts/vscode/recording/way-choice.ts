@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { fieldsOf } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import type { Repeat } from "../../../sources/go-tests/index.ts";
+import type { Lab, Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
 
@@ -9,6 +9,8 @@ import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
 export interface Way {
   readonly isRace: boolean;
   readonly repeat: Repeat | null;
+  /** In a sharded lab, the group that the panel shows. */
+  readonly group?: string;
 }
 
 export const once: Way = { isRace: false, repeat: null };
@@ -31,6 +33,22 @@ export async function chosenWay(): Promise<Way | Refused | undefined> {
 export async function askedWay(isRace: boolean): Promise<Way | Refused | undefined> {
   const repeat = await chosenRepeat();
   return repeat === undefined || "refused" in repeat ? repeat : { isRace, repeat };
+}
+
+/** In a sharded lab, adds the group: the one that is named, or else the one that the user chooses. */
+export async function withGroup(
+  way: Way,
+  { groups }: Lab,
+  named?: unknown,
+): Promise<Way | undefined> {
+  if (groups.length === 0) return way;
+  if (typeof named === "string" || typeof named === "number")
+    return { ...way, group: String(named) };
+  const items = groups.map((group) => ({ label: l10n.t("Group {0}", group), group }));
+  const title = l10n.t("Record Test");
+  const placeholder = l10n.t("Which group should the panel show? All groups are checked.");
+  const chosen = await pickOne({ title, placeholder, items, active: undefined });
+  return chosen && { ...way, group: chosen.group };
 }
 
 /** Reads `{ isRace, repeat }` from the arguments of a command. `repeat: "ask"` asks the user. */

@@ -246,9 +246,10 @@ export interface FormTaught {
 }
 
 /**
- * `raftLab.recordTest`, called with `{ folder?, test?, isRace?, repeat? }`. `folder` is the package
+ * `raftLab.recordTest`, called with `{ folder?, test?, isRace?, repeat?, group? }`. `folder` is the package
  * folder that holds the tests of the lab. `test` is the name of a test, or a part such as `3B`.
- * `repeat: { times?, minutes?, atOnce? }` runs the test until it fails.
+ * `repeat: { times?, minutes?, atOnce? }` runs the test until it fails. In a sharded lab, `group` is the
+ * group that the panel shows; without it, the user is asked.
  */
 export interface TestRecorded {
   readonly tests: readonly {

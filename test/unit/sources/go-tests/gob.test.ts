@@ -73,3 +73,21 @@ test("elements that have not changed are the same objects as before", () => {
   assert.notEqual(list[0], after[0]);
   assert.deepEqual(list, after);
 });
+
+/** Written by Go 1.19: two entries whose commands are structs. The first has a map. */
+const commands = Buffer.from(
+  "0dff83020102ff840001ff82000028ff8103010105456e74727901ff8200010201045465726d0104000107436f6d6d616e64011000000033ff840002010201076d61696e2e4f70ff85030101024f7001ff8600010201034b6579010c00010653686172647301ff880000001eff870401010e6d61705b737472696e675d696e7401ff8800010c0104000023ff860c01016101020179040178020000010201076d61696e2e4f70ff86040101620000",
+  "hex",
+);
+
+test("a command leaves out the contents of its maps, because their order changes", () => {
+  assert.match(JSON.stringify(valuesOf(commands)), /\{"Key":"a","Shards":"a map"\}/);
+});
+
+test("a changed command is read although the unchanged one before it describes its type", () => {
+  const [decoder, { length }] = [new GobDecoder(), commands];
+  const blob = { stream: "a", bytes: commands };
+  const first = decoder.values({ ...blob, number: 0, runs: [0, length] });
+  assert.notEqual(first, undefined);
+  assert.deepEqual(decoder.values({ ...blob, number: 1, runs: [length - 3, length] }), first);
+});

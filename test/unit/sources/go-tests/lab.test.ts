@@ -76,3 +76,39 @@ test("a folder without tests is no lab, and has no obstacle", async (t) => {
   const folder = join(await folderWith(t, labFiles('import "labrpc"')), "src");
   assert.deepEqual([await findLab(folder), await obstacleIn(folder)], [undefined, undefined]);
 });
+
+/** A package with tests in a lab of 2025. It imports the network and these packages. */
+function serviceFiles(name: string, ...imports: readonly string[]): Files {
+  const lines = ["labrpc", ...imports].map((path) => `import "a/${path}"\n`).join("");
+  return {
+    ...labFiles('import "a/labrpc"'),
+    "src/tester1/config.go": "package tester\n",
+    [`src/${name}/server.go`]: `package service\n\n${lines}`,
+    [`src/${name}/kv_test.go`]: "package service\n\nfunc TestBasic4A(t *testing.T) {}\n",
+  };
+}
+
+test("a lab on top of Raft leads to its Raft, also through another package", async (t) => {
+  const files = {
+    ...serviceFiles("kvraft1/rsm", "raft"),
+    ...serviceFiles("shardkv1", "kvraft1/rsm"),
+  };
+  const root = join(await folderWith(t, files), "src");
+  const [rsm, sharded] = [
+    await findLab(join(root, "kvraft1/rsm")),
+    await findLab(join(root, "shardkv1")),
+  ];
+  assert.deepEqual([rsm?.root, rsm?.raftFolder, rsm?.groups], [root, join(root, "raft"), []]);
+  assert.deepEqual([sharded?.raftFolder, sharded?.groups[0]], [join(root, "raft"), "1"]);
+});
+
+test("a service without Raft, or with a process for each server, is told why it is not recorded", async (t) => {
+  const files = {
+    ...serviceFiles("kvsrv"),
+    ...serviceFiles("kvraft", "raft"),
+    "src/main/raft1d.go": "",
+  };
+  const root = join(await folderWith(t, files), "src");
+  assert.match((await obstacleIn(join(root, "kvsrv"))) ?? "", /does not use Raft/);
+  assert.match((await obstacleIn(join(root, "kvraft"))) ?? "", /a process of its own/);
+});

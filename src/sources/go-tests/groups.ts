@@ -1,0 +1,152 @@
+import type { NodeNumber } from "../../rules/observed/index.ts";
+import { ClientCalls } from "./client-calls.ts";
+import type { RawHappening, RawRecord } from "./records.ts";
+
+type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
+
+/** Something that happened in one group, as the tester of the Raft lab would have recorded it. */
+export interface GroupRecord {
+  readonly group: string;
+  readonly happening: RawHappening;
+}
+
+interface Group {
+  readonly name: string;
+  /** The number of the life of each node that runs. */
+  readonly lives: Map<NodeNumber, number>;
+  /** The nodes that have saved something. */
+  readonly saved: Set<NodeNumber>;
+}
+
+interface Member {
+  readonly group: Group;
+  readonly node: NodeNumber;
+}
+
+interface End {
+  readonly server: string;
+  isOn: boolean;
+  /** Undefined for the end of a client. */
+  owner?: Group;
+}
+
+/**
+ * Sorts the records of one test of a lab on top of Raft by their group.
+ *
+ * These testers give servers any names, and shuffle the ends of clients. So only the ends that `Make` gets
+ * count: they lead to the members of the group, in the order of their numbers.
+ */
+export class Groups {
+  /** The groups that the tester has made a second time, with empty disks. We do not follow them after that. */
+  readonly remade = new Set<string>();
+  /** The group whose clients we follow. */
+  readonly #shown: string;
+  readonly #isSharded: boolean;
+  readonly #ends = new Map<string, End>();
+  readonly #servers = new Map<string, Member>();
+  readonly #lives = new Map<number, Member>();
+  readonly #calls = new Map<number, Group>();
+  readonly #clients = new ClientCalls();
+  #controllers = 0;
+
+  /** In a lab that is not sharded, the only group has the name `shown`. */
+  constructor(shown: string, isSharded: boolean) {
+    [this.#shown, this.#isSharded] = [shown, isSharded];
+  }
+
+  take(record: RawRecord): readonly GroupRecord[] {
+    return this.#sorted(record).filter(({ group }) => !this.remade.has(group));
+  }
+
+  #sorted(record: RawRecord): readonly GroupRecord[] {
+    if (record.kind === "control") return this.#control(record);
+    if (record.kind === "member") return this.#member(record);
+    if (record.kind === "saved") return this.#save(record);
+    if (record.kind === "call") return this.#call(record);
+    const isLater =
+      record.kind === "arrived" || record.kind === "answered" || record.kind === "returned";
+    if (!isLater) return [];
+    const happened = this.#clients.follow(record);
+    if (happened !== undefined) {
+      return [{ group: this.#shown, happening: { kind: "service", happened } }];
+    }
+    const group = this.#calls.get(record.id);
+    if (record.kind === "returned") this.#calls.delete(record.id);
+    return within(group, record);
+  }
+
+  #control(record: RecordOf<"control">): readonly GroupRecord[] {
+    const { method, values } = record;
+    const [first = "", second = ""] = values;
+    if (method === "Connect") this.#ends.set(first, { server: second, isOn: false });
+    if (method === "Enable") {
+      const end = this.#ends.get(first);
+      if (end !== undefined) end.isOn = second === "true";
+      return within(end?.owner, record);
+    }
+    const member = this.#servers.get(first);
+    if (member === undefined || (method !== "AddServer" && method !== "DeleteServer")) return [];
+    if (method === "DeleteServer") member.group.lives.delete(member.node);
+    return within(member.group, control(method, member.node));
+  }
+
+  #member({ life, node, isEmpty, ends: names }: RecordOf<"member">): readonly GroupRecord[] {
+    const ends = names.flatMap((name) => this.#ends.get(name) ?? []);
+    const [first] = ends;
+    if (first === undefined || ends.length !== names.length) return [];
+    const group = this.#servers.get(first.server)?.group ?? this.#newGroup(first.server);
+    if (isEmpty && group.saved.has(node)) this.remade.add(group.name);
+    for (const [at, end] of ends.entries()) {
+      end.owner = group;
+      this.#servers.set(end.server, { group, node: at });
+    }
+    group.lives.set(node, life);
+    this.#lives.set(life, { group, node });
+    return within(
+      group,
+      ...names.map((name, at) => control("Connect", name, at)),
+      { kind: "node", node, ends: names },
+      ...names.filter((_, at) => ends[at]?.isOn).map((name) => control("Enable", name, "true")),
+    );
+  }
+
+  /** The servers of the group 100 are `server-100-0` and so on. Those of a controller have other names. */
+  #newGroup(server: string): Group {
+    const number = this.#isSharded ? /^server-(\d+)-/.exec(server)?.[1] : this.#shown;
+    if (number === undefined) this.#controllers++;
+    const name = number ?? `controller${this.#controllers === 1 ? "" : this.#controllers}`;
+    return { name, lives: new Map(), saved: new Set() };
+  }
+
+  /** A node that has crashed may go on saving, but no later life reads that disk. */
+  #save({ node: life, data }: RecordOf<"saved">): readonly GroupRecord[] {
+    const member = this.#lives.get(life);
+    if (member === undefined) return [];
+    const { group, node } = member;
+    if (group.lives.get(node) !== life) return [];
+    if (data.bytes.length > 0) group.saved.add(node);
+    else group.saved.delete(node);
+    return within(group, { kind: "saved", node, data });
+  }
+
+  #call(record: RecordOf<"call">): readonly GroupRecord[] {
+    const end = this.#ends.get(record.end);
+    if (end === undefined) return [];
+    // A service may use the ends of its node for calls of its own.
+    if (end.owner !== undefined && record.method.startsWith("Raft.")) {
+      this.#calls.set(record.id, end.owner);
+      return within(end.owner, record);
+    }
+    const to = this.#servers.get(end.server);
+    if (to?.group.name === this.#shown) this.#clients.begin(record, to.node);
+    return [];
+  }
+}
+
+function within(group: Group | undefined, ...all: readonly RawHappening[]): readonly GroupRecord[] {
+  return group === undefined ? [] : all.map((happening) => ({ group: group.name, happening }));
+}
+
+function control(method: string, ...values: readonly (string | number)[]): RawHappening {
+  return { kind: "control", method, values: values.map(String) };
+}

@@ -1,0 +1,60 @@
+/** A sharded service on top of the stand-in Raft, with a controller and two groups. */
+import assert from "node:assert/strict";
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import type { TraceEvent } from "../../src/trace/index.ts";
+
+const builds = new Builds();
+let [root, go] = ["", ""];
+
+before(async () => {
+  const found = await findGo();
+  assert(found !== undefined, "there is no Go on this machine");
+  go = found.path;
+  root = await mkdtemp(join(tmpdir(), "raft-lab-services-"));
+  await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
+  await cp(join(import.meta.dirname, "shardkv"), join(root, "shardkv"), { recursive: true });
+});
+
+after(async () => {
+  await builds.close();
+  await rm(root, { recursive: true, force: true });
+});
+
+async function record(group: string | undefined, rule = "") {
+  const events: TraceEvent[] = [];
+  const onEvent = (event: TraceEvent) => void events.push(event);
+  const [folder, environment] = [join(root, "shardkv"), { RAFT_BREAK: rule }];
+  const options = { folder, run: "TestGroups", go, group, environment, onEvent };
+  return { ...(await recordTests(options, builds)), events };
+}
+
+test("the trace has the nodes and the clients of one group, and no group has a finding", async () => {
+  const { exitCode, findings, missing, tests, events } = await record("101");
+  assert.deepEqual([exitCode, findings, tests[0]?.outcome], [0, [], "passed"]);
+  assert.deepEqual(missing.slice(1), [
+    "The run shows group 101. These groups were checked: controller, 100, 101.",
+  ]);
+  const nodesOf = (kind: string) =>
+    events.filter((event) => event.kind === kind).map(({ node }) => node);
+  const [, , third] = nodesOf("appeared");
+  assert.deepEqual([nodesOf("crashed"), nodesOf("appeared").slice(3)], [[third], [third]]);
+  const calls = events.flatMap((event) => (event.kind === "requested" ? event.requests : []));
+  const keys = calls.map(({ command }) => /^Put \{"Key":"(\w+)"/.exec(command)?.[1]);
+  assert.deepEqual([...new Set(keys)], ["first2", "second2"]);
+  assert(events.some((event) => event.kind === "answered" && event.answer.kind === "notLeader"));
+});
+
+test("a broken rule is found in every group, at its line in Raft's folder", async () => {
+  const { findings, events } = await record(undefined, "vote-is-saved");
+  const found = findings.filter(({ code }) => code === "vote-is-saved");
+  const groups = new Set(found.map(({ text }) => text.slice(0, text.indexOf(":"))));
+  assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
+  for (const { at, places } of found) {
+    assert.equal(events[at.seq], at);
+    assert.equal(places?.[0]?.file, "../raft/raft.go");
+  }
+});

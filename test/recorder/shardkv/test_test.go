@@ -1,0 +1,84 @@
+package shardkv
+
+import (
+	"fmt"
+	"math/rand"
+	"testing"
+	"time"
+
+	"standin/labrpc"
+	"standin/raft"
+)
+
+type group struct {
+	t       *testing.T
+	net     *labrpc.Network
+	names   []string
+	servers [3]*Server
+	disks   [3]*raft.Persister
+}
+
+func makeGroup(t *testing.T, net *labrpc.Network, names ...string) *group {
+	g := &group{t: t, net: net, names: names}
+	for i := range names {
+		g.disks[i] = raft.MakePersister()
+		g.start(i)
+	}
+	return g
+}
+
+func (g *group) ends() (ends []*labrpc.ClientEnd) {
+	for _, server := range g.names {
+		name := fmt.Sprint(rand.Int())
+		ends = append(ends, g.net.MakeEnd(name))
+		g.net.Connect(name, server)
+		g.net.Enable(name, true)
+	}
+	return ends
+}
+
+func (g *group) start(i int) {
+	g.servers[i] = startServer(g.ends(), i, g.disks[i])
+	g.net.AddServer(g.names[i], labrpc.MakeServer(g.servers[i]))
+}
+
+func (g *group) restart(i int) {
+	g.net.DeleteServer(g.names[i])
+	g.servers[i].Kill()
+	g.disks[i] = g.disks[i].Copy()
+	g.start(i)
+}
+
+// put asks the servers in a random order, as the lab's clients do, until all have the key.
+func (g *group) put(key string) {
+	ends := g.ends()
+	op := Op{key, map[string]int{"a": 1, "b": 2, "c": 3}}
+	for begin := time.Now(); time.Since(begin) < 20*time.Second; time.Sleep(20 * time.Millisecond) {
+		stored := 0
+		for _, i := range rand.Perm(len(ends)) {
+			reply := Reply{}
+			if ends[i].Call("Server.Put", &op, &reply) && reply.Err == "OK" {
+				stored++
+			}
+		}
+		if stored == len(ends) {
+			return
+		}
+	}
+	g.t.Fatalf("%s is not stored", key)
+}
+
+func TestGroups(t *testing.T) {
+	net := labrpc.MakeNetwork()
+	net.Reliable(true)
+	groups := []*group{
+		makeGroup(t, net, "ctlr-x", "ctlr-7", "ctlr-y"),
+		makeGroup(t, net, "server-100-0", "server-100-1", "server-100-2"),
+		makeGroup(t, net, "server-101-0", "server-101-1", "server-101-2"),
+	}
+	for at, g := range groups {
+		g.put(fmt.Sprint("first", at))
+		g.restart(at)
+		g.put(fmt.Sprint("second", at))
+	}
+}

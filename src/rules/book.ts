@@ -249,6 +249,13 @@ const conduct = {
       "A candidate that lacks a committed entry could win, and would remove the entry from all other logs.",
     foundIn: ["observed"],
   },
+  "up-to-date-log-gets-vote": {
+    claim:
+      "A voter compares the terms of the last entries first, and the lengths only if these terms are equal.",
+    section: "§5.4.1",
+    otherwise: "The nodes that have the newest log are refused, so no candidate gets a majority.",
+    foundIn: ["observed"],
+  },
   "candidate-votes-for-itself": {
     claim: "A candidate votes for no other node in its term.",
     section: "§5.2",
@@ -282,6 +289,52 @@ const conduct = {
     section: "§5.3",
     otherwise:
       "The leader believes that the follower has its entry, but the follower keeps and applies a different one.",
+    foundIn: ["observed"],
+  },
+  "request-describes-own-log": {
+    claim: "The indexes and terms in a request are those of the sender's log.",
+    section: "Figure 2",
+    otherwise:
+      "The receiver compares its log with one that does not exist. It refuses a good request, votes for a stale log, or stores entries in the wrong place.",
+    foundIn: ["observed"],
+  },
+  "previous-entry-is-checked": {
+    claim:
+      "A follower accepts a request of its leader exactly if its log has the entry at prevLogIndex with prevLogTerm.",
+    section: "§5.3",
+    otherwise:
+      "A wrong success makes the leader believe that two different logs are equal. A wrong refusal keeps the follower behind forever.",
+    foundIn: ["observed"],
+  },
+  "log-is-what-was-accepted": {
+    claim:
+      "A follower's log holds the entries that it has accepted, each once, at its index and with its term.",
+    section: "§5.3",
+    otherwise:
+      "The leader counts a copy that does not exist, and the follower applies other commands than the rest of the cluster.",
+    foundIn: ["observed"],
+  },
+  "log-survives-restart": {
+    claim: "A node restarts with the entries that it has accepted or committed.",
+    section: "Figure 2",
+    otherwise:
+      "After a few restarts no majority holds a committed entry, and a new leader replaces it.",
+    foundIn: ["observed"],
+  },
+  "follower-commits-what-matches": {
+    claim:
+      "A follower commits only up to the last entry that an accepted request has shown to match.",
+    section: "Figure 2",
+    otherwise:
+      "The entries after that may be left over from an old leader. The follower applies them, although they were never committed.",
+    foundIn: ["observed"],
+  },
+  "only-success-is-counted": {
+    claim:
+      "A leader counts as copied only the entries of a request to which the follower has said success.",
+    section: "§5.3",
+    otherwise:
+      "The leader commits an entry that too few nodes hold, and the next leader may lack it.",
     foundIn: ["observed"],
   },
   "late-request-keeps-log": {

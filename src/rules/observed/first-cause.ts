@@ -14,7 +14,11 @@ export interface Repeats {
 const harmfulAfterRestart: readonly (BookRuleId | null)[] = ["vote-is-saved", "entries-are-saved"];
 
 /** No line of a program breaks these rules by itself. They break because another rule was broken before. */
-const effects: readonly (BookRuleId | null)[] = ["election-safety", "state-machine-safety"];
+const effects: readonly (BookRuleId | null)[] = [
+  "election-safety",
+  "log-matching",
+  "state-machine-safety",
+];
 
 /** These findings say how far the nodes came, but not why they came no further. */
 const descriptions: readonly (BookRuleId | null)[] = ["command-is-agreed-on"];

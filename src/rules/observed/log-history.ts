@@ -13,16 +13,21 @@ export interface Handled {
  * If its log turns out to be wrong, these say which case its handler gets wrong.
  */
 export class LogHistory {
-  /** The request made the log longer. `index` is its last entry. */
-  extended: Handled | undefined;
-  /** The log had the entry at `index` already. `count` sums up such entries over all requests. */
-  repeated: (Handled & { readonly count: number }) | undefined;
+  /** The request brought new entries, from `first` to `index`. */
+  extended: (Handled & { readonly first: LogIndex }) | undefined;
+  /**
+   * The log had the entry at `index` already. `count` sums up such entries over all requests, and the log
+   * ended at `since` after the first of these requests.
+   */
+  repeated: (Handled & { readonly count: number; readonly since: LogIndex }) | undefined;
   /** The request ended at `index`, before the end of the log. */
   short: Handled | undefined;
   /** The request conflicted with the log at `index`. `removed` are the entries from there on. */
   replaced: (Handled & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
   /** The node refused entries up to `index`. */
   refused: Handled | undefined;
+  /** The last index that the node has accepted as prevLogIndex. So it has really stored that entry. */
+  shown: LogIndex = 0;
   hasRestarted = false;
 
   /** `log` is the log before the request. */
@@ -33,6 +38,7 @@ export class LogHistory {
       // A heartbeat that names no entry is no late request.
       if (end > 0 && end <= (this.short?.index ?? end)) this.short = { call, index: end };
     } else if (first <= (this.short?.index ?? 0) + 1 || end > log.least) this.short = undefined;
+    this.shown = Math.max(Math.min(this.shown, (conflict ?? Infinity) - 1), first - 1);
     if (end < first) return;
     if (conflict !== undefined) {
       const removed = [];
@@ -42,10 +48,13 @@ export class LogHistory {
       this.replaced = { call, index: conflict, removed };
     }
     const count = Math.min(end, log.least, (conflict ?? Infinity) - 1) - first + 1;
-    if (count > 0)
-      this.repeated = { call, index: first, count: count + (this.repeated?.count ?? 0) };
+    if (count > 0) {
+      const { count: before = 0, since = Math.max(end, log.least) } = this.repeated ?? {};
+      this.repeated = { call, index: first, count: before + count, since };
+    }
     if (conflict !== undefined || end > log.least) {
-      [this.extended, this.refused, this.hasRestarted] = [{ call, index: end }, undefined, false];
+      this.extended = { call, first: conflict ?? Math.max(first, log.least + 1), index: end };
+      [this.refused, this.hasRestarted] = [undefined, false];
     }
   }
 
@@ -54,7 +63,7 @@ export class LogHistory {
   }
 
   crash(): void {
-    this.hasRestarted = true;
+    [this.hasRestarted, this.shown] = [true, 0];
   }
 
   /** The node has named the last entry of its log. */

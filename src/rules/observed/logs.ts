@@ -1,5 +1,6 @@
 import type { Entry } from "../../raft/index.ts";
 import type { Call, Fact, NodeNumber, PlacedLog } from "./facts.ts";
+import { isSameCommand } from "./log-mistakes.ts";
 import {
   lastIndexOf,
   placedAppendIn,
@@ -25,9 +26,13 @@ export const observedLogMatching: ObservedRule = {
         const about = `${index} ${entry.term}`;
         const before = known.get(about);
         if (before === undefined) known.set(about, { entry, call });
-        else if (before.entry !== entry) {
+        else if (!isSameCommand(before.entry, entry)) {
           const text = `entry ${index} of term ${entry.term} is ${commandOf(before.entry)} on node ${before.call.from}, but ${commandOf(entry)} on node ${call.from}`;
-          found({ about, text, call, because: [before.call.requestEvent] });
+          const clues = [
+            { kind: "caller", method: call.method, mentions: ["PrevLogIndex", "Entries"] },
+            { kind: "handler", method: call.method, mentions: ["append(", "Entries"] },
+          ] as const;
+          found({ about, text, call, because: [before.call.requestEvent], node: call.from, clues });
         }
       }
     };
@@ -48,6 +53,12 @@ function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
   const call = placedAppendIn(fact, "answered");
   if (call?.reply?.isGranted !== true) return undefined;
   return { call, logs: cluster.statesDuring(call).map(({ placed }) => placed) };
+}
+
+/** Blames the node that has handled the call. */
+function inHandler(call: Call, mentions: readonly string[]) {
+  const clues = [{ kind: "handler", method: call.method, mentions }] as const;
+  return { call, because: [call.requestEvent], node: call.to, clues };
 }
 
 export const conflictIsRemoved: ObservedRule = {
@@ -72,7 +83,7 @@ export const conflictIsRemoved: ObservedRule = {
       const at = conflicts.at(-1) ?? -1;
       if (conflicts.includes(-1)) return;
       const text = `node ${to} says that it took entry ${first + at} of term ${request.entries[at]?.term} from node ${from}, but it has kept an entry of term ${termIn(last, first + at)} there`;
-      found({ about: `${to} ${first + at}`, text, call, because: [call.requestEvent] });
+      found({ about: `${to} ${first + at}`, text, ...inHandler(call, ["[:", "Entries", "Term"]) });
     };
   },
 };
@@ -90,7 +101,7 @@ export const entriesAreSaved: ObservedRule = {
       const index = request.prevLogIndex + request.entries.length;
       if (!logs.every((log) => log !== undefined && lastIndexOf(log) < index)) return;
       const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only up to entry ${lastIndexOf(last)}: a crash now would lose it`;
-      found({ about: `${to} ${index}`, text, call, because: [call.requestEvent] });
+      found({ about: `${to} ${index}`, text, ...inHandler(call, ["append(", "Entries"]) });
     };
   },
 };
@@ -118,7 +129,7 @@ export const lateRequestKeepsLog: ObservedRule = {
       // holder of the lost entry.
       if (!agrees || termIn(before, lost) !== request.term) return;
       const text = `node ${to} removes entry ${lost} and all after it when it gets an older ${call.method} from node ${from}, but no entry in that request conflicts with them`;
-      found({ about: `${to} ${lost}`, text, call, because: [call.requestEvent] });
+      found({ about: `${to} ${lost}`, text, ...inHandler(call, ["[:", "PrevLogIndex"]) });
     };
   },
 };
@@ -134,7 +145,13 @@ export const observedStateMachineSafety: ObservedRule = {
       if (before === undefined) applied.set(index, { command, node });
       else if (before.command !== command) {
         const text = `node ${node} applies ${command} as entry ${index}, but node ${before.node} has applied ${before.command} there`;
-        found({ about: `${index}`, text, call: null });
+        found({
+          about: `${index}`,
+          text,
+          call: null,
+          node,
+          clues: [{ kind: "commit", mentions: ["commitIndex"] }],
+        });
       }
     };
   },

@@ -1,6 +1,14 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
 import { observedAppliedInOrder } from "./applied-order.ts";
+import {
+  followerCommitsWhatMatches,
+  logIsWhatWasAccepted,
+  logSurvivesRestart,
+  onlySuccessIsCounted,
+  previousEntryIsChecked,
+  requestDescribesOwnLog,
+} from "./appends.ts";
 import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
 import {
   commandIsAgreedOn,
@@ -19,6 +27,7 @@ import {
 } from "./logs.ts";
 import { newerTermIsAdopted } from "./newer-terms.ts";
 import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program.ts";
+import { upToDateLogGetsVote } from "./refused-votes.ts";
 import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
 import {
   saveKeepsSnapshot,
@@ -67,7 +76,13 @@ export const observedRules: readonly ObservedRule[] = [
   conflictIsRemoved,
   lateRequestKeepsLog,
   entriesAreSaved,
+  requestDescribesOwnLog,
+  logSurvivesRestart,
+  logIsWhatWasAccepted,
+  previousEntryIsChecked,
+  followerCommitsWhatMatches,
   observedLogMatching,
+  onlySuccessIsCounted,
   observedQuorumHoldsCommitted,
   observedLeaderCommitsOwnTerm,
   saveKeepsSnapshot,
@@ -80,6 +95,7 @@ export const observedRules: readonly ObservedRule[] = [
   votesAreAskedAtOnce,
   majorityMakesLeader,
   leaderSaysSo,
+  upToDateLogGetsVote,
   newerTermIsAdopted,
   refusalHasReason,
   refusalKeepsTimer,

@@ -46,6 +46,11 @@ export class RebuiltLog {
     return this.#ownTerm;
   }
 
+  /** The log must reach this index even after a crash. */
+  get promised(): LogIndex {
+    return Math.min(this.#least, this.#saved);
+  }
+
   /** The log is at least as up-to-date as this; undefined if that is unknown. */
   get oldestEnd(): LogEnd | undefined {
     return this.#endAt(this.#least);
@@ -113,7 +118,6 @@ export class RebuiltLog {
 
   /** The node says as a candidate that its log ends with this entry. */
   endWith({ index, term }: LogEnd): void {
-    if (!this.mayEndWith({ index, term })) this.forget();
     this.#know(index, term);
     this.#cutAfter(index);
     [this.#least, this.#saved] = [index, Infinity];
@@ -133,7 +137,7 @@ export class RebuiltLog {
     this.#write(stretch);
   }
 
-  /** The node tells others that the entries up to this index are committed. */
+  /** The node shows that the entries up to this index are committed. */
   commit(index: LogIndex): void {
     this.#saved = Math.max(this.#saved, index);
   }

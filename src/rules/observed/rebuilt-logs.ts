@@ -86,6 +86,7 @@ export class RebuiltLogs {
   take(fact: Fact): void {
     if (fact.kind === "appeared") this.#members = Math.max(this.#members, fact.members);
     if (fact.kind === "crashed") this.#crash(this.#replica(fact.node));
+    if (fact.kind === "applied") this.of(fact.node).commit(fact.index);
     if (!("call" in fact)) return;
     const { call } = fact;
     const { kind } = call.request;
@@ -106,16 +107,16 @@ export class RebuiltLogs {
     if (this.#emptyIndex === undefined && "lastLogIndex" in request) {
       this.#emptyIndex = log?.end?.index === 0 ? (request.lastLogIndex ?? 0) : 0;
     }
-    if (request.term > replica.election.term) {
-      replica.election = { term: request.term, voters: new Set([from]) };
-    }
+    const isFirst = request.term > replica.election.term;
+    if (isFirst) replica.election = { term: request.term, voters: new Set([from]) };
     const claim = this.claimIn(call);
     const end = claim ?? log?.newestEnd;
     if (end !== undefined) this.#candidacies.set(call, end);
-    if (claim === undefined) return;
+    if (claim === undefined || !isFirst) return;
     this.#queue(replica, request.term, -3, () => {
       if (replica.term >= request.term || replica.snapshot !== undefined) return;
-      replica.log.endWith(claim);
+      if (claim.term < request.term && replica.log.mayEndWith(claim)) replica.log.endWith(claim);
+      else replica.log.forget();
       replica.history.confirm();
     });
   }

@@ -3,6 +3,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import type { RuleFoundIn } from "../book.ts";
 import type { Certainty, Clue } from "../finding.ts";
 import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
+import { LogAudit } from "./log-audit.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
@@ -88,6 +89,8 @@ export class Watched {
   readonly logs = new RebuiltLogs();
   readonly past = new RecentPast();
   readonly services = new Services();
+  /** Whether the nodes contradict these logs. */
+  readonly audit = new LogAudit(this.logs);
   /** How many nodes the cluster has. */
   members = 0;
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
@@ -133,6 +136,7 @@ export class Watched {
 
   note(fact: Fact): void {
     this.past.note(fact);
+    this.audit.take(fact);
     switch (fact.kind) {
       case "appeared":
         this.members = Math.max(this.members, fact.members);

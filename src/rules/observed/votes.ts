@@ -1,7 +1,10 @@
 import type { Term } from "../../raft/index.ts";
 import { TermVotes } from "../checks/index.ts";
+import type { Clue } from "../finding.ts";
 import type { Call, NodeNumber, SavedState } from "./facts.ts";
-import { callIn, lastIndexOf, lastTermOf, type ObservedRule } from "./rule.ts";
+import { entryText } from "./log-mistakes.ts";
+import { isNewer, type LogEnd } from "./rebuilt-log.ts";
+import { callIn, lastIndexOf, lastTermOf, type ObservedRule, type Watched } from "./rule.ts";
 
 /**
  * A granted reply is a vote in the term of the request. The check of a trace takes the term of the reply, but
@@ -11,15 +14,27 @@ export const observedOneVotePerTerm: ObservedRule = {
   id: "one-vote-per-term",
   watch() {
     const votes = new TermVotes<Call>();
+    /** The nodes that have restarted since their last vote. */
+    const restarted = new Set<NodeNumber>();
     return (fact, found) => {
+      if (fact.kind === "crashed") restarted.add(fact.node);
       const call = callIn(fact, "answered", "RequestVote");
       if (call?.reply?.isGranted !== true) return;
-      const { from, to, request } = call;
+      const { from, to, method, request } = call;
+      const hasRestarted = restarted.delete(to);
       const before = votes.otherVoteOf(to, request.term, from, call);
       if (before === undefined) return;
       const about = `${to} ${request.term}`;
-      const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}`;
-      found({ about, text, call, because: [before.requestEvent, before.replyEvent] });
+      const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}${hasRestarted ? ": it has forgotten its vote at a restart" : ""}`;
+      const mentions = ["votedFor"];
+      const clues: readonly Clue[] = hasRestarted
+        ? [
+            { kind: "restart", mentions },
+            { kind: "save", mentions },
+          ]
+        : [{ kind: "handler", method, mentions }];
+      const because = [before.requestEvent, before.replyEvent];
+      found({ about, text, call, because, node: to, clues });
     };
   },
 };
@@ -48,7 +63,12 @@ export const candidateVotesForItself: ObservedRule = {
       if (vote === undefined || candidacy === undefined) return;
       const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
-      found({ about, text, call, because: [other], certainty: "likely" });
+      const { method } = call;
+      const clues = [
+        { kind: "caller", method, mentions: ["votedFor", "currentTerm"] },
+        { kind: "handler", method, mentions: ["votedFor"] },
+      ] as const;
+      found({ about, text, call, because: [other], certainty: "likely", node, clues });
     };
   },
 };
@@ -85,7 +105,11 @@ export const voteIsSaved: ObservedRule = {
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
       const certainty = explained.size > 1 || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
-      found({ about: `${to} ${request.term}`, text, call, because, certainty });
+      const clues = [
+        { kind: "handler", method: call.method, mentions: ["votedFor", "CandidateId"] },
+        { kind: "save", mentions: ["votedFor", "Encode"] },
+      ] as const;
+      found({ about: `${to} ${request.term}`, text, call, because, certainty, node: to, clues });
     };
   },
 };
@@ -110,20 +134,41 @@ export const voteForUpToDateLog: ObservedRule = {
     return (fact, found) => {
       const call = callIn(fact, "answered", "RequestVote");
       if (call?.reply?.isGranted !== true) return;
-      const { from, to, request } = call;
-      const { lastLogTerm, lastLogIndex } = request;
-      const logs = cluster.statesDuring(call).map(({ placed }) => placed);
-      const own = logs.at(-1);
-      if (own === undefined || lastLogTerm === undefined || lastLogIndex === undefined) return;
-      const isBehind = logs.every((log) => {
-        if (log === undefined) return false;
-        const term = lastTermOf(log);
-        return term > lastLogTerm || (term === lastLogTerm && lastIndexOf(log) > lastLogIndex);
-      });
-      if (!isBehind) return;
-      const theirs = `ends with entry ${Math.max(lastLogIndex, 0)} of term ${Math.max(lastLogTerm, 0)}`;
-      const text = `node ${to} votes for ${from}, whose log ${theirs}, but its own log is newer: it ends with entry ${lastIndexOf(own)} of term ${lastTermOf(own)}`;
-      found({ about: `${to} ${request.term}`, text, call, because: [call.requestEvent] });
+      const { from, to, method, request } = call;
+      const theirs = cluster.logs.candidacyIn(call);
+      const ends = voterEnds(call, cluster);
+      const own = ends.at(-1);
+      if (theirs === undefined || own === undefined) return;
+      if (!ends.every((end) => end !== undefined && isNewer(end, theirs))) return;
+      // The voter cannot know that a candidate with an empty log has named a wrong term.
+      if ((request.lastLogTerm ?? 0) > own.term) return;
+      const isShorter = own.term === theirs.term;
+      const field = isShorter ? "LastLogIndex" : "LastLogTerm";
+      const reason = isShorter
+        ? "with equal last terms, the longer log is newer"
+        : "the last terms decide before the lengths";
+      const isNamed = cluster.logs.claimIn(call) !== undefined;
+      const advice = isNamed ? reason : `${method} must carry LastLogIndex and LastLogTerm`;
+      const text = `node ${to} votes for ${from}, whose log ends with ${entryText(theirs)}, but its own log is newer: it ends with ${entryText(own)}; ${advice}`;
+      const clues = [{ kind: "handler", method, mentions: [field, "VoteGranted"] }] as const;
+      const because = [call.requestEvent];
+      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
     };
   },
 };
+
+/** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
+function voterEnds(call: Call, cluster: Watched): readonly (LogEnd | undefined)[] {
+  const saved = cluster.statesDuring(call).map(({ placed }) => {
+    return placed && { index: lastIndexOf(placed), term: lastTermOf(placed) };
+  });
+  if (saved.some((end) => end !== undefined)) return saved;
+  // A voter that has lost or kept the wrong entries may compare the logs rightly. Other rules name that.
+  const { hasRestarted, short, replaced } = cluster.logs.historyOf(call.to);
+  const log = cluster.logs.settled(call.to, call);
+  if (log === undefined || hasRestarted || !cluster.audit.isSound) return [];
+  if (replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least) return [];
+  const index = Math.min(log.least, short?.index ?? Infinity);
+  const term = log.termAt(index);
+  return term === undefined ? [] : [{ index, term }, log.oldestEnd];
+}

@@ -16,31 +16,33 @@ export const habits = [
   "begins its term with an empty entry",
   "sends the length of its log",
   "sends heartbeats that name no entry",
+  "sends heartbeats without entries",
   "commits up to its last entry if that is of the leader's term",
 ] as const;
 
-export type Mistake =
-  | "appends a repeated request again"
-  | "drops entries after a conflict"
-  | "cuts its log after every request"
-  | "keeps conflicting entries"
-  | "overwrites and keeps the tail"
-  | "stamps the entries that it takes"
-  | "stamps the entries that it sends"
-  | "sends nextIndex as PrevLogIndex"
-  | "sends its term as PrevLogTerm"
-  | "ignores PrevLogTerm"
-  | "accepts every heartbeat"
-  | "refuses unless its log ends at PrevLogIndex"
-  | "commits beyond the last new entry"
-  | "ignores logs in a vote"
-  | "compares only lengths in a vote"
-  | "wants a newer and longer log in a vote"
-  | "sends its term as LastLogTerm"
-  | "sends commitIndex as LastLogIndex"
-  | "counts a refusal as a copy"
-  | "counts its whole log as copied"
-  | "restarts without its log";
+export const mistakes = [
+  "appends a repeated request again",
+  "drops entries after a conflict",
+  "cuts its log after every request",
+  "keeps conflicting entries",
+  "stamps the entries that it takes",
+  "stamps the entries that it sends",
+  "sends nextIndex as PrevLogIndex",
+  "sends its term as PrevLogTerm",
+  "ignores PrevLogTerm",
+  "accepts every heartbeat",
+  "refuses unless its log ends at PrevLogIndex",
+  "commits beyond the last new entry",
+  "ignores logs in a vote",
+  "compares only lengths in a vote",
+  "sends its term as LastLogTerm",
+  "sends commitIndex as LastLogIndex",
+  "counts a refusal as a copy",
+  "counts its whole log as copied",
+  "restarts without its log",
+] as const;
+
+export type Mistake = (typeof mistakes)[number];
 
 export type Trait = (typeof habits)[number] | Mistake;
 
@@ -80,7 +82,8 @@ export class StudentCluster {
   readonly #applied = new Map<LogIndex, string>();
   #time = 0;
   #commands = 0;
-  #hasDiverged = false;
+  /** When two nodes have first applied different commands. */
+  #diverged = Infinity;
 
   constructor(seed: number, traits: readonly Trait[], onFact: (fact: Fact) => void) {
     this.#chance = new Chance(seed);
@@ -96,7 +99,7 @@ export class StudentCluster {
       this.#tell({ kind: "appeared", node, members: this.nodes.length });
       this.#wait(each);
     }
-    for (; this.#time < millis && !this.#hasDiverged; this.#time++) {
+    for (; this.#time < Math.min(millis, this.#diverged + 5); this.#time++) {
       if (this.#time % 20 === 0) this.#tick();
       for (const run of this.#due[this.#time] ?? []) run();
     }
@@ -161,7 +164,6 @@ export class StudentCluster {
     let isBehind = term < ownTerm || (term === ownTerm && index < ownIndex);
     if (this.#has("ignores logs in a vote")) isBehind = false;
     if (this.#has("compares only lengths in a vote")) isBehind = index < ownIndex;
-    if (this.#has("wants a newer and longer log in a vote")) isBehind ||= index < ownIndex;
     if (isBehind || (node.votedFor ?? candidate) !== candidate) return false;
     node.votedFor = candidate;
     this.#wait(node);
@@ -198,6 +200,8 @@ export class StudentCluster {
     if (this.#has("sends heartbeats that name no entry") && this.#chance.happens(0.4)) {
       return { ...request, entries: [], prevLogIndex: 0, prevLogTerm: 0 };
     }
+    if (this.#has("sends heartbeats without entries") && this.#chance.happens(0.6))
+      entries.length = 0;
     const isShifted = this.#has("sends nextIndex as PrevLogIndex") && entries.length > 0;
     const prevLogIndex = isShifted ? prev + 1 : prev;
     const isOwn = this.#has("sends its term as PrevLogTerm") && prev > 0;
@@ -221,7 +225,7 @@ export class StudentCluster {
     this.#store(node, request);
     const end = prev + entries.length;
     // Only a request that reaches the end of the leader's log shows which entries the leader lacks.
-    const isStale = node.termAt(node.log.length) !== term && end > 0;
+    const isStale = node.termAt(node.log.length) !== term && entries.length > 0;
     const isTrimmed = isStale && this.#has("removes a tail that the leader lacks");
     if (isTrimmed || this.#has("cuts its log after every request"))
       node.log = node.log.slice(0, end);
@@ -242,7 +246,7 @@ export class StudentCluster {
         continue;
       }
       if (held !== undefined && this.#has("keeps conflicting entries")) continue;
-      if (!this.#has("overwrites and keeps the tail")) node.log = node.log.slice(0, place);
+      node.log = node.log.slice(0, place);
       if (held !== undefined && this.#has("drops entries after a conflict")) return;
       node.log[place] = this.#has("stamps the entries that it takes") ? { ...entry, term } : entry;
     }
@@ -253,10 +257,10 @@ export class StudentCluster {
     this.#later(me, 5, () => {
       while (node.lastApplied < Math.min(node.commitIndex, node.log.length)) {
         const entry = node.log[node.lastApplied++];
-        if (entry?.kind !== "command" || this.#hasDiverged) continue;
+        if (entry?.kind !== "command" || this.#diverged < Infinity) continue;
         const [{ command }, applied] = [entry, node.lastApplied];
         this.#tell({ kind: "applied", node: me, index: applied, command });
-        this.#hasDiverged = (this.#applied.get(applied) ?? command) !== command;
+        if ((this.#applied.get(applied) ?? command) !== command) this.#diverged = this.#time;
         this.#applied.set(applied, command);
       }
     });

@@ -1,0 +1,168 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Entry } from "../../../../src/raft/index.ts";
+import type { Call, Happened, Reply, Request } from "../../../../src/rules/observed/index.ts";
+import { findingsOf, replicationRules } from "./replication-rules.ts";
+
+type Facts = readonly Happened[];
+type Place = readonly [index: number, term: number];
+
+/** The sentences about a test of three nodes, in which each fact takes 100 ms. */
+function sentences(steps: readonly Facts[], hasFailed = true): readonly string[] {
+  const facts: Facts = [
+    { kind: "testBegan", name: "Test" },
+    ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
+    ...steps.flat(),
+    { kind: "testEnded", name: "Test", hasFailed, text: "", complaints: [] },
+  ];
+  const findings = findingsOf((onFact) => {
+    for (const [at, fact] of facts.entries()) onFact({ time: 100 * at, ...fact });
+  });
+  return findings.filter(({ rule }) => replicationRules.includes(rule)).map(({ text }) => text);
+}
+
+function call(from: number, to: number, request: Request, reply: Partial<Reply>): Facts {
+  const whole: Call = {
+    from,
+    to,
+    method: request.kind,
+    request,
+    reply: { term: request.term, isGranted: true, ...reply },
+    returned: { time: 0, isOk: true },
+  };
+  const kinds = ["called", "arrived", "answered", "returned"] as const;
+  return kinds.map((kind) => ({ kind, call: whole }));
+}
+
+function vote(
+  from: number,
+  to: number,
+  term: number,
+  last: Place | [],
+  reply: Partial<Reply> = {},
+) {
+  const [lastLogIndex, lastLogTerm] = last;
+  return call(from, to, { kind: "RequestVote", term, lastLogIndex, lastLogTerm }, reply);
+}
+
+/** `terms` are those of the entries. The command of an entry is its index and its term. */
+function append(
+  [from, to]: readonly [number, number],
+  term: number,
+  [prevLogIndex, prevLogTerm]: Place,
+  terms: readonly number[],
+  { leaderCommit = 0, ...reply }: Partial<Reply> & { leaderCommit?: number } = {},
+) {
+  const entries = terms.map((each, at): Entry => {
+    return { kind: "command", term: each, command: `${prevLogIndex + 1 + at}.${each}` };
+  });
+  const places = { prevLogIndex, prevLogTerm, leaderCommit };
+  return call(from, to, { kind: "AppendEntries", term, entries, ...places }, reply);
+}
+
+const refused = { isGranted: false };
+/** Node 0 leads term 1, and node 1 has taken two entries from it. */
+const begin = [
+  vote(0, 1, 1, [0, 0]),
+  append([0, 1], 1, [0, 0], []),
+  append([0, 1], 1, [0, 0], [1, 1]),
+];
+
+function times(count: number, step: (round: number) => readonly Facts[]): readonly Facts[] {
+  return Array.from({ length: count }, (_, round) => step(round)).flat();
+}
+
+test("a vote for a stale log is an error, even if nothing is saved and the test passes", () => {
+  assert.deepEqual(sentences([...begin, vote(2, 1, 2, [0, 0])], false), [
+    "node 1 votes for 2, whose log ends with entry 0 of term 0, but its own log is newer: it ends with entry 2 of term 1; the last terms decide before the lengths",
+  ]);
+});
+
+test("if a request for a vote names no entry, the rebuilt logs are compared", () => {
+  const steps = [vote(0, 1, 1, []), append([0, 1], 1, [0, 0], [1]), vote(2, 1, 2, [])];
+  assert.match(sentences(steps).join(), /RequestVote must carry LastLogIndex and LastLogTerm$/);
+});
+
+test("a node may repeat its vote after the candidate has won and sent entries", () => {
+  assert.deepEqual(sentences([...begin, vote(0, 1, 1, [0, 0])]), []);
+});
+
+test("a follower that says success and then lacks the entries is named, but only if the test fails", () => {
+  const steps = [...begin, append([0, 1], 1, [2, 1], [], refused)];
+  assert.deepEqual(sentences(steps), [
+    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1: it has not stored entry 2",
+  ]);
+  assert.deepEqual(sentences(steps, false), []);
+});
+
+test("a refusal is harmless if the follower then accepts the same place", () => {
+  const steps = [append([0, 1], 1, [2, 1], [], refused), append([0, 1], 1, [2, 1], [1])];
+  assert.deepEqual(sentences([...begin, ...steps]), []);
+});
+
+test("a follower may refuse every heartbeat, and a killed one replies with nothing", () => {
+  const first = [vote(0, 1, 1, [0, 0]), append([0, 1], 1, [0, 0], [1])];
+  const heartbeats = times(4, () => [append([0, 1], 1, [1, 1], [], refused)]);
+  const killed = times(4, () => [append([0, 1], 1, [1, 1], [1], { ...refused, term: 0 })]);
+  assert.deepEqual(sentences([...first, ...heartbeats, ...killed]), []);
+});
+
+test("a handler that never fills in its reply is named", () => {
+  const empty = times(3, () => [append([0, 1], 1, [0, 0], [1], { ...refused, term: 0 })]);
+  assert.match(sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(), /must fill in the reply/);
+});
+
+test("a leader may send the term 0 for an entry that its snapshot has replaced", () => {
+  const heartbeat = append([0, 2], 1, [1, 0], [], { ...refused, leaderCommit: 2 });
+  const committed = append([0, 1], 1, [2, 1], [], { leaderCommit: 2 });
+  assert.deepEqual(sentences([...begin, committed, heartbeat]), []);
+});
+
+test("nodes that agree on another index for the empty log are not judged", () => {
+  const steps = [vote(0, 1, 1, [0, 0]), append([0, 1], 1, [1, 0], [1]), vote(1, 2, 2, [1, 1])];
+  assert.deepEqual(sentences(steps), []);
+});
+
+test("a follower that overwrites a conflicting entry and keeps the rest is named", () => {
+  const steps = [
+    vote(2, 0, 2, [0, 0], refused),
+    append([2, 1], 2, [0, 0], [2]),
+    vote(1, 0, 3, [2, 1], refused),
+  ];
+  assert.match(
+    sentences([...begin, ...steps]).join(),
+    /must remove the conflicting entry and all that follow it$/,
+  );
+});
+
+test("a new entry with an old term is blamed on Start", () => {
+  const steps = [vote(1, 2, 2, [2, 1]), append([1, 2], 2, [0, 0], [1, 1, 1])];
+  assert.deepEqual(sentences([...begin, ...steps]), [
+    "node 1 leads term 2, but its new entry 3 has the term 1: a new entry gets the leader's currentTerm",
+  ]);
+});
+
+test("a leader must have saved what it has committed when it crashes, but not what it has only sent", () => {
+  const placed = { start: 0, startTerm: 0, entries: [] };
+  const saved: Facts = [{ kind: "saved", node: 0, state: { numbers: [1, 0], placed } }];
+  const crashed: Facts = [{ kind: "crashed", node: 0 }];
+  const committed = append([0, 1], 1, [2, 1], [], { leaderCommit: 2 });
+  assert.deepEqual(sentences([saved, ...begin, crashed]), []);
+  assert.match(sentences([saved, ...begin, committed, crashed]).join(), /Start must save/);
+});
+
+test("a voter that wants a log both newer and longer is named, unless such a log has got a vote", () => {
+  const shorter = [append([0, 2], 1, [0, 0], [1]), vote(2, 0, 2, [1, 1], refused)];
+  const newer = [
+    ...begin,
+    ...shorter,
+    append([2, 0], 2, [0, 0], [], refused),
+    append([0, 1], 1, [2, 1], [1]),
+  ];
+  const led = [...newer, append([2, 0], 2, [1, 1], [2])];
+  const refusals = [vote(2, 1, 3, [2, 2], refused), vote(2, 1, 4, [2, 2], refused)];
+  assert.deepEqual(sentences([...led, ...refusals]), [
+    "node 1, whose log ends with entry 3 of term 1, refuses its vote in term 3 to node 2, whose log ends with entry 2 of term 2: the newer last term wins, and the length counts only if the last terms are equal",
+  ]);
+  assert.deepEqual(sentences([...led, ...refusals, vote(2, 1, 5, [2, 2])]), []);
+});

@@ -109,11 +109,9 @@ function nameOf(fields: Fields, meaning: Meaning): string | undefined {
 /** Whether a field of this type can have the meaning. A command can have any type. */
 function canMean(name: string, value: GobValue, meaning: Meaning): boolean {
   if (meaning === "command") return true;
-  if (meaning === "entries")
-    return typeof value === "object" || /^(?:command|cmd|entry)$/i.test(name);
-  return (
-    typeof value === (meaning === "success" || meaning === "voteGranted" ? "boolean" : "number")
-  );
+  if (meaning === "success" || meaning === "voteGranted") return typeof value === "boolean";
+  if (meaning !== "entries") return typeof value === "number";
+  return typeof value === "object" || /^(?:command|cmd|entry)$/i.test(name);
 }
 
 /**

@@ -289,15 +289,15 @@ class FieldShift {
   }
 }
 
-/** Some leaders also send the placeholder before their log, or the unused places after it. */
+/**
+ * Some leaders also send the placeholder at index 0, or the unused places after their log. A placeholder at
+ * any other index is a bug, and stays for the rules.
+ */
 function withoutBlanks(request: Append): Append {
   const { prevLogIndex, entries } = request;
-  if (!isBlank(entries[0]) && !isBlank(entries.at(-1))) return request;
-  const first = entries.findIndex((entry) => !isBlank(entry));
-  if (first === -1) return { ...request, entries: [] };
-  return {
-    ...request,
-    prevLogIndex: prevLogIndex === undefined ? undefined : prevLogIndex + first,
-    entries: entries.slice(first, entries.findLastIndex((entry) => !isBlank(entry)) + 1),
-  };
+  const hasPlaceholder = prevLogIndex === -1 && isBlank(entries[0]);
+  if (!hasPlaceholder && !isBlank(entries.at(-1))) return request;
+  const used = entries.slice(0, entries.findLastIndex((entry) => !isBlank(entry)) + 1);
+  if (!hasPlaceholder) return { ...request, entries: used };
+  return { ...request, prevLogIndex: 0, entries: used.slice(1) };
 }

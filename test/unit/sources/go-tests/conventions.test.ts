@@ -115,13 +115,15 @@ test("a placeholder with the term 1 is no entry", () => {
   assert.equal(append(1, 1, []).prevLogTerm, 1);
 });
 
-test("a placeholder that the leader sends along is no entry", () => {
+test("a placeholder that the leader sends along is no entry, unless it is sent as one", () => {
   const { vote, send } = solution();
   vote(0, 0);
   const Entries = [0, 1].map((Term) => ({ Term, Command: Term === 0 ? null : 101 }));
   const values = { Term: 1, PrevLogIndex: -1, PrevLogTerm: -1, Entries };
   const { prevLogIndex, entries } = appendOf(send("AppendEntries", values).request);
   assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
+  const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
+  assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
 });
 
 test("a saved log with unused places is not judged, and the result says so", () => {

@@ -38,9 +38,9 @@ this machine.
                      If FILE exists, it is kept under another name
   --format FORM      text or json; with json, the output of the tests goes to stderr
 
-The exit code is that of go test. It is 2 if the command is wrong, if the lab or Go is
-missing, or if FILE cannot be written. It is 130 if you stop the command; it then still
-reports and saves what it has recorded.
+The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
+It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
+It is 130 if you stop the command; it then still reports and saves what it has recorded.
 `;
 
 const wrong = 2;

@@ -40,7 +40,7 @@ export function firstCause(
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
   const ending = highest(proved.filter(hasEndedTest));
-  if (ending !== undefined) return ending;
+  if (ending !== undefined) return brokenLogBefore(ending, proved) ?? ending;
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));
   if (effect === undefined) return cause ?? highest(likely);
@@ -63,6 +63,21 @@ export function repeatsIn(findings: readonly Finding[]): readonly Repeats[] {
 /** Go names lines of the program only when it stops the program or fails the test. */
 function hasEndedTest({ clues = [] }: Finding): boolean {
   return clues.some(({ kind }) => kind === "line");
+}
+
+/** A node that has just put its log out of order may then read an entry that it lacks. */
+function brokenLogBefore(ending: Finding, proved: readonly Finding[]): Finding | undefined {
+  if (ending.rule !== "no-panic" || !ending.text.includes("out of range")) return undefined;
+  const causes = proved.filter(({ rule, section, node, at }) => {
+    const isOfLog = section === "§5.3" && !effects.includes(rule);
+    return (
+      isOfLog &&
+      node !== undefined &&
+      node === ending.node &&
+      ending.at.time - at.time <= 10 * sameMoment
+    );
+  });
+  return earliest(causes);
 }
 
 function canHarm({ rule, node, at }: Finding, restarts: ReadonlyMap<NodeNumber, Millis>): boolean {

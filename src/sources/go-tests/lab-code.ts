@@ -145,6 +145,7 @@ export class LabCode {
     const leaksIn = (file: GoFile, found: GoFunction) =>
       bodiesOf(file.code, found, names)
         .flatMap((body) => flowOf(body, lock, [{ taken: null, isDeferred: false }]).leaks)
+        .filter(({ left }) => !isAfterKill(file, left))
         .map(({ taken, left, by }) => ({
           taken: lineAt(file, taken),
           left: lineAt(file, left),
@@ -188,6 +189,13 @@ function read(texts: ReadonlyMap<string, string>) {
   const names = { types, wrappers };
   const locks = own.flatMap(({ code }) => lockCallsIn(code, names).map(({ lock }) => lock));
   return { files, names, locks: [...new Set(locks)] };
+}
+
+/** Whether only a node that is killed reaches this offset. Many solutions keep the lock then, without harm. */
+function isAfterKill({ code }: GoFile, at: number): boolean {
+  const open = code.lastIndexOf("{", at);
+  const condition = code.slice(code.lastIndexOf("\n", open), open).trim();
+  return /^if \w+\.killed\(\)(?: == true)?$/.test(condition) && !code.slice(open, at).includes("}");
 }
 
 function fullNameOf({ type, name }: GoFunction): string {

@@ -43,6 +43,17 @@ test("a vote that was not saved is a cause only if its node restarts afterwards"
   assert.equal(causeWith(2, 2000), hint);
 });
 
+test("a panic is the cause, unless its node has just broken its log and then reads outside it", () => {
+  const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
+  const panic = found("no-panic", 5000, { node: 1, clues, text: "index out of range [2]" });
+  const race = found("no-data-race", 5000, { clues });
+  const causeWith = (node: number, time: number) =>
+    firstCause([found("conflict-is-removed", time, { node }), panic, race], noRestarts)?.rule;
+  assert.equal(causeWith(1, 4900), "conflict-is-removed");
+  assert.equal(causeWith(2, 4900), "no-panic");
+  assert.equal(causeWith(1, 1000), "no-panic");
+});
+
 test("how far a command came is no cause", () => {
   assert.equal(firstCause([found("command-is-agreed-on", 1000, likely)], noRestarts), undefined);
 });

@@ -97,6 +97,9 @@ func Make(applyCh chan ApplyMsg) *Raft {
 const leaky = `${raft}
 func (rf *Raft) AppendEntries(args *Args) {
 	rf.mu.Lock() // append
+	if rf.killed() {
+		return
+	}
 	switch {
 	case args.Term > rf.term:
 		break

@@ -24,11 +24,11 @@ after(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-async function record(group: string | undefined, rule = "") {
+async function record(group: string | undefined, rule = "", run = "TestGroups") {
   const events: TraceEvent[] = [];
   const onEvent = (event: TraceEvent) => void events.push(event);
   const [folder, environment] = [join(root, "shardkv"), { RAFT_BREAK: rule }];
-  const options = { folder, run: "TestGroups", go, group, environment, onEvent };
+  const options = { folder, run, go, group, environment, onEvent };
   return { ...(await recordTests(options, builds)), events };
 }
 
@@ -57,4 +57,10 @@ test("a broken rule is found in every group, at its line in Raft's folder", asyn
     assert.equal(events[at.seq], at);
     assert.equal(places?.[0]?.file, "../raft/raft.go");
   }
+});
+
+test("a failed test of the service is not blamed on entries whose applying is not recorded", async () => {
+  const { findings, diagnoses } = await record(undefined, "", "TestComplaint");
+  assert.deepEqual([findings, diagnoses.length, diagnoses[0]?.cause], [[], 1, null]);
+  assert.match(diagnoses[0]?.lastEvents.at(-1) ?? "", /last entry \d+, last message/);
 });

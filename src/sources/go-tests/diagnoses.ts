@@ -17,15 +17,18 @@ interface FollowedTest {
 /** Follows the events and findings of a recording, and makes one diagnosis for each failed test. */
 export class Diagnoses {
   readonly #code: StudentCode;
+  readonly #hasApplied: boolean;
   readonly #tests: FollowedTest[] = [];
 
-  constructor(code: StudentCode) {
+  /** `hasApplied` is false if the recording does not show what the nodes apply. */
+  constructor(code: StudentCode, hasApplied = true) {
     this.#code = code;
+    this.#hasApplied = hasApplied;
   }
 
   take(event: TraceEvent): void {
     if (event.kind === "testBegan") {
-      const events = new LastEvents(event.time);
+      const events = new LastEvents(event.time, this.#hasApplied);
       const lastMoment = event.seq + 1;
       this.#tests.push({ began: event, events, findings: [], ended: undefined, lastMoment });
     }

@@ -22,6 +22,7 @@ export class LastEvents {
   /** When each node last restarted. */
   readonly restarts = new Map<NodeNumber, Millis>();
   readonly #began: Millis;
+  readonly #hasApplied: boolean;
   readonly #nodes = new Map<NodeId, NodeState>();
   readonly #cut = new Set<string>();
   /** What the tester did last. If the test ends right after it, it was only the shutdown. */
@@ -29,8 +30,10 @@ export class LastEvents {
   #network = wholeNetwork;
   #sentences: readonly string[] = [];
 
-  constructor(began: Millis) {
+  /** `hasApplied` is false if the recording does not show what the nodes apply. */
+  constructor(began: Millis, hasApplied = true) {
     this.#began = began;
+    this.#hasApplied = hasApplied;
   }
 
   /** The last elections, crashes and changes of the network, and then the state of each node. */
@@ -118,7 +121,7 @@ export class LastEvents {
   #stateText({ role, term, lastIndex, applied, sent }: NodeState): string {
     if (role === "down") return "is down";
     if (sent === undefined) return "has never sent a request or a reply";
-    const log = `last entry ${lastIndex}, last applied ${applied}`;
+    const log = `last entry ${lastIndex}${this.#hasApplied ? `, last applied ${applied}` : ""}`;
     return `is ${role} in term ${term}: ${log}, last message sent at ${this.#timeText(sent)}`;
   }
 

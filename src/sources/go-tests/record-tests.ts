@@ -45,7 +45,8 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const output = new TesterOutput();
     const tests = new TestList();
     const findings: Finding[] = [];
-    const diagnoses = new Diagnoses(await readStudentCode(lab.raftFolder, lab.folder));
+    const code = await readStudentCode(lab.raftFolder, lab.folder);
+    const diagnoses = new Diagnoses(code, lab.raftFolder === lab.folder);
     const faults = new FaultFinder(await readLabCode(lab));
     const reader = readerFor(lab, options.group, {
       faults,

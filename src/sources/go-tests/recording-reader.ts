@@ -19,8 +19,12 @@ export interface ReaderOptions {
   readonly corrections?: Corrections;
   /** Finds hangs, panics and data races. The caller gives it the output of the tests. */
   readonly faults?: FaultFinder;
-  /** If true, the logs are known from the messages alone. */
-  readonly skipsSavedLogs?: boolean;
+  /**
+   * True for a lab on top of Raft. Its saved logs are not read: after a snapshot, only the commands show
+   * where such a log begins, and clients send the same command several times. Its tester's complaints are
+   * about the service, even if they have the words of the Raft lab's tester.
+   */
+  readonly isOfService?: boolean;
 }
 
 /**
@@ -76,7 +80,7 @@ export class RecordingReader {
 
   takeRecord(record: RawRecord): void {
     for (const fact of this.#interpreter.take(record)) {
-      const skipsLog = fact.kind === "saved" && this.#options.skipsSavedLogs === true;
+      const skipsLog = fact.kind === "saved" && this.#options.isOfService === true;
       this.#waiting.push(skipsLog ? { ...fact, state: { ...fact.state, log: undefined } } : fact);
     }
     const newest = this.#waiting.at(-1)?.time ?? 0;
@@ -123,7 +127,7 @@ export class RecordingReader {
     if (words === null || this.#test === null) return;
     const [time, name] = [this.#writer.last?.time ?? 0, this.#test];
     const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
-    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...verdict(words) });
+    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...this.#verdict(words) });
   }
 
   #take(fact: GoFact): void {
@@ -159,8 +163,12 @@ export class RecordingReader {
     const faults = this.#faults.end(fact.name, { isLast });
     // If the goroutine of the test panics, Go ends the test before it counts it as failed.
     const hasFailed = fact.hasFailed || faults.some(({ kind }) => kind === "panic");
-    this.#take({ ...fact, hasFailed, faults, ...verdict(hasFailed ? (text ?? "") : "") });
+    this.#take({ ...fact, hasFailed, faults, ...this.#verdict(hasFailed ? (text ?? "") : "") });
     return true;
+  }
+
+  #verdict(text: string) {
+    return { text, complaints: this.#options.isOfService === true ? [] : complaintsIn(text) };
   }
 }
 
@@ -169,10 +177,6 @@ export class RecordingReader {
  * that still wait.
  */
 const mostTold = 1024;
-
-function verdict(text: string) {
-  return { text, complaints: complaintsIn(text) };
-}
 
 function eventOf(fact: GoFact): TraceEvent | undefined {
   if (fact.kind === "called") return fact.call.requestEvent;

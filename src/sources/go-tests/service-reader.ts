@@ -10,9 +10,6 @@ const limits =
 /**
  * Reads the recording of a lab on top of Raft. The events of one group make the trace. Each other group has
  * a reader of its own, which only reports findings.
- *
- * The saved logs are not read. After a snapshot, only the commands show where such a log begins, and clients
- * send the same command several times.
  */
 export class ServiceReader extends RecordingReader {
   readonly #common: Pick<ReaderOptions, "corrections" | "verdictOf">;
@@ -31,7 +28,7 @@ export class ServiceReader extends RecordingReader {
     const others = new OtherFindings(options.onFinding);
     super({
       ...options,
-      skipsSavedLogs: true,
+      isOfService: true,
       onEvent: (event) => {
         options.onEvent(event);
         others.follow(event);
@@ -89,7 +86,7 @@ export class ServiceReader extends RecordingReader {
     const test = this.#tests;
     const reader = new RecordingReader({
       ...this.#common,
-      skipsSavedLogs: true,
+      isOfService: true,
       onEvent() {},
       onFinding: (found) => this.#others.add(named(found, group), test),
     });

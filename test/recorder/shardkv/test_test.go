@@ -68,6 +68,15 @@ func (g *group) put(key string) {
 	g.t.Fatalf("%s is not stored", key)
 }
 
+// The service is at fault, but the words are those of the Raft lab's tester.
+func TestComplaint(t *testing.T) {
+	net := labrpc.MakeNetwork()
+	net.Reliable(true)
+	makeGroup(t, net, "server-100-0", "server-100-1", "server-100-2").put("first")
+	time.Sleep(1500 * time.Millisecond)
+	t.Fatalf("one(1) failed to reach agreement")
+}
+
 func TestGroups(t *testing.T) {
 	net := labrpc.MakeNetwork()
 	net.Reliable(true)

@@ -23,6 +23,12 @@ const effects: readonly (BookRuleId | null)[] = [
 /** These findings say how far the nodes came, but not why they came no further. */
 const descriptions: readonly (BookRuleId | null)[] = ["command-is-agreed-on"];
 
+/** These mistakes can make two leaders or lose an entry, but they never stop a cluster. */
+const onlyUnsafe: readonly (BookRuleId | null)[] = [
+  "candidate-votes-for-itself",
+  "leader-commits-own-term",
+];
+
 /** One mistake can break several rules within this time, and the effect may be noticed before its cause. */
 const sameMoment: Millis = 100;
 
@@ -43,7 +49,8 @@ export function firstCause(
   if (ending !== undefined) return brokenLogBefore(ending, proved) ?? ending;
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));
-  if (effect === undefined) return cause ?? highest(likely);
+  const stopping = likely.filter(({ rule }) => !onlyUnsafe.includes(rule));
+  if (effect === undefined) return cause ?? highest(stopping) ?? highest(likely);
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
   return highest(likely.filter((hint) => leadsTo(hint, effect))) ?? cause ?? effect;
 }

@@ -54,6 +54,14 @@ test("a panic is the cause, unless its node has just broken its log and then rea
   assert.equal(causeWith(1, 1000), "no-panic");
 });
 
+test("if nothing unsafe has happened, a hint about progress comes before one about safety", () => {
+  const stall = found("next-index-finds-match", 9000, likely);
+  assert.equal(
+    firstCause([found("leader-commits-own-term", 1000, likely), stall], noRestarts),
+    stall,
+  );
+});
+
 test("how far a command came is no cause", () => {
   assert.equal(firstCause([found("command-is-agreed-on", 1000, likely)], noRestarts), undefined);
 });

@@ -35,6 +35,13 @@ function commandIn(verdict: string): string | null {
   return end === -1 || begin === -1 ? null : verdict.slice(begin + "one(".length, end);
 }
 
+/** A student may log many lines through the test. The reason why it failed comes after them. */
+function lastThatFit(lines: readonly string[]): readonly string[] {
+  let length = -1;
+  const tooMany = lines.findLastIndex((line) => (length += line.length + 1) > longestVerdict);
+  return lines.slice(Math.min(tooMany + 1, lines.length - 1));
+}
+
 /** Keeps the output of `go test`, and finds in it why a test failed. */
 export class TesterOutput {
   #text = "";
@@ -72,7 +79,8 @@ export class TesterOutput {
     // Since 2025 the tester prints its reason before Go prints that the test failed.
     const before = Math.max(this.#text.lastIndexOf("\n--- FAIL: ", begin - 2), 0);
     const fatal = [...this.#text.slice(before, begin).matchAll(/^Fatal: (.*)$/gm)].at(-1)?.[1];
-    return [...(fatal === undefined ? [] : [fatal]), ...told].join("\n").slice(0, longestVerdict);
+    const reasons = fatal === undefined ? lastThatFit(told) : [fatal, ...told];
+    return reasons.join("\n").slice(0, longestVerdict);
   }
 
   /**

@@ -45,3 +45,11 @@ test("a failed test and its reason are known after any amount of later output", 
   assert.deepEqual([...output.failed], ["TestCount2B"]);
   assert.equal(output.verdictOf("TestCount2B"), "config.go:9: too many RPCs");
 });
+
+test("the reason is kept if the test has logged many lines before it", () => {
+  const logged = "    config.go:5: still waiting\n".repeat(100);
+  const output = outputOf(
+    `--- FAIL: TestCount2B (1.00s)\n${logged}    config.go:9: too many RPCs\n`,
+  );
+  assert.match(output.verdictOf("TestCount2B") ?? "", /waiting\nconfig.go:9: too many RPCs$/);
+});

@@ -67,7 +67,7 @@ export const observedAppliedInOrder: ObservedRule = {
 };
 
 const applies = { kind: "apply", mentions: ["lastApplied"] } as const;
-const overtakes = { kind: "apply", mentions: ["go func", "go rf.", "lastApplied"] } as const;
+const overtakes = { kind: "apply", mentions: ["go rf.", "lastApplied", "CommandIndex"] } as const;
 const everyEntry =
   "one goroutine alone must send on applyCh, and it must send every entry from lastApplied + 1 to commitIndex";
 

@@ -1,5 +1,6 @@
 import type { LogIndex } from "../../raft/index.ts";
-import type { ExchangeOf } from "./stall.ts";
+import type { Watched } from "./rule.ts";
+import { exchangesOf, type ExchangeOf } from "./stall.ts";
 
 type Append = ExchangeOf<"AppendEntries">;
 
@@ -13,16 +14,19 @@ export function hasTakenEntries({ call }: Append): boolean {
 
 /**
  * The last unbroken series of refusals that the leader has heard, among its requests to one follower. Some
- * followers refuse every heartbeat, so a series counts only if it has a request with entries.
+ * programs refuse every heartbeat. With those, a series counts only if it has a request with entries.
  */
-export function refusalsIn(appends: readonly Append[]): readonly Refusal[] {
+export function refusalsIn(appends: readonly Append[], { past }: Watched): readonly Refusal[] {
   const all = appends.flatMap((each) => {
     const { request, reply } = each.call;
     const isRefused = reply?.isGranted === false && (reply.term ?? 0) <= request.term;
     if (!isRefused || each.heard === undefined || request.prevLogIndex === undefined) return [];
     return [{ ...each, index: request.prevLogIndex }];
   });
-  const last = all.findLast(({ call }) => call.request.entries.length > 0);
+  const isTelling = exchangesOf(past.exchanges, "AppendEntries").some(({ call }) => {
+    return call.reply?.isGranted === true && call.request.entries.length === 0;
+  });
+  const last = all.findLast(({ call }) => isTelling || call.request.entries.length > 0);
   if (last === undefined) return [];
   const taken = appends.filter(hasTakenEntries).map(({ sent }) => sent);
   const from = taken.findLast((time) => time < last.sent) ?? Number.NEGATIVE_INFINITY;

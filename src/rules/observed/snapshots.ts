@@ -76,7 +76,7 @@ function mismatch(
   cluster: Watched,
 ): ObservedViolation {
   const data = own === undefined ? "no data" : `the data of the snapshot up to entry ${own}`;
-  const call = lastInstall(node, index, cluster)?.call;
+  const call = rightSize === undefined ? undefined : lastInstall(node, index, cluster);
   if (call === undefined) {
     const text = `node ${node} applies a snapshot with SnapshotIndex ${index}, but with ${data}`;
     const clues = [{ kind: "apply", mentions: ["SnapshotIndex", "Snapshot"] }] as const;
@@ -102,11 +102,13 @@ function mismatch(
   return { ...blame, text, node, clues };
 }
 
-/** The last call that has brought the snapshot up to this index to the node. */
-function lastInstall(node: NodeNumber, index: LogIndex, cluster: Watched) {
-  return exchangesOf(cluster.past.exchanges, "InstallSnapshot").findLast(({ call, arrived }) => {
-    return call.to === node && call.request.lastIncludedIndex === index && arrived !== undefined;
-  });
+/** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */
+function lastInstall(node: NodeNumber, index: LogIndex, { past }: Watched) {
+  const calls = exchangesOf(past.exchanges, "InstallSnapshot")
+    .filter(({ call, arrived }) => call.to === node && arrived !== undefined)
+    .map(({ call }) => call);
+  const named = calls.findLast(({ request }) => request.lastIncludedIndex === index);
+  return named ?? calls.findLast(({ request }) => (request.lastIncludedIndex ?? index) >= index);
 }
 
 /**

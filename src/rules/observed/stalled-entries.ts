@@ -149,10 +149,11 @@ export const committedIsApplied = stallRule(
     const { node, lastApplied, first, told } = stuck;
     const { call } = first;
     const index = commitKnownTo(node, first);
-    const applied =
-      lastApplied === 0
+    const nothing =
+      call.from === node
         ? "it sends no entry on applyCh with CommandValid set"
-        : `it applies nothing after entry ${lastApplied}`;
+        : "it applies nothing";
+    const applied = lastApplied === 0 ? nothing : `it applies nothing after entry ${lastApplied}`;
     const but = `but in ${durationText(calm.until - first.sent)} ${applied}`;
     const applies = { kind: "apply", mentions: ["lastApplied", "commitIndex"] } as const;
     if (call.from === node) {
@@ -162,7 +163,11 @@ export const committedIsApplied = stallRule(
     const isHeartbeat = told.every((each) => each.call.request.entries.length === 0);
     const advice = isHeartbeat ? ": a request without entries must raise commitIndex, too" : "";
     const text = `node ${node} holds entry ${index}, and accepts ${call.method} with LeaderCommit ${call.request.leaderCommit}, ${but}${advice}`;
-    const handles = { kind: "handler", method: call.method, mentions: ["LeaderCommit"] } as const;
+    const handles = {
+      kind: "handler",
+      method: call.method,
+      mentions: ["commitIndex", "LeaderCommit"],
+    } as const;
     return { text, call, node, at: call.replyEvent, clues: [handles, applies] };
   },
 );

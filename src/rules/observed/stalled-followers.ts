@@ -27,7 +27,7 @@ function lagsIn(calm: Calm, cluster: Watched): readonly Lag[] {
     const end = Math.min(endOfTerm(leader, term, cluster), calm.until);
     return lacking(calm, cluster).flatMap((follower) => {
       const sent = reign.exchanges.filter(({ call }) => call.to === follower);
-      const refusals = refusalsIn(sent);
+      const refusals = refusalsIn(sent, cluster);
       const [first, last] = [refusals[0], refusals.at(-1)];
       if (first === undefined || last === undefined || refusals.length < leastTries) return [];
       const done = sent.find((each) => hasTakenEntries(each) && each.sent > last.sent);

@@ -13,11 +13,15 @@ export const snapshotReachesFollower = stallRule(
   ["noAgreement"],
   (calm, cluster) =>
     lacking(calm, cluster)
-      .map((follower) => repeated(follower, calm) ?? neverSent(follower, calm, cluster))
+      .map((follower) => repeated(follower, calm, cluster) ?? neverSent(follower, calm, cluster))
       .find(Boolean),
 );
 
-function repeated(follower: NodeNumber, { exchanges }: Calm): ReturnType<Explanation> {
+function repeated(
+  follower: NodeNumber,
+  { exchanges }: Calm,
+  cluster: Watched,
+): ReturnType<Explanation> {
   const received = exchanges.filter(({ call }) => call.to === follower);
   const snapshots = exchangesOf(received, "InstallSnapshot").filter(({ call, heard }) => {
     return heard !== undefined && (call.reply?.term ?? 0) <= call.request.term;
@@ -38,7 +42,7 @@ function repeated(follower: NodeNumber, { exchanges }: Calm): ReturnType<Explana
   const claim = exchangesOf(exchanges, "RequestVote").find(({ call: asked, sent }) => {
     return asked.from === follower && sent > since && (asked.request.lastLogIndex ?? index) < index;
   })?.call.request.lastLogIndex;
-  const isRefused = refusalsIn(later).some((refusal) => refusal.index === index);
+  const isRefused = refusalsIn(later, cluster).some((refusal) => refusal.index === index);
   const blame = { call, at: call.replyEvent };
   if (isRefused || claim !== undefined) {
     const sign = isRefused
@@ -53,11 +57,7 @@ function repeated(follower: NodeNumber, { exchanges }: Calm): ReturnType<Explana
   return { ...blame, text, node: from, clues };
 }
 
-function neverSent(
-  follower: NodeNumber,
-  calm: Calm,
-  { services }: Watched,
-): ReturnType<Explanation> {
+function neverSent(follower: NodeNumber, calm: Calm, cluster: Watched): ReturnType<Explanation> {
   const led = exchangesOf(calm.exchanges, "AppendEntries").filter(
     ({ call }) => call.from !== follower,
   );
@@ -68,10 +68,13 @@ function neverSent(
   const appends = exchangesOf(received, "AppendEntries");
   if (exchangesOf(received, "InstallSnapshot").length > 0 || appends.some(hasTakenEntries))
     return undefined;
-  const refusals = refusalsIn(appends);
+  const refusals = refusalsIn(appends, cluster);
   const { call } = refusals.at(-1) ?? last;
   const { from: leader, method } = call;
-  const [{ snapshotIndex }, { lastApplied }] = [services.of(leader), services.of(follower)];
+  const [{ snapshotIndex }, { lastApplied }] = [
+    cluster.services.of(leader),
+    cluster.services.of(follower),
+  ];
   if (lastApplied >= snapshotIndex) return undefined;
   // The leader has gone back as far as its log reaches. It is then refused there, or it sends nothing more.
   const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= leastRepeats;

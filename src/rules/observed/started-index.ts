@@ -66,7 +66,10 @@ function misplaced(
   };
   const blame = { about: "", call: null, node: start.node, at, certainty: "likely" } as const;
   const returns = `Start on node ${node} returns index ${index} for the command ${command}`;
-  if (holds(index) && !holds(applied)) {
+  // Some programs leave their empty entries out of the indexes that the tester sees.
+  const isHidden = (_: unknown, before: number) =>
+    cluster.logOf(start.node)?.entryAt(before + 1)?.kind === "noOp";
+  if (holds(index) && !holds(applied) && !Array.from({ length: index }).some(isHidden)) {
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
     return { ...blame, text, clues: [{ kind: "apply", mentions: ["CommandIndex"] }] };
   }
@@ -102,7 +105,7 @@ function unexpected(
   if (cluster.logOf(node)?.entryAt(indexes.expected)?.kind === "noOp") {
     const text = `${returns}: an entry without a command has that index, and the tester does not allow such entries`;
     const clues = [
-      { kind: "caller", method: "RequestVote", mentions: ["noOp", "append(", "nil"] },
+      { kind: "caller", method: "RequestVote", mentions: ["noOp", "Command: nil", "append("] },
     ] as const;
     return { ...blame, text, clues };
   }

@@ -87,6 +87,17 @@ test("refusals are no cause if they end soon, are of heartbeats only, or come fr
   assert.equal(backoff(rounds(() => append(1, 7, 1), { ...no, term: 2 })), "");
 });
 
+test("refused heartbeats count if the program accepts other heartbeats", () => {
+  const accepted = exchange(50, [0, 2], append(1), yes);
+  assert.match(
+    backoff(
+      accepted,
+      rounds(() => append(1, 7), no),
+    ),
+    /PrevLogIndex stays at 7\b/,
+  );
+});
+
 test("a follower behind the leader's snapshot is named if no snapshot is sent", () => {
   const snapshot = at(10, ...snapshotted(0, 19));
   const found = (...more: Story[]) => said("snapshot-reaches-follower", snapshot, ...more);

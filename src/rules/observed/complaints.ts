@@ -127,32 +127,43 @@ export const refusalHasReason: ObservedRule = {
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
     const used = new Set<string>();
+    const voters = new Set<NodeNumber>();
+    const use = (node: NodeNumber, term: Term): void => {
+      used.add(`${node} ${term}`);
+      voters.add(node);
+    };
     /** The last answer of each node, if it was a refusal that neither its term nor its log explains. */
-    const refusals = new Map<NodeNumber, CallOf<"RequestVote">>();
+    const refusals = new Map<
+      NodeNumber,
+      { call: CallOf<"RequestVote"> } & ReturnType<typeof reasonFor>
+    >();
     return (fact, found) => {
       const asked = callIn(fact, "called", "RequestVote");
-      if (asked !== undefined) used.add(`${asked.from} ${asked.request.term}`);
+      if (asked !== undefined) use(asked.from, asked.request.term);
       const answered = callIn(fact, "answered", "RequestVote");
       if (answered !== undefined) {
         const { to, request, reply } = answered;
         refusals.delete(to);
-        if (reply?.isGranted === true) used.add(`${to} ${request.term}`);
-        else if (isFreeToVote(answered, cluster)) refusals.set(to, answered);
+        if (reply?.isGranted === true) use(to, request.term);
+        else if (isFreeToVote(answered, cluster)) {
+          refusals.set(to, { call: answered, ...reasonFor(answered, voters.has(to), cluster) });
+        }
       }
       const led = callIn(fact, "called", "AppendEntries");
       if (led !== undefined) {
-        for (const [node, { request }] of refusals) {
-          if (request.term <= led.request.term) refusals.delete(node);
+        for (const [node, { call }] of refusals) {
+          if (call.request.term <= led.request.term) refusals.delete(node);
         }
       }
       if (!complains(fact, "noLeader", "noAgreement")) return;
-      const call = [...refusals.values()]
-        .filter(({ to, request }) => !used.has(`${to} ${request.term}`))
-        .toSorted((one, other) => one.request.term - other.request.term)
+      const last = [...refusals.values()]
+        .filter(({ call }) => !used.has(`${call.to} ${call.request.term}`))
+        .toSorted((one, other) => one.call.request.term - other.call.request.term)
         .at(-1);
-      if (call === undefined) return;
+      if (last === undefined) return;
+      const { call, advice, mentions } = last;
       const { from, to, request } = call;
-      const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer`;
+      const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer${advice}`;
       const { requestEvent, replyEvent } = call;
       found({
         about: "",
@@ -162,16 +173,28 @@ export const refusalHasReason: ObservedRule = {
         because: [requestEvent],
         certainty: "likely",
         node: to,
-        clues: [{ kind: "handler", method: call.method, mentions: reasonsIn(call) }],
+        clues: [{ kind: "handler", method: call.method, mentions }],
       });
     };
   },
 };
 
-/** Words of the line that has probably refused the vote. Empty logs are hardly ever compared wrongly. */
-function reasonsIn({ request }: CallOf<"RequestVote">): readonly string[] {
-  const [log, vote] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
-  return (request.lastLogTerm ?? 0) > 0 ? [...log, ...vote] : [...vote, ...log];
+/** What has probably made the node refuse, and words of that line. */
+function reasonFor({ to, request }: CallOf<"RequestVote">, hasVoted: boolean, cluster: Watched) {
+  const [logWords, voteWords] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
+  const { lastLogIndex = 0, lastLogTerm = 0 } = request;
+  const log = cluster.logOf(to);
+  const index = log?.lastIndex ?? 0;
+  const term = log?.entryAt(index)?.term ?? 0;
+  if (index > lastLogIndex && term < lastLogTerm) {
+    const ends = `it ends with entry ${index} of term ${term}, and the candidate's with entry ${lastLogIndex} of term ${lastLogTerm}`;
+    const advice = `: ${ends}. The last term decides first, and the length only if the terms are equal`;
+    return { advice, mentions: logWords };
+  }
+  if (!hasVoted) return { advice: "", mentions: [...logWords, ...voteWords] };
+  const equal = index === lastLogIndex && index > 0 ? ", and an equal log is up-to-date" : "";
+  const advice = `: votedFor must be reset in each new term${equal}`;
+  return { advice, mentions: [...voteWords, ...logWords] };
 }
 
 /** Whether neither the term nor the log of the receiver speaks against its vote. */

@@ -11,6 +11,7 @@ import {
   restart,
   restored,
   saidBy,
+  savedLog,
   snapshotted,
   started,
   type Story,
@@ -185,5 +186,24 @@ test("a log that counts from 0 is named if the tester expects 1", () => {
   assert.match(
     placed("got index 0 but expected 1", started(0, 0), applied(0, 0)),
     /returns index 0 for the command 100, but the tester expects 1: the first entry must have the index 1$/,
+  );
+});
+
+test("the log shows whether Start or the applied index is wrong, unless it has empty entries", () => {
+  const early = [started(0, 2, "101"), applied(0, 1)];
+  assert.match(placed(noAgreement, savedLog(0, "100", "101"), ...early), /with CommandIndex 1$/);
+  assert.match(placed(noAgreement, savedLog(0, null, "101"), ...early), /applies it as entry 1$/);
+});
+
+test("an empty entry is named if it takes an index that the tester expects, or is not applied", () => {
+  const log = savedLog(0, null, "102");
+  assert.match(
+    placed("got index 2 but expected 1", log, started(0, 2)),
+    /an entry without a command has that index/,
+  );
+  const skipping = at(20, savedLog(2, "101", null, "103"), applied(2, 1), applied(2, 3));
+  assert.match(
+    said("applied-in-order", outOfOrder(2, 3), skipping),
+    /leaves out the empty entry 2/,
   );
 });

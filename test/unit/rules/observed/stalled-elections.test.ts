@@ -11,6 +11,7 @@ import {
   noLeader,
   requestVote,
   saidBy,
+  savedLog,
   started,
   yes,
   type Story,
@@ -99,6 +100,19 @@ test("a node that refuses votes, but starts elections or hears a leader, keeps i
   const led = every(100, 50, 5000, (time) => exchange(time, [2, 1], append(1), yes));
   assert.equal(saidBy("refusal-keeps-timer", noLeader, 5000, refused, stands), "");
   assert.equal(saidBy("refusal-keeps-timer", noLeader, 5000, refused, led), "");
+});
+
+test("a vote that is refused without a reason is traced to the length of the log, or to an old vote", () => {
+  const refusal = exchange(500, [0, 1], requestVote(3, 1, 2), no);
+  const said = (story: Story) => saidBy("refusal-has-reason", noLeader, 5000, story, refusal);
+  assert.match(
+    said(at(10, savedLog(1, "101", "102"))),
+    /^1: .* entry 2 of term 1, .* The last term decides first/,
+  );
+  assert.match(
+    said(exchange(10, [2, 1], requestVote(1), yes)),
+    /votedFor must be reset in each new term$/,
+  );
 });
 
 test("silence is explained by an election that never starts, or never starts again", () => {

@@ -25,9 +25,13 @@ export function foundBy(
   ...stories: readonly Story[]
 ): readonly Finding[] {
   const findings: Finding[] = [];
+  const logs = new Map<
+    NodeNumber,
+    { lastIndex: number; entryAt(index: number): Entry | undefined }
+  >();
   const rules = new ObservedChecker(
     (finding) => findings.push(finding),
-    () => undefined,
+    (node) => logs.get(node),
   );
   const [name, text] = ["TestStory3B", complaint ?? ""];
   const verdict = { hasFailed: complaint !== null, text, complaints: complaintsIn(text) };
@@ -38,6 +42,10 @@ export function foundBy(
     { kind: "testEnded", time: end, name, ...verdict },
   ];
   for (const [seq, fact] of facts.toSorted((one, other) => one.time - other.time).entries()) {
+    const entries = fact.kind === "saved" ? fact.state.placed?.entries : undefined;
+    if (fact.kind === "saved" && entries !== undefined) {
+      logs.set(fact.node, { lastIndex: entries.length, entryAt: (index) => entries[index - 1] });
+    }
     rules.take(fact, { seq, time: fact.time, node: null, kind: "testBegan", name: "" });
   }
   return findings.filter((finding) => finding.rule === rule);
@@ -139,6 +147,18 @@ export function snapshotted(node: NodeNumber, index: number, first = 1): readonl
     { kind: "snapshotTaken", node, index, snapshot: digest(index) },
     { kind: "snapshotSaved", node, snapshot: digest(index) },
   ];
+}
+
+/** The node saves a log of term 1 with these commands. Null is an empty entry. */
+export function savedLog(node: NodeNumber, ...commands: readonly (string | null)[]): Happened {
+  const entries = commands.map((command): Entry => {
+    return command === null ? { kind: "noOp", term: 1 } : { kind: "command", term: 1, command };
+  });
+  return {
+    kind: "saved",
+    node,
+    state: { numbers: [1, -1], placed: { start: 0, startTerm: 0, entries } },
+  };
 }
 
 export function restored(node: NodeNumber, index: number, data = index): Happened {

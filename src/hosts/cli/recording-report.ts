@@ -31,8 +31,8 @@ export function recordingText(recorded: RecordedTests, chapters: readonly Chapte
   const others = listed(findings, chapters).filter((each) => !isCause(each, diagnoses));
   const hasCause = diagnoses.some(({ cause }) => cause !== null);
   const lines = [
-    ...(hasCause && others.length > 0 ? ["Findings besides the first cause:"] : []),
-    ...others.flatMap(findingLines),
+    ...(hasCause && others.length > 0 ? ["Other findings:"] : []),
+    ...others.flatMap((each) => findingLines({ ...each, places: each.places.slice(0, 1) })),
     ...missing.map((sentence) => visible(sentence)),
   ];
   const summary = summaryOf(recorded);
@@ -70,7 +70,7 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 
 function diagnosisLines({ test, cause, complaint, lastEvents }: Diagnosis): readonly string[] {
   const [words = ""] = complaint.split("\n", 1);
-  const ending = words === "" ? [] : [`${indent}The test ended with: ${visible(words)}`];
+  const ending = words === "" ? [] : [`${indent}The test ended with: ${visible(words.trim())}`];
   if (cause === null) {
     const events = lastEvents.length === 0 ? "" : " The last events:";
     const lines = lastEvents.map((sentence) => `${indent}${visible(sentence)}`);

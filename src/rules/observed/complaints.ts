@@ -29,10 +29,8 @@ export const commandIsAgreedOn: ObservedRule = {
       const command = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
       if (command === null) return;
       const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
-      const blame = last && {
-        node: last.from,
-        clues: [{ kind: "caller", method: last.method }] as const,
-      };
+      // The mistake may be anywhere, so we point at no code.
+      const blame = last && { node: last.from, clues: [] };
       found({ about: command, text, call: last ?? null, certainty: "likely", ...blame });
     };
   },

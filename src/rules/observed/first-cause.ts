@@ -10,24 +10,36 @@ export interface Repeats {
   readonly repeats: number;
 }
 
+type Rules = readonly (BookRuleId | null)[];
+
 /** What a node has not saved can do harm only after the node has restarted. */
-const harmfulAfterRestart: readonly (BookRuleId | null)[] = ["vote-is-saved", "entries-are-saved"];
+const harmfulAfterRestart: Rules = ["vote-is-saved", "entries-are-saved"];
 
-/** No line of a program breaks these rules by itself. They break because another rule was broken before. */
-const effects: readonly (BookRuleId | null)[] = [
-  "election-safety",
-  "log-matching",
-  "state-machine-safety",
-];
+/** These rules break because another rule was broken before. */
+const effects: Rules = ["election-safety", "log-matching", "state-machine-safety"];
 
-/** These findings say how far the nodes came, but not why they came no further. */
-const descriptions: readonly (BookRuleId | null)[] = ["command-is-agreed-on"];
+/** These findings say how the test went wrong, but not why. */
+const symptoms: Rules = ["command-is-agreed-on", "state-machine-safety"];
 
 /** These mistakes can make two leaders or lose an entry, but they never stop a cluster. */
-const onlyUnsafe: readonly (BookRuleId | null)[] = [
-  "candidate-votes-for-itself",
-  "leader-commits-own-term",
+const onlyUnsafe: Rules = ["candidate-votes-for-itself", "leader-commits-own-term"];
+
+/** A node that breaks these rules has a wrong log or snapshot, and soon reads an entry that it lacks. */
+const leadingToPanic: Rules = [
+  "conflict-is-removed",
+  "late-request-keeps-log",
+  "log-survives-restart",
+  "log-is-what-was-accepted",
+  "previous-entry-is-checked",
+  "follower-commits-what-matches",
+  "save-keeps-snapshot",
+  "snapshot-matches-index",
+  "snapshot-is-newer",
 ];
+const panics: Rules = ["no-panic", "snapshot-entries-are-not-read"];
+
+/** A mistake that is longer before a panic than this is taken for another mistake. */
+const beforePanic: Millis = 1000;
 
 /** One mistake can break several rules within this time, and the effect may be noticed before its cause. */
 const sameMoment: Millis = 100;
@@ -40,19 +52,23 @@ export function firstCause(
   findings: readonly Finding[],
   restarts: ReadonlyMap<NodeNumber, Millis>,
 ): Finding | undefined {
-  const suspects = findings.filter((finding) => {
-    return !descriptions.includes(finding.rule) && canHarm(finding, restarts);
-  });
+  const suspects = findings.filter((finding) => canHarm(finding, restarts));
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
   const ending = highest(proved.filter(hasEndedTest));
-  if (ending !== undefined) return brokenLogBefore(ending, proved) ?? ending;
+  if (ending !== undefined) {
+    return earliest(proved.filter((finding) => leadsToPanic(finding, ending))) ?? ending;
+  }
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));
-  const stopping = likely.filter(({ rule }) => !onlyUnsafe.includes(rule));
-  if (effect === undefined) return cause ?? highest(stopping) ?? highest(likely);
+  if (effect === undefined) {
+    return (
+      cause ?? highest(likely.filter((hint) => isCause(hint) && !onlyUnsafe.includes(hint.rule)))
+    );
+  }
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
-  return highest(likely.filter((hint) => leadsTo(hint, effect))) ?? cause ?? effect;
+  const hint = highest(likely.filter((each) => leadsTo(each, effect)));
+  return hint ?? cause ?? (isCause(effect) ? effect : undefined);
 }
 
 /** Groups the findings of one test that show the same mistake: those of one rule at one line. */
@@ -72,24 +88,20 @@ function hasEndedTest({ clues = [] }: Finding): boolean {
   return clues.some(({ kind }) => kind === "line");
 }
 
-/** A node that has just put its log out of order may then read an entry that it lacks. */
-function brokenLogBefore(ending: Finding, proved: readonly Finding[]): Finding | undefined {
-  if (ending.rule !== "no-panic" || !ending.text.includes("out of range")) return undefined;
-  const causes = proved.filter(({ rule, section, node, at }) => {
-    const isOfLog = section === "§5.3" && !effects.includes(rule);
-    return (
-      isOfLog &&
-      node !== undefined &&
-      node === ending.node &&
-      ending.at.time - at.time <= 10 * sameMoment
-    );
-  });
-  return earliest(causes);
-}
-
 function canHarm({ rule, node, at }: Finding, restarts: ReadonlyMap<NodeNumber, Millis>): boolean {
   if (!harmfulAfterRestart.includes(rule)) return true;
   return [...restarts].some(([each, time]) => (node ?? each) === each && time >= at.time);
+}
+
+function isCause({ rule }: Finding): boolean {
+  return !symptoms.includes(rule);
+}
+
+/** The stack of a panic does not always show its node. */
+function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
+  const isBadRead = panics.includes(ending.rule) && /index|out of range/i.test(ending.text);
+  if (!isBadRead || !leadingToPanic.includes(rule)) return false;
+  return (ending.node ?? node) === node && ending.at.time - at.time <= beforePanic;
 }
 
 function leadsTo(cause: Finding, effect: Finding): boolean {

@@ -145,13 +145,7 @@ export const observedStateMachineSafety: ObservedRule = {
       if (before === undefined) applied.set(index, { command, node });
       else if (before.command !== command) {
         const text = `node ${node} applies ${command} as entry ${index}, but node ${before.node} has applied ${before.command} there`;
-        found({
-          about: `${index}`,
-          text,
-          call: null,
-          node,
-          clues: [{ kind: "commit", mentions: ["commitIndex"] }],
-        });
+        found({ about: `${index}`, text, call: null, node });
       }
     };
   },

@@ -40,6 +40,14 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
   }
 }
 
+/** Matches the lines that are the heart of a job, if the job is often done inside a function for another. */
+export function anchorOf({ kind }: JobClue): RegExp | undefined {
+  if (kind === "apply") return /ApplyMsg|CommandIndex|lastApplied|apply\w{0,12} ?<-/i;
+  return kind === "commit" ? setsCommitIndex : undefined;
+}
+
+const setsCommitIndex = /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i;
+
 function handlersOf(method: string, code: StudentCode): readonly StudentFunction[] {
   return code.functions.filter(({ name, type }) => name === method && type !== undefined);
 }
@@ -117,7 +125,7 @@ function appliers({ functions }: StudentCode): readonly StudentFunction[] {
 /** The code in which a leader advances its commit index. A follower does so without counting. */
 function committers(code: StudentCode): readonly StudentFunction[] {
   const setters = code.functions.filter((each) => {
-    return each.name !== "Make" && /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i.test(each.code);
+    return each.name !== "Make" && setsCommitIndex.test(each.code);
   });
   const counts = ({ code: body }: StudentFunction) => /match|\/ ?2\b|majority|quorum/i.test(body);
   const isLeaders = (each: StudentFunction) =>

@@ -76,7 +76,9 @@ function diagnosisOf(test: FollowedTest, complaint: string): Diagnosis {
   const finding = firstCause(findings, events.restarts);
   if (finding === undefined) {
     const lastEvents = events.sentences;
-    return { test: began.name, cause: null, seq: lastMoment, complaint, lastEvents };
+    const wrong = findings.find(({ certainty }) => certainty === "proved");
+    const seq = wrong === undefined ? lastMoment : wrong.at.seq + 1;
+    return { test: began.name, cause: null, seq, complaint, lastEvents };
   }
   const { at, code, places = [] } = finding;
   const alike = findings.filter((each) => each.code === code && each !== finding);

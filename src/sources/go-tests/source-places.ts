@@ -1,9 +1,12 @@
 import type { Clue, Finding, SourcePlace } from "../../rules/index.ts";
-import { scopeOf, type JobClue } from "./code-jobs.ts";
+import { anchorOf, scopeOf, type JobClue } from "./code-jobs.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
 
 /** A line loses this part of its score for each call that lies between it and the job's own function. */
 const lossPerCall = 0.15;
+
+/** A long function may do several jobs. A line that is further than this from the job's own line counts half. */
+const nearLines = 12;
 
 /** If more lines than this fit equally well, a guess among them would probably be wrong. */
 const mostEqual = 2;
@@ -16,6 +19,8 @@ export function placesOf(finding: Finding, code: StudentCode): readonly SourcePl
     clues.flatMap((clue) => {
       return (clue.kind === "line" ? namedPlace(clue, code) : likelyPlace(clue, code)) ?? [];
     });
+  // A rule that gives an empty list knows that the call is not to blame.
+  if (finding.clues?.length === 0) return [];
   const found = placesFor(finding.clues ?? []);
   const places = found.length > 0 ? found : placesFor(cluesInCall(finding));
   return places.filter((place, at) => !places.slice(0, at).some((each) => covers(each, place)));
@@ -54,15 +59,16 @@ function namedPlace(
 function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined {
   const scope = scopeOf(clue, code);
   const words = (clue.mentions ?? []).map(plain);
-  const scored = [...scope].flatMap(([owner, distance]) =>
-    owner.lines.slice(1).map((line) => {
-      return {
-        owner,
-        line,
-        score: scoreOf(plain(line.code), words) * (1 - lossPerCall) ** distance,
-      };
-    }),
-  );
+  const anchor = anchorOf(clue);
+  const scored = [...scope].flatMap(([owner, distance]) => {
+    const anchors = owner.lines.filter((line) => anchor?.test(line.code) === true);
+    return owner.lines.slice(1).map((line) => {
+      const isNear = ({ number }: StudentLine) => Math.abs(number - line.number) <= nearLines;
+      const share = anchors.length === 0 || anchors.some(isNear) ? 1 : 0.5;
+      const score = scoreOf(plain(line.code), words) * share * (1 - lossPerCall) ** distance;
+      return { owner, line, score };
+    });
+  });
   const most = scored.reduce((highest, { score }) => Math.max(highest, score), 0);
   const equal = scored.filter(({ score }) => score === most && score > 0);
   const [best] = equal;
@@ -80,7 +86,7 @@ function scoreOf(line: string, words: readonly string[]): number {
   return words.reduce((score, word, at) => {
     const found = line.indexOf(word);
     if (found === -1) return score;
-    return score + (found <= change ? 1.2 : 1) / (1 + at / 2);
+    return score + (found <= change ? 1.1 : 1) / (1 + at / 2);
   }, 0);
 }
 

@@ -27,7 +27,7 @@ test("a hint is the cause of a later violation that can only be an effect", () =
   assert.equal(firstCause([hint, effect], noRestarts), hint);
   assert.equal(
     firstCause([effect, { ...hint, at: found("log-matching", 9000).at }], noRestarts),
-    effect,
+    undefined,
   );
   const proved = found("conflict-is-removed", 2000);
   assert.equal(firstCause([hint, proved, effect], noRestarts), proved);
@@ -62,7 +62,36 @@ test("if nothing unsafe has happened, a hint about progress comes before one abo
   );
 });
 
-test("how far a command came is no cause", () => {
+const inStack = { clues: [{ kind: "line", file: "raft.go", line: 1 }], node: 1 } as const;
+
+test("no violation hides the deadlock that has ended the test", () => {
+  const deadlock = found("no-deadlock", 5000, inStack);
+  const before = [
+    found("no-data-race", 100, inStack),
+    found("snapshot-is-newer", 4900, { node: 1 }),
+  ];
+  assert.equal(firstCause([...before, deadlock], noRestarts), deadlock);
+});
+
+test("an old snapshot explains a bad index, but a wrong vote does not, and neither explains another panic", () => {
+  const [stale, vote] = [
+    found("snapshot-is-newer", 4900, { node: 1 }),
+    found("one-vote-per-term", 4900, { node: 1 }),
+  ];
+  const panic = found("no-panic", 5000, { ...inStack, text: "Invalid index -1" });
+  const other = { ...panic, text: "unlock of unlocked mutex" };
+  assert.equal(firstCause([stale, panic], noRestarts), stale);
+  assert.equal(firstCause([vote, panic], noRestarts), panic);
+  assert.equal(firstCause([stale, other], noRestarts), other);
+});
+
+test("a hint about safety does not explain why the nodes make no progress", () => {
+  const ofSafety = found("leader-commits-own-term", 1000, likely);
+  assert.equal(firstCause([ofSafety], noRestarts), undefined);
+});
+
+test("neither two commands at one index nor how far a command came is a cause", () => {
+  assert.equal(firstCause([found("state-machine-safety", 1000)], noRestarts), undefined);
   assert.equal(firstCause([found("command-is-agreed-on", 1000, likely)], noRestarts), undefined);
 });
 

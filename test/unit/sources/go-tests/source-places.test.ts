@@ -60,11 +60,22 @@ func (n *Node) heard(to int, out *Ack) {
 }`,
 };
 
-function places(clues: readonly Clue[], more: Partial<Finding> = {}): readonly string[] {
+function places(
+  clues: readonly Clue[] | undefined,
+  more: Partial<Finding> = {},
+  texts: Readonly<Record<string, string>> = files,
+): readonly string[] {
   const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
   const cited = cite("observed", "log-matching");
-  const finding: Finding = { ...cited, certainty: "proved", text: "", at, because: [], clues };
-  return placesOf({ ...finding, ...more }, new StudentCode(new Map(Object.entries(files)))).map(
+  const finding: Finding = {
+    ...cited,
+    certainty: "proved",
+    text: "",
+    at,
+    because: [],
+    ...(clues && { clues }),
+  };
+  return placesOf({ ...finding, ...more }, new StudentCode(new Map(Object.entries(texts)))).map(
     (place) => `${place.precision} ${place.file}:${place.line} ${place.function}`,
   );
 }
@@ -120,6 +131,16 @@ test("if no line fits, or too many do, the place is the function", () => {
   ]);
 });
 
+test("in a long function with two jobs, a line near the job's own line is preferred", () => {
+  const text = `package raft\nfunc (n *Node) beat() {\n\tgo n.send()${"\n".repeat(20)}\tn.lastApplied++\n}`;
+  const clue = { kind: "apply", mentions: ["go ", "lastApplied"] } as const;
+  assert.deepEqual(places([clue], {}, { "raft.go": text }), ["probable raft.go:23 beat"]);
+});
+
+test("a rule that blames no code gets no place from its call", () => {
+  assert.deepEqual(places([], { method }), []);
+});
+
 test("a job that the program lacks has no place", () => {
   assert.deepEqual(places([{ kind: "snapshot" }, { kind: "handler", method: "None" }]), []);
 });
@@ -127,7 +148,7 @@ test("a job that the program lacks has no place", () => {
 test("without clues, a wrong reply leads to the handler and a wrong request to its sender", () => {
   const envelope = { from: "n0", to: "n1", term: 1 };
   const of = (message: Message) =>
-    places([], {
+    places(undefined, {
       method,
       at: { seq: 0, time: 0, node: "n0", kind: "sent", id: 1, message, arrival: null },
     });

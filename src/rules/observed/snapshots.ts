@@ -37,14 +37,10 @@ export const saveKeepsSnapshot: ObservedRule = {
       if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
       const sent = callIn(fact, "called", "InstallSnapshot");
       if (sent?.request.size === 0) miss(sent.from, `the node later sends an empty ${sent.method}`);
-      if (hasFailed(fact) && missed !== undefined) found(missed);
+      if (fact.kind === "testEnded" && fact.hasFailed && missed !== undefined) found(missed);
     };
   },
 };
-
-function hasFailed(fact: Fact): boolean {
-  return fact.kind === "testEnded" && fact.hasFailed;
-}
 
 /** A node applies a snapshot whose data the service has not made for that index. */
 export const snapshotMatchesIndex: ObservedRule = {
@@ -127,6 +123,8 @@ export const snapshotIsNewer: ObservedRule = {
       if (call !== undefined && brought !== undefined) {
         const isOld = brought <= services.of(call.to).lastApplied;
         requests.set(`${call.to} ${brought}`, { call, isOld });
+        const [oldest = ""] = requests.keys();
+        if (requests.size > mostRequests) requests.delete(oldest);
       }
       if (fact.kind === "restored") {
         const { node, index, time } = fact;
@@ -142,17 +140,20 @@ export const snapshotIsNewer: ObservedRule = {
       if (fact.kind === "applied" && fact.index === setbacks.get(fact.node)?.lastApplied) {
         if (fact.index === services.of(fact.node).lastApplied + 1) setbacks.delete(fact.node);
       }
-      if (!hasFailed(fact)) return;
-      const isSure = complains(fact, "applyOrder");
-      for (const { violation, time } of setbacks.values()) {
-        const isLasting = fact.time - time >= patience && complains(fact, "noAgreement");
-        const isPanic = fact.kind === "testEnded" && fact.complaints.length === 0;
-        if (isSure) found(violation);
-        else if (isLasting || isPanic) found({ ...violation, certainty: "likely" });
+      if (fact.kind !== "testEnded") return;
+      const order = fact.complaints.find((each) => each.kind === "applyOrder");
+      for (const [node, { violation, lastApplied, time }] of setbacks) {
+        const isStuck = fact.time - time >= patience && services.of(node).lastApplied < lastApplied;
+        if (order?.node === node) found(violation);
+        else if (isStuck && complains(fact, "noAgreement"))
+          found({ ...violation, certainty: "likely" });
       }
     };
   },
 };
+
+/** A node applies a snapshot soon after it has arrived, so we keep only the last requests. */
+const mostRequests = 100;
 
 interface Setback {
   readonly violation: ObservedViolation;

@@ -86,6 +86,20 @@ test("a snapshot that takes a node back is named, unless the node declines it or
   assert.equal(said("snapshot-is-newer", null, ...old), "");
 });
 
+test("an old snapshot is no cause of another node's failure, nor if the service has ignored it", () => {
+  const old = [
+    at(15, applied(1, 10)),
+    exchange(20, [0, 1], install(1, 9), {}),
+    at(30, restored(1, 9)),
+  ];
+  const found = (complaint: string, ...more: Story[]) =>
+    saidBy("snapshot-is-newer", complaint, 5000, snapshots, ...old, ...more);
+  assert.match(found(noAgreement), /^1: /);
+  assert.equal(found(outOfOrder(0, 21)), "");
+  assert.equal(found(noAgreement, at(40, applied(1, 11))), "");
+  assert.equal(found("history is not linearizable"), "");
+});
+
 test("a snapshot that was new when it arrived has been overtaken by entries", () => {
   const overtaken = at(30, applied(1, 20), restored(1, 19));
   assert.match(

@@ -44,7 +44,7 @@ export const leaderSendsHeartbeats = stallRule(
     const { follower, reign, quiet, election } = revolt;
     const { call } = reign.first;
     const awaited = awaitedBy(revolt);
-    const gap = `node ${reign.node} leads term ${reign.term}, but sends nothing to node ${follower} for ${durationText(quiet)}, until that node starts an election (${revolts.length} leaders ended so)`;
+    const gap = `node ${reign.node} leads term ${reign.term}, but sends nothing to node ${follower} for ${durationText(quiet)}, until that node starts an election (this happens ${revolts.length} times)`;
     const waits = revolts.filter((each) => awaitedBy(each).length > 0);
     const [wait] = waits;
     const blame = { call, node: reign.node, at: election.call.requestEvent };
@@ -114,7 +114,7 @@ export const heartbeatResetsTimer = stallRule(
     const advice = isRefused
       ? "a request of the current leader must reset the election timer, even if the logs do not match"
       : "each request of the current leader must reset the election timer";
-    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${reign.node}, has arrived (${revolts.length} leaders ended so): ${advice}`;
+    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${reign.node}, has arrived (this happens ${revolts.length} times): ${advice}`;
     const mentions = ["reset", "election", "timer", "time.Now"];
     const clues = [{ kind: "handler", method: call.method, mentions }] as const;
     const at = election.call.requestEvent;

@@ -1,7 +1,9 @@
 import { majorityOf, type LogIndex, type Millis } from "../../raft/index.ts";
 import type { NodeNumber } from "./facts.ts";
-import { patience } from "./recent-past.ts";
+import { patience, type Calm, type Exchange } from "./recent-past.ts";
+import { hasTakenEntries } from "./refusals.ts";
 import type { Watched } from "./rule.ts";
+import type { Start } from "./services.ts";
 import {
   durationText,
   exchangesOf,
@@ -10,6 +12,7 @@ import {
   stallRule,
   tenuresIn,
   type ExchangeOf,
+  type Explanation,
   type Tenure,
 } from "./stall.ts";
 
@@ -27,42 +30,52 @@ function lastIndexIn({ call: { request } }: Append): LogIndex {
 export const startedEntryIsSent = stallRule(
   "started-entry-is-sent",
   ["noAgreement"],
-  (calm, cluster) => {
-    const { past, services } = cluster;
-    for (const { node, term, index, command, time } of services.lastStarts) {
-      const own = past.exchanges.filter(
-        ({ call }) => call.from === node && call.request.term === term,
-      );
-      for (const follower of lacking(calm, cluster)) {
-        const sent = own.filter(({ call }) => call.to === follower);
-        const appends = exchangesOf(sent, "AppendEntries");
-        const last = appends.at(-1);
-        if (last?.call.reply?.isGranted !== true) continue;
-        const duration = last.sent - Math.max(time, calm.from);
-        const isSent = sent.some(({ call: { request }, sent: at }) => {
-          if (request.kind === "InstallSnapshot")
-            return (request.lastIncludedIndex ?? index) >= index;
-          if (request.kind !== "AppendEntries" || request.entries.length === 0) return false;
-          const { prevLogIndex = index, entries } = request;
-          return prevLogIndex + entries.length >= index && at >= calm.from;
-        });
-        if (isSent || duration < longestStep) continue;
-        const { call } = last;
-        const { prevLogIndex } = call.request;
-        // The follower may have got the entry before the calm time.
-        if (time < calm.from && (prevLogIndex ?? index) >= index) continue;
-        const place = prevLogIndex === undefined ? "" : `; its PrevLogIndex is ${prevLogIndex}`;
-        const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${place}`;
-        const clues = [
-          { kind: "caller", method: call.method, mentions: ["Entries", "nextIndex"] },
-          { kind: "start", mentions: ["append"] },
-        ] as const;
-        return { text, call, node, at: call.requestEvent, clues };
-      }
-    }
-    return undefined;
-  },
+  (calm, cluster) =>
+    cluster.services.lastStarts
+      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm)))
+      .find(Boolean),
 );
+
+function unsent(start: Start, follower: NodeNumber, calm: Calm): ReturnType<Explanation> {
+  const { node, term, index, command, time } = start;
+  const sent = calm.exchanges.filter(({ call }) => {
+    return call.from === node && call.to === follower && call.request.term === term;
+  });
+  const answered = exchangesOf(sent, "AppendEntries").filter((each) => {
+    return each.sent >= time && each.call.reply !== undefined;
+  });
+  const last = answered.at(-1);
+  if (last?.call.reply?.isGranted !== true || sent.some((each) => mayCarry(each, index)))
+    return undefined;
+  const { call } = last;
+  const duration = last.sent - Math.max(time, calm.from);
+  // The follower may have got the entry before the calm time.
+  const mayHold = time < calm.from && (call.request.prevLogIndex ?? index) >= index;
+  if (mayHold || duration < longestStep) return undefined;
+  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${whatIsSent(answered)}`;
+  const clues = [
+    { kind: "caller", method: call.method, mentions: ["Entries", "nextIndex"] },
+    { kind: "start", mentions: ["append"] },
+  ] as const;
+  return { text, call, node, at: call.requestEvent, clues };
+}
+
+function mayCarry({ call: { request } }: Exchange, index: LogIndex): boolean {
+  if (request.kind === "InstallSnapshot") return (request.lastIncludedIndex ?? index) >= index;
+  if (request.kind !== "AppendEntries" || request.entries.length === 0) return false;
+  return (request.prevLogIndex ?? index) + request.entries.length >= index;
+}
+
+/** What the follower has accepted in place of the entry. */
+function whatIsSent(appends: readonly Append[]): string {
+  const last = appends.at(-1)?.call.request;
+  if (last?.prevLogIndex === undefined) return "";
+  if (last.entries.length === 0) return `; its PrevLogIndex is ${last.prevLogIndex}`;
+  const first = appends.find(hasTakenEntries)?.call.request.prevLogIndex;
+  return first === last.prevLogIndex
+    ? `. PrevLogIndex stays at ${first}, although the follower accepts the entries after it: a success must raise nextIndex`
+    : `. PrevLogIndex only went from ${first} to ${last.prevLogIndex}: a request must carry all entries from nextIndex on`;
+}
 
 /** The leader has heard that a majority holds an entry of its own term, but its leaderCommit stays below. */
 export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (calm, cluster) => {

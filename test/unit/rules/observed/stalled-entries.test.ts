@@ -148,6 +148,19 @@ test("an entry that Start accepts and no request carries is named", () => {
   assert.equal(said("started-entry-is-sent", start, taken, idle), "");
 });
 
+test("a leader that sends one entry at a time, or the same one again, is named", () => {
+  const found = (request: (round: number) => Request) =>
+    said("started-entry-is-sent", at(50, started(0, 300)), rounds(request, yes));
+  assert.match(
+    found((round) => append(1, round, 1)),
+    /only went from 0 to 98: a request must carry all/,
+  );
+  assert.match(
+    found(() => append(1, 4, 1)),
+    /stays at 4, .* a success must raise nextIndex$/,
+  );
+});
+
 test("a leader that does not commit with a majority is said to wait for the others", () => {
   const stuck = [start, taken, rounds(() => append(1, 1), yes)];
   assert.match(

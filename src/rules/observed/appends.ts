@@ -172,13 +172,14 @@ export const onlySuccessIsCounted: ObservedRule = {
       });
       const [node, answers] = others.find(([, { refused }]) => refused >= index) ?? others[0] ?? [];
       if (answers === undefined || others.length < lacking) return;
+      const isRefused = answers.refused >= index;
       const reason =
-        answers.refused >= index
+        isRefused
           ? `node ${node} has refused it, and a refusal must not raise matchIndex`
           : `node ${node} has said success only up to entry ${answers.accepted}, and matchIndex must not go beyond PrevLogIndex + len(Entries) of the request`;
       const text = `node ${call.from} says that entry ${index} is committed, but only ${counted(holders.length + 1, "node")} of ${cluster.members} had it by then: ${reason}`;
       const clues = [
-        { kind: "caller", method: call.method, mentions: ["matchIndex", "Success"] },
+        { kind: "caller", method: call.method, mentions: isRefused ? ["Success"] : ["matchIndex"] },
         { kind: "commit", mentions: ["commitIndex", "matchIndex"] },
       ] as const;
       const because = [answers.returned?.replyEvent];

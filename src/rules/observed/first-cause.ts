@@ -57,7 +57,7 @@ export function firstCause(
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
   const ending = highest(proved.filter(hasEndedTest));
   if (ending !== undefined) {
-    return earliest(proved.filter((finding) => leadsToPanic(finding, ending))) ?? ending;
+    return earliest(suspects.filter((finding) => leadsToPanic(finding, ending))) ?? ending;
   }
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));

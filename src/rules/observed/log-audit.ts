@@ -2,11 +2,11 @@ import type { LogIndex, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
 import {
-  emptyReply,
   isSameCommand,
   misplacedEntry,
   missedEntry,
   movedEntry,
+  shortList,
   unsavedByLeader,
   wrongCommand,
   wrongEntrySent,
@@ -17,6 +17,7 @@ import {
   type LogMistake,
   type Suspect,
 } from "./log-mistakes.ts";
+import type { Panic } from "./program-faults.ts";
 import { endOf, type Stretch } from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
 
@@ -113,6 +114,9 @@ export class LogAudit {
     }
     if (fact.kind === "applied") this.#unchecked = [...this.#unchecked.slice(-mostUnchecked), fact];
     if (this.#unchecked.length > 0) this.#checkUnchecked(fact.kind === "testEnded");
+    for (const fault of fact.kind === "testEnded" ? (fact.faults ?? []) : []) {
+      if (fault.kind === "panic") this.#checkPanic(fault);
+    }
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { call } = fact;
     const stretch = stretchIn(call);
@@ -129,11 +133,22 @@ export class LogAudit {
     // After a snapshot, the indexes of a saved log are only a guess.
     if (saved?.placed?.start !== 0 || this.#hasSnapshots || this.#logs.isChanging(node)) return;
     const { length } = saved.placed.entries;
-    if (length >= log.promised || log.termAt(length + 1) !== log.ownTerm) return;
+    const isOwn = log.ownTerm !== undefined && log.termAt(length + 1) === log.ownTerm;
+    if (length >= log.promised || !isOwn) return;
     this.#mistake ??= {
       ...unsavedByLeader(node, length, log.promised),
       at: this.#lastSent.get(node),
     };
+  }
+
+  /** A follower that has dropped entries panics when it applies them, before any message can show the loss. */
+  #checkPanic({ node, length }: Panic): void {
+    if (length === undefined || this.#hasSnapshots) return;
+    // Each node that has got a request may be the one, if the stack does not tell.
+    const nodes = node === undefined ? [...this.#committed.keys()] : [node];
+    if (nodes.some((each) => this.#logs.isChanging(each))) return;
+    const [mistake] = nodes.flatMap((each) => shortList(this.#suspect(each), length) ?? []);
+    if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }
 
   #checkCandidate(call: Call): void {
@@ -236,7 +251,7 @@ export class LogAudit {
       if (entries.length > 0) this.#mistake ??= mistake;
       else this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
     } else if (isEmpty && entries.length > 0 && log.holds(prevLogIndex, prevLogTerm)) {
-      const mistake = shown(emptyReply(this.#suspect(to), call));
+      const mistake = shown(wrongRefusal(this.#suspect(to), call, previous));
       this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
     } else if (isRefused && log.holds(prevLogIndex, prevLogTerm)) {
       // Some followers never say success to a heartbeat.
@@ -315,7 +330,7 @@ export class LogAudit {
   }
 }
 
-/** An applied command is no message, so the reply of the handler that went wrong stands for it. */
+/** An applied command or a panic is no message, so the reply of the handler that went wrong stands for it. */
 function shownByReply(mistake: LogMistake): ShownMistake {
   return { ...mistake, at: mistake.call?.replyEvent };
 }

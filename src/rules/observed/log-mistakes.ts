@@ -155,14 +155,9 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
 /** A follower refuses, although its log has the entry before the new ones. */
 export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): LogMistake {
   const reason = previous.index === 0 ? "every log matches there" : "its log has that entry";
-  const text = `node ${node} refuses ${call.method} from node ${call.from} with ${previousText(previous)} again and again, but ${reason}: it must say success`;
+  const empty = call.reply?.term === 0 ? ", and fill in the reply that it is given" : "";
+  const text = `node ${node} refuses ${call.method} from node ${call.from} with ${previousText(previous)} again and again, but ${reason}: it must say success${empty}`;
   return wrongCheck(node, call, text, ["PrevLogIndex", "PrevLogTerm", "Success"]);
-}
-
-/** A follower's reply has neither a term nor a success. */
-export function emptyReply({ node }: Suspect, call: Call): LogMistake {
-  const text = `node ${node} answers ${call.method} of term ${call.request.term} from node ${call.from} with Term 0 and no Success again and again, although its log matches: the handler must fill in the reply that it is given`;
-  return wrongCheck(node, call, text, ["reply=", "Success"]);
 }
 
 /** Why a node refuses a request after an entry that it has accepted; undefined if its past gives no reason. */
@@ -185,8 +180,22 @@ export function missedEntry(suspect: Suspect, previous: LogEnd): LogMistake | un
     const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it has not replaced its entries with the new ones`;
     return { ...lost, text };
   }
+  if (history.shown === 0 && call.request.term === previous.term) {
+    // The node has never accepted a previous entry, so its check may be wrong instead.
+    const clues = [...lost.clues, handlerClue(call, ["PrevLogIndex", "PrevLogTerm"])];
+    return { ...lost, text: `${lost.text}, or it checks the previous entry wrongly`, clues };
+  }
   if (call.request.term === previous.term) return lost;
   return { ...lost, text: `${lost.text}, or has stored it with another term` };
+}
+
+/** Why a node has panicked at the end of a list of this length; undefined if the list need not be its log. */
+export function shortList(suspect: Suspect, length: number): LogMistake | undefined {
+  const { log, history } = suspect;
+  // The list may begin with a placeholder. Even if it does not, it lacks the entry `length` + 1.
+  if (length >= log.least || length < (history.extended?.first ?? Infinity) - 1) return undefined;
+  const shown = `it panics at the end of a list of length ${length}`;
+  return lostEntry(suspect, length + 1, shown);
 }
 
 /** A node applies another command than the one that it has accepted at this index. */

@@ -67,6 +67,8 @@ export interface Panic {
   readonly isBeforeLog: boolean;
   /** The entry at that position, if we can tell. */
   readonly missed: LogIndex | undefined;
+  /** The length of its log as a list, if it has read beyond the end. */
+  readonly length?: number;
 }
 
 /** The student's code has ended the program on purpose. */

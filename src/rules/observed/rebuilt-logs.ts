@@ -39,6 +39,7 @@ const mostSteps = 200;
  */
 export class RebuiltLogs {
   readonly #replicas = new Map<NodeNumber, Replica>();
+  /** For requests that name no last entry: how the candidate's rebuilt log ended. */
   readonly #candidacies = new WeakMap<Call, LogEnd>();
   #members = 0;
   /** The index that a candidate names for an empty log. Some programs send the length of a list instead. */
@@ -80,7 +81,7 @@ export class RebuiltLogs {
 
   /** The candidate's log was at most as up-to-date as this, by its request or else by its rebuilt log. */
   candidacyIn(call: Call): LogEnd | undefined {
-    return this.#candidacies.get(call);
+    return this.claimIn(call) ?? this.#candidacies.get(call);
   }
 
   take(fact: Fact): void {
@@ -110,7 +111,7 @@ export class RebuiltLogs {
     const isFirst = request.term > replica.election.term;
     if (isFirst) replica.election = { term: request.term, voters: new Set([from]) };
     const claim = this.claimIn(call);
-    const end = claim ?? log?.newestEnd;
+    const end = claim === undefined ? log?.newestEnd : undefined;
     if (end !== undefined) this.#candidacies.set(call, end);
     if (claim === undefined || !isFirst) return;
     this.#queue(replica, request.term, -3, () => {

@@ -24,7 +24,8 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
     case "snapshot":
       return withHelpers(named("Snapshot"), code);
     case "save":
-      return withHelpers(having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), code);
+      // The lab's skeleton has a `persist` that saves nothing yet.
+      return withHelpers([...having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), ...named("persist")], code);
     case "restart":
       // `Make` also starts the loops of the node, which are no part of a restart.
       return new Map([

@@ -93,6 +93,7 @@ export class FaultFinder {
     const isHelper = this.#code.functionOf(top).split("\n").length <= longestHelper;
     const isLog = /log|entr/i.test(this.#code.statementOf(top));
     const position = isLog ? /out of range \[:?(-\d{1,15})/.exec(message)?.[1] : undefined;
+    const length = isLog ? /\[\d{1,15}\] with length (\d{1,15})/.exec(message)?.[1] : undefined;
     const snapshot = node === undefined ? 0 : this.#beginnings.snapshotOf(node);
     // If the stack does not show the node, a position of -1 may as well come from an empty log.
     const isShortened =
@@ -106,6 +107,7 @@ export class FaultFinder {
       caller: isHelper && caller !== undefined ? this.#code.lineOf(caller) : undefined,
       snapshot,
       isBeforeLog,
+      ...(length !== undefined && { length: Number(length) }),
       missed:
         isBeforeLog && node !== undefined
           ? this.#beginnings.indexAt(node, Number(position))

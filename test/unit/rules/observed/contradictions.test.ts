@@ -2,18 +2,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Entry } from "../../../../src/raft/index.ts";
 import type { Call, Happened, Reply, Request } from "../../../../src/rules/observed/index.ts";
+import type { Panic } from "../../../../src/rules/observed/program-faults.ts";
+import { findingsIn } from "./facts.ts";
 import { findingsOf, replicationRules } from "./replication-rules.ts";
 
 type Facts = readonly Happened[];
 type Place = readonly [index: number, term: number];
 
 /** The sentences about a test of three nodes, in which each fact takes 100 ms. */
-function sentences(steps: readonly Facts[], hasFailed = true): readonly string[] {
+function sentences(steps: readonly Facts[], hasFailed = true, faults: readonly Panic[] = []): readonly string[] {
   const facts: Facts = [
     { kind: "testBegan", name: "Test" },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
     ...steps.flat(),
-    { kind: "testEnded", name: "Test", hasFailed, text: "", complaints: [] },
+    { kind: "testEnded", name: "Test", hasFailed, text: "", complaints: [], faults },
   ];
   const findings = findingsOf((onFact) => {
     for (const [at, fact] of facts.entries()) onFact({ time: 100 * at, ...fact });
@@ -90,9 +92,25 @@ test("a node may repeat its vote after the candidate has won and sent entries", 
 test("a follower that says success and then lacks the entries is named, but only if the test fails", () => {
   const steps = [...begin, append([0, 1], 1, [2, 1], [], refused)];
   assert.deepEqual(sentences(steps), [
-    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1: it has not stored entry 2",
+    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1: it has not stored entry 2, or it checks the previous entry wrongly",
   ]);
   assert.deepEqual(sentences(steps, false), []);
+});
+
+test("a panic at the end of a log that should be longer is blamed on the handler", () => {
+  const at = { file: "raft.go", line: 1, name: "apply" };
+  const panic = { kind: "panic", node: 1, message: "", at, caller: undefined, snapshot: 0 } as const;
+  const beyond = (length: number): Panic => ({ ...panic, isBeforeLog: false, missed: undefined, length });
+  assert.match(sentences(begin, true, [beyond(1)]).join(), /^node 1 .* has not stored entry 2$/);
+  assert.deepEqual(sentences(begin, true, [beyond(2)]), []);
+});
+
+test("a node that forgets its vote at a restart is not also said to vote as a candidate", () => {
+  const restart: Facts = [{ kind: "crashed", node: 1 }];
+  const codes = (steps: readonly Facts[]) => findingsIn(steps.flat(), "").map(({ code }) => code);
+  const [voted, stands] = [vote(0, 1, 1, [0, 0]), vote(1, 2, 1, [0, 0], refused)];
+  assert.deepEqual(codes([voted, stands]), ["candidate-votes-for-itself"]);
+  assert.deepEqual(codes([voted, restart, stands]), []);
 });
 
 test("a refusal is harmless if the follower then accepts the same place", () => {
@@ -109,7 +127,7 @@ test("a follower may refuse every heartbeat, and a killed one replies with nothi
 
 test("a handler that never fills in its reply is named", () => {
   const empty = times(3, () => [append([0, 1], 1, [0, 0], [1], { ...refused, term: 0 })]);
-  assert.match(sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(), /must fill in the reply/);
+  assert.match(sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(), /every log matches there: .* fill in the reply/);
 });
 
 test("a leader may send the term 0 for an entry that its snapshot has replaced", () => {

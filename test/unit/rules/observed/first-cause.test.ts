@@ -54,6 +54,13 @@ test("a panic is the cause, unless its node has just broken its log and then rea
   assert.equal(causeWith(1, 1000), "no-panic");
 });
 
+test("a hint that a node has dropped entries explains its panic, too", () => {
+  const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
+  const panic = found("no-panic", 5000, { node: 1, clues, text: "index out of range [2]" });
+  const dropped = found("log-is-what-was-accepted", 4900, { ...likely, node: 1 });
+  assert.equal(firstCause([dropped, panic], noRestarts), dropped);
+});
+
 test("if nothing unsafe has happened, a hint about progress comes before one about safety", () => {
   const stall = found("next-index-finds-match", 9000, likely);
   assert.equal(

@@ -173,10 +173,9 @@ export const onlySuccessIsCounted: ObservedRule = {
       const [node, answers] = others.find(([, { refused }]) => refused >= index) ?? others[0] ?? [];
       if (answers === undefined || others.length < lacking) return;
       const isRefused = answers.refused >= index;
-      const reason =
-        isRefused
-          ? `node ${node} has refused it, and a refusal must not raise matchIndex`
-          : `node ${node} has said success only up to entry ${answers.accepted}, and matchIndex must not go beyond PrevLogIndex + len(Entries) of the request`;
+      const reason = isRefused
+        ? `node ${node} has refused it, and a refusal must not raise matchIndex`
+        : `node ${node} has said success only up to entry ${answers.accepted}, and matchIndex must not go beyond PrevLogIndex + len(Entries) of the request`;
       const text = `node ${call.from} says that entry ${index} is committed, but only ${counted(holders.length + 1, "node")} of ${cluster.members} had it by then: ${reason}`;
       const clues = [
         { kind: "caller", method: call.method, mentions: isRefused ? ["Success"] : ["matchIndex"] },

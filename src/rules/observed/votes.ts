@@ -51,9 +51,10 @@ export const candidateVotesForItself: ObservedRule = {
     const candidacies = new Map<string, Call>();
     return (fact, found) => {
       // What a node forgets at a restart is the subject of other rules.
-      if (fact.kind === "crashed") for (const calls of [votes, candidacies]) {
-        for (const key of calls.keys()) if (key.startsWith(`${fact.node} `)) calls.delete(key);
-      }
+      if (fact.kind === "crashed")
+        for (const calls of [votes, candidacies]) {
+          for (const key of calls.keys()) if (key.startsWith(`${fact.node} `)) calls.delete(key);
+        }
       const asked = callIn(fact, "called", "RequestVote");
       const answered = callIn(fact, "answered", "RequestVote");
       const voted = answered?.reply?.isGranted === true ? answered : undefined;

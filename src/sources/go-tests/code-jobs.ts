@@ -25,7 +25,10 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
       return withHelpers(named("Snapshot"), code);
     case "save":
       // The lab's skeleton has a `persist` that saves nothing yet.
-      return withHelpers([...having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), ...named("persist")], code);
+      return withHelpers(
+        [...having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), ...named("persist")],
+        code,
+      );
     case "restart":
       // `Make` also starts the loops of the node, which are no part of a restart.
       return new Map([

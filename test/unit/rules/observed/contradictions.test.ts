@@ -10,7 +10,11 @@ type Facts = readonly Happened[];
 type Place = readonly [index: number, term: number];
 
 /** The sentences about a test of three nodes, in which each fact takes 100 ms. */
-function sentences(steps: readonly Facts[], hasFailed = true, faults: readonly Panic[] = []): readonly string[] {
+function sentences(
+  steps: readonly Facts[],
+  hasFailed = true,
+  faults: readonly Panic[] = [],
+): readonly string[] {
   const facts: Facts = [
     { kind: "testBegan", name: "Test" },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
@@ -99,8 +103,20 @@ test("a follower that says success and then lacks the entries is named, but only
 
 test("a panic at the end of a log that should be longer is blamed on the handler", () => {
   const at = { file: "raft.go", line: 1, name: "apply" };
-  const panic = { kind: "panic", node: 1, message: "", at, caller: undefined, snapshot: 0 } as const;
-  const beyond = (length: number): Panic => ({ ...panic, isBeforeLog: false, missed: undefined, length });
+  const panic = {
+    kind: "panic",
+    node: 1,
+    message: "",
+    at,
+    caller: undefined,
+    snapshot: 0,
+  } as const;
+  const beyond = (length: number): Panic => ({
+    ...panic,
+    isBeforeLog: false,
+    missed: undefined,
+    length,
+  });
   assert.match(sentences(begin, true, [beyond(1)]).join(), /^node 1 .* has not stored entry 2$/);
   assert.deepEqual(sentences(begin, true, [beyond(2)]), []);
 });
@@ -127,7 +143,10 @@ test("a follower may refuse every heartbeat, and a killed one replies with nothi
 
 test("a handler that never fills in its reply is named", () => {
   const empty = times(3, () => [append([0, 1], 1, [0, 0], [1], { ...refused, term: 0 })]);
-  assert.match(sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(), /every log matches there: .* fill in the reply/);
+  assert.match(
+    sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(),
+    /every log matches there: .* fill in the reply/,
+  );
 });
 
 test("a leader may send the term 0 for an entry that its snapshot has replaced", () => {

@@ -1,0 +1,179 @@
+/** Plants bugs in appends and votes in a copy of our Raft that saves nothing, and reads the diagnosis. */
+import assert from "node:assert/strict";
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
+
+const when = (bug: string, code: string): string => `if broken == "${bug}" {\n${code}\n}\n`;
+
+/** Pieces of raft.go, and what replaces them. `$&` stands for the piece itself. */
+const changes: readonly (readonly [string, string])[] = [
+  ["rf.persister.Save(text.Bytes(), rf.snapshot)", ""],
+  ["go rf.tick()", ""],
+  ["go func(i int) {", "busy.Add(1)\n$&\ndefer busy.Done()"],
+  ["go func() {", "busy.Add(1)\n$&\ndefer busy.Done()"],
+  ["rf.matchIndex[i]+1)\n\t\t\trf.send(i)", "rf.matchIndex[i]+1)"],
+  ["if index > rf.commitIndex {", "index = min(index, rf.last())\n$&"],
+  [
+    "index := prev + 1 + i\n",
+    [
+      "$&",
+      when("AppendsAgain", "index = rf.last() + 1"),
+      when("DropsEntries", "if i > 0 {\nbreak\n}"),
+      when("KeepsConflict", "if index <= rf.last() {\ncontinue\n}"),
+      when("StampsWhatItTakes", "entry.Term = args.Term"),
+    ].join(""),
+  ],
+  ['broken == "late-request-keeps-log"', 'broken == "CutsItsLog"'],
+  [
+    "if prev > rf.last() {",
+    `${when("AcceptsHeartbeats", "if len(entries) == 0 && prev <= rf.last() {\nargs.PrevLogTerm = rf.termAt(prev)\n}")}$&`,
+  ],
+  ["if prev < rf.start {\n\t\t// The", `${when("RefusesMatches", "if prev == 0 {\nreturn\n}")}$&`],
+  [
+    "rf.commit(min(args.LeaderCommit, prev+len(entries)))",
+    `$&\n${when("CommitsTooFar", "rf.commit(args.LeaderCommit)")}`,
+  ],
+  [
+    "entries, rf.commitIndex}\n",
+    [
+      "$&",
+      when("WrongPrevLogTerm", "if prev > 0 {\nargs.PrevLogTerm = rf.currentTerm\n}"),
+      when("WrongPrevLogIndex", "args.PrevLogIndex = prev + 1"),
+      when("StampsWhatItSends", "for at := range entries {\nentries[at].Term = rf.currentTerm\n}"),
+    ].join(""),
+  ],
+  ["if reply.Success", '$& || broken == "CountsRefusals"'],
+  [
+    "if isBehind &&",
+    [
+      when("IgnoresLogs", "isBehind = false"),
+      when("ComparesLengths", "isBehind = args.LastLogIndex < rf.last()"),
+      when(
+        "WantsNewerAndLonger",
+        "isBehind = args.LastLogTerm < lastTerm || args.LastLogIndex < rf.last()",
+      ),
+      "$&",
+    ].join(""),
+  ],
+  [
+    "votes := 1",
+    [
+      when("WrongLastLogTerm", "args.LastLogTerm = rf.currentTerm"),
+      when("WrongLastLogIndex", "args.LastLogIndex *= 2"),
+      "$&",
+    ].join(""),
+  ],
+];
+
+/** For each bug: the code and the sentence of its diagnosis, and the function to which it leads. */
+const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner: string]>> = {
+  AppendsAgain: [
+    "log-is-what-was-accepted",
+    /^node 1 gets entry 1 again .* its log already has$/,
+    "AppendEntries",
+  ],
+  DropsEntries: ["log-is-what-was-accepted", /it has not stored entry 2\b/, "AppendEntries"],
+  CutsItsLog: ["log-is-what-was-accepted", /^node 1 .* it has cut its log/, "AppendEntries"],
+  KeepsConflict: [
+    "log-is-what-was-accepted",
+    /^node 0 .* must remove the conflicting entry/,
+    "AppendEntries",
+  ],
+  StampsWhatItTakes: [
+    "log-is-what-was-accepted",
+    /^node 2 .* must keep its own term$/,
+    "AppendEntries",
+  ],
+  AcceptsHeartbeats: [
+    "follower-commits-what-matches",
+    /^node 0 .* so it must refuse/,
+    "AppendEntries",
+  ],
+  RefusesMatches: ["previous-entry-is-checked", /but every log matches there/, "AppendEntries"],
+  CommitsTooFar: [
+    "follower-commits-what-matches",
+    /^node 0 .* only up to entry 3,/,
+    "AppendEntries",
+  ],
+  WrongPrevLogTerm: [
+    "request-describes-own-log",
+    /PrevLogTerm 3, but that entry is of term 1$/,
+    "send",
+  ],
+  WrongPrevLogIndex: [
+    "request-describes-own-log",
+    /PrevLogIndex 1 .* its log ends with entry 0$/,
+    "send",
+  ],
+  StampsWhatItSends: ["request-describes-own-log", /entry 3 stamped as term 3/, "send"],
+  CountsRefusals: ["only-success-is-counted", /^node 1 .* node 2 has refused it/, "send"],
+  IgnoresLogs: [
+    "vote-for-up-to-date-log",
+    /^node 1 votes for 2, whose log ends with entry 2 /,
+    "RequestVote",
+  ],
+  ComparesLengths: [
+    "vote-for-up-to-date-log",
+    /^node 2 votes for 0, .* the last terms decide/,
+    "RequestVote",
+  ],
+  WantsNewerAndLonger: [
+    "up-to-date-log-gets-vote",
+    /^node 0, .* the newer last term wins/,
+    "RequestVote",
+  ],
+  WrongLastLogTerm: ["request-describes-own-log", /^node 2 .* with LastLogTerm 2,/, "elect"],
+  WrongLastLogIndex: ["request-describes-own-log", /^node 2 .* with LastLogIndex 4,/, "elect"],
+  RestartsWithoutLog: ["log-survives-restart", /^node 2 .* it has saved nothing$/, "persist"],
+};
+
+let root = "";
+let recorded: RecordedTests;
+
+before(async () => {
+  const found = await findGo();
+  assert(found !== undefined, "there is no Go on this machine");
+  root = await mkdtemp(join(tmpdir(), "raft-lab-replication-"));
+  await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
+  const folder = join(root, "raft");
+  await change(join(folder, "raft.go"), changes);
+  await change(join(root, "labrpc", "labrpc.go"), [["rand.Intn(30)", "0"]]);
+  const names = ["NoBug", ...Object.keys(bugs)];
+  const script = await readFile(join(import.meta.dirname, "replication_test.go"), "utf8");
+  const tests = names.map((name) => `func Test${name}(t *testing.T) { play(t) }\n`);
+  await writeFile(join(folder, "replication_test.go"), [script, ...tests].join("\n"));
+  recorded = await recordTests({ folder, run: `^Test(${names.join("|")})$`, go: found.path });
+});
+
+after(() => rm(root, { recursive: true, force: true }));
+
+async function change(file: string, pieces: typeof changes): Promise<void> {
+  let text = await readFile(file, "utf8");
+  for (const [piece, changed] of pieces) {
+    assert(text.includes(piece), `${file} has no ${piece}`);
+    text = text.replace(piece, changed);
+  }
+  await writeFile(file, text);
+}
+
+function causeOf(bug: string) {
+  const diagnosis = recorded.diagnoses.find((each) => each.test === `Test${bug}`);
+  assert(diagnosis !== undefined, `Test${bug} has no diagnosis`);
+  return diagnosis.cause;
+}
+
+test("a Raft without a bug is not accused of the failure of its test", () => {
+  assert.equal(causeOf("NoBug"), null);
+});
+
+for (const [bug, [code, text, owner]] of Object.entries(bugs)) {
+  test(`the bug ${bug} is the cause of the failed test, under the rule ${code}`, () => {
+    const cause = causeOf(bug);
+    assert.match(cause?.text ?? "", text);
+    assert.equal(cause?.check, code);
+    assert.equal(cause.places[0]?.function, owner);
+  });
+}

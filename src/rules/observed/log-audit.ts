@@ -1,28 +1,26 @@
-import type { LogIndex, Term } from "../../raft/index.ts";
+import type { LogIndex } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
+import { AppliedCommands } from "./applied-commands.ts";
 import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
+import { FirstEntries } from "./first-entries.ts";
 import {
   isSameCommand,
-  misplacedEntry,
   missedEntry,
   movedEntry,
   shortList,
   unsavedByLeader,
-  wrongCommand,
   wrongEntrySent,
   wrongLastEntry,
   wrongLastIndex,
   wrongRefusal,
   wrongSuccess,
   type LogMistake,
+  type ShownMistake,
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
 import { endOf, type Stretch } from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
-
-/** A mistake, and the message that has revealed it. */
-export type ShownMistake = LogMistake & { readonly at: TraceEvent | undefined };
 
 /** A reply that contradicts the log, but may have a harmless reason. */
 interface Oddity {
@@ -31,11 +29,6 @@ interface Oddity {
   /** Whether the node has lost an entry. Otherwise it checks the previous entry wrongly. */
   readonly isLoss: boolean;
   count: number;
-}
-
-interface Applied {
-  readonly command: string;
-  readonly wrong?: { readonly wanted: string; readonly mistake: LogMistake };
 }
 
 /** A wrong answer to a request explains a failed test only if the node has kept giving it, this often. */
@@ -59,17 +52,10 @@ export class LogAudit {
   readonly #lastSent = new Map<NodeNumber, TraceEvent | undefined>();
   /** The highest leaderCommit that each node has heard. */
   readonly #committed = new Map<NodeNumber, LogIndex>();
-  /** What `Start` first returned in the newest term, until a request carries an entry of that term. */
-  #started: { readonly term: Term; readonly index: LogIndex; readonly command: string } | undefined;
-  #startedTerm: Term = 0;
-  /** The first request that seems to carry a new entry at another index than `Start` has returned. */
-  #misplaced: (ShownMistake & { readonly term: Term; readonly index: LogIndex }) | undefined;
-  /** The first command that was applied at each index, and the mistake if its node should have applied another. */
-  readonly #applied = new Map<LogIndex, Applied>();
+  readonly #firstEntries = new FirstEntries();
+  readonly #applied = new AppliedCommands();
   /** A node may apply an entry before its reply shows that it has accepted the entry. */
   #unchecked: readonly Extract<Fact, { readonly kind: "applied" }>[] = [];
-  /** Whether the tester writes commands in the same way as requests do. */
-  #areCommandsAlike = false;
   /** A candidate seems to have lost the entries after `index`. If it still has them, its request was wrong. */
   #otherwise: { readonly index: LogIndex; readonly mistake: ShownMistake } | undefined;
   #survivesRepeats = false;
@@ -97,7 +83,7 @@ export class LogAudit {
     const lasting = [...this.#oddities.values()].find((oddity) => {
       return oddity.isLoss || oddity.count >= leastRepeats;
     });
-    const misplaced = this.#hasEmptyEntries ? undefined : this.#misplaced;
+    const misplaced = this.#hasEmptyEntries ? undefined : this.#firstEntries.mistake;
     return misplaced ?? this.#mistake ?? lasting?.mistake;
   }
 
@@ -108,10 +94,8 @@ export class LogAudit {
     if (fact.kind === "saved") this.#saved.set(fact.node, fact.state);
     if (fact.kind === "crashed") this.#checkCrash(fact.node);
     if (fact.kind === "snapshotTaken" || fact.kind === "restored") this.#hasSnapshots = true;
-    if (fact.kind === "started" && fact.isLeader && fact.term > this.#startedTerm) {
-      this.#startedTerm = fact.term;
-      this.#started = fact.index === this.#logs.of(fact.node).most + 1 ? fact : undefined;
-    }
+    if (fact.kind === "started" && fact.isLeader)
+      this.#firstEntries.start(fact, this.#logs.of(fact.node));
     if (fact.kind === "applied") this.#unchecked = [...this.#unchecked.slice(-mostUnchecked), fact];
     if (this.#unchecked.length > 0) this.#checkUnchecked(fact.kind === "testEnded");
     for (const fault of fact.kind === "testEnded" ? (fact.faults ?? []) : []) {
@@ -163,6 +147,7 @@ export class LogAudit {
     this.#otherwise = { index: claim.index, mistake: { ...otherwise, at: call.requestEvent } };
   }
 
+  /** A node that names or accepts an entry as the previous one has not lost it. */
   #reconsider(fact: Fact, { index, mistake }: { index: LogIndex; mistake: ShownMistake }): void {
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { from, to, reply } = fact.call;
@@ -181,7 +166,7 @@ export class LogAudit {
     this.#hasEmptyEntries ||= entries.some((entry) => entry.kind !== "command" && entry.term > 0);
     const log = this.#logs.settled(call.from, call);
     if (log?.ownTerm !== term) return;
-    this.#checkFirstEntry(call, stretch);
+    this.#firstEntries.send(call, stretch);
     const lacked = log.firstLacked(stretch);
     if (lacked !== undefined) {
       // A leader cannot name the term of an entry that its snapshot has replaced.
@@ -199,28 +184,6 @@ export class LogAudit {
     const moved =
       entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + place, entry);
     if (moved !== undefined) this.#mistake ??= { ...moved, at };
-  }
-
-  /**
-   * A leader's own entries are new to us, so a request that shifts all of them contradicts no other. But
-   * `Start` has said where the first one is. A later request may still show that the tester has only
-   * repeated the command.
-   */
-  #checkFirstEntry(call: Call, { term, prevLogIndex, entries }: Stretch): void {
-    const [first] = entries;
-    if (first === undefined) return;
-    if (
-      this.#misplaced?.term === term &&
-      entries[this.#misplaced.index - prevLogIndex - 1]?.term === term
-    ) {
-      this.#misplaced = undefined;
-    }
-    if (this.#started?.term !== term) return;
-    const { index, command } = this.#started;
-    this.#started = undefined;
-    if (first.kind !== "command" || first.command !== command || prevLogIndex !== index) return;
-    const mistake = misplacedEntry(call.from, call, prevLogIndex + 1, index);
-    this.#misplaced ??= { ...mistake, at: call.requestEvent, term, index };
   }
 
   #checkFollower(call: Call, stretch: Stretch): void {
@@ -295,27 +258,19 @@ export class LogAudit {
     }
   }
 
-  /** A difference counts only if another node applies the very command that the rebuilt log has. */
   #checkApplied(node: NodeNumber, index: LogIndex, command: string): void {
     // The entries travel in a form that we cannot read.
     this.#isForeign ||= !this.#hasSentEntries && this.#logs.of(node).ownTerm === undefined;
     const log = this.#logs.of(node);
     const entry = index <= log.least ? log.entryAt(index) : undefined;
     const wanted = entry?.kind === "command" ? entry.command : undefined;
-    this.#areCommandsAlike ||= wanted === command;
     const { since = index } = this.#logs.historyOf(node).repeated ?? {};
     this.#survivesRepeats ||= wanted === command && index > since;
     const oddity = this.#oddities.get(node);
     const hasEntry = wanted === command && !this.#logs.isChanging(node);
     if (hasEntry && oddity?.prevLogIndex === index && oddity.isLoss) this.#oddities.delete(node);
-    const isWrong = wanted !== undefined && wanted !== command && this.#areCommandsAlike;
-    const wrong = isWrong
-      ? { wanted, mistake: wrongCommand(this.#suspect(node), index, command) }
-      : undefined;
-    const before = this.#applied.get(index);
-    if (before === undefined) this.#applied.set(index, { command, ...(wrong && { wrong }) });
-    else if (before.wrong?.wanted === command) this.#mistake ??= shownByReply(before.wrong.mistake);
-    else if (wrong?.wanted === before.command) this.#mistake ??= shownByReply(wrong.mistake);
+    const mistake = this.#applied.take(this.#suspect(node), index, command, wanted);
+    if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }
 
   #suspect(node: NodeNumber): Suspect {

@@ -1,4 +1,5 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
 import type { Clue } from "../finding.ts";
 import type { Call, NodeNumber, SavedState } from "./facts.ts";
 import type { Handled, LogHistory } from "./log-history.ts";
@@ -17,6 +18,9 @@ export interface LogMistake {
   readonly call: Call | null;
   readonly clues: readonly Clue[];
 }
+
+/** A mistake, and the message that has revealed it. */
+export type ShownMistake = LogMistake & { readonly at: TraceEvent | undefined };
 
 /** A node at the moment when it contradicts its rebuilt log. */
 export interface Suspect {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { suite, suiteSetup, suiteTeardown, teardown, test } from "mocha";
@@ -162,6 +162,54 @@ suite("recording a student's own Raft", () => {
         : undefined,
     );
     await screenshot("recording-reason");
+  });
+
+  /** Records a test that fails, and checks that every view has its diagnosis, at the line with this code. */
+  async function diagnosed(rule: string, words: RegExp, code: RegExp): Promise<void> {
+    process.env[breaking] = rule;
+    const { diagnoses } = await record({ test: "TestSnapshot2D" });
+    const { text, places: [place] } = diagnoses[0]?.cause ?? assert.fail("no cause");
+    assert(place !== undefined);
+    assert.match(text, words);
+    const uri = vscode.Uri.file(join(folder, place.file));
+    const errors = vscode.languages.getDiagnostics(uri).filter(({ severity, source }) => {
+      return severity === vscode.DiagnosticSeverity.Error && source?.endsWith("TestSnapshot2D");
+    });
+    const [problem, ...others] = errors;
+    assert(problem?.message.includes(text) === true && others.length === 0);
+    const document = await vscode.workspace.openTextDocument(uri);
+    assert.match(document.getText(problem.range), code);
+    if (hasWindow) {
+      await until("the diagnosis on the panel", async () =>
+        (await texts(".diagnosis")).some((shown) => shown.includes(text)) ? true : undefined,
+      );
+      await screenshot(`recording-${rule}`);
+      await click(".diagnosis-place button");
+      await until("the line", () => {
+        const line = vscode.window.activeTextEditor?.selection.start.line;
+        return line === place.line - 1 ? true : undefined;
+      });
+      await vscode.commands.executeCommand("workbench.actions.view.problems");
+      await screenshot(`recording-${rule}-code`);
+    }
+    const explained = await vscode.commands.executeCommand<RunExplained>("raftLab.explainRun");
+    assert(explained.text.includes(`- at ${place.file}:${place.line}, in `), explained.text);
+    await vscode.commands.executeCommand("workbench.action.revertAndCloseActiveEditor");
+  }
+
+  test("a deadlock has the same diagnosis in every view, at the line that blocks", async function () {
+    this.timeout(120_000);
+    await diagnosed("applies-under-the-lock", /sends on applyCh with the lock/, /^applyCh <-/);
+  });
+
+  test("a panic has the same diagnosis in every view, at the line that panics", async function () {
+    this.timeout(120_000);
+    await diagnosed("reads-below-the-snapshot", /snapshot/, /rf\.log\[rf\.lastApplied/);
+    const outside = { file: "../../../outside.go", line: 1 };
+    await writeFile(join(folder, outside.file), "package outside\n");
+    const refused = await vscode.commands.executeCommand<Refused>("raftLab.goToCode", outside);
+    await rm(join(folder, outside.file));
+    assert.match(refused.refused, /^No line .* was found/);
   });
 
   test("the Test Explorer runs a test, too, and a cancelled run ends at once", async function () {

@@ -64,7 +64,7 @@ function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined 
     const anchors = owner.lines.filter((line) => anchor?.test(line.code) === true);
     return owner.lines.slice(1).map((line) => {
       const isNear = ({ number }: StudentLine) => Math.abs(number - line.number) <= nearLines;
-      const share = anchors.length === 0 || anchors.some(isNear) ? 1 : 0.5;
+      const share = anchor === undefined || anchors.some(isNear) ? 1 : 0.5;
       const score = scoreOf(plain(line.code), words) * share * (1 - lossPerCall) ** distance;
       return { owner, line, score };
     });

@@ -89,7 +89,7 @@ suite("recording a student's own Raft", () => {
     assert.deepEqual(await readdir(folder), before);
   });
 
-  test("a broken rule is named at the handler, even if the test passes", async function () {
+  test("a broken rule is named at its line in the handler, even if the test passes", async function () {
     this.timeout(120_000);
     process.env[breaking] = "one-vote-per-term";
     // Votes are split by chance, so in some runs no node has the opportunity to vote twice.
@@ -105,7 +105,7 @@ suite("recording a student's own Raft", () => {
         .find(({ message }) => /votes for \d and for \d/.test(message));
     const problem = await until("the problem", votesTwice);
     const { document } = await vscode.window.showTextDocument(uri);
-    assert.equal(document.getText(problem.range), "RequestVote");
+    assert.equal(document.getText(problem.range), "rf.votedFor = args.CandidateId");
     if (hasWindow) {
       await vscode.commands.executeCommand("workbench.actions.view.problems");
       await screenshot("recording-problems");
@@ -168,7 +168,10 @@ suite("recording a student's own Raft", () => {
   async function diagnosed(rule: string, words: RegExp, code: RegExp): Promise<void> {
     process.env[breaking] = rule;
     const { diagnoses } = await record({ test: "TestSnapshot2D" });
-    const { text, places: [place] } = diagnoses[0]?.cause ?? assert.fail("no cause");
+    const {
+      text,
+      places: [place],
+    } = diagnoses[0]?.cause ?? assert.fail("no cause");
     assert(place !== undefined);
     assert.match(text, words);
     const uri = vscode.Uri.file(join(folder, place.file));

@@ -43,20 +43,28 @@ test("the trace has the nodes and the clients of one group, and no group has a f
   const [, , third] = nodesOf("appeared");
   assert.deepEqual([nodesOf("crashed"), nodesOf("appeared").slice(3)], [[third], [third]]);
   const calls = events.flatMap((event) => (event.kind === "requested" ? event.requests : []));
-  const keys = calls.map(({ command }) => /^Put \{"Key":"(\w+)"/.exec(command)?.[1]);
-  assert.deepEqual([...new Set(keys)], ["first2", "second2"]);
+  // The readers of a trace need each command to be a JSON object.
+  assert.deepEqual(
+    [...new Set(calls.map(({ command }) => command))].map((command): unknown =>
+      JSON.parse(command),
+    ),
+    ["first2", "second2"].map((key) => ({ Put: `Key: ${key}, Shards: {"a":1}` })),
+  );
   assert(events.some((event) => event.kind === "answered" && event.answer.kind === "notLeader"));
 });
 
 test("a broken rule is found in every group, at its line in Raft's folder", async () => {
-  const { findings, events } = await record(undefined, "vote-is-saved");
-  const found = findings.filter(({ code }) => code === "vote-is-saved");
-  const groups = new Set(found.map(({ text }) => text.slice(0, text.indexOf(":"))));
-  assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
-  for (const { at, places } of found) {
-    assert.equal(events[at.seq], at);
-    assert.equal(places?.[0]?.file, "../raft/raft.go");
+  const groups = new Set<string>();
+  // The bug does not show if the number of the candidate is also its term. So we repeat the test.
+  for (let tries = 0; groups.size < 3 && tries < 15; tries++) {
+    const { findings, events } = await record(undefined, "vote-is-saved");
+    for (const { text, at, places } of findings.filter(({ code }) => code === "vote-is-saved")) {
+      groups.add(text.slice(0, text.indexOf(":")));
+      assert.equal(events[at.seq], at);
+      assert.equal(places?.[0]?.file, "../raft/raft.go");
+    }
   }
+  assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
 });
 
 test("a failed test of the service is not blamed on entries whose applying is not recorded", async () => {

@@ -60,8 +60,8 @@ export type ServiceHappened = { readonly node: NodeNumber } &
         readonly term: Term;
         readonly isLeader: boolean;
       }
-    /** The service gets a call from a client. `text` has the method and its arguments. */
-    | { readonly kind: "clientCalled"; readonly id: number; readonly text: string }
+    /** The service gets a call from a client. `command` is a JSON object with the method and its arguments. */
+    | { readonly kind: "clientCalled"; readonly id: number; readonly command: string }
     /** The service answers the client that its node is not the leader. */
     | { readonly kind: "clientRefused"; readonly id: number }
     /** The service calls `Snapshot`. */

@@ -1,5 +1,5 @@
 import type { NodeNumber, ServiceHappened } from "../../rules/observed/index.ts";
-import { commandText } from "./entries.ts";
+import { shortFields } from "./figure-messages.ts";
 import { isFields } from "./figure-names.ts";
 import { GobDecoder, type GobValue } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
@@ -30,8 +30,15 @@ export class ClientCalls {
       return isRefused ? { kind: "clientRefused", node, id } : undefined;
     }
     const method = call.method.slice(call.method.lastIndexOf(".") + 1);
-    const text = `${method} ${commandText(this.#valueOf(call.data))}`;
-    return { kind: "clientCalled", node, id, text };
+    const values = this.#valueOf(call.data);
+    const fields = isFields(values) ? shortFields(values) : [];
+    const text = fields.map(([name, value]) => `${name}: ${value}`).join(", ");
+    return {
+      kind: "clientCalled",
+      node,
+      id,
+      command: JSON.stringify({ [method]: text }),
+    };
   }
 
   /** Some clients make a new end for each call. So the decoder must not keep a blob for each stream. */

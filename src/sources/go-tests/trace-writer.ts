@@ -108,7 +108,7 @@ export class TraceWriter {
       case "saved":
         return this.#save(fact.node, fact.state);
       case "clientCalled": {
-        const requests = [{ id: `client-${fact.id}`, command: fact.text }];
+        const requests = [{ id: `client-${fact.id}`, command: fact.command }];
         this.#node(fact.node, { kind: "requested", requests });
         return;
       }

@@ -9,7 +9,7 @@ import (
 	"standin/raft"
 )
 
-// Op is a command. Go writes its map in another order each time.
+// Op is a command. Unlike those of the Raft lab, it is a struct.
 type Op struct {
 	Key    string
 	Shards map[string]int

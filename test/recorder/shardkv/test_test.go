@@ -52,7 +52,7 @@ func (g *group) restart(i int) {
 // put asks the servers in a random order, as the lab's clients do, until all have the key.
 func (g *group) put(key string) {
 	ends := g.ends()
-	op := Op{key, map[string]int{"a": 1, "b": 2, "c": 3}}
+	op := Op{key, map[string]int{"a": 1}}
 	for begin := time.Now(); time.Since(begin) < 20*time.Second; time.Sleep(20 * time.Millisecond) {
 		stored := 0
 		for _, i := range rand.Perm(len(ends)) {

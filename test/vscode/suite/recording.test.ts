@@ -273,6 +273,45 @@ suite("recording a student's own Raft", () => {
     if (hasWindow) await screenshot("recording-not-built");
   });
 
+  test("a sharded lab in the layout of 2020 has lenses, and the user chooses its group", async function () {
+    this.timeout(120_000);
+    const source = join(folder, "../../../6.824/src");
+    const sharded = join(source, "shardkv");
+    try {
+      await cp(lab, source, { recursive: true, filter: (path) => !path.endsWith("go.mod") });
+      await cp(join(lab, "../shardkv"), sharded, { recursive: true });
+      for (const name of await readdir(source, { recursive: true })) {
+        if (!name.endsWith(".go")) continue;
+        const text = await readFile(join(source, name), "utf8");
+        await writeFile(join(source, name), text.replaceAll('"standin/', '"../'));
+      }
+      const uri = vscode.Uri.file(join(sharded, "test_test.go"));
+      await vscode.window.showTextDocument(uri);
+      await until("the lab to be recognised", async () => {
+        const command = "vscode.executeCodeLensProvider";
+        const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>(command, uri);
+        return lenses.length > 0 ? true : undefined;
+      });
+      const given = { folder: sharded, test: "TestGroups" };
+      const recording = record(hasWindow ? given : { ...given, group: "101" });
+      if (hasWindow) await click('.quick-input-list .monaco-list-row:has-text("Group 101")');
+      const { exitCode, missing } = await recording;
+      assert.equal(exitCode, 0);
+      assert.match(missing.join(), /The run shows group 101\./);
+      if (hasWindow) await screenshot("recording-group");
+
+      await writeFile(join(source, "labrpc", "labrpc.go"), "package labrpc\n");
+      const other = { folder: sharded, test: "TestOther" };
+      const { refused } = await vscode.commands.executeCommand<Refused>(
+        "raftLab.recordTest",
+        other,
+      );
+      assert.match(refused, /cannot be recorded: their labrpc\.go is not the network/);
+    } finally {
+      await rm(join(source, ".."), { recursive: true, force: true });
+    }
+  });
+
   test("a message leads to the method that handles it", async function () {
     this.timeout(120_000);
     const begun = performance.now();

@@ -2,12 +2,18 @@ import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, SourcePlace } from "../../rules/index.ts";
 import type { Say } from "../wording/index.ts";
 
-/** Says in one line why a test has failed. The panel, the Problems and the Test Explorer all use it. */
+/** Says in one line which test has failed, and why. */
 export function diagnosisText({ test, cause }: Diagnosis, say: Say): string {
   if (cause === null) return say("{0} failed, and the cause is not known.", test);
   return cause.isHint
     ? say("{0} failed. The likely cause: {1}", test, causeText(cause, say))
     : say("{0} failed. The first cause: {1}", test, causeText(cause, say));
+}
+
+/** What stands before the cause in a view that names the test already. */
+export function causeLabel({ cause }: Diagnosis, say: Say): string {
+  if (cause === null) return say("The cause is not known.");
+  return cause.isHint ? say("Likely cause:") : say("First cause:");
 }
 
 export function causeText({ text, repeats }: Cause, say: Say): string {

@@ -63,16 +63,21 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
  * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
  * run before it.
  */
-function brokenOf({ findings, clock }: Picture, say: Say): readonly Piece[] {
+function brokenOf({ findings, clock, source }: Picture, say: Say): readonly Piece[] {
   const finding =
     findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
   if (finding === undefined) return [];
   if (finding.check === "scenario") {
     return [strong(say("The scenario fails.")), plain(finding.text)];
   }
-  const text = plain(ended(finding.text));
-  if (finding.isHint === true) return [strong(say("This looks wrong.")), text];
-  return [strong(say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))), text];
+  const text = finding.text === causeAbove(source) ? [] : [plain(ended(finding.text))];
+  if (finding.isHint === true) return [strong(say("This looks wrong.")), ...text];
+  return [strong(say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))), ...text];
+}
+
+/** The text of the diagnosis that is shown above the sentence. The sentence does not repeat it. */
+export function causeAbove({ diagnoses }: Picture["source"]): string | undefined {
+  return diagnoses?.[0]?.cause?.text;
 }
 
 /** Adds a period to a text that ends without one. */
@@ -81,8 +86,8 @@ function ended(text: string): string {
 }
 
 /** What happened at the moment shown; null if the sentence already tells it. */
-export function happenedNow({ event }: Picture, pieces: readonly Piece[]): string | null {
-  if (event === null) return null;
+export function happenedNow({ event, source }: Picture, pieces: readonly Piece[]): string | null {
+  if (event === null || event.text === causeAbove(source)) return null;
   const text = ended(event.text);
   const isTold = pieces.some((piece) => piece.kind !== "term" && ended(piece.text) === text);
   return isTold ? null : event.text;

@@ -1,4 +1,4 @@
-import { l10n, ViewColumn, window, type Location } from "vscode";
+import { l10n, Location, ViewColumn, window } from "vscode";
 import type { Finding, SourcePlace } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { fieldsOf } from "../ui/arguments.ts";
@@ -43,7 +43,9 @@ async function goToPlace(
 ): Promise<HandlerShown | Refused> {
   for (const lab of labs) {
     const found = await locationOf(place, lab);
-    if (found !== undefined) return await show(found, isOnPanel);
+    // To show a whole selected line, a narrow editor would scroll its beginning out of sight.
+    if (found !== undefined)
+      return await show(new Location(found.uri, found.range.start), isOnPanel);
   }
   return refuse(
     l10n.t("No line {0} was found in the Go files of the lab.", `${place.file}:${place.line}`),

@@ -1,4 +1,4 @@
-import { Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
+import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { ToldTests } from "../../../sources/go-tests/index.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
@@ -44,7 +44,8 @@ export class TestReport {
       const told = result?.tests.find((each) => each.name === name);
       const diagnosis = result?.diagnoses.find(({ test }) => test === name);
       if (diagnosis !== undefined) {
-        this.#run.appendOutput(`\r\n${diagnosisLines(diagnosis).join("\r\n  ")}\r\n`);
+        const lines = [l10n.t("{0} failed.", name), ...diagnosisLines(diagnosis)];
+        this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`);
         this.#run.failed(item, await this.#messageWith(diagnosis, lab), told?.millis);
       } else if (result === null || (told === undefined && result.exitCode === 0))
         this.#run.skipped(item);

@@ -24,7 +24,7 @@ export function runHead(
   const words = html`
     ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}</p>`}
     ${rulesLeftOut(without, say)} ${isObserved ? unrecorded(say, of) : null}
-    ${diagnosesHead(diagnoses, say, surroundings)}
+    ${diagnosesHead(diagnoses, name, say, surroundings)}
     ${
       problem === null
         ? null
@@ -46,11 +46,13 @@ export function recordingHead(
   say: Say,
   surroundings: Surroundings,
 ): TemplateResult {
-  const words = html`<p class="muted">${outcomeText(outcome, say)}</p>
-    ${complaint === undefined || diagnoses.length > 0 ? null : html`<p>${complaint}</p>`}
-    ${unrecorded(say)} ${diagnosesHead(diagnoses, say, surroundings)}`;
-  const close = say("Close the Test");
   const name = about?.kind === "recording" ? about.test : "";
+  const told =
+    diagnosesHead(diagnoses, name, say, surroundings) ??
+    html`${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say)}`;
+  const words = html`<p class="muted">${outcomeText(outcome, say)}</p>
+    ${told}`;
+  const close = say("Close the Test");
   return headOf({ label: say("Recording"), name, words, close }, surroundings);
 }
 

@@ -4,7 +4,7 @@ import { seedOf } from "../../../trace/index.ts";
 import type { Model } from "../model.ts";
 import { faultsText } from "../link-look.ts";
 import { isGoingOn, type FindingLine, type Picture } from "../protocol.ts";
-import { happenedNow, sentenceOf, sentenceText, type Piece } from "../sentence.ts";
+import { causeAbove, happenedNow, sentenceOf, sentenceText, type Piece } from "../sentence.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { html } from "./html.ts";
@@ -63,7 +63,7 @@ export class StatusView implements View {
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}`,
       this.#shown,
     );
-    const happened = event === null ? [] : [`${event}.`];
+    const happened = [causeAbove(source), event].flatMap((text) => (text ? [`${text}.`] : []));
     this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
   }
 

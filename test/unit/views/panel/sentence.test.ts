@@ -10,6 +10,7 @@ import {
 import type { NodePicture } from "../../../../src/views/panel/protocol.ts";
 import { happenedNow, sentenceOf, sentenceText } from "../../../../src/views/panel/sentence.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { diagnosis } from "../../../support/diagnoses.ts";
 import { stoppedSource } from "../../../support/sources.ts";
 import { holding, node, picture } from "./pictures.ts";
 
@@ -103,6 +104,15 @@ test("a violation comes first, once it has happened, and of several the one that
   // At the moment of the next finding, the sentence tells that finding.
   assert.match(at(9), /^The scenario fails\. Line 9: “run 1 s”\. No leader/);
   assert.match(at(10), /^The rule “leader completeness” is broken/);
+});
+
+test("the sentence does not repeat the diagnosis that is shown above it", () => {
+  const { check, text } = diagnosis.cause ?? assert.fail();
+  const finding = { check, text, details: "", section: "", seq: 0, because: [] };
+  const shown = picture([node("n1")], { findings: [finding] });
+  const diagnosed = { ...shown, source: { ...shown.source, diagnoses: [diagnosis] } };
+  assert.match(sentenceText(sentenceOf(shown, say), say), /is broken\. node 2 votes twice\./);
+  assert.match(sentenceText(sentenceOf(diagnosed, say), say), /is broken\. No leader/);
 });
 
 test("an event is told beside the sentence, unless that is what the sentence tells", () => {

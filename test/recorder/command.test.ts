@@ -29,7 +29,8 @@ function run(
   child.stdout.setEncoding("utf8").on("data", (text: string) => (out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => {
     err += text;
-    if (until !== undefined && err.includes(until)) child.kill("SIGINT");
+    // A second signal could reach the command while it exits, when it no longer handles signals.
+    if (until !== undefined && !child.killed && err.includes(until)) child.kill("SIGINT");
   });
   return new Promise((resolve) => child.on("close", (code) => resolve({ code, out, err })));
 }

@@ -141,6 +141,15 @@ test("record does not report a clean run if no test has the name", async (t) => 
   assert.match(out, /\n\nNo test ran, so nothing was checked\.\n$/);
 });
 
+test("record says why a lab with another network cannot be recorded", async (t) => {
+  const folder = await emptyFolder(t);
+  await writeFile(join(folder, "raft.go"), 'package raft\n\nimport "course/rpc"\n');
+  await writeFile(join(folder, "raft_test.go"), "package raft\n\nfunc TestElection2A() {}\n");
+  const { code, err } = await run(folder, [folder, "--run", "."]);
+  assert.equal(code, 2);
+  assert.match(err, /cannot be recorded: their nodes send their messages through "course\/rpc"/);
+});
+
 test("record says what is wrong with its arguments", async (t) => {
   const folder = await emptyFolder(t);
   const cases: readonly (readonly [readonly string[], RegExp])[] = [
@@ -149,6 +158,7 @@ test("record says what is wrong with its arguments", async (t) => {
     [[join(folder, "none"), "--run", "."], /none does not exist/],
     [[folder, "--run", "."], /holds no tests of the Raft lab/],
     [[lab, "--run", ".", "--until-failure", "0"], /needs a whole number above 0/],
+    [[lab, "--run", ".", "--group", "101"], /--group is for a sharded lab/],
     [[lab, "--run", ".", "--out", "run.txt"], /needs a \.rafttrace file/],
   ];
   for (const [words, reason] of cases) {

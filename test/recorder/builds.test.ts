@@ -95,10 +95,19 @@ test("tests that are built once print and end like those of go test", async (t) 
     const options = { folder, run: `^${name}$`, go };
     assert.deepEqual(await run(options, newBuilds(t)), await run(options), name);
   }
-  // Go lets such tests write into a folder that it removes afterwards.
-  const environment = { GOFLAGS: `-v -coverprofile=${join(root, "coverage")}` };
-  const covered = { folder, run: "TestFails", go, environment };
-  assert.deepEqual(await run(covered, newBuilds(t)), await run(covered));
+  // With coverage, Go lets the tests write into a folder that it removes afterwards. The recorder takes
+  // coverage out of GOFLAGS, so a script asks for it here.
+  const covering = join(root, "covering-go");
+  const flag = `-coverprofile='${join(root, "coverage")}'`;
+  await writeFile(
+    covering,
+    `#!/bin/sh\n[ "$1" = test ] && set -- "$@" ${flag}\nexec '${go}' "$@"\n`,
+  );
+  await chmod(covering, 0o755);
+  const covered = { folder, run: "TestFails", go: covering, environment: { GOFLAGS: "-v" } };
+  const reported = await run(covered, newBuilds(t));
+  assert.match(reported.output, /coverage: /);
+  assert.deepEqual(reported, await run(covered));
 });
 
 test("tests are built once for many runs, and again when their source has changed", async (t) => {

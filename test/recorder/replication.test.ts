@@ -1,20 +1,16 @@
 /** Plants bugs in appends and votes in a copy of our Raft that saves nothing, and reads the diagnosis. */
 import assert from "node:assert/strict";
-import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { appendFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
+import { changedLab, inRaft, scripted } from "./changed-lab.ts";
 
 const when = (bug: string, code: string): string => `if broken == "${bug}" {\n${code}\n}\n`;
 
 /** Pieces of raft.go, and what replaces them. `$&` stands for the piece itself. */
 const changes: readonly (readonly [string, string])[] = [
   ["rf.persister.Save(text.Bytes(), rf.snapshot)", ""],
-  ["go rf.tick()", ""],
-  ["go func(i int) {", "busy.Add(1)\n$&\ndefer busy.Done()"],
-  ["go func() {", "busy.Add(1)\n$&\ndefer busy.Done()"],
-  ["rf.matchIndex[i]+1)\n\t\t\trf.send(i)", "rf.matchIndex[i]+1)"],
   ["if index > rf.commitIndex {", "index = min(index, rf.last())\n$&"],
   [
     "index := prev + 1 + i\n",
@@ -136,28 +132,18 @@ let recorded: RecordedTests;
 before(async () => {
   const found = await findGo();
   assert(found !== undefined, "there is no Go on this machine");
-  root = await mkdtemp(join(tmpdir(), "raft-lab-replication-"));
-  await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
+  root = await changedLab(
+    [...scripted, ...inRaft(changes)],
+    ["script_test.go", "replication_test.go"],
+  );
   const folder = join(root, "raft");
-  await change(join(folder, "raft.go"), changes);
-  await change(join(root, "labrpc", "labrpc.go"), [["rand.Intn(30)", "0"]]);
   const names = ["NoBug", ...Object.keys(bugs)];
-  const script = await readFile(join(import.meta.dirname, "replication_test.go"), "utf8");
   const tests = names.map((name) => `func Test${name}(t *testing.T) { play(t) }\n`);
-  await writeFile(join(folder, "replication_test.go"), [script, ...tests].join("\n"));
+  await appendFile(join(folder, "replication_test.go"), tests.join("\n"));
   recorded = await recordTests({ folder, run: `^Test(${names.join("|")})$`, go: found.path });
 });
 
 after(() => rm(root, { recursive: true, force: true }));
-
-async function change(file: string, pieces: typeof changes): Promise<void> {
-  let text = await readFile(file, "utf8");
-  for (const [piece, changed] of pieces) {
-    assert(text.includes(piece), `${file} has no ${piece}`);
-    text = text.replace(piece, changed);
-  }
-  await writeFile(file, text);
-}
 
 function causeOf(bug: string) {
   const diagnosis = recorded.diagnoses.find((each) => each.test === `Test${bug}`);

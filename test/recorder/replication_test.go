@@ -1,60 +1,8 @@
 package raft
 
-// replication.test.ts copies this file into the lab, and adds a test for each bug that calls play. The nodes
-// have no timers there, so each test sends the same messages in the same order, however busy the machine is.
+// replication.test.ts copies this file into the lab, and adds a test for each bug that calls play.
 
-import (
-	"sync"
-	"testing"
-	"time"
-)
-
-// The calls that are under way, with the code that handles their replies.
-var busy sync.WaitGroup
-
-// do runs a step of a node, and waits until all nodes have handled and applied what follows from it.
-func (c *cluster) do(i int, step func(rf *Raft)) {
-	rf := c.nodes[i].(*Raft)
-	rf.mu.Lock()
-	step(rf)
-	rf.mu.Unlock()
-	busy.Wait()
-	for j := range c.nodes {
-		for !c.isUpToDate(j) {
-			time.Sleep(time.Millisecond)
-		}
-	}
-}
-
-func (c *cluster) isUpToDate(i int) bool {
-	rf := c.nodes[i].(*Raft)
-	rf.mu.Lock()
-	defer rf.mu.Unlock()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return len(c.applied[i]) >= rf.commitIndex
-}
-
-// lead lets the node send its entries, and then the commitIndex. A leader may have to step back first.
-func (c *cluster) lead(i int, commands ...int) {
-	for round := 0; round < 4; round++ {
-		c.do(i, func(rf *Raft) {
-			if rf.role != leader {
-				return
-			}
-			for _, command := range commands {
-				rf.log = append(rf.log[:len(rf.log):len(rf.log)], Entry{rf.currentTerm, command})
-			}
-			commands = nil
-			rf.sendAll()
-		})
-	}
-}
-
-func (c *cluster) elect(i int) {
-	c.do(i, (*Raft).elect)
-	c.lead(i)
-}
+import "testing"
 
 // resend sends a request of the leader that could have been under way for a while.
 func (c *cluster) resend(from int, to int, prev int, count int) {

@@ -1,11 +1,11 @@
 /** A sharded service on top of the stand-in Raft, with a controller and two groups. */
 import assert from "node:assert/strict";
-import { cp, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
+import { changedLab, inRaft } from "./changed-lab.ts";
 
 const builds = new Builds();
 let [root, go] = ["", ""];
@@ -14,8 +14,11 @@ before(async () => {
   const found = await findGo();
   assert(found !== undefined, "there is no Go on this machine");
   go = found.path;
-  root = await mkdtemp(join(tmpdir(), "raft-lab-services-"));
-  await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
+  // The saved state also has the index 0 of the snapshot, which would pass for a saved vote for node 0.
+  root = await changedLab(
+    inRaft([["time.Now().After(rf.deadline)", '$& && (broken == "" || rf.me != 0)']]),
+    [],
+  );
   await cp(join(import.meta.dirname, "shardkv"), join(root, "shardkv"), { recursive: true });
 });
 
@@ -55,14 +58,11 @@ test("the trace has the nodes and the clients of one group, and no group has a f
 
 test("a broken rule is found in every group, at its line in Raft's folder", async () => {
   const groups = new Set<string>();
-  // The bug does not show if the number of the candidate is also its term. So we repeat the test.
-  for (let tries = 0; groups.size < 3 && tries < 15; tries++) {
-    const { findings, events } = await record(undefined, "vote-is-saved");
-    for (const { text, at, places } of findings.filter(({ code }) => code === "vote-is-saved")) {
-      groups.add(text.slice(0, text.indexOf(":")));
-      assert.equal(events[at.seq], at);
-      assert.equal(places?.[0]?.file, "../raft/raft.go");
-    }
+  const { findings, events } = await record(undefined, "vote-is-saved");
+  for (const { text, at, places } of findings.filter(({ code }) => code === "vote-is-saved")) {
+    groups.add(text.slice(0, text.indexOf(":")));
+    assert.equal(events[at.seq], at);
+    assert.equal(places?.[0]?.file, "../raft/raft.go");
   }
   assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
 });

@@ -1,0 +1,95 @@
+/** Plants bugs with snapshots and with Start in a copy of our Raft, and reads the diagnosis. */
+import assert from "node:assert/strict";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { findGo, recordTests, type RecordedTests } from "../../src/sources/go-tests/index.ts";
+import { changedLab, inRaft, scripted, type Change } from "./changed-lab.ts";
+
+const changes: readonly Change[] = [
+  ...scripted,
+  [
+    "raft/config.go",
+    "if !m.CommandValid {",
+    'c.checkOrder(i, m)\nif !m.CommandValid || c.wrong != "" {',
+  ],
+  ...inRaft([
+    ["const heartbeat", "var resumeAfter int\n$&"],
+    ["rf.snapshot = args.Data", 'if broken != "AppliesOwnSnapshot" {\n$&\n}'],
+    [
+      "rf.persister.Save(text.Bytes(), rf.snapshot)",
+      '$&\nif broken == "SaveErasesSnapshot" && len(rf.log) > 2 {\nrf.persister.Save(text.Bytes(), nil)\n}',
+    ],
+    [
+      "if args.LastIncludedIndex <= rf.commitIndex {",
+      '$&\nif broken == "InstallsOldSnapshot" && rf.lastApplied > rf.start+2 {\nresumeAfter, rf.lastApplied = rf.lastApplied, 0\nrf.applied.Signal()\n}',
+    ],
+    ["\trf.lastApplied = rf.start\n", "rf.lastApplied = max(rf.start, resumeAfter)\n"],
+    [
+      "rf.lastApplied = rf.start, rf.start",
+      '$&\nif broken == "RestartsAtZero" {\nrf.lastApplied = 0\n}',
+    ],
+    ["if rf.lastApplied < rf.start", '$& && broken != "RestartsAtZero"'],
+    ["rf.log[rf.lastApplied-rf.start]", "rf.log[max(0, rf.lastApplied-rf.start)]"],
+    ["if index <= rf.start", '$& || broken == "NeverTrims"'],
+    [
+      "return rf.last(), rf.currentTerm, true",
+      'if broken == "StartReturnsNext" {\nreturn rf.last() + 1, rf.currentTerm, true\n}\n$&',
+    ],
+  ]),
+];
+
+/** The tests of snapshots_test.go with their causes. */
+const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
+  AppliesOwnSnapshot: [
+    "snapshot-matches-index",
+    /^node 2 .* its own snapshot, which ends with entry 10:/,
+  ],
+  SaveErasesSnapshot: [
+    "save-keeps-snapshot",
+    /^node 2 .* erases its saved snapshot up to entry 10:/,
+  ],
+  InstallsOldSnapshot: [
+    "snapshot-is-newer",
+    /^node 2 applies the snapshot up to entry 20 .* must ignore/,
+  ],
+  RestartsAtZero: [
+    "applied-in-order",
+    /^node 2 restarts from a snapshot up to entry 10, but applies entry 1 /,
+  ],
+  NeverTrims: [
+    "snapshot-trims-log",
+    /up to entry 20, but its saved log still begins with entry 1:/,
+  ],
+  StartReturnsNext: ["start-returns-index", /returns index 2 .* stores and applies it as entry 1$/],
+};
+
+let [root, go] = ["", ""];
+let recorded: RecordedTests;
+
+function record(names: readonly string[]) {
+  return recordTests({ folder: join(root, "raft"), run: `^Test(${names.join("|")})$`, go });
+}
+
+before(async () => {
+  go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  root = await changedLab(changes, ["script_test.go", "snapshots_test.go"]);
+  recorded = await record(Object.keys(bugs));
+});
+
+after(() => rm(root, { recursive: true, force: true }));
+
+for (const [bug, [code, text]] of Object.entries(bugs)) {
+  test(`the bug ${bug} is the cause of the failed test, under the rule ${code}`, () => {
+    const cause = recorded.diagnoses.find((each) => each.test === `Test${bug}`)?.cause;
+    assert.match(cause?.text ?? "", text);
+    assert.equal(cause?.check, code);
+    assert.equal(cause.places[0]?.file, "raft.go");
+  });
+}
+
+test("a node may restart from a snapshot, fall behind one and get an old one, without a finding", async () => {
+  const { exitCode, findings } = await record(["NoBug"]);
+  assert.deepEqual(findings, []);
+  assert.equal(exitCode, 0);
+});

@@ -56,6 +56,11 @@ export class GoReports {
     if (failed !== undefined) for (const each of this.#found) each.test ??= failed;
     this.#readRace(line);
     this.#readPanic(line);
+    // The tests have passed, so the program has recovered from each panic that it has printed.
+    if (line === "PASS") {
+      this.#panic = undefined;
+      this.#found = this.#found.filter(({ report }) => report.kind !== "panic");
+    }
   }
 
   #readPanic(line: string): void {
@@ -81,7 +86,10 @@ export class GoReports {
     this.#panic = undefined;
     // Without a stack, the line was the student's own print. A timeout is the panic of Go's test runner.
     if (lines.length === 0 || message.startsWith("test timed out")) return;
-    this.#keep({ kind: "panic", message, frames: framesIn(lines) });
+    const frames = framesIn(lines);
+    // A program that recovers from a panic may print the stack itself.
+    if (frames[0]?.name.endsWith("debug.Stack") === true) return;
+    this.#keep({ kind: "panic", message, frames });
   }
 
   #readRace(line: string): void {

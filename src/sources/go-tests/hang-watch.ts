@@ -25,6 +25,8 @@ interface Lasting {
   /** The goroutines that waited at the first look. If one of them has gone on, the node does not hang. */
   readonly first: readonly string[];
   readonly looks: number;
+  /** The time of the first look. */
+  readonly since: Millis;
 }
 
 /**
@@ -132,6 +134,7 @@ export class HangWatch {
       stall,
       first: before?.first ?? stall.waiters,
       looks: (before?.looks ?? 0) + 1,
+      since: before?.since ?? this.#now,
     };
   }
 
@@ -183,7 +186,19 @@ function mayBeStarved({ blockage, isCircle }: Stall<PlacedLife>): boolean {
   return blockage.kind === "held" && blockage.wait.kind === "work";
 }
 
-function isCertain({ stall, looks }: Lasting): boolean {
+/**
+ * Whether the node works on while the goroutines wait. A program may use a lock as a gate, at which a
+ * goroutine waits until its node leads.
+ */
+function mayBeGate({ stall, since }: Lasting): boolean {
+  const { blockage, isCircle, life, testerWaitsIn } = stall;
+  const mayOpen = blockage.kind === "abandoned" || (blockage.kind === "held" && !isCircle);
+  return mayOpen && testerWaitsIn === undefined && life !== undefined && life.lastSign > since;
+}
+
+function isCertain(lasting: Lasting): boolean {
+  const { stall, looks } = lasting;
+  if (mayBeGate(lasting)) return false;
   if (stall.isCircle) return looks >= looksFor.circle;
   const isAsleep = stall.blockage.kind === "held" && stall.blockage.wait.kind === "sleep";
   return looks >= (isAsleep || mayBeStarved(stall) ? looksFor.work : looksFor.wait);

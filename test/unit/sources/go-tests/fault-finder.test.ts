@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../src/rules/index.ts";
 import { ObservedChecker } from "../../../../src/rules/observed/index.ts";
+import type { GoCall } from "../../../../src/sources/go-tests/calls.ts";
 import type { GoFact } from "../../../../src/sources/go-tests/facts.ts";
 import { FaultFinder } from "../../../../src/sources/go-tests/fault-finder.ts";
 import { LabCode } from "../../../../src/sources/go-tests/lab-code.ts";
@@ -296,6 +297,28 @@ test("a node that goes on between the looks does not hang", () => {
   assert.deepEqual(judged([...looks(4, circle), []]), nothing);
 });
 
+test("a goroutine may wait at a lock for good while its node goes on calling", () => {
+  const request = { kind: "RequestVote", term: 1, lastLogIndex: 0, lastLogTerm: 0 } as const;
+  const call: GoCall = {
+    from: 1,
+    to: 0,
+    method: "RequestVote",
+    request,
+    shown: request,
+    sent: 0,
+    barrier: null,
+    values: {},
+  };
+  const waiting = [locking(3, "ticker woken")];
+  const steps = looks(99, waiting).flatMap((look, at) => [
+    look,
+    { kind: "called", call, time: at + 1 } as const,
+  ]);
+  assert.deepEqual(judged(steps, { source: leaky, hasFailed: false }), nothing);
+  assert.equal(judged(steps, { source: leaky }).certainty, "likely");
+  assert(judged(looks(22, waiting), { source: leaky }).isHopeless);
+});
+
 test("a node that the tester has killed is not accused, unless Kill itself hangs", () => {
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
   assert.deepEqual(judged([crashed, ...looks(99, circle.slice(1))]), nothing);
@@ -324,6 +347,12 @@ test("a panic is found in a flood of prints, and the caller of a short function 
     'node 1 panics in termAt (@index), called by Snapshot (@lookup) with "index out of range [3] with length 2"',
   ]);
   assert.deepEqual(clues, ["lookup", "index"]);
+});
+
+test("a panic that the program has recovered from and printed is no fault", () => {
+  const printed = stack(7, "running", ["runtime/debug.Stack", "panic", "termAt index"]);
+  assert.deepEqual(judged([`recovered from panic: oh\n${printed}\n\n`]), nothing);
+  assert.deepEqual(judged([panic("recovered from panic: oh"), "PASS\n"]), nothing);
 });
 
 test("a negative position is a read below the snapshot only if the node has a snapshot", () => {

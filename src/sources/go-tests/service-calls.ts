@@ -56,8 +56,10 @@ function callFor(
   }
   if (type !== "Raft") return undefined;
   const [node, types] = [`${self}.${field}`, parameters.map((each) => each.type).join()];
+  // The tester of 2021 may call a crashed node, which is nil. A method that uses no field survives that.
+  const unlessNil = (call: string) => `if ${self} != nil { ${call} }`;
   if (name === "Snapshot" && types === "int,[]byte") {
-    return `raftlab.RaftLabSnapshot(${node}, ${first?.name}, ${second?.name})`;
+    return unlessNil(`raftlab.RaftLabSnapshot(${node}, ${first?.name}, ${second?.name})`);
   }
   if (name === "Start" && parameters.length === 1) {
     const named = results(["int", "int", "bool"]);
@@ -65,7 +67,9 @@ function callFor(
   }
   if (name === "CondInstallSnapshot" && types === "int,int,[]byte") {
     const named = results(["bool"]);
-    return named && `defer raftlab.RaftLabCondInstall(${node}, ${second?.name}, ${named})`;
+    return (
+      named && unlessNil(`defer raftlab.RaftLabCondInstall(${node}, ${second?.name}, ${named})`)
+    );
   }
   return undefined;
 }

@@ -20,7 +20,14 @@ test("the results of Start get names, so that a deferred call can read them", ()
   );
   assert.equal(
     patched("func (r *Raft) CondInstallSnapshot(term int, index int, data []byte) bool"),
-    "func (r *Raft) CondInstallSnapshot(term int, index int, data []byte) (raftlab0 bool ) { defer raftlab.RaftLabCondInstall(r.disk, index, &raftlab0);}",
+    "func (r *Raft) CondInstallSnapshot(term int, index int, data []byte) (raftlab0 bool ) { if r != nil { defer raftlab.RaftLabCondInstall(r.disk, index, &raftlab0) };}",
+  );
+});
+
+test("the tester may still call Snapshot on a node that is nil", () => {
+  assert.equal(
+    patched("func (r *Raft) Snapshot(index int, data []byte)"),
+    "func (r *Raft) Snapshot(index int, data []byte) { if r != nil { raftlab.RaftLabSnapshot(r.disk, index, data) };}",
   );
 });
 

@@ -12,7 +12,7 @@ import { complains, exchangesOf } from "./stall.ts";
 
 /**
  * A save without the snapshot erases it. That is reported if the test fails after the node has missed the
- * snapshot, because some students change the persister so that it keeps the old one.
+ * snapshot. Until then, the node may save it again.
  */
 export const saveKeepsSnapshot: ObservedRule = {
   id: "save-keeps-snapshot",

@@ -95,7 +95,7 @@ function endOfValue(code: string, begin: number): number {
 export function patchPersister(text: string, module: string): Patched {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
-  for (const { type, name, self, parameters, body } of functionsIn(code)) {
+  for (const { type, name, self, parameters, body, end } of functionsIn(code)) {
     const [state] = parameters;
     if (type !== "Persister" || !name.startsWith("Save")) continue;
     if (self === undefined || state?.type !== "[]byte") continue;
@@ -104,7 +104,13 @@ export function patchPersister(text: string, module: string): Patched {
       insertions.add(body + 1, ` raftlab.RaftLabSave(${self}, ${state.name});`);
     }
     if (snapshot?.type === "[]byte") {
-      insertions.add(body + 1, ` raftlab.RaftLabSaveSnapshot(${self}, ${snapshot.name});`);
+      const call = `raftlab.RaftLabSaveSnapshot(${self}, ${snapshot.name})`;
+      // Some students change the persister, so that it keeps the old snapshot if it gets an empty one.
+      const mayKeep = /\bif\b/.test(code.slice(body, end));
+      insertions.add(
+        body + 1,
+        mayKeep ? ` if len(${snapshot.name}) > 0 { ${call} };` : ` ${call};`,
+      );
     }
   }
   return withRecorder(insertions, code, module);

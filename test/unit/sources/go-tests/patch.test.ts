@@ -66,6 +66,18 @@ test("a missing function is reported, and the rest is recorded", () => {
   ]);
 });
 
+test("an empty snapshot is not recorded if the persister may keep the old one", () => {
+  const saving = (body: string) => {
+    const text = `package raft\nfunc (ps *Persister) Save(state []byte, snap []byte) {\n${body}\n}`;
+    return patchPersister(text, "m").text ?? "";
+  };
+  assert.match(saving("ps.snap = snap"), /; raftlab\.RaftLabSaveSnapshot\(ps, snap\);/);
+  assert.match(
+    saving("if snap != nil {\nps.snap = snap\n}"),
+    /if len\(snap\) > 0 \{ raftlab\.RaftLabSaveSnapshot\(ps, snap\) \}/,
+  );
+});
+
 test("a file that is not from the lab gets no recorder", () => {
   const { text, missing } = patchNetwork("package labrpc\n\nfunc Other() {}\n");
   assert.equal(text, undefined);

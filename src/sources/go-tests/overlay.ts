@@ -130,5 +130,15 @@ function told(patched: ReadonlyMap<string, Patched>): readonly string[] {
   if (!has("RaftLabApply")) {
     missing.push("Applied entries are not recorded: the tester has no loop over applyCh.");
   }
+  if (!has("RaftLabStart")) {
+    missing.push(
+      "Calls of Start are not recorded: no struct Raft has both a persister and the lab's method Start.",
+    );
+  }
+  if (!has("RaftLabMade")) {
+    missing.push(
+      "Make is not recorded, so a node that hangs may go unnoticed: no function Make has the lab's parameters and makes a struct Raft with a persister.",
+    );
+  }
   return missing;
 }

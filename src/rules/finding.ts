@@ -51,8 +51,13 @@ export interface SourcePlace {
  * are words that the line probably has, such as `nextIndex`, the likeliest first; case does not matter.
  */
 export type Clue =
-  /** The program itself has named the line, in a stack. */
-  | { readonly kind: "line"; readonly file: string; readonly line: number }
+  /** The program itself has named the line, in a stack. A guess comes from reading the source instead. */
+  | {
+      readonly kind: "line";
+      readonly file: string;
+      readonly line: number;
+      readonly isGuess?: boolean;
+    }
   /** The method that handles a call, or the code that makes the call and handles its reply. */
   | {
       readonly kind: "handler" | "caller";

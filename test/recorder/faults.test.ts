@@ -65,9 +65,11 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
   });
 
   test("a return without Unlock is named", async () => {
-    const { text, lines } = await record("returns-with-the-lock", "TestBasicAgree2B");
+    const { text, lines, diagnoses } = await record("returns-with-the-lock", "TestBasicAgree2B");
     assert.match(text, /^node \d hangs: Start \(raft\.go\) takes the lock and returns at/);
     assert.equal(lines?.[0], "return -1, 0, false");
+    // No stack shows which way the function has taken.
+    assert.equal(diagnoses[0]?.cause?.places[0]?.precision, "probable");
   });
 
   test("a node that is slow with the lock held is neither ended nor accused", async () => {

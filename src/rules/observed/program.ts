@@ -113,7 +113,12 @@ function faultsIn<Kind extends ProgramFault["kind"]>(fact: Fact, kind: Kind) {
 interface Explained {
   readonly text: string;
   /** The line that must change comes first. */
-  readonly lines: readonly CodeLine[];
+  readonly lines: readonly BlamedLine[];
+}
+
+interface BlamedLine extends CodeLine {
+  /** True if no stack shows the line. */
+  readonly isGuess?: boolean;
 }
 
 function explained(blockage: Blockage, lastAnswer: string | undefined): Explained {
@@ -178,7 +183,7 @@ function abandoned(
     return `${named(taken)} takes the lock and ${leaves} at ${lineText(left)} without Unlock`;
   });
   const text = `${ways.join(", or ")}, so ${named(waiter)} waits for a lock that nobody will release`;
-  return { text, lines: [...likeliest.map(({ left }) => left), waiter] };
+  return { text, lines: [...likeliest.map(({ left }) => ({ ...left, isGuess: true })), waiter] };
 }
 
 function waitText(wait: Wait): string {
@@ -214,8 +219,13 @@ function linesOf({ at, caller }: Panic): readonly CodeLine[] {
   return caller === undefined ? [at] : [caller, at];
 }
 
-function blamed(node: NodeNumber | undefined, lines: readonly CodeLine[]) {
-  const clues = lines.map(({ file, line }): Clue => ({ kind: "line", file, line }));
+function blamed(node: NodeNumber | undefined, lines: readonly BlamedLine[]) {
+  const clues = lines.map(({ file, line, isGuess = false }): Clue => ({
+    kind: "line",
+    file,
+    line,
+    isGuess,
+  }));
   return { call: null, clues, ...(node !== undefined && { node }) };
 }
 

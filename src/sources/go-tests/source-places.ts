@@ -43,17 +43,18 @@ function covers(place: SourcePlace, later: SourcePlace): boolean {
 
 /** A stack has whole paths, which may lead through links. So the name of the file decides. */
 function namedPlace(
-  { file: path, line: number }: Extract<Clue, { readonly kind: "line" }>,
+  { file: path, line: number, isGuess = false }: Extract<Clue, { readonly kind: "line" }>,
   code: StudentCode,
 ): SourcePlace {
   const [folder, name = ""] = `/${path}`.split(/[\\/]/).slice(-2);
+  const precision = isGuess ? "probable" : "exact";
   // Raft and the service on top of it may have files of the same name.
   const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
   for (const owner of code.functions.filter((each) => each.file === file)) {
     const line = owner.lines.find((each) => each.number === number);
-    if (line !== undefined) return placeAt(owner, line, "exact");
+    if (line !== undefined) return placeAt(owner, line, precision);
   }
-  return { file, line: number, precision: "exact", function: "", code: "" };
+  return { file, line: number, precision, function: "", code: "" };
 }
 
 function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined {

@@ -9,14 +9,14 @@ const sliceMillis = 8;
 
 /**
  * Reads a file while another process writes it, until `isOver` is true and the file ends. `take` reads
- * one piece in small steps. `idle` is called each time the file has not grown. `rest` can hold the
- * reading back between two steps.
+ * one piece in small steps. `caughtUp` is called each time a read has reached the end of the file. A busy
+ * writer may never leave the file idle. `rest` can hold the reading back between two steps.
  */
 export async function followFile(
   path: string,
   isOver: () => boolean,
   take: (piece: Buffer) => Iterable<void>,
-  idle: () => void,
+  caughtUp: (isIdle: boolean) => void,
   rest: () => Promise<void> | undefined = () => undefined,
 ): Promise<void> {
   const file = await open(path, "r");
@@ -32,7 +32,7 @@ export async function followFile(
       );
       if (bytesRead === 0) {
         if (wasOver) return;
-        idle();
+        caughtUp(true);
         await setTimeout(pauseMillis);
         continue;
       }
@@ -44,6 +44,7 @@ export async function followFile(
         await (resting ?? setImmediate());
         begin = performance.now();
       }
+      if (bytesRead < pieceLength) caughtUp(false);
     }
   } finally {
     await file.close();

@@ -90,8 +90,8 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       recording,
       () => isOver,
       (piece) => reader.take(piece),
-      () => {
-        reader.flush();
+      (isIdle) => {
+        if (isIdle) reader.flush();
         // Only now have we read everything, so the node that hangs belongs to the test that is running.
         if (faults.isHopeless) stopping.abort(hangVerdict);
       },

@@ -40,10 +40,16 @@ async function flagsOf({ go, folder, environment = {}, signal }: RecordOptions) 
 
 /** A sentence for the user if Go has said in this output that it is too old for the lab. */
 export function newerGoIn(output: string): readonly string[] {
+  const advice = "Raft Lab downloads nothing: install a newer Go from https://go.dev/dl.";
+  // Before 1.21, Go tries to build the lab, and adds this note to the compiler's errors.
+  const asked = /^note: module requires Go ([\d.]{1,20})/m.exec(output)?.[1];
+  if (asked !== undefined) {
+    return [
+      `The build may have failed because this lab asks for Go ${asked}, and this Go is older. ${advice}`,
+    ];
+  }
   const [, needed, own] =
     /requires go >= ([\w.]{1,20}) \(running go ([\w.]{1,20})/.exec(output) ?? [];
   if (needed === undefined) return [];
-  return [
-    `This lab needs Go ${needed} or newer, but this is Go ${own}. Raft Lab downloads nothing: install a newer Go from https://go.dev/dl.`,
-  ];
+  return [`This lab needs Go ${needed} or newer, but this is Go ${own}. ${advice}`];
 }

@@ -12,7 +12,7 @@ export interface GoLayout {
   readonly goMod?: string;
 }
 
-const firstWithOverlays = "1.16";
+export const firstWithOverlays = "1.16";
 
 /**
  * The layout of the lab in `root`, whose tests are in `folder`. `module` is the part before `/labrpc` in its

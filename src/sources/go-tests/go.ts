@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
+import { firstWithOverlays } from "./go-layout.ts";
 import type { Lab } from "./lab.ts";
 
 export interface Go {
@@ -19,13 +20,24 @@ export async function findGo(hint?: string): Promise<Go | undefined> {
 }
 
 /** Whether a Go version is at least the one that go.mod asks for. */
-export function isEnough(version: string, minimum: string): boolean {
+function isEnough(version: string, minimum: string): boolean {
   const [have = [], want = []] = [version, minimum].map((each) => each.split(".").map(Number));
   for (const [at, number] of want.entries()) {
     const own = have[at] ?? 0;
     if (own !== number) return own > number;
   }
   return true;
+}
+
+/**
+ * Whether a Go tries to build a lab whose go.mod asks for `minimum`. Since 1.21, Go refuses every newer
+ * version. An older Go tries, but it cannot read a version with three numbers. Its last releases also refuse
+ * 1.22, in which loop variables have another meaning.
+ */
+export function triesToBuild(version: string, minimum: string): boolean {
+  if (isEnough(version, minimum)) return true;
+  const isLenient = isEnough(version, firstWithOverlays) && !isEnough(version, "1.21");
+  return isLenient && minimum.split(".").length === 2 && !isEnough(minimum, "1.22");
 }
 
 /** The Go that can run the tests of a lab, or why no Go can. */
@@ -40,7 +52,7 @@ export async function goFor({ shape, minimumGo }: Lab, hint?: string): Promise<G
   if (shape === "processes" && process.platform === "win32") return { kind: "windows" };
   const go = await findGo(hint);
   if (go === undefined) return { kind: "missing" };
-  return { kind: isEnough(go.version, minimumGo) ? "found" : "old", go };
+  return { kind: triesToBuild(go.version, minimumGo) ? "found" : "old", go };
 }
 
 const program = process.platform === "win32" ? "go.exe" : "go";

@@ -3,6 +3,7 @@ import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./facts.ts";
 import { observedRules } from "./observed-checker.ts";
+import { patience } from "./recent-past.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
 export interface Repeats {
@@ -36,10 +37,16 @@ const leadingToPanic: Rules = [
   "snapshot-matches-index",
   "snapshot-is-newer",
 ];
+
+/** These make a log too short. All nodes run the same code, so the mistake may be noticed at another node. */
+const shorteningLog: Rules = ["late-request-keeps-log", "log-is-what-was-accepted"];
 const panics: Rules = ["no-panic", "snapshot-entries-are-not-read"];
 
 /** A mistake that is longer before a panic than this is taken for another mistake. */
 const beforePanic: Millis = 1000;
+
+/** These mistakes delay elections, which does not explain why an earlier leader could not repair a log. */
+const delayingElections: Rules = ["newer-term-is-adopted", "elections-are-apart"];
 
 /** One mistake can break several rules within this time, and the effect may be noticed before its cause. */
 const sameMoment: Millis = 100;
@@ -62,9 +69,8 @@ export function firstCause(
   const effect = earliest(proved.filter(({ rule }) => effects.includes(rule)));
   const cause = earliest(proved.filter(({ rule }) => !effects.includes(rule)));
   if (effect === undefined) {
-    return (
-      cause ?? highest(likely.filter((hint) => isCause(hint) && !onlyUnsafe.includes(hint.rule)))
-    );
+    const hints = likely.filter((hint) => isCause(hint) && !onlyUnsafe.includes(hint.rule));
+    return cause ?? highest(hints.filter((hint) => !comesAfterStall(hint, hints)));
   }
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
   const hint = highest(likely.filter((each) => leadsTo(each, effect)));
@@ -101,7 +107,14 @@ function isCause({ rule }: Finding): boolean {
 function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
   const isBadRead = panics.includes(ending.rule) && /index|out of range/i.test(ending.text);
   if (!isBadRead || !leadingToPanic.includes(rule)) return false;
-  return (ending.node ?? node) === node && ending.at.time - at.time <= beforePanic;
+  const isTooShort = shorteningLog.includes(rule) && ending.text.includes("with length");
+  return (isTooShort || (ending.node ?? node) === node) && ending.at.time - at.time <= beforePanic;
+}
+
+function comesAfterStall({ rule, at }: Finding, hints: readonly Finding[]): boolean {
+  const stall = hints.find((hint) => hint.rule === "next-index-finds-match");
+  if (stall === undefined || !delayingElections.includes(rule)) return false;
+  return at.time - stall.at.time > patience;
 }
 
 function leadsTo(cause: Finding, effect: Finding): boolean {

@@ -61,6 +61,26 @@ test("a hint that a node has dropped entries explains its panic, too", () => {
   assert.equal(firstCause([dropped, panic], noRestarts), dropped);
 });
 
+test("a log that one node has cut explains why another node reads beyond the end of its log", () => {
+  const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
+  const cut = found("log-is-what-was-accepted", 4600, { ...likely, node: 2 });
+  const causeOf = (text: string) =>
+    firstCause([cut, found("no-panic", 5000, { node: 1, clues, text })], noRestarts)?.rule;
+  assert.equal(causeOf("index out of range [6] with length 4"), cut.rule);
+  assert.equal(causeOf("index out of range [-1]"), "no-panic");
+});
+
+test("slow elections do not explain a log that could not be repaired long before them", () => {
+  const elections = [
+    found("newer-term-is-adopted", 7000, likely),
+    found("elections-are-apart", 9000, likely),
+  ];
+  const causeWith = (time: number) =>
+    firstCause([...elections, found("next-index-finds-match", time, likely)], noRestarts)?.rule;
+  assert.equal(causeWith(2000), "next-index-finds-match");
+  assert.equal(causeWith(6500), "newer-term-is-adopted");
+});
+
 test("if nothing unsafe has happened, a hint about progress comes before one about safety", () => {
   const stall = found("next-index-finds-match", 9000, likely);
   assert.equal(

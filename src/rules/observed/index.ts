@@ -21,5 +21,6 @@ export type {
   LockLeak,
   Panic,
   ProgramFault,
+  RestartFlaw,
   Wait,
 } from "./program-faults.ts";

@@ -69,6 +69,15 @@ export interface Panic {
   readonly missed: LogIndex | undefined;
   /** The length of its log as a list, if it has read beyond the end. */
   readonly length?: number;
+  /** A mistake in the source that does harm when a node restarts from a snapshot. */
+  readonly restartFlaw?: RestartFlaw;
+}
+
+/** Fields that lose their values at a restart: the line `at` should save them, or it overwrites them. */
+export interface RestartFlaw {
+  readonly kind: "unsaved" | "overwritten";
+  readonly fields: readonly string[];
+  readonly at: CodeLine;
 }
 
 /** The student's code has ended the program on purpose. */

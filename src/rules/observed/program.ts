@@ -9,9 +9,10 @@ import type {
   LockLeak,
   Panic,
   ProgramFault,
+  RestartFlaw,
   Wait,
 } from "./program-faults.ts";
-import type { ObservedRule } from "./rule.ts";
+import type { ObservedRule, ObservedViolation } from "./rule.ts";
 
 // These are not rules of Raft, but of every program. The source finds the faults; the rules put them into words.
 
@@ -48,13 +49,8 @@ export const snapshotEntriesAreNotRead: ObservedRule = {
         // An index below 0 is no entry: the code may have subtracted the snapshot's index twice.
         const entry = missed < 0 ? "before the beginning of its log" : `entry ${missed}`;
         const replaced = snapshot === 0 ? "the first entries" : `the entries up to ${snapshot}`;
-        const text = `${nodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}; it panics with "${message}"${past.textOf(node)}`;
-        found({
-          about: named(panic.at),
-          text,
-          because: past.eventsOf(node),
-          ...blamed(node, linesOf(panic)),
-        });
+        const text = `${nodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}; it panics with "${message}"`;
+        found(panicFound(panic, text, past));
       }
     };
   },
@@ -71,13 +67,8 @@ export const noPanic: ObservedRule = {
         if (isBeforeLog) continue;
         const snapshot =
           panic.snapshot === 0 ? "" : `; its snapshot ends with entry ${panic.snapshot}`;
-        const text = `${nodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}${past.textOf(node)}`;
-        found({
-          about: named(panic.at),
-          text,
-          because: past.eventsOf(node),
-          ...blamed(node, linesOf(panic)),
-        });
+        const text = `${nodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}`;
+        found(panicFound(panic, text, past));
       }
       for (const { at, message } of faultsIn(fact, "exit")) {
         const text = `${named(at)} ends the program with log.Fatal: "${message}"`;
@@ -211,6 +202,27 @@ function waitText(wait: Wait): string {
   }
 }
 
+/** Adds to the facts of a panic its cause if the source shows one, and otherwise the node's last events. */
+function panicFound(panic: Panic, facts: string, past: NodePast): ObservedViolation {
+  const { node, snapshot, restartFlaw } = panic;
+  const flaw = snapshot > 0 && past.hasJustRestarted(node) ? restartFlaw : undefined;
+  return {
+    about: named(panic.at),
+    text: facts + (flaw === undefined ? past.textOf(node) : flawText(flaw)),
+    because: past.eventsOf(node),
+    ...blamed(node, [...(flaw === undefined ? [] : [flaw.at]), ...linesOf(panic)]),
+  };
+}
+
+function flawText({ kind, fields, at }: RestartFlaw): string {
+  const names = fields.join(" and ");
+  const mistake =
+    kind === "unsaved"
+      ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
+      : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
+  return `. The node has just restarted, and ${named(at)} ${mistake}`;
+}
+
 function placeOf({ at, caller }: Panic): string {
   return caller === undefined ? named(at) : `${named(at)}, called by ${named(caller)}`;
 }
@@ -247,8 +259,12 @@ const mostEvents = 3;
 class NodePast {
   readonly #facts = new Map<NodeNumber, Fact[]>();
   readonly #answers = new Map<NodeNumber, string>();
+  /** The nodes that have applied no entry since they crashed. */
+  readonly #restarted = new Set<NodeNumber>();
 
   take(fact: Fact): void {
+    if (fact.kind === "crashed") this.#restarted.add(fact.node);
+    if (fact.kind === "applied") this.#restarted.delete(fact.node);
     if (fact.kind === "answered") this.#answers.set(fact.call.to, fact.call.method);
     const node = nodeOf(fact);
     if (node === undefined) return;
@@ -256,6 +272,10 @@ class NodePast {
     const kindOf = (each: Fact) => ("call" in each ? each.kind + each.call.method : each.kind);
     const others = (this.#facts.get(node) ?? []).filter((each) => kindOf(each) !== kindOf(fact));
     this.#facts.set(node, [...others, fact].slice(-mostEvents));
+  }
+
+  hasJustRestarted(node: NodeNumber | undefined): boolean {
+    return node !== undefined && this.#restarted.has(node);
   }
 
   /** The handler that the node has finished last. */

@@ -6,6 +6,8 @@ import type { Frame } from "./goroutines.ts";
 import { HangWatch, type Sight } from "./hang-watch.ts";
 import { LabCode } from "./lab-code.ts";
 import { LogBeginnings } from "./log-beginnings.ts";
+import { restartFlawIn } from "./restart-flaws.ts";
+import { StudentCode } from "./student-code.ts";
 
 /** Finds the hangs, panics and data races of each test, in the recording and in the output. */
 export class FaultFinder {
@@ -83,6 +85,11 @@ export class FaultFinder {
     return { at: this.#code.lineOf(frame), isWrite, lacksLock };
   }
 
+  get #restartFlaw(): Panic["restartFlaw"] {
+    const own = this.#code.files.filter(({ isStudents }) => isStudents);
+    return restartFlawIn(new StudentCode(new Map(own.map(({ path, text }) => [path, text]))));
+  }
+
   #panicOf(message: string, stack: readonly Frame[]): Panic | undefined {
     // Above the innermost panic are the deferred calls that it has run.
     const frames = stack.slice(stack.findLastIndex(({ name }) => name === "panic") + 1);
@@ -99,6 +106,7 @@ export class FaultFinder {
     const isShortened =
       node === undefined ? this.#beginnings.hasSnapshots && position !== "-1" : snapshot > 0;
     const isBeforeLog = position !== undefined && isShortened;
+    const restartFlaw = hasOtherCause.test(message) ? undefined : this.#restartFlaw;
     return {
       kind: "panic",
       node,
@@ -108,6 +116,7 @@ export class FaultFinder {
       snapshot,
       isBeforeLog,
       ...(length !== undefined && { length: Number(length) }),
+      ...(restartFlaw !== undefined && { restartFlaw }),
       missed:
         isBeforeLog && node !== undefined
           ? this.#beginnings.indexAt(node, Number(position))
@@ -115,6 +124,9 @@ export class FaultFinder {
     };
   }
 }
+
+/** No wrong index leads to these panics. */
+const hasOtherCause = /\bnil\b|channel|mutex|WaitGroup|concurrent map|interface conversion/i;
 
 /** A function of this many lines only looks something up, so its caller has probably made the mistake. */
 const longestHelper = 8;

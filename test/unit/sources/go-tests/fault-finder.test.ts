@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../src/rules/index.ts";
-import { ObservedChecker } from "../../../../src/rules/observed/index.ts";
+import { ObservedChecker, type Fact } from "../../../../src/rules/observed/index.ts";
 import type { GoCall } from "../../../../src/sources/go-tests/calls.ts";
 import type { GoFact } from "../../../../src/sources/go-tests/facts.ts";
 import { FaultFinder } from "../../../../src/sources/go-tests/fault-finder.ts";
@@ -143,7 +143,10 @@ function looks(count: number, stacks: readonly string[]): readonly Step[] {
 }
 
 /** A test with three nodes. A step is a fact, a piece of output, or the stacks of one look. */
-function judged(steps: readonly Step[], { source = raft, hasFailed = true } = {}) {
+function judged(
+  steps: readonly Step[],
+  { source = raft, hasFailed = true, past = [] as readonly Fact[] } = {},
+) {
   const files = new Map([
     ["/lab/raft/raft.go", source],
     ["/lab/raft/config.go", config],
@@ -168,6 +171,7 @@ function judged(steps: readonly Step[], { source = raft, hasFailed = true } = {}
     (each) => findings.push(each),
     () => undefined,
   );
+  for (const fact of past) checker.take(fact, at);
   checker.take({ ...ended, hasFailed, faults }, at);
   const labelOf = (line: number) => lines[line - 1]?.split("// ")[1] ?? "";
   const texts = findings.map(({ text }) =>
@@ -367,6 +371,27 @@ test("a negative position is a read below the snapshot only if the node has a sn
     judged([...facts, output]).texts.join(),
     /^node 1 reads before .* has replaced the entries up to 20;/,
   );
+});
+
+test("a panic just after a restart from a snapshot names what the restart has lost", () => {
+  const source = raft.replace("// make\n", "// make\n\trf.readPersist()\n\trf.start = 0\n");
+  const reader = "func (rf *Raft) readPersist() {\n\trf.start = saved\n}\n";
+  const snapshot = { size: 1, hash: 7 };
+  const facts: readonly GoFact[] = [
+    { kind: "snapshotTaken", node: 1, index: 20, snapshot, time: 0 },
+    { kind: "snapshotSaved", node: 1, snapshot, time: 0 },
+  ];
+  const crashed = { kind: "crashed", node: 1, time: 0 } as const;
+  const textOf = (message: string, before: readonly GoFact[], past: readonly Fact[]) =>
+    judged([...before, panic(`panic: ${message}`)], { source: source + reader, past }).texts.join();
+  const outside = "index out of range [25] with length 6";
+  assert.match(
+    textOf(outside, facts, [crashed]),
+    /entry 20\. The node has just restarted, and Make .* overwrites the restored start: /,
+  );
+  assert.doesNotMatch(textOf(outside, facts, []), /restarted/);
+  assert.doesNotMatch(textOf(outside, [], [crashed]), /restarted/);
+  assert.doesNotMatch(textOf("close of closed channel", facts, [crashed]), /restarted/);
 });
 
 test("a fatal error is a panic, and the timeout of the test is none", () => {

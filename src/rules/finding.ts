@@ -64,6 +64,16 @@ export type Clue =
       readonly method: string;
       readonly mentions?: readonly string[];
     }
+  /** The code that runs after the reply to a call has come. If no line fits, the call is the place. */
+  | { readonly kind: "reply"; readonly method: string; readonly mentions: readonly string[] }
+  /**
+   * Lines that are known by their shape, wherever they stand: votedFor is cleared although the term stays; a
+   * goroutine is started to apply some entries; a test for a majority guards the change of commitIndex.
+   */
+  | {
+      readonly kind: "shape";
+      readonly shape: "voteClearedInTerm" | "goroutineForEntries" | "majorityTest";
+    }
   /** The code that has this job in every Raft. */
   | {
       readonly kind: "start" | "snapshot" | "save" | "restart" | "apply" | "commit";

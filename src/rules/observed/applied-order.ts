@@ -67,7 +67,10 @@ export const observedAppliedInOrder: ObservedRule = {
 };
 
 const applies = { kind: "apply", mentions: ["lastApplied"] } as const;
-const overtakes = { kind: "apply", mentions: ["go rf.", "lastApplied", "CommandIndex"] } as const;
+const overtakes = [
+  { kind: "shape", shape: "goroutineForEntries" },
+  { kind: "apply", mentions: ["go rf.", "lastApplied", "CommandIndex"] },
+] as const;
 const everyEntry =
   "one goroutine alone must send on applyCh, and it must send every entry from lastApplied + 1 to commitIndex";
 
@@ -95,7 +98,7 @@ function breakOf(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched
     cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp"
       ? `${after}, and leaves out the empty entry ${lastApplied + 1}: the tester expects every index`
       : `${after}, without entry ${lastApplied + 1}: ${everyEntry}`;
-  return { text, clues: [overtakes] };
+  return { text, clues: overtakes };
 }
 
 /** `saved` is the last index of the snapshot with which the node has started. */
@@ -110,5 +113,5 @@ function firstBreakOf(node: NodeNumber, index: LogIndex, saved: LogIndex, life: 
     return { text, clues: [{ kind: "restart", mentions: ["lastApplied", "lastIncluded"] }] };
   }
   const text = `node ${node} applies entry ${index} first, but must begin with entry 1: ${everyEntry}`;
-  return { text, clues: [overtakes, { kind: "restart", mentions: ["lastApplied"] }] };
+  return { text, clues: [...overtakes, { kind: "restart", mentions: ["lastApplied"] }] };
 }

@@ -103,7 +103,8 @@ export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (c
     return { ...blame, text, clues: [commits, waits] };
   }
   const text = `${holds}: a successful reply must raise matchIndex, and a majority of matchIndex must raise commitIndex`;
-  return { ...blame, text, clues: [commits, { kind: "caller", method, mentions: ["matchIndex"] }] };
+  const raises = { kind: "caller", method, mentions: ["matchIndex"] } as const;
+  return { ...blame, text, clues: [{ kind: "shape", shape: "majorityTest" }, commits, raises] };
 });
 
 function uncommittedIn({ node, term, exchanges }: Tenure<"AppendEntries">, cluster: Watched) {

@@ -53,7 +53,7 @@ function repeated(
     return { ...blame, text, node: follower, clues };
   }
   const text = `${again}, but never the entries after it: after the reply, node ${from} must set nextIndex to ${index + 1}`;
-  const clues = [{ kind: "caller", method, mentions: ["nextIndex", "matchIndex"] }] as const;
+  const clues = [{ kind: "reply", method, mentions: ["nextIndex", "matchIndex"] }] as const;
   return { ...blame, text, node: from, clues };
 }
 

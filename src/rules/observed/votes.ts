@@ -6,6 +6,8 @@ import { entryText } from "./log-mistakes.ts";
 import { isNewer, type LogEnd } from "./rebuilt-log.ts";
 import { callIn, lastIndexOf, lastTermOf, type ObservedRule, type Watched } from "./rule.ts";
 
+const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
+
 /**
  * A granted reply is a vote in the term of the request. The check of a trace takes the term of the reply, but
  * a student's reply may lack it, or carry the term that the node had before the request.
@@ -32,7 +34,7 @@ export const observedOneVotePerTerm: ObservedRule = {
             { kind: "restart", mentions },
             { kind: "save", mentions },
           ]
-        : [{ kind: "handler", method, mentions }];
+        : [clearsVote, { kind: "handler", method, mentions }];
       const because = [before.requestEvent, before.replyEvent];
       found({ about, text, call, because, node: to, clues });
     };
@@ -70,6 +72,7 @@ export const candidateVotesForItself: ObservedRule = {
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
       const { method } = call;
       const clues = [
+        clearsVote,
         { kind: "caller", method, mentions: ["votedFor", "currentTerm"] },
         { kind: "handler", method, mentions: ["votedFor"] },
       ] as const;

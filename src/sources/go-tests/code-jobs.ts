@@ -1,8 +1,8 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Clue } from "../../rules/index.ts";
-import type { StudentCode, StudentFunction } from "./student-code.ts";
+import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
 
-export type JobClue = Exclude<Clue, { readonly kind: "line" }>;
+export type JobClue = Exclude<Clue, { readonly kind: "line" | "shape" }>;
 
 /** Functions that do a job, each with its distance in calls from those that the job is named after. */
 export type Scope = ReadonlyMap<StudentFunction, number>;
@@ -19,6 +19,8 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
       return handlerScope(clue.method, code);
     case "caller":
       return callerScope(clue.method, code);
+    case "reply":
+      return replyScope(clue.method, code);
     case "start":
       return withHelpers(named("Start"), code);
     case "snapshot":
@@ -50,7 +52,8 @@ export function anchorOf({ kind }: JobClue): RegExp | undefined {
   return kind === "commit" ? setsCommitIndex : undefined;
 }
 
-const setsCommitIndex = /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i;
+export const setsCommandIndex = /\bCommandIndex ?[:=][^=]/;
+export const setsCommitIndex = /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i;
 
 function handlersOf(method: string, code: StudentCode): readonly StudentFunction[] {
   return code.functions.filter(({ name, type }) => name === method && type !== undefined);
@@ -96,12 +99,35 @@ function callerScope(method: string, code: StudentCode): Scope {
   return scope;
 }
 
+/** The line of a function that makes the call, itself or through the function that wraps the call. */
+export function callLineIn(
+  owner: StudentFunction,
+  method: string,
+  code: StudentCode,
+): StudentLine | undefined {
+  const calls = sendersOf(method, code).map(({ name }) => `${name}(`);
+  return owner.lines.slice(1).find((line) => {
+    return namesMethod(line, method) || calls.some((call) => line.code.includes(call));
+  });
+}
+
+/** Helpers that are further away change the node's role, and set the same variables for another reason. */
+function replyScope(method: string, code: StudentCode): Scope {
+  const roots = [...callerScope(method, code)].filter(([, distance]) => distance === 0);
+  return withHelpers(
+    roots.map(([root]) => root),
+    code,
+    1,
+  );
+}
+
 /** The functions that name the method in a string, as in `Call("Raft.RequestVote", …)`. */
 function sendersOf(method: string, code: StudentCode): readonly StudentFunction[] {
-  const names = [`.${method}"`, `"${method}"`];
-  return code.functions.filter(({ lines }) =>
-    lines.some((line) => line.code.includes("(") && names.some((name) => line.text.includes(name))),
-  );
+  return code.functions.filter(({ lines }) => lines.some((line) => namesMethod(line, method)));
+}
+
+function namesMethod({ code, text }: StudentLine, method: string): boolean {
+  return code.includes("(") && [`.${method}"`, `"${method}"`].some((name) => text.includes(name));
 }
 
 function takersOf(type: string | undefined, code: StudentCode): readonly StudentFunction[] {
@@ -118,12 +144,16 @@ function bare(type: string): string {
 /** The code that hands entries to the service. Code that hands on only snapshots comes after it. */
 function appliers({ functions }: StudentCode): readonly StudentFunction[] {
   const signs = [
-    /\bCommandIndex ?[:=][^=]/,
+    setsCommandIndex,
     /\blastApplied ?(?:\+\+|\+=)/i,
     /\bApplyMsg\{/,
     /apply\w{0,12} ?<-/i,
   ];
-  return signs.flatMap((sign) => functions.filter(({ code }) => sign.test(code)));
+  // Some programs give the name lastApplied to the end of their log, and raise it when they append.
+  const possible = functions.filter(({ code }) => {
+    return !code.includes("append(") || /<-|commit|apply|CommandIndex/i.test(code);
+  });
+  return signs.flatMap((sign) => possible.filter(({ code }) => sign.test(code)));
 }
 
 /** The code in which a leader advances its commit index. A follower does so without counting. */

@@ -1,5 +1,7 @@
 import type { Clue, Finding, SourcePlace } from "../../rules/index.ts";
-import { anchorOf, scopeOf, type JobClue } from "./code-jobs.ts";
+import { restOfBlock } from "./code-blocks.ts";
+import { anchorOf, callLineIn, scopeOf, type JobClue } from "./code-jobs.ts";
+import { linesShaped, type ShapeClue } from "./code-shapes.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
 
 /** A line loses this part of its score for each call that lies between it and the job's own function. */
@@ -11,12 +13,16 @@ const nearLines = 12;
 /** If more lines than this fit equally well, a guess among them would probably be wrong. */
 const mostEqual = 2;
 
+/** A student may have made one mistake in several places. More places than this are not read. */
+const mostShaped = 3;
+
 const longestCode = 160;
 
 /** The lines of the student's source that a finding is about, the most important first. */
 export function placesOf(finding: Finding, code: StudentCode): readonly SourcePlace[] {
   const placesFor = (clues: readonly Clue[]) =>
     clues.flatMap((clue) => {
+      if (clue.kind === "shape") return shapedPlaces(clue, code);
       return (clue.kind === "line" ? namedPlace(clue, code) : likelyPlace(clue, code)) ?? [];
     });
   // A rule that gives an empty list knows that the call is not to blame.
@@ -57,13 +63,22 @@ function namedPlace(
   return { file, line: number, precision, function: "", code: "" };
 }
 
+function shapedPlaces(clue: ShapeClue, code: StudentCode): readonly SourcePlace[] {
+  const lines = linesShaped(clue, code).slice(0, mostShaped);
+  return lines.map(({ owner, line }) => placeAt(owner, line, "probable"));
+}
+
 function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined {
   const scope = scopeOf(clue, code);
   const words = (clue.mentions ?? []).map(plain);
   const anchor = anchorOf(clue);
+  const callIn = (owner: StudentFunction) =>
+    clue.kind === "reply" ? callLineIn(owner, clue.method, code) : undefined;
   const scored = [...scope].flatMap(([owner, distance]) => {
     const anchors = owner.lines.filter((line) => anchor?.test(line.code) === true);
-    return owner.lines.slice(1).map((line) => {
+    const call = callIn(owner);
+    const lines = call === undefined ? owner.lines.slice(1) : restOfBlock(owner, call);
+    return lines.map((line) => {
       const isNear = ({ number }: StudentLine) => Math.abs(number - line.number) <= nearLines;
       const share = anchor === undefined || anchors.some(isNear) ? 1 : 0.5;
       const score = scoreOf(plain(line.code), words) * share * (1 - lossPerCall) ** distance;
@@ -77,6 +92,8 @@ function likelyPlace(clue: JobClue, code: StudentCode): SourcePlace | undefined 
     return placeAt(best.owner, best.line, "probable");
   }
   const [owner] = best === undefined ? scope.keys() : [best.owner];
+  const call = owner && callIn(owner);
+  if (owner !== undefined && call !== undefined) return placeAt(owner, call, "probable");
   const head = owner?.lines[0];
   return owner && head && placeAt(owner, head, "function");
 }

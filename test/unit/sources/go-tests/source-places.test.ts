@@ -137,6 +137,113 @@ test("in a long function with two jobs, a line near the job's own line is prefer
   assert.deepEqual(places([clue], {}, { "raft.go": text }), ["probable raft.go:23 beat"]);
 });
 
+function placesIn(clues: readonly Clue[], functions: string): readonly string[] {
+  return places(clues, {}, { "raft.go": `package raft\n${functions}` });
+}
+
+test("the code after a reply is the rest of the call's block, or the call if no line fits", () => {
+  const of = (statement: string) =>
+    placesIn(
+      [{ kind: "reply", method: "Install", mentions: ["nextIndex"] }],
+      `func (n *Node) push(to int) {
+	n.nextIndex[to] = max(n.nextIndex[to], 1)
+	go func() {
+		if n.peers[to].Call("Node.Install", &in, &out) && out.Term > n.term {
+			n.become(follower)
+		}
+		${statement}
+	}()
+	n.nextIndex[to] = n.last + 1
+}
+func (n *Node) become(role int) { n.lead() }
+func (n *Node) lead() {
+	n.nextIndex = make([]int, 3)
+}`,
+    );
+  assert.deepEqual(of("n.nextIndex[to] = 1"), ["probable raft.go:8 push"]);
+  assert.deepEqual(of(""), ["probable raft.go:5 push"]);
+});
+
+test("a vote that is cleared is suspect only where the term stays", () => {
+  const functions = `func (n *Node) count(out *Answer) {
+	if out.Term > n.term {
+		if n.role != follower {
+			n.votedFor = -1
+		}
+	} else if n.votes > 1 {
+		n.votedFor = -1
+	}
+	if out.IsNewer {
+		n.term = out.Term
+		n.votedFor = -1
+	}
+}
+func (n *Node) forget() {
+	n.votedFor = -1
+}
+func (n *Node) becomeLeader() {
+	n.votedFor = n.me
+	n.votedFor = None
+}
+func (n *Node) readPersist() {
+	if d.Decode(&vote); vote < 0 {
+		n.votedFor = nil
+	}
+}`;
+  assert.deepEqual(placesIn([{ kind: "shape", shape: "voteClearedInTerm" }], functions), [
+    "probable raft.go:8 count",
+    "probable raft.go:20 becomeLeader",
+  ]);
+});
+
+const applying = `func (n *Node) add(entry Entry) {
+	n.lastApplied++; n.log = append(n.log, entry)
+}
+func (n *Node) hand(index int) {
+	n.out <- ApplyMsg{CommandIndex: index}
+}
+func (n *Node) advance() {
+	go func() {
+		n.hand(n.commitIndex)
+	}()
+	go n.hand(1)
+	go n.add(Entry{})
+	go func() {
+		for !n.killed() { n.hand(<-n.ready) }
+	}()
+}`;
+
+test("a goroutine that is started for some entries is found, and a lasting applier is not", () => {
+  assert.deepEqual(placesIn([{ kind: "shape", shape: "goroutineForEntries" }], applying), [
+    "probable raft.go:9 advance",
+    "probable raft.go:12 advance",
+  ]);
+});
+
+test("a function that raises lastApplied is no applier if it hands nothing on", () => {
+  const clue = { kind: "apply", mentions: ["lastApplied", "CommandIndex"] } as const;
+  assert.deepEqual(placesIn([clue], applying), ["probable raft.go:6 hand"]);
+});
+
+test("of two tests for a majority, the one that guards commitIndex is found, even through a helper", () => {
+  const functions = `func (n *Node) isHeld(index int) bool {
+	return n.holders(index)*2 > len(n.peers)
+}
+func (n *Node) advance() {
+	if n.holders(n.first) > len(n.peers)/2 {
+		n.isReady = true
+	}
+	if n.isHeld(n.commitIndex + 2) {
+		if n.isReady {
+			n.commitIndex++
+		}
+	}
+}`;
+  assert.deepEqual(placesIn([{ kind: "shape", shape: "majorityTest" }], functions), [
+    "probable raft.go:9 advance",
+  ]);
+});
+
 test("a rule that blames no code gets no place from its call", () => {
   assert.deepEqual(places([], { method }), []);
 });

@@ -53,6 +53,8 @@ export const followerCommitsWhatMatches: ObservedRule = {
       if (call !== undefined) {
         requests.set(call.to, [...(requests.get(call.to) ?? []).slice(1 - recentRequests), call]);
       }
+      // A restarted node has forgotten its commitIndex, and may have lost entries.
+      if (fact.kind === "crashed") requests.delete(fact.node);
       if (fact.kind !== "applied") return;
       const { node, index, command } = fact;
       const entry = cluster.logs.of(node).entryAt(index);
@@ -76,7 +78,8 @@ function staleCommit(
 ): ObservedViolation | undefined {
   const committing = heard.filter(({ from, request }) => {
     const isLacked = logs.of(from).ownTerm === request.term && logs.of(from).lacks(index, term);
-    return isLacked && (request.leaderCommit ?? 0) >= index;
+    // An entry of a newer term came into the log only after the request.
+    return isLacked && term <= request.term && (request.leaderCommit ?? 0) >= index;
   });
   const accepted = committing.filter(({ reply }) => reply?.isGranted !== false);
   const call = accepted.at(-1) ?? committing.at(-1);

@@ -27,7 +27,8 @@ export const commandIsAgreedOn: ObservedRule = {
       }
       if (fact.kind !== "testEnded") return;
       const command = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
-      if (command === null) return;
+      // Requests without a term show neither who leads nor what the logs hold.
+      if (command === null || (last !== undefined && cluster.lacksTerm(last))) return;
       const text = whereItStopped(command, cluster, [...(applied.get(command) ?? [])], last);
       // The mistake may be anywhere, so we point at no code.
       const blame = last && { node: last.from, clues: [] };
@@ -86,7 +87,7 @@ const leastSplit = 4;
  */
 export const electionsAreApart: ObservedRule = {
   id: "elections-are-apart",
-  watch() {
+  watch(cluster) {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
     const candidates = new Map<Term, Set<NodeNumber>>();
     let last: Call | undefined;
@@ -99,8 +100,9 @@ export const electionsAreApart: ObservedRule = {
       }
       const led = callIn(fact, "called", "AppendEntries");
       if (led !== undefined) {
+        const won = cluster.lacksTerm(led) ? cluster.termOf(led.from) : led.request.term;
         for (const term of candidates.keys()) {
-          if (term <= led.request.term) candidates.delete(term);
+          if (term <= won) candidates.delete(term);
         }
       }
       if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;

@@ -141,6 +141,8 @@ export type Request =
       readonly prevLogTerm: Term | undefined;
       readonly entries: readonly Entry[];
       readonly leaderCommit: LogIndex | undefined;
+      /** The leader has sent the placeholder at index 0, too. `entries` and `prevLogIndex` leave it out. */
+      readonly hasPlaceholder?: true;
     }
   | {
       readonly kind: "InstallSnapshot";

@@ -4,6 +4,7 @@ import { AppliedCommands } from "./applied-commands.ts";
 import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
 import { FirstEntries } from "./first-entries.ts";
 import {
+  appliedButUnsaved,
   isSameCommand,
   missedEntry,
   movedEntry,
@@ -19,7 +20,7 @@ import {
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
-import { endOf, type Stretch } from "./rebuilt-log.ts";
+import { endOf, type LogEnd, type Stretch } from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
 
 /** A reply that contradicts the log, but may have a harmless reason. */
@@ -49,6 +50,9 @@ export class LogAudit {
   readonly #careless = new WeakMap<Call, ShownMistake>();
   readonly #saved = new Map<NodeNumber, SavedState>();
   readonly #savedAtCrash = new Map<NodeNumber, SavedState | undefined>();
+  readonly #lastApplied = new Map<NodeNumber, LogIndex>();
+  /** For each node that has crashed: the last entry that it had applied. */
+  readonly #appliedAtCrash = new Map<NodeNumber, LogIndex>();
   readonly #lastSent = new Map<NodeNumber, TraceEvent | undefined>();
   /** The highest leaderCommit that each node has heard. */
   readonly #committed = new Map<NodeNumber, LogIndex>();
@@ -59,6 +63,7 @@ export class LogAudit {
   /** A candidate seems to have lost the entries after `index`. If it still has them, its request was wrong. */
   #otherwise: { readonly index: LogIndex; readonly mistake: ShownMistake } | undefined;
   #survivesRepeats = false;
+  #survivesPlaceholder = false;
   #hasSnapshots = false;
   #hasSentEntries = false;
   #hasAccepted = false;
@@ -92,6 +97,7 @@ export class LogAudit {
     if (this.#otherwise !== undefined) this.#reconsider(fact, this.#otherwise);
     if (!this.isSound) return;
     if (fact.kind === "saved") this.#saved.set(fact.node, fact.state);
+    if (fact.kind === "applied") this.#lastApplied.set(fact.node, fact.index);
     if (fact.kind === "crashed") this.#checkCrash(fact.node);
     if (fact.kind === "snapshotTaken" || fact.kind === "restored") this.#hasSnapshots = true;
     if (fact.kind === "started" && fact.isLeader)
@@ -113,6 +119,7 @@ export class LogAudit {
   #checkCrash(node: NodeNumber): void {
     const saved = this.#saved.get(node);
     this.#savedAtCrash.set(node, saved);
+    this.#appliedAtCrash.set(node, this.#lastApplied.get(node) ?? 0);
     const log = this.#logs.of(node);
     // After a snapshot, the indexes of a saved log are only a guess.
     if (saved?.placed?.start !== 0 || this.#hasSnapshots || this.#logs.isChanging(node)) return;
@@ -137,7 +144,9 @@ export class LogAudit {
 
   #checkCandidate(call: Call): void {
     const claim = this.#logs.claimIn(call);
-    if (claim === undefined || this.#logs.settled(call.from, call)?.mayEndWith(claim) !== false) {
+    if (claim === undefined) return;
+    if (this.#logs.settled(call.from, call)?.mayEndWith(claim) !== false) {
+      this.#checkRestarted(call, claim);
       return;
     }
     const mistake = wrongLastEntry(this.#suspect(call.from), call, claim);
@@ -145,6 +154,15 @@ export class LogAudit {
     if (claim.index >= this.#logs.of(call.from).least) return;
     const otherwise = wrongLastIndex(this.#suspect(call.from), call);
     this.#otherwise = { index: claim.index, mistake: { ...otherwise, at: call.requestEvent } };
+  }
+
+  /** If we cannot read a node's replies, only what it has applied shows which entries it had. */
+  #checkRestarted({ from, requestEvent }: Call, claim: LogEnd): void {
+    const applied = this.#appliedAtCrash.get(from) ?? 0;
+    const saved = this.#savedAtCrash.get(from)?.placed;
+    if (claim.index >= applied || this.#hasSnapshots || saved?.start !== 0) return;
+    if (saved.entries.length !== claim.index || this.#hasAccepted) return;
+    this.#mistake ??= { ...appliedButUnsaved(from, claim.index, applied), at: requestEvent };
   }
 
   /** A node that names or accepts an entry as the previous one has not lost it. */
@@ -264,7 +282,9 @@ export class LogAudit {
     const log = this.#logs.of(node);
     const entry = index <= log.least ? log.entryAt(index) : undefined;
     const wanted = entry?.kind === "command" ? entry.command : undefined;
-    const { since = index } = this.#logs.historyOf(node).repeated ?? {};
+    const { repeated, withPlaceholder } = this.#logs.historyOf(node);
+    const { since = index } = repeated ?? {};
+    this.#survivesPlaceholder ||= wanted === command && withPlaceholder !== undefined;
     this.#survivesRepeats ||= wanted === command && index > since;
     const oddity = this.#oddities.get(node);
     const hasEntry = wanted === command && !this.#logs.isChanging(node);
@@ -280,6 +300,7 @@ export class LogAudit {
       log,
       history,
       survivesRepeats: this.#survivesRepeats,
+      survivesPlaceholder: this.#survivesPlaceholder,
       saved: this.#savedAtCrash.get(node),
     };
   }

@@ -26,6 +26,8 @@ export class LogHistory {
   replaced: (Handled & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
   /** The node refused entries up to `index`. */
   refused: Handled | undefined;
+  /** The node accepted a request that carried the leader's placeholder. */
+  withPlaceholder: Call | undefined;
   /** The last index that the node has accepted as prevLogIndex. So it has really stored that entry. */
   shown: LogIndex = 0;
   hasRestarted = false;
@@ -34,6 +36,7 @@ export class LogHistory {
   accept(call: Call, stretch: Stretch, log: RebuiltLog): void {
     const [first, end] = [stretch.prevLogIndex + 1, endOf(stretch)];
     const conflict = log.conflictIn(stretch);
+    if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
     if (conflict === undefined && end < log.least) {
       // A heartbeat that names no entry is no late request.
       if (end > 0 && end <= (this.short?.index ?? end)) this.short = { call, index: end };
@@ -69,6 +72,6 @@ export class LogHistory {
   /** The node has named the last entry of its log. */
   confirm(): void {
     this.extended = this.repeated = this.short = this.replaced = this.refused = undefined;
-    this.hasRestarted = false;
+    [this.withPlaceholder, this.hasRestarted] = [undefined, false];
   }
 }

@@ -29,6 +29,8 @@ export interface Suspect {
   readonly history: LogHistory;
   /** Whether any node has applied the right entries after a repeated request. */
   readonly survivesRepeats: boolean;
+  /** Whether any node has applied the right entries after a request with the placeholder. */
+  readonly survivesPlaceholder: boolean;
   /** What the node had saved when it last crashed. */
   readonly saved: SavedState | undefined;
 }
@@ -211,6 +213,8 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
   if (replaced !== undefined && isIt(replaced.removed[index - replaced.index])) {
     return conflictKept(replaced, `${shown}, which is its old entry`);
   }
+  const placeholder = command === "<nil>" ? placeholderStored(suspect, shown) : undefined;
+  if (placeholder !== undefined) return placeholder;
   const place = placeNear(index, (each) => isIt(log.entryAt(each)));
   if (repeated !== undefined && place !== undefined && place < index) {
     return appendedAgain(repeated, `${shown}, which is entry ${place}`);
@@ -225,14 +229,18 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
 
 /** Why the log has an entry that it should lack; undefined if its past gives no reason. */
 function extraEntry(
-  { log, history, survivesRepeats }: Suspect,
+  suspect: Suspect,
   { index, term }: LogEnd,
   shown: string,
 ): LogMistake | undefined {
+  const { log, history, survivesRepeats } = suspect;
   const { replaced, repeated, extended, refused } = history;
   if (replaced?.removed[index - replaced.index]?.term === term) {
     return conflictKept(replaced, shown);
   }
+  const placeholder =
+    index > log.most || term === 0 ? placeholderStored(suspect, shown) : undefined;
+  if (placeholder !== undefined) return placeholder;
   const held = log.termAt(Math.min(index, log.most)) ?? term;
   if (extended?.call.request.term === term && index <= log.most && held < term) {
     const { call } = extended;
@@ -302,6 +310,28 @@ export function unsavedByLeader(
 ): LogMistake {
   const text = `node ${node} has committed up to entry ${committed} as a leader, but when it crashes it has saved only up to entry ${saved}: Start must save the entry that it appends`;
   const clues = [{ kind: "start", mentions: ["append("] }] as const;
+  return { rule: "log-survives-restart", node, text, call: null, clues };
+}
+
+/** Some followers write the leader's placeholder over their own. Others append it, which shifts their log. */
+function placeholderStored(
+  { history: { withPlaceholder: call }, survivesPlaceholder }: Suspect,
+  shown: string,
+): LogMistake | undefined {
+  if (call === undefined || survivesPlaceholder) return undefined;
+  const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1. Node ${call.to} seems to store it as an entry, because later ${shown}: nextIndex must begin at the last index + 1, and never go below 1`;
+  // Many lines set nextIndex, and the messages do not show which one is wrong.
+  return wrongRequest(call.from, call, text, []);
+}
+
+/** A restarted candidate lacks an entry that it has applied, but not saved. */
+export function appliedButUnsaved(
+  node: NodeNumber,
+  saved: LogIndex,
+  applied: LogIndex,
+): LogMistake {
+  const text = `node ${node} has applied entry ${applied} before it crashed, but it had saved only up to entry ${saved}, and after the restart its log ends there: it must save its log after each change`;
+  const clues = [{ kind: "save" }] as const;
   return { rule: "log-survives-restart", node, text, call: null, clues };
 }
 

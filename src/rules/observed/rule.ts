@@ -97,6 +97,8 @@ export class Watched {
   hasSaved = false;
   readonly #saved = new Map<NodeNumber, SavedState>();
   readonly #terms = new Map<NodeNumber, Term>();
+  /** The first election is in term 0 if a program begins with the term -1. */
+  #hasTermZero = false;
   /**
    * The calls whose handlers are running. `states` has every state that the receiver has had on its disk
    * since the handler began.
@@ -113,6 +115,11 @@ export class Watched {
   /** The newest term that the node has named in a request or a reply. */
   termOf(node: NodeNumber): Term {
     return this.#terms.get(node) ?? 0;
+  }
+
+  /** Whether the request has Go's zero in place of its sender's term. */
+  lacksTerm({ from, request }: Call): boolean {
+    return request.term === 0 && !this.#hasTermZero && this.termOf(from) > 0;
   }
 
   /** The newest term that the receiver had named before the call arrived there. */
@@ -165,6 +172,7 @@ export class Watched {
   settle(fact: Fact): void {
     this.logs.take(fact);
     this.services.settle(fact);
+    this.#hasTermZero ||= callIn(fact, "called", "RequestVote")?.request.term === 0;
     if (fact.kind === "called" && fact.call.request.kind !== "PreVote") {
       this.#tell(fact.call.from, fact.call.request.term);
     }

@@ -2,16 +2,22 @@ import { majorityOf, type Term } from "../../raft/index.ts";
 import { TermLeaders } from "../checks/index.ts";
 import type { Clue } from "../finding.ts";
 import type { Call, Fact, NodeNumber } from "./facts.ts";
-import { callIn, counted, type ObservedRule, type Watched } from "./rule.ts";
+import {
+  callIn,
+  counted,
+  type ObservedRule,
+  type ObservedViolation,
+  type Watched,
+} from "./rule.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
 export const observedElectionSafety: ObservedRule = {
   id: "election-safety",
-  watch() {
+  watch(cluster) {
     const leaders = new TermLeaders<Call>();
     return (fact, found) => {
       const call = callIn(fact, "called", "AppendEntries");
-      if (call === undefined) return;
+      if (call === undefined || cluster.lacksTerm(call)) return;
       const { from, request } = call;
       const before = leaders.rivalOf(from, request.term, call);
       if (before === undefined) return;
@@ -45,6 +51,7 @@ export const observedLeaderElectedByQuorum: ObservedRule = {
   watch(cluster) {
     const elections = new Map<string, Election>();
     const leaders = new Set<string>();
+    const told = new ToldTerms();
     let isReadable = true;
     const electionOf = ({ from, method, request }: Call): Election => {
       const about = `${from} ${request.term}`;
@@ -58,6 +65,7 @@ export const observedLeaderElectedByQuorum: ObservedRule = {
       return election;
     };
     return (fact, found) => {
+      told.take(fact);
       const asked = callIn(fact, "called", "RequestVote");
       if (asked !== undefined) electionOf(asked);
       const heard = callIn(fact, "returned", "RequestVote");
@@ -71,6 +79,10 @@ export const observedLeaderElectedByQuorum: ObservedRule = {
         if (isGranted === true && newest !== undefined && newest !== election) newest.lateVotes++;
       }
       const call = callIn(fact, "called", "AppendEntries");
+      if (call !== undefined && cluster.lacksTerm(call)) {
+        found(termNotSet(call, cluster));
+        return;
+      }
       // If no node has asked for a vote, the solution may do so by calls that we cannot read.
       if (call === undefined || !isReadable || elections.size === 0) return;
       const about = `${call.from} ${call.request.term}`;
@@ -80,28 +92,64 @@ export const observedLeaderElectedByQuorum: ObservedRule = {
       const voters = [...(election?.votes.values() ?? [])];
       if (voters.length + 1 >= majorityOf(cluster.members)) return;
       const because = voters.map(({ replyEvent }) => replyEvent);
-      found({
-        about,
-        call,
-        because,
-        node: call.from,
-        ...unelected(call, election, cluster.members),
-      });
+      const reason =
+        election === undefined
+          ? withoutElection(call, told, elections.get(`${call.from} ${call.request.term - 1}`))
+          : unelected(call, election, cluster.members);
+      found({ about, call, because, node: call.from, ...reason });
     };
   },
 };
 
-/** Says why the sender of the call acts as a leader without a majority. */
-function unelected(
-  call: Call,
-  election: Election | undefined,
-  members: number,
-): { readonly text: string; readonly clues: readonly Clue[] } {
-  const { from, request } = call;
-  if (election === undefined) {
-    const text = `node ${from} sends ${call.method} in term ${request.term}, but it has not asked for votes in this term: it must check that it still leads, under the same lock with which it reads its term`;
+function termNotSet(call: Call, cluster: Watched): ObservedViolation {
+  const { from, method } = call;
+  const text = `node ${from} sends ${method} with the term 0, but it is in term ${cluster.termOf(from)}: the request must carry its currentTerm`;
+  const clues = [{ kind: "caller", method, mentions: ["Args{", "Request{", "term:"] }] as const;
+  return { about: method, text, call, node: from, clues };
+}
+
+/** The newest term that other nodes have told each node. */
+class ToldTerms {
+  readonly #terms = new Map<NodeNumber, Term>();
+  /** False once a node has got a reply whose term we cannot read. */
+  isComplete = true;
+
+  of(node: NodeNumber): Term {
+    return this.#terms.get(node) ?? 0;
+  }
+
+  take(fact: Fact): void {
+    if (fact.kind === "arrived") this.#tell(fact.call.to, fact.call.request.term);
+    if (fact.kind !== "returned" || fact.call.returned?.isOk !== true) return;
+    const { from, reply } = fact.call;
+    if (reply?.term === undefined) this.isComplete = false;
+    else this.#tell(from, reply.term);
+  }
+
+  #tell(node: NodeNumber, term: Term): void {
+    this.#terms.set(node, Math.max(this.of(node), term));
+  }
+}
+
+type Reason = Pick<ObservedViolation, "text" | "clues">;
+
+/** Says why a node leads a term in which it was no candidate. `before` is its election in the term before. */
+function withoutElection(call: Call, told: ToldTerms, before: Election | undefined): Reason {
+  const { from, method, request } = call;
+  const facts = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
+  if (told.of(from) >= request.term) {
+    const text = `${facts}: it must check that it still leads, under the same lock with which it reads its term`;
     return { text, clues: [senderOf(call)] };
   }
+  if (before === undefined || !told.isComplete) {
+    return { text: facts, clues: [{ kind: "caller", method }] };
+  }
+  const text = `${facts}: it was a candidate in term ${request.term - 1} and has raised its term since, but a node may lead only the term in which it was elected`;
+  return { text, clues: [{ kind: "caller", method: before.method }] };
+}
+
+/** Says why the sender of the call acts as a leader without a majority. */
+function unelected({ from, request }: Call, election: Election, members: number): Reason {
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;

@@ -1,4 +1,4 @@
-import type { Entry } from "../../raft/index.ts";
+import type { Entry, Term } from "../../raft/index.ts";
 import type { Call, Reply } from "../../rules/observed/index.ts";
 import { absentFields, replyOf, requestOf } from "./calls.ts";
 import { correctionsName, correctionsPlace, type Corrections } from "./corrections.ts";
@@ -7,6 +7,9 @@ import type { GoState } from "./facts.ts";
 import { isFields, type Fields, type Names } from "./figure-names.ts";
 import type { GobValue } from "./gob.ts";
 import { IndexCounting, type CountedRequest } from "./index-counting.ts";
+
+/** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
+const mostUnseenTerms = 1000;
 
 /**
  * Reads the requests, replies and saved states of one solution. What it learns about the solution holds for
@@ -20,6 +23,9 @@ export class Conventions {
   readonly #seen = new Set<string>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
+  /** The methods whose replies have another number in the field that looks like the term. */
+  readonly #termless = new Set<string>();
+  #newestTerm: Term = 0;
   #entries: Entries;
   /** True until a node answers a call. Until then no node leads, so every log is empty. */
   #isEmpty = true;
@@ -74,6 +80,7 @@ export class Conventions {
       this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
       return undefined;
     }
+    this.#newestTerm = Math.max(this.#newestTerm, own.term);
     const counted = this.counting.count(route, own);
     const { shown } = counted;
     if (shown.kind === "AppendEntries" && shown.prevLogIndex !== undefined) {
@@ -94,7 +101,11 @@ export class Conventions {
       const meaning = request.kind === "AppendEntries" ? "success" : "voteGranted";
       if (names?.[meaning] === undefined) this.#lack(`reply of ${method}`, [meaning]);
     }
-    return reply;
+    if ((reply.term ?? 0) > this.#newestTerm + mostUnseenTerms) {
+      this.#termless.add(method);
+      this.#lack(`reply of ${method}`, ["term"]);
+    }
+    return this.#termless.has(method) ? { ...reply, term: undefined } : reply;
   }
 
   /** `saved` are the values that a node has saved, in their order. */

@@ -21,6 +21,8 @@ interface Shape {
 const index = ["index", "idx"];
 const included = ["last", "snap", "include"];
 const previous = ["pre", "before"];
+/** A field such as `TermAndSuccess` packs the answer into the same number. */
+const notOwnTerm = [...included, ...previous, "succ", "grant"];
 
 /**
  * Students give the same field different names, but the words in these names hardly differ. We use the
@@ -29,8 +31,8 @@ const previous = ["pre", "before"];
 const shapes = {
   term: [
     { is: ["term"] },
-    { has: [["cur", "leader", "candidate"], ["term"]], without: [...included, ...previous] },
-    { has: [["term"]], without: [...included, ...previous, "conflict", "xterm"] },
+    { has: [["cur", "leader", "candidate"], ["term"]], without: notOwnTerm },
+    { has: [["term"]], without: [...notOwnTerm, "conflict", "xterm"] },
   ],
   lastLogIndex: [{ has: [["last"], index] }, { is: index }],
   lastLogTerm: [{ has: [["last"], ["term"]] }],

@@ -299,5 +299,5 @@ function withoutBlanks(request: Append): Append {
   if (!hasPlaceholder && !isBlank(entries.at(-1))) return request;
   const used = entries.slice(0, entries.findLastIndex((entry) => !isBlank(entry)) + 1);
   if (!hasPlaceholder) return { ...request, entries: used };
-  return { ...request, prevLogIndex: 0, entries: used.slice(1) };
+  return { ...request, prevLogIndex: 0, entries: used.slice(1), hasPlaceholder };
 }

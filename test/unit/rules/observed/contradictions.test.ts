@@ -203,3 +203,59 @@ test("a voter that wants a log both newer and longer is named, unless such a log
   ]);
   assert.deepEqual(sentences([...led, ...refusals, vote(2, 1, 5, [2, 2])]), []);
 });
+
+test("a log that is too long after a request with the placeholder is blamed on nextIndex", () => {
+  const entries = [{ kind: "command", term: 1, command: "1.1" }] as const;
+  const places = {
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    leaderCommit: 0,
+    hasPlaceholder: true,
+  } as const;
+  const sent = [
+    vote(0, 1, 1, [0, 0]),
+    call(0, 1, { kind: "AppendEntries", term: 1, entries, ...places }, {}),
+  ];
+  const longer = vote(1, 2, 2, [2, 1]);
+  assert.match(sentences([...sent, longer]).join(), /^node 0 sends its placeholder .* nextIndex/);
+  const harmless: Facts = [{ kind: "applied", node: 1, index: 1, command: "1.1" }];
+  assert.match(sentences([...sent, harmless, longer]).join(), /^node 1 .* with LastLogIndex 2/);
+});
+
+test("a heartbeat is not blamed for an entry that is applied after a restart, or is of a newer term", () => {
+  const applied = (node: number, command: string): Facts => [
+    { kind: "applied", node, index: 1, command },
+  ];
+  const blamed = (...steps: readonly Facts[]) => {
+    return findingsIn(steps.flat(), "").some(
+      ({ rule }) => rule === "follower-commits-what-matches",
+    );
+  };
+  const stale = [
+    vote(1, 2, 1, [0, 0]),
+    append([1, 2], 1, [0, 0], [1], refused),
+    vote(0, 2, 2, [0, 0]),
+    append([0, 2], 2, [0, 0], [2]),
+    applied(0, "1.2"),
+    append([0, 1], 2, [0, 0], [], { leaderCommit: 1 }),
+  ];
+  assert.equal(blamed(...stale, applied(1, "1.1")), true);
+  assert.equal(blamed(...stale, [{ kind: "crashed", node: 1 }], applied(1, "1.1")), false);
+  assert.equal(blamed(...stale, append([2, 1], 3, [0, 0], [3]), applied(1, "1.3")), false);
+});
+
+test("an applied entry that a restart has lost is named, even if the replies cannot be read", () => {
+  const placed = { start: 0, startTerm: 0, entries: [] };
+  const taken = [vote(0, 1, 1, [0, 0]), append([0, 1], 1, [0, 0], [1], { isGranted: undefined })];
+  const applied: Facts = [{ kind: "applied", node: 1, index: 1, command: "1.1" }];
+  const crashed: Facts = [
+    { kind: "saved", node: 1, state: { numbers: [1, 0], placed } },
+    { kind: "crashed", node: 1 },
+  ];
+  const stands = vote(1, 2, 2, [0, 0], refused);
+  assert.match(
+    sentences([...taken, applied, crashed, stands]).join(),
+    /^node 1 has applied entry 1 .* must save its log/,
+  );
+  assert.deepEqual(sentences([...taken, crashed, stands]), []);
+});

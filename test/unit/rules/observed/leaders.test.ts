@@ -65,13 +65,37 @@ test("a leader without a majority is told what it seems to have counted", () => 
     [vote(0, 1, 2), /seems to count 1 refusal/, "RequestVote"],
     [[asked, ...again, ...late], /1 late vote of an earlier term/, "RequestVote"],
     [again, /a majority of 3 nodes is 2$/, "RequestVote"],
-    [vote(0, 1, 1, true), /has not asked for votes in this term/, "AppendEntries"],
+    [vote(2, 0, 2), /has not asked for votes in this term: .* the same lock/, "AppendEntries"],
+    [
+      vote(0, 1, 1, false, 2),
+      /has not asked for votes in this term: .* the same lock/,
+      "AppendEntries",
+    ],
+    [
+      vote(0, 1, 1, true),
+      /has not asked for votes in this term: .* raised its term/,
+      "RequestVote",
+    ],
+    [vote(1, 2, 1, true), /has not asked for votes in this term$/, "AppendEntries"],
   ] as const) {
     const [finding] = found("leader-elected-by-quorum", facts, heartbeat(0, 1, 2));
     assert.match(finding?.text ?? "", reason);
     const clue = finding?.clues?.[0];
     assert.deepEqual([finding?.node, clue?.kind === "caller" && clue.method], [0, method]);
   }
+});
+
+test("requests with the term 0 lack their term, unless that term has had an election", () => {
+  const said = (one: number, other: number) => {
+    const votes = [...vote(0, 2, one, true), ...vote(1, 2, other, true)];
+    const sent = [...heartbeat(0, 1, 0), ...heartbeat(1, 0, 0)];
+    const facts = [...votes, ...sent.filter(({ kind }) => kind === "called")];
+    return findingsIn(facts, "one(7) failed to reach agreement").map(({ text }) => text);
+  };
+  assert.deepEqual(said(1, 2), [
+    "node 0 sends AppendEntries with the term 0, but it is in term 1: the request must carry its currentTerm",
+  ]);
+  assert.match(said(0, 0).join(), /nodes 0 and 1 both lead term 0/);
 });
 
 test("a leader is not judged if we have seen no request for a vote", () => {

@@ -124,6 +124,18 @@ test("a placeholder that the leader sends along is no entry, unless it is sent a
   assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
   const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
   assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
+  const again = appendOf(send("AppendEntries", values).request);
+  assert.deepEqual([again.hasPlaceholder, wrong.hasPlaceholder], [true, undefined]);
+});
+
+test("a number that packs the term and the answer is no term", () => {
+  const { send, missing } = solution();
+  const termIn = (reply: Fields) => send("RequestVote", { Term: 2 }, reply).answer?.term;
+  assert.equal(termIn({ TermAndGranted: 5 }), undefined);
+  assert.equal(termIn({ Term: 5 }), 5);
+  assert.equal(termIn({ Term: 2 * 2 ** 32 + 1 }), undefined);
+  assert.equal(termIn({ Term: 1 }), undefined);
+  assert.match(missing(), /reply of RequestVote has no field that looks like term/);
 });
 
 test("a saved log with unused places is not judged, and the result says so", () => {

@@ -545,6 +545,19 @@ const progress = {
       "The entry is no longer in the log, so the node panics. It must send or apply the snapshot instead.",
     foundIn: ["observed"],
   },
+  "call-fits-handler": {
+    claim:
+      "A call passes the type of arguments that its handler takes, and a pointer to the reply.",
+    section: "",
+    otherwise: "The lab's network ends the program at the first such call.",
+    foundIn: ["observed"],
+  },
+  "fields-are-exported": {
+    claim: "The fields of messages, entries and saved state begin with a capital letter.",
+    section: "",
+    otherwise: "Go neither sends nor saves the field, so its reader gets a zero value.",
+    foundIn: ["observed"],
+  },
   "no-data-race": {
     claim: "Goroutines hold the lock while they use a variable that one of them changes.",
     section: "",

@@ -2,7 +2,6 @@ import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Call, NodeNumber } from "./facts.ts";
 import {
   callIn,
-  counted,
   lastIndexOf,
   lastTermOf,
   type CallOf,
@@ -218,32 +217,3 @@ function isFreeToVote(call: CallOf<"RequestVote">, cluster: Watched): boolean {
   const last = log?.lastIndex ?? 0;
   return isCovered(last, log?.entryAt(last)?.term ?? 0);
 }
-
-/** If the tester complains about too many RPCs, says which node sent the most, and which calls. */
-export const messagesAreFew: ObservedRule = {
-  id: "messages-are-few",
-  watch() {
-    const sent = new Map<string, { readonly call: Call; count: number; empty: number }>();
-    return (fact, found) => {
-      if (fact.kind === "called") {
-        const { call } = fact;
-        const about = `${call.from} ${call.method}`;
-        const before = sent.get(about) ?? { call, count: 0, empty: 0 };
-        before.count++;
-        if (call.request.kind === "AppendEntries" && call.request.entries.length === 0)
-          before.empty++;
-        sent.set(about, before);
-      }
-      if (!complains(fact, "tooManyMessages")) return;
-      const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
-      if (most === undefined) return;
-      const { call, count, empty } = most;
-      const heartbeats = empty === 0 ? "" : `, ${empty} of them without entries`;
-      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${heartbeats}`;
-      const clues = [
-        { kind: "caller", method: call.method, mentions: ["Sleep", "heartbeat"] },
-      ] as const;
-      found({ about: "", text, call, certainty: "likely", node: call.from, clues });
-    };
-  },
-};

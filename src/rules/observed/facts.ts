@@ -102,7 +102,8 @@ export type TesterComplaint =
       readonly kind: "wrongIndex";
       readonly indexes?: { readonly got: LogIndex; readonly expected: LogIndex };
     }
-  | { readonly kind: "tooManyMessages" };
+  | { readonly kind: "tooManyMessages" }
+  | { readonly kind: "tooManyBytes" };
 
 /** The nodes of a cluster are numbered from 0. */
 export type NodeNumber = number;

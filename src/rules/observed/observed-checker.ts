@@ -10,12 +10,8 @@ import {
   requestDescribesOwnLog,
 } from "./appends.ts";
 import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
-import {
-  commandIsAgreedOn,
-  electionsAreApart,
-  messagesAreFew,
-  refusalHasReason,
-} from "./complaints.ts";
+import { commandIsAgreedOn, electionsAreApart, refusalHasReason } from "./complaints.ts";
+import { callFitsHandler, fieldsAreExported } from "./encoding.ts";
 import type { Fact } from "./facts.ts";
 import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./heartbeats.ts";
 import {
@@ -52,6 +48,7 @@ import {
   observedTermsNeverGoBack,
   oldTermsAreRefused,
 } from "./terms.ts";
+import { messagesAreFew } from "./traffic.ts";
 import {
   candidateVotesForItself,
   observedOneVotePerTerm,
@@ -65,6 +62,8 @@ export const observedRules: readonly ObservedRule[] = [
   noPanic,
   noDeadlock,
   noDataRace,
+  callFitsHandler,
+  fieldsAreExported,
   observedTermsNeverGoBack,
   observedOneVotePerTerm,
   voteIsSaved,

@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../raft/index.ts";
 
 /** A fault that the program's own stacks show. Its `node` counts from 0, and is undefined if they do not show it. */
-export type ProgramFault = Hang | Panic | Exit | Race;
+export type ProgramFault = Hang | Panic | Exit | Race | Misfit | HiddenFields;
 
 /** A line of the observed program. `name` is its function. */
 export interface CodeLine {
@@ -85,6 +85,25 @@ interface Exit {
   readonly kind: "exit";
   readonly message: string;
   readonly at: CodeLine;
+}
+
+/** The network has ended the program, because a call has passed a value of the wrong type. */
+export interface Misfit {
+  readonly kind: "misfit";
+  /** The types of the arguments; undefined if the reply is to blame, because it is no pointer. */
+  readonly types: { readonly passed: string; readonly taken: string } | undefined;
+  /** The call; undefined unless only one fits. */
+  readonly at: CodeLine | undefined;
+}
+
+/** A struct that is sent or saved has fields in lower case, which Go leaves out. */
+export interface HiddenFields {
+  readonly kind: "hiddenFields";
+  readonly type: string;
+  /** Their declarations. Here `name` is the field. */
+  readonly fields: readonly CodeLine[];
+  /** Whether the program has panicked, because the struct has no other fields. */
+  readonly hasPanicked: boolean;
 }
 
 interface Race {

@@ -94,7 +94,7 @@ function accessText({ at, isWrite, lacksLock }: Access, what: string): string {
   return `${named(at)} ${isWrite ? "writes" : "reads"} ${what}${lacksLock ? " without the lock" : ""}`;
 }
 
-function faultsIn<Kind extends ProgramFault["kind"]>(fact: Fact, kind: Kind) {
+export function faultsIn<Kind extends ProgramFault["kind"]>(fact: Fact, kind: Kind) {
   const faults = fact.kind === "testEnded" ? (fact.faults ?? []) : [];
   return faults.filter(
     (fault): fault is Extract<ProgramFault, { kind: Kind }> => fault.kind === kind,
@@ -231,7 +231,7 @@ function linesOf({ at, caller }: Panic): readonly CodeLine[] {
   return caller === undefined ? [at] : [caller, at];
 }
 
-function blamed(node: NodeNumber | undefined, lines: readonly BlamedLine[]) {
+export function blamed(node: NodeNumber | undefined, lines: readonly BlamedLine[]) {
   const clues = lines.map(({ file, line, isGuess = false }): Clue => ({
     kind: "line",
     file,

@@ -1,4 +1,5 @@
 import type { Access, Panic, ProgramFault } from "../../rules/observed/index.ts";
+import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
 import type { GoFact } from "./facts.ts";
 import { fatalCallIn } from "./fatal-calls.ts";
 import { GoReports, type GoAccess, type GoReport } from "./go-reports.ts";
@@ -54,16 +55,25 @@ export class FaultFinder {
     const hasExited =
       wasCutShort && !this.isHopeless && !reports.some(({ kind }) => kind === "panic");
     const fatal = hasExited ? fatalCallIn(this.#reports.lastLines, this.#code.files) : undefined;
+    const misfit = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
+    const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
+      return hiddenFieldsOf(type, this.#code.files) ?? [];
+    });
     this.#watch = undefined;
     return [
       ...(hang === undefined ? [] : [hang]),
       ...faults,
       ...(fatal === undefined ? [] : [{ kind: "exit", ...fatal } as const]),
+      ...(misfit === undefined ? [] : [misfit]),
+      ...hidden,
     ];
   }
 
   #faultOf(report: GoReport): ProgramFault | undefined {
-    if (report.kind === "panic") return this.#panicOf(report.message, report.frames);
+    if (report.kind === "panic") {
+      const { message, frames } = report;
+      return encodingFaultIn(message, frames, this.#code.files) ?? this.#panicOf(message, frames);
+    }
     if (report.accesses.every(({ frames }) => this.#code.own(frames).length === 0))
       return undefined;
     const [one, other] = report.accesses.map((access) => this.#accessOf(access));

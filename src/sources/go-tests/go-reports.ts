@@ -21,11 +21,13 @@ const longestReport = 400;
 /** A test that finds a race in every round must not fill the memory. */
 const mostReports = 100;
 const lastLinesKept = 50;
+const mostLowerCase = 100;
 
 /** Finds panics and data races in the output while it passes, so that later output cannot push them out. */
 export class GoReports {
   #rest = "";
   #last: string[] = [];
+  readonly #lowerCase = new Set<string>();
   #panic: Open | undefined;
   #race: Open | undefined;
   /** `test` is undefined until Go names the next test that has failed. */
@@ -43,6 +45,11 @@ export class GoReports {
     return this.#last;
   }
 
+  /** The structs in which labgob has found a field in lower case. It says so only once, not in each test. */
+  get lowerCaseTypes(): ReadonlySet<string> {
+    return this.#lowerCase;
+  }
+
   /** Hands over the reports about a test. The last test also gets those that Go has tied to no test. */
   takeFor(test: string, isLast: boolean): readonly GoReport[] {
     if (isLast) this.#endPanic();
@@ -54,6 +61,8 @@ export class GoReports {
   #take(line: string): void {
     const failed = /^--- FAIL: (\w+)/.exec(line)?.[1];
     if (failed !== undefined) for (const each of this.#found) each.test ??= failed;
+    const type = /labgob error: lower-case field \S{1,100} of (\w{1,100}) /.exec(line)?.[1];
+    if (type !== undefined && this.#lowerCase.size < mostLowerCase) this.#lowerCase.add(type);
     this.#readRace(line);
     this.#readPanic(line);
     // The tests have passed, so the program has recovered from each panic that it has printed.

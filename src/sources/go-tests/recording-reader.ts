@@ -1,6 +1,6 @@
 import type { Millis } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import { ObservedChecker } from "../../rules/observed/index.ts";
+import { ObservedChecker, type ProgramFault } from "../../rules/observed/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Corrections } from "./corrections.ts";
 import type { GoFact } from "./facts.ts";
@@ -162,7 +162,7 @@ export class RecordingReader {
       isEnd && !this.#waiting.slice(this.#told).some(({ kind }) => kind === "testBegan");
     const faults = this.#faults.end(fact.name, { isLast });
     // If the goroutine of the test panics, Go ends the test before it counts it as failed.
-    const hasFailed = fact.hasFailed || faults.some(({ kind }) => kind === "panic");
+    const hasFailed = fact.hasFailed || faults.some(isPanic);
     this.#take({ ...fact, hasFailed, faults, ...this.#verdict(hasFailed ? (text ?? "") : "") });
     return true;
   }
@@ -177,6 +177,10 @@ export class RecordingReader {
  * that still wait.
  */
 const mostTold = 1024;
+
+function isPanic(fault: ProgramFault): boolean {
+  return fault.kind === "panic" || (fault.kind === "hiddenFields" && fault.hasPanicked);
+}
 
 function eventOf(fact: GoFact): TraceEvent | undefined {
   if (fact.kind === "called") return fact.call.requestEvent;

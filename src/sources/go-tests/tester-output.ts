@@ -25,6 +25,7 @@ export function complaintsIn(verdict: string): readonly TesterComplaint[] {
     complaints.push({ kind: "noAgreement", command: commandIn(verdict) });
   }
   if (/too many RPCs/i.test(verdict)) complaints.push({ kind: "tooManyMessages" });
+  if (/too many RPC bytes/i.test(verdict)) complaints.push({ kind: "tooManyBytes" });
   return [...complaints, ...progressComplaintsIn(verdict)];
 }
 

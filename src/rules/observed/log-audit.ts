@@ -4,7 +4,7 @@ import { AppliedCommands } from "./applied-commands.ts";
 import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
 import { FirstEntries } from "./first-entries.ts";
 import {
-  appliedButUnsaved,
+  appliedButLost,
   isSameCommand,
   missedEntry,
   movedEntry,
@@ -159,10 +159,8 @@ export class LogAudit {
   /** If we cannot read a node's replies, only what it has applied shows which entries it had. */
   #checkRestarted({ from, requestEvent }: Call, claim: LogEnd): void {
     const applied = this.#appliedAtCrash.get(from) ?? 0;
-    const saved = this.#savedAtCrash.get(from)?.placed;
-    if (claim.index >= applied || this.#hasSnapshots || saved?.start !== 0) return;
-    if (saved.entries.length !== claim.index || this.#hasAccepted) return;
-    this.#mistake ??= { ...appliedButUnsaved(from, claim.index, applied), at: requestEvent };
+    if (claim.index >= applied || this.#hasSnapshots || this.#hasAccepted) return;
+    this.#mistake ??= { ...appliedButLost(from, claim.index, applied), at: requestEvent };
   }
 
   /** A node that names or accepts an entry as the previous one has not lost it. */

@@ -324,13 +324,9 @@ function placeholderStored(
   return wrongRequest(call.from, call, text, []);
 }
 
-/** A restarted candidate lacks an entry that it has applied, but not saved. */
-export function appliedButUnsaved(
-  node: NodeNumber,
-  saved: LogIndex,
-  applied: LogIndex,
-): LogMistake {
-  const text = `node ${node} has applied entry ${applied} before it crashed, but it had saved only up to entry ${saved}, and after the restart its log ends there: it must save its log after each change`;
+/** A restarted candidate names a last entry before one that it has applied. */
+export function appliedButLost(node: NodeNumber, last: LogIndex, applied: LogIndex): LogMistake {
+  const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with a log that ends with entry ${last}: it must save its log after each change and read it back, unless only its LastLogIndex is wrong`;
   const clues = [{ kind: "save" }] as const;
   return { rule: "log-survives-restart", node, text, call: null, clues };
 }

@@ -245,17 +245,16 @@ test("a heartbeat is not blamed for an entry that is applied after a restart, or
 });
 
 test("an applied entry that a restart has lost is named, even if the replies cannot be read", () => {
-  const placed = { start: 0, startTerm: 0, entries: [] };
   const taken = [vote(0, 1, 1, [0, 0]), append([0, 1], 1, [0, 0], [1], { isGranted: undefined })];
   const applied: Facts = [{ kind: "applied", node: 1, index: 1, command: "1.1" }];
   const crashed: Facts = [
-    { kind: "saved", node: 1, state: { numbers: [1, 0], placed } },
+    { kind: "saved", node: 1, state: { numbers: [1, 0] } },
     { kind: "crashed", node: 1 },
   ];
   const stands = vote(1, 2, 2, [0, 0], refused);
   assert.match(
     sentences([...taken, applied, crashed, stands]).join(),
-    /^node 1 has applied entry 1 .* must save its log/,
+    /^node 1 had applied entry 1 .* must save its log/,
   );
   assert.deepEqual(sentences([...taken, crashed, stands]), []);
 });

@@ -2,7 +2,7 @@ import { commands, Range, Uri, window } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { Move } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
-import type { CommandId } from "../ui/manifest.ts";
+import { reportEditor, type CommandId } from "../ui/manifest.ts";
 
 /** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
 const byHand = { webviewSection: "button" };
@@ -34,7 +34,7 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
     case "updateReport":
       return run("raftLab.writeReport", { lab: true });
     case "openReport":
-      return commands.executeCommand("vscode.open", Uri.file(report));
+      return commands.executeCommand("vscode.openWith", Uri.file(report), reportEditor);
     case "openTask":
       return window.showTextDocument(Uri.file(move.path));
     case "showFault": {

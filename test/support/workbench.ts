@@ -8,6 +8,7 @@ import { basename, join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { startServer, type RunningServer, type VersionName } from "../../tools/vscode-server.mjs";
+import { endOldHost, newestExtensionHost } from "./extension-hosts.ts";
 import { until } from "./until.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -93,10 +94,11 @@ export class Workbench {
 
   /** Runs Developer: Reload Window: a new extension host, the same workspace. */
   async reload(): Promise<void> {
+    const host = await newestExtensionHost(join(this.#home, "data", "data", "logs"));
     const loaded = this.page.waitForEvent("load", { timeout: patienceMillis });
     await this.palette("Developer: Reload Window");
     await loaded;
-    await this.#ready();
+    await Promise.all([this.#ready(), endOldHost(host)]);
   }
 
   /** Runs a command by its title in the palette, as a user does. */

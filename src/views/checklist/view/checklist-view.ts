@@ -7,7 +7,8 @@ type Press = (key: string) => void;
 const icons = { done: "pass-filled", open: "circle-large", broken: "error" } as const;
 
 export function checklistView({ note, items }: Checklist, press: Press): TemplateResult {
-  return html`${
+  return html`<h1 class="visually-hidden">${document.title}</h1>
+    ${
       note === null
         ? nothing
         : html`<div class="note ${note.isProblem ? "is-problem" : ""}">

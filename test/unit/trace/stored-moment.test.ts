@@ -10,6 +10,7 @@ import {
   type TraceEvent,
 } from "../../../src/trace/index.ts";
 import { drawn } from "../../support/drawn.ts";
+import { longTest } from "../../support/long-test.ts";
 import { grown, historyOf, runOf } from "../run/history/runs.ts";
 
 // A trace may begin with any moment. Read back, the moment must be the same.
@@ -42,7 +43,7 @@ function plain(moment: Moment): Moment {
   return { ...moment, view: { ...moment.view, nodes: new Map(nodes) } };
 }
 
-test("a trace that begins with any moment of a stormy run is read back as it was", () => {
+longTest("a trace that begins with any moment of a stormy run is read back as it was", () => {
   for (let seed = 0; seed < drawn(40); seed++) {
     const { events } = runOf(seed, 30, true);
     const history = historyOf(events);

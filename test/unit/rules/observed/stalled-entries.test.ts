@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Reply, Request } from "../../../../src/rules/observed/index.ts";
+import { longTest } from "../../../support/long-test.ts";
 import {
   append,
   applied,
@@ -216,7 +217,7 @@ test("a node that does not apply a committed entry is named, the leader first", 
   assert.equal(found(at(70, applied(0, 1)), at(200, applied(1, 1))), "");
 });
 
-test("the cause is still found after more calls than are kept", () => {
+longTest("the cause is still found after more calls than are kept", () => {
   const flood = every(0.5, 100, 10_000, (time) => exchange(time, [0, 1], append(1, 7, 1), no));
   assert.match(backoff(flood), /PrevLogIndex stays at 7\b/);
 });

@@ -12,6 +12,7 @@ import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 const home = await mkdtemp(join(tmpdir(), "raft-lab-checklist-"));
 after(() => rm(home, { recursive: true, force: true }));
@@ -168,26 +169,29 @@ test("an edited log fails its step, and the button opens that file", async () =>
   assert.match(line ?? "", /^agree broken: .*\[Open 127\.0\.0\.1_8001\.\w+\]$/);
 });
 
-test("a report that was written too early must be updated, and then needs a name and answers", async () => {
-  const one = await student();
-  await one.does("crash n1", 'submit "x=1"');
-  await one.writesReport();
-  assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
-  await one.does("crash n1", 'submit "x=1"', "restart n1");
-  assert.deepEqual((await one.sees()).lines, [
-    "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
-  ]);
-  await one.writesReport();
-  assert.match(
-    (await one.sees()).lines.join(),
-    /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
-  );
-  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
-  assert.match(
-    (await one.sees()).lines.at(-1) ?? "",
-    /question that is not in the report yet. \[Update/,
-  );
-});
+longTest(
+  "a report that was written too early must be updated, and then needs a name and answers",
+  async () => {
+    const one = await student();
+    await one.does("crash n1", 'submit "x=1"');
+    await one.writesReport();
+    assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
+    await one.does("crash n1", 'submit "x=1"', "restart n1");
+    assert.deepEqual((await one.sees()).lines, [
+      "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
+    ]);
+    await one.writesReport();
+    assert.match(
+      (await one.sees()).lines.join(),
+      /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
+    );
+    await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+    assert.match(
+      (await one.sees()).lines.at(-1) ?? "",
+      /question that is not in the report yet. \[Update/,
+    );
+  },
+);
 
 test("the report has the teacher's questions, however they are spaced or spelt", async () => {
   const questions = ["Crash the leader.  Who follows?\n  Why?", "What is a heart\u00adbeat?"];

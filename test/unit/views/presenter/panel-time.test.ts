@@ -8,6 +8,7 @@ import { drawn } from "../../../support/drawn.ts";
 import { runOf } from "../../run/history/runs.ts";
 import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
 import { guidedSource, liveSource, pausedSource } from "../../../support/sources.ts";
+import { longTest } from "../../../support/long-test.ts";
 
 // Tests the time that the page draws when the host and the page are each delayed now and then.
 // The page draws the nodes as of the last update, so its time must not be later: a node may have
@@ -75,28 +76,31 @@ function clockIn(update: PanelUpdate | undefined): ClockPicture | undefined {
   return update?.kind === "opened" || update?.kind === "moved" ? update.picture.clock : undefined;
 }
 
-test("a past that is played is never drawn beyond what the nodes are known to have done, and never goes back", () => {
-  for (let seed = 1; seed <= drawn(12); seed++) {
-    const { events, simulator } = runOf(seed, 100);
-    const history = new History();
-    for (const event of events) history.take(event);
-    const source: Source = guidedSource(seed);
-    const chance = new Chance(seed);
-    const speed = chance.pick([0.05, 0.3, 1, 4]) ?? 1;
-    const { members } = simulator;
-    const session = new PanelSession({ history, members, source: () => source, speed });
-    const window = new Window(session, chance);
-    session.seek(40);
-    session.playOrPause();
-    for (let turn = 0; turn < 300; turn++) {
-      window.pass();
-      if (chance.happens(0.02) && session.isPast) session.playOrPause();
-      if (chance.happens(0.7)) window.look();
-      window.frame(`seed ${seed}, turn ${turn}`);
+longTest(
+  "a past that is played is never drawn beyond what the nodes are known to have done, and never goes back",
+  () => {
+    for (let seed = 1; seed <= drawn(12); seed++) {
+      const { events, simulator } = runOf(seed, 100);
+      const history = new History();
+      for (const event of events) history.take(event);
+      const source: Source = guidedSource(seed);
+      const chance = new Chance(seed);
+      const speed = chance.pick([0.05, 0.3, 1, 4]) ?? 1;
+      const { members } = simulator;
+      const session = new PanelSession({ history, members, source: () => source, speed });
+      const window = new Window(session, chance);
+      session.seek(40);
+      session.playOrPause();
+      for (let turn = 0; turn < 300; turn++) {
+        window.pass();
+        if (chance.happens(0.02) && session.isPast) session.playOrPause();
+        if (chance.happens(0.7)) window.look();
+        window.frame(`seed ${seed}, turn ${turn}`);
+      }
+      assert(window.frames > 250);
     }
-    assert(window.frames > 250);
-  }
-});
+  },
+);
 
 test("live, no time is drawn up to which the host does not know what happened, and none again", () => {
   for (let seed = 1; seed <= drawn(12); seed++) {

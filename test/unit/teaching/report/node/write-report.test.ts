@@ -14,6 +14,7 @@ import {
 import { carry } from "../../../../../src/teaching/report/node/carry.ts";
 import { inEnglish } from "../../../../../src/views/presenter/index.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
+import { longTest } from "../../../../support/long-test.ts";
 import { ToldRun } from "../told-run.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "report-"));
@@ -155,17 +156,20 @@ test("a report of release 0.2.0, and one that was changed by hand, lose nothing"
   assert.match(await readFile(second.keptAs, "utf8"), /Ann Berg[\s\S]*My own remark/);
 });
 
-test("an answered report is kept beside a new one about another run, but not about the same", async () => {
-  const run = new ToldRun(3, 4).run(10);
-  const request = { questions: ["A?"], folder: lab };
-  await type((await write("done.html", request)).out, { "A?": "a" });
-  const longer = await saved(run.run(3000), "longer.rafttrace", 1);
-  assert.equal((await write("done.html", { ...request, source: longer })).keptAs, null);
-  const other = await saved(new ToldRun(5, 5).run(10), "other.rafttrace");
-  const { keptAs } = await write("done.html", { ...request, source: other });
-  const kept = await carriedIn(await readFile(keptAs ?? assert.fail(), "utf8"));
-  assert.equal(kept["run.rafttrace"], await readFile(longer, "utf8"));
-});
+longTest(
+  "an answered report is kept beside a new one about another run, but not about the same",
+  async () => {
+    const run = new ToldRun(3, 4).run(10);
+    const request = { questions: ["A?"], folder: lab };
+    await type((await write("done.html", request)).out, { "A?": "a" });
+    const longer = await saved(run.run(3000), "longer.rafttrace", 1);
+    assert.equal((await write("done.html", { ...request, source: longer })).keptAs, null);
+    const other = await saved(new ToldRun(5, 5).run(10), "other.rafttrace");
+    const { keptAs } = await write("done.html", { ...request, source: other });
+    const kept = await carriedIn(await readFile(keptAs ?? assert.fail(), "utf8"));
+    assert.equal(kept["run.rafttrace"], await readFile(longer, "utf8"));
+  },
+);
 
 test("what was typed stays text, in HTML and in the Markdown that is made from it", async () => {
   const { out } = await write("text.html", { questions: ["A?"], title: "Lab 4" });

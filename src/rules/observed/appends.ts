@@ -1,6 +1,6 @@
 import { majorityOf, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Call, NodeNumber } from "./facts.ts";
-import { entryText, type LogMistake } from "./log-mistakes.ts";
+import { loggedEntryText, type LogMistake } from "./log-mistakes.ts";
 import { endOf } from "./rebuilt-log.ts";
 import { stretchIn } from "./rebuilt-logs.ts";
 import {
@@ -89,7 +89,7 @@ function staleCommit(
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
   const end = prevLogIndex + entries.length;
   const name = entries.length === 0 ? "a heartbeat" : method;
-  const applies = `node ${node} applies its own ${entryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with LeaderCommit ${leaderCommit}`;
+  const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with LeaderCommit ${leaderCommit}`;
   const violation = (text: string, mentions: readonly string[]): ObservedViolation => {
     const clues = [{ kind: "handler", method, mentions }] as const;
     return {

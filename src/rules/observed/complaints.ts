@@ -8,7 +8,7 @@ import {
   type ObservedRule,
   type Watched,
 } from "./rule.ts";
-import { complains, nodesText } from "./stall.ts";
+import { complains, observedNodesText } from "./stall.ts";
 
 // The complaints of the tester are not rules of Raft. The rules in this file explain their cause.
 
@@ -48,9 +48,10 @@ function whereItStopped(
       ? "no node has led"
       : `the last leader was node ${last.from}, in term ${last.request.term}`;
   if (index === undefined) return `no log holds the command ${command}; ${leader}`;
-  const place = `the command ${command} is entry ${index} on ${nodesText(holders)}`;
+  const place = `the command ${command} is entry ${index} on ${observedNodesText(holders)}`;
   const needed = majorityOf(cluster.members);
-  if (applied.length > 0) return `${place}, but only ${nodesText(applied)} applied it; ${leader}`;
+  if (applied.length > 0)
+    return `${place}, but only ${observedNodesText(applied)} applied it; ${leader}`;
   if (holders.length >= needed)
     return `${place}, which are a majority, but no node applied it; ${leader}`;
   return `${place} only, but ${needed} of ${cluster.members} nodes must hold it; ${leader}`;

@@ -7,7 +7,7 @@ import {
   durationText,
   endOfTerm,
   exchangesOf,
-  nodesText,
+  observedNodesText,
   stallRule,
   tenuresIn,
   type Tenure,
@@ -49,7 +49,7 @@ export const leaderSendsHeartbeats = stallRule(
     const [wait] = waits;
     const blame = { call, node: reign.node, at: election.call.requestEvent };
     if (wait !== undefined && (awaited.length > 0 || isMostly(waits, revolts, interval))) {
-      const text = `node ${wait.reign.node} leads term ${wait.reign.term}, but waits for the reply of ${nodesText(awaitedBy(wait))}, which the tester has cut off. It sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election: a leader must not wait for any reply before its next ${call.method}`;
+      const text = `node ${wait.reign.node} leads term ${wait.reign.term}, but waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off. It sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election: a leader must not wait for any reply before its next ${call.method}`;
       const clues = [{ kind: "caller", method: call.method, mentions: ["Wait(", "<-"] }] as const;
       return { text, call, node: wait.reign.node, at: wait.election.call.requestEvent, clues };
     }

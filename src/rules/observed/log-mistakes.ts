@@ -39,7 +39,7 @@ export interface Suspect {
 export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): LogMistake {
   const { node, log, history } = suspect;
   const { term } = call.request;
-  const shown = `it asks for votes in term ${term} with a log that ends with ${entryText(claim)}`;
+  const shown = `it asks for votes in term ${term} with a log that ends with ${loggedEntryText(claim)}`;
   const wrongTerm = wrongCandidacy(node, log, call, `LastLogTerm ${claim.term}`);
   const wrongIndex = wrongLastIndex(suspect, call);
   if (claim.term >= term) return wrongTerm;
@@ -64,7 +64,7 @@ export function wrongLastIndex({ node, log }: Suspect, call: Call): LogMistake {
 }
 
 function wrongCandidacy(node: NodeNumber, log: RebuiltLog, call: Call, field: string): LogMistake {
-  const own = log.oldestEnd === undefined ? `entry ${log.least}` : entryText(log.oldestEnd);
+  const own = log.oldestEnd === undefined ? `entry ${log.least}` : loggedEntryText(log.oldestEnd);
   const end = log.end === undefined ? `reaches ${own}` : `ends with ${own}`;
   const text = `node ${node} asks for votes in term ${call.request.term} with ${field}, but its log ${log.end?.index === 0 ? "is empty" : end}: the request must name the last entry of the log`;
   return wrongRequest(node, call, text, field.split(" ", 1));
@@ -81,7 +81,7 @@ export function wrongEntrySent(
   const { index } = lacked;
   const held = log.termAt(index);
   const sends = `node ${node} sends ${call.method} in term ${term}`;
-  const shown = `it sends ${entryText(lacked)} as the leader of term ${term}`;
+  const shown = `it sends ${loggedEntryText(lacked)} as the leader of term ${term}`;
   const entry = entries[index - prevLogIndex - 1];
   if (entry === undefined) {
     const own =
@@ -90,7 +90,7 @@ export function wrongEntrySent(
     const fields = index > log.most ? ["PrevLogIndex", "nextIndex"] : ["PrevLogTerm"];
     const wrong = wrongRequest(node, call, text, fields);
     if (lacked.term === term) return wrong;
-    const named = `it names ${entryText(lacked)} as the leader of term ${term}`;
+    const named = `it names ${loggedEntryText(lacked)} as the leader of term ${term}`;
     return extraEntry(suspect, lacked, named) ?? wrong;
   }
   if (entry.kind === "noOp" && entry.term === 0) {
@@ -108,7 +108,7 @@ export function wrongEntrySent(
     const clues = [{ kind: "start", mentions: ["Term", "append"] }] as const;
     return { rule: "request-describes-own-log", node, text, call, clues };
   }
-  const text = `${sends} with ${entryText(lacked)}, but its entry ${index} is of term ${held}: PrevLogIndex ${prevLogIndex} does not fit the entries, or the log has changed`;
+  const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}: PrevLogIndex ${prevLogIndex} does not fit the entries, or the log has changed`;
   return wrongRequest(node, call, text, ["PrevLogIndex", "Entries"]);
 }
 
@@ -384,7 +384,7 @@ export function isSameCommand(one: Entry, other: Entry | undefined): boolean {
   return one.command === other.command;
 }
 
-export function entryText({ index, term }: LogEnd): string {
+export function loggedEntryText({ index, term }: LogEnd): string {
   return `entry ${index} of term ${term}`;
 }
 

@@ -1,6 +1,6 @@
 import type { Term } from "../../raft/index.ts";
 import type { NodeNumber } from "./facts.ts";
-import { entryText } from "./log-mistakes.ts";
+import { loggedEntryText } from "./log-mistakes.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "./rebuilt-log.ts";
 import { callIn, type CallOf, type ObservedRule } from "./rule.ts";
 
@@ -68,7 +68,7 @@ export const upToDateLogGetsVote: ObservedRule = {
       // A node that also refuses logs of a kind that has got votes has another reason, such as an old vote.
       if (refusals.some((each) => each.call.to === first.call.to && granted.has(each.lead))) return;
       const { from, to: node, method, request, requestEvent, replyEvent } = first.call;
-      const text = `node ${node}, whose log ends with ${entryText(first.own)}, refuses its vote in term ${request.term} to node ${from}, whose log ends with ${entryText(first.theirs)}: ${reasons[first.lead]}`;
+      const text = `node ${node}, whose log ends with ${loggedEntryText(first.own)}, refuses its vote in term ${request.term} to node ${from}, whose log ends with ${loggedEntryText(first.theirs)}: ${reasons[first.lead]}`;
       const clues = [
         { kind: "handler", method, mentions: ["LastLogIndex", "LastLogTerm"] },
       ] as const;

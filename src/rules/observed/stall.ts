@@ -103,7 +103,7 @@ export function awaitedIn(exchanges: readonly Exchange[], time: Millis): readonl
   return [...new Set(open.map(({ call }) => call.to))].toSorted((one, other) => one - other);
 }
 
-export function nodesText(nodes: readonly NodeNumber[]): string {
+export function observedNodesText(nodes: readonly NodeNumber[]): string {
   if (nodes.length === 1) return `node ${nodes[0]}`;
   return `nodes ${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`;
 }

@@ -8,7 +8,7 @@ import {
   durationText,
   endOfTerm,
   exchangesOf,
-  nodesText,
+  observedNodesText,
   stallRule,
   tenuresIn,
   type ExchangeOf,
@@ -46,7 +46,7 @@ export const majorityMakesLeader = stallRule(
     }
     const text =
       awaited.length > 0
-        ? `${has}, but does not lead: a majority has answered, but the candidate still waits for ${nodesText(awaited)}, which the tester has cut off. It must count each vote when it arrives`
+        ? `${has}, but does not lead: a majority has answered, but the candidate still waits for ${observedNodesText(awaited)}, which the tester has cut off. It must count each vote when it arrives`
         : `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
     const mentions = [...(awaited.length > 0 ? ["Wait(", "<-"] : []), "/2", "granted"];
     return { ...blame, text, clues: [{ kind: "caller", method: call.method, mentions }] };
@@ -93,7 +93,7 @@ export const votesAreAskedAtOnce = stallRule(
     const [first] = blocked;
     if (first === undefined || (blocked.length < 2 && first.waited < patience)) return undefined;
     const { call, left, waited } = first;
-    const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${nodesText(left)} meanwhile: each call of ${call.method} needs a goroutine of its own`;
+    const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile: each call of ${call.method} needs a goroutine of its own`;
     const clues = [{ kind: "caller", method: call.method }] as const;
     return { text, call, node: call.from, at: call.requestEvent, clues };
   },
@@ -120,7 +120,7 @@ export const refusalKeepsTimer = stallRule(
     const { node, refused, duration } = first;
     const isAhead = refused.every((each) => hasNewerLog(each, cluster));
     const who = isAhead
-      ? `only ${nodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
+      ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
@@ -168,7 +168,7 @@ export const timeoutStartsElection = stallRule(
       return { text, call, node: call.from, at: call.requestEvent, clues };
     }
     const nodes = calm.nodes.filter((node) => node !== last?.call.from);
-    const text = `${nodesText(nodes)} ${nodes.length === 1 ? "hears" : "hear"} from no leader for ${long}, but no node starts an election: the election timeout never leads to a call of RequestVote`;
+    const text = `${observedNodesText(nodes)} ${nodes.length === 1 ? "hears" : "hear"} from no leader for ${long}, but no node starts an election: the election timeout never leads to a call of RequestVote`;
     return { text, call: null, node: nodes[0] ?? 0, clues };
   },
 );

@@ -8,7 +8,7 @@ import {
   durationText,
   exchangesOf,
   lacking,
-  nodesText,
+  observedNodesText,
   stallRule,
   tenuresIn,
   type ExchangeOf,
@@ -95,10 +95,10 @@ export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (c
   }
   const all = Array.from({ length: cluster.members }, (_, each) => each);
   const others = all.filter((each) => !holders.includes(each));
-  const holds = `${nodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
+  const holds = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
   const commits = { kind: "commit", mentions: ["/2", "matchIndex"] } as const;
   if (others.length > 0 && hasOnlyCommittedWithAll(cluster, stuck)) {
-    const text = `a majority has answered, but the leader waits for ${nodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
+    const text = `a majority has answered, but the leader waits for ${observedNodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
     const waits = { kind: "caller", method, mentions: ["Wait(", "matchIndex"] } as const;
     return { ...blame, text, clues: [commits, waits] };
   }

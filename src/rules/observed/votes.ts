@@ -2,7 +2,7 @@ import type { Term } from "../../raft/index.ts";
 import { TermVotes } from "../checks/index.ts";
 import type { Clue } from "../finding.ts";
 import type { Call, NodeNumber, SavedState } from "./facts.ts";
-import { entryText } from "./log-mistakes.ts";
+import { loggedEntryText } from "./log-mistakes.ts";
 import { isNewer, type LogEnd } from "./rebuilt-log.ts";
 import { callIn, lastIndexOf, lastTermOf, type ObservedRule, type Watched } from "./rule.ts";
 
@@ -157,7 +157,7 @@ export const voteForUpToDateLog: ObservedRule = {
         : "the last terms decide before the lengths";
       const isNamed = cluster.logs.claimIn(call) !== undefined;
       const advice = isNamed ? reason : `${method} must carry LastLogIndex and LastLogTerm`;
-      const text = `node ${to} votes for ${from}, whose log ends with ${entryText(theirs)}, but its own log is newer: it ends with ${entryText(own)}; ${advice}`;
+      const text = `node ${to} votes for ${from}, whose log ends with ${loggedEntryText(theirs)}, but its own log is newer: it ends with ${loggedEntryText(own)}; ${advice}`;
       const clues = [{ kind: "handler", method, mentions: [field, "VoteGranted"] }] as const;
       const because = [call.requestEvent];
       found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });

@@ -2,7 +2,7 @@ import { exportedFinding, type Diagnosis, type Finding } from "../../rules/index
 import { firstCause, repeatsIn } from "../../rules/observed/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { LastEvents, numberOf } from "./last-events.ts";
-import { placesOf } from "./source-places.ts";
+import { sourcePlacesOf } from "./source-places.ts";
 import type { StudentCode } from "./student-code.ts";
 
 interface FollowedTest {
@@ -41,7 +41,7 @@ export class Diagnoses {
 
   /** Keeps a finding for the diagnosis of its test. Returns it with its places in the student's source. */
   note(found: Finding): Finding {
-    const finding = { ...found, places: placesOf(found, this.#code) };
+    const finding = { ...found, places: sourcePlacesOf(found, this.#code) };
     this.#tests.findLast(({ began }) => began.seq <= found.at.seq)?.findings.push(finding);
     return finding;
   }

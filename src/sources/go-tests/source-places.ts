@@ -19,7 +19,7 @@ const mostShaped = 3;
 const longestCode = 160;
 
 /** The lines of the student's source that a finding is about, the most important first. */
-export function placesOf(finding: Finding, code: StudentCode): readonly SourcePlace[] {
+export function sourcePlacesOf(finding: Finding, code: StudentCode): readonly SourcePlace[] {
   const placesFor = (clues: readonly Clue[]) =>
     clues.flatMap((clue) => {
       if (clue.kind === "shape") return shapedPlaces(clue, code);

@@ -109,7 +109,7 @@ export function firstElectionSection({ story, figures, words }: Telling): Sectio
   }
   const settled = settledAt(story, first);
   const moment = story.history.moment(settled);
-  const span = spanOf(story.history, first.candidates[0] ?? first.leader, settled);
+  const span = reportSpanOf(story.history, first.candidates[0] ?? first.leader, settled);
   return {
     heading,
     blocks: [
@@ -155,7 +155,7 @@ export function successionSection(telling: Telling): Section {
       : terms === 2
         ? say("No candidate wins the term in between.")
         : say("No candidate wins the {0} terms in between.", terms - 1);
-  const span = spanOf(history, start, settled);
+  const span = reportSpanOf(history, start, settled);
   const reasons = whyTexts(telling, before.leader.seq, next.leader.seq);
   return {
     heading,
@@ -338,7 +338,7 @@ export function leftOutSection(texts: readonly string[], { say }: Words): Sectio
   return { heading: say("What this report leaves out"), blocks };
 }
 
-export function spanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
+export function reportSpanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
   const to = history.timeAt(until);
   const margin = (to - time) / 20;
   return { from: Math.max(time - margin, to - longestSpan), to: to + margin };

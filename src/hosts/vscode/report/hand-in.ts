@@ -20,7 +20,7 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
   const browser = await findBrowser();
   if (browser === undefined) return await printElsewhere(html, report);
   const out = Uri.joinPath(report.uri, "..", `${stemOf(report.uri)}.pdf`);
-  const name = nameOf(out);
+  const name = fileNameOf(out);
   const printed = await withProgress(l10n.t("Saving {0}", name), (signal) =>
     printPdf(html, out.fsPath, { browser, say, signal }).catch((error: unknown) => {
       if (signal.aborted) return undefined;
@@ -41,13 +41,13 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
     const label = isRemote ? l10n.t("Download") : l10n.t("Show File");
     const text = l10n.t("The PDF is saved as {0}.", workspace.asRelativePath(out));
     if ((await choose("information", text, [{ label }])) !== undefined)
-      await handOver(out, report.download);
+      await offerFile(out, report.download);
   }
 }
 
 /** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
 export async function printElsewhere(html: string, report: OpenReport): Promise<void> {
-  const name = `print-${nameOf(report.uri)}`;
+  const name = `print-${fileNameOf(report.uri)}`;
   const page = Buffer.from(safePage(html));
   if (env.remoteName !== undefined) return report.download(name, page);
   const copy = Uri.joinPath(Uri.file(report.extension.globalStorageUri.fsPath), "print", name);
@@ -56,9 +56,9 @@ export async function printElsewhere(html: string, report: OpenReport): Promise<
 }
 
 /** Shows a file in its folder, or downloads it if that folder is on another computer. */
-export async function handOver(file: Uri, download: Download): Promise<void> {
+export async function offerFile(file: Uri, download: Download): Promise<void> {
   if (env.remoteName === undefined) await commands.executeCommand("revealFileInOS", file);
-  else download(nameOf(file), await workspace.fs.readFile(file));
+  else download(fileNameOf(file), await workspace.fs.readFile(file));
 }
 
 export function tellOfCopy(keptAs: string | null): void {
@@ -70,10 +70,10 @@ export function tellOfCopy(keptAs: string | null): void {
   notify("information", text, []);
 }
 
-export function nameOf({ path }: Uri): string {
+export function fileNameOf({ path }: Uri): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
 function stemOf(file: Uri): string {
-  return nameOf(file).replace(/\.html?$/i, "");
+  return fileNameOf(file).replace(/\.html?$/i, "");
 }

@@ -33,7 +33,7 @@ import { say } from "../ui/say.ts";
 import { showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
-import { handOver, nameOf, printElsewhere, savePdf, type Download } from "./hand-in.ts";
+import { offerFile, fileNameOf, printElsewhere, savePdf, type Download } from "./hand-in.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */
 const saveMillis = 250;
@@ -61,7 +61,7 @@ export class ReportEditor {
       this.#watcher = watch(uri, () => void this.#save());
     }
     tab.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
-    const page = { script: "report.js", style: "report.css", title: nameOf(uri) };
+    const page = { script: "report.js", style: "report.css", title: fileNameOf(uri) };
     showPage(tab.webview, parts.extension.extensionUri, { ...page, hasEmbeddedPictures: true });
   }
 
@@ -143,7 +143,11 @@ export class ReportEditor {
       // While another program writes the file, it may be unreadable. That matters only if we have changes.
       if (typed === turns.saved) return;
       const why = whyNotWritten(error, say);
-      const text = l10n.t("Your latest changes are not saved in {0}: {1}.", nameOf(this.uri), why);
+      const text = l10n.t(
+        "Your latest changes are not saved in {0}: {1}.",
+        fileNameOf(this.uri),
+        why,
+      );
       if (this.#isClosed) notify("error", text, []);
       else this.#post({ kind: "notSaved", text });
     }
@@ -197,7 +201,7 @@ export class ReportEditor {
       case "showFile":
       case "downloadFile":
         await file.save();
-        return await handOver(uri, download);
+        return await offerFile(uri, download);
       case "anew":
         return await run("raftLab.writeReport", { lab: true });
       case "other":

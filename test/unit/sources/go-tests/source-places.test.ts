@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type Clue, type Finding } from "../../../../src/rules/index.ts";
-import { placesOf } from "../../../../src/sources/go-tests/source-places.ts";
+import { sourcePlacesOf } from "../../../../src/sources/go-tests/source-places.ts";
 import { StudentCode } from "../../../../src/sources/go-tests/student-code.ts";
 import type { Message } from "../../../../src/raft/index.ts";
 
@@ -75,9 +75,10 @@ function places(
     because: [],
     ...(clues && { clues }),
   };
-  return placesOf({ ...finding, ...more }, new StudentCode(new Map(Object.entries(texts)))).map(
-    (place) => `${place.precision} ${place.file}:${place.line} ${place.function}`,
-  );
+  return sourcePlacesOf(
+    { ...finding, ...more },
+    new StudentCode(new Map(Object.entries(texts))),
+  ).map((place) => `${place.precision} ${place.file}:${place.line} ${place.function}`);
 }
 
 const method = "Replicate";

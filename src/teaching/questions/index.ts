@@ -1,0 +1,1 @@
+export { questionKinds, type AskedPart, type Question, type QuestionKind } from "./question.ts";

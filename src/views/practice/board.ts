@@ -1,0 +1,90 @@
+import type { LogIndex, Message, NodeId, Role, Term } from "../../raft/index.ts";
+
+/** A cluster at rest, as a puzzle or a question shows it. Its texts are translated already. */
+export interface Board {
+  readonly nodes: readonly BoardNode[];
+  /** The messages that wait for the player, oldest first. */
+  readonly messages: readonly BoardMessage[];
+  /** What the clients have asked and were told, oldest first. */
+  readonly requests: readonly ClientRequest[];
+}
+
+/** A node. A question sets to null what it does not tell, and the page then shows nothing for it. */
+export interface BoardNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly isUp: boolean;
+  readonly role: Role["kind"] | null;
+  readonly currentTerm: Term | null;
+  readonly votedFor: NodeId | null;
+  /** The nodes whose votes a candidate has received, its own included; empty for other roles. */
+  readonly votes: readonly NodeId[];
+  /** For a node that is down, the log on its disk. */
+  readonly log: readonly BoardEntry[];
+  readonly commitIndex: LogIndex | null;
+  /** A few words below the node, such as "vote not on disk yet"; usually empty. */
+  readonly note: string;
+}
+
+export interface BoardEntry {
+  readonly term: Term;
+  /** The command in a few characters; empty where only the term matters, as in the paper's figures. */
+  readonly text: string;
+}
+
+export interface BoardMessage {
+  /** The same in every frame in which this message waits. */
+  readonly key: string;
+  readonly kind: Message["kind"];
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly term: Term;
+  /** What a reply says: vote granted or refused, logs agree or not. Null for a request. */
+  readonly success: boolean | null;
+  /** How many entries the message carries. */
+  readonly entries: number;
+  /** What the message says, in a few plain words: "Vote for me in term 2". */
+  readonly says: string;
+  /** Its fields, as Figure 2 names them. */
+  readonly fields: readonly (readonly [string, string])[];
+  /** True if it has arrived already, and the level lets the network deliver a copy. */
+  readonly isDelivered: boolean;
+}
+
+export interface ClientRequest {
+  readonly asked: string;
+  /** Null while the client waits. */
+  readonly told: string | null;
+}
+
+/** Something in the picture that can be clicked or pointed at. */
+export type Spot =
+  | { readonly kind: "node"; readonly node: NodeId }
+  | { readonly kind: "entry"; readonly node: NodeId; readonly index: LogIndex }
+  /** A column of the logs. */
+  | { readonly kind: "index"; readonly index: LogIndex }
+  | { readonly kind: "message"; readonly key: string };
+
+/** A sentence with its section of the paper, which may be empty. */
+export interface Sentence {
+  readonly text: string;
+  readonly section: string;
+}
+
+/** The board after one move. */
+export interface Frame {
+  readonly board: Board;
+  /** The move in words; empty in the first frame. */
+  readonly move: string;
+  /** What the move caused, and by which rule. */
+  readonly effects: readonly Sentence[];
+  /** Where to look. */
+  readonly marked: readonly Spot[];
+}
+
+/** Moves that the page plays by itself. It stops at the last frame, and shows the conclusion there. */
+export interface Film {
+  readonly title: string;
+  readonly frames: readonly Frame[];
+  readonly conclusion: readonly Sentence[];
+}

@@ -1,0 +1,2 @@
+export type * from "./board.ts";
+export type * from "./protocol.ts";

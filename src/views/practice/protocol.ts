@@ -1,0 +1,121 @@
+import type { Strings } from "../wording/index.ts";
+import type { Board, Film, Frame, Sentence, Spot } from "./board.ts";
+
+// The messages between the practice page and the extension host. The host decides everything; the page
+// keeps only the focus, the picks that are not sent yet, and its place in a film.
+
+export interface PracticeUpdate {
+  readonly screen: Screen;
+  readonly strings: Strings;
+}
+
+export interface Screen {
+  /** Counts the screens. A request about an earlier screen does nothing, so a double click moves once. */
+  readonly turn: number;
+  /** The place in the course, such as "Elections · Puzzle 2 of 12". */
+  readonly place: string;
+  /** The title of the lesson that explains this exercise; null if there is none. */
+  readonly lesson: string | null;
+  /** The title of the next exercise; null after the last one. */
+  readonly next: string | null;
+  /** Something that went wrong beside the exercise, such as that the answers could not be saved. */
+  readonly warning: string | null;
+  readonly exercise: PuzzleScreen | QuestionScreen;
+  /** While there is a film, the page shows it in place of the exercise's board. */
+  readonly film: Film | null;
+}
+
+export interface PuzzleScreen {
+  readonly kind: "puzzle";
+  readonly title: string;
+  readonly story: string;
+  readonly goal: string;
+  /** The rule that the nodes leave out; null if they keep every rule. */
+  readonly without: Sentence | null;
+  readonly frame: Frame;
+  /** The moves so far, in words. */
+  readonly made: readonly string[];
+  /** The moves that are possible now. Empty after a win. */
+  readonly offers: readonly Offer[];
+  readonly hints: readonly string[];
+  readonly hintsLeft: number;
+  /** The number of moves of the shortest solution that we know. */
+  readonly shortest: number;
+  /** What the player has brought about; null until the goal is reached. */
+  readonly win: readonly Sentence[] | null;
+}
+
+export interface Offer {
+  /** The move as a line of a scenario. */
+  readonly line: string;
+  readonly kind: OfferKind;
+  /** The button stands at this node or message. */
+  readonly at: Spot;
+  /** The button's text, such as "Deliver". */
+  readonly label: string;
+  /** The whole move in words, for tooltips and screen readers. */
+  readonly description: string;
+}
+
+export type OfferKind =
+  | "deliver"
+  | "repeat"
+  | "lose"
+  | "wake"
+  | "crash"
+  | "restart"
+  | "submit"
+  | "read"
+  | "sync";
+
+export interface QuestionScreen {
+  readonly kind: "question";
+  readonly title: string;
+  /** How far the student is with this kind of question, such as "2 of 3 right". */
+  readonly tally: string;
+  readonly situation: string;
+  readonly board: Board;
+  /** The parts that are answered, and then the open one, if there is one. */
+  readonly parts: readonly ShownPart[];
+  /** Null until every part is answered. */
+  readonly isRight: boolean | null;
+}
+
+/** One thing that a question asks. */
+export interface Part {
+  readonly prompt: string;
+  /** Whether several options can be picked. A part never takes an empty answer. */
+  readonly picks: "one" | "many";
+  readonly options: readonly Option[];
+}
+
+export interface Option {
+  readonly id: string;
+  /** What to click in the picture. Null for a button beside it, such as "None"; it is picked alone. */
+  readonly at: Spot | null;
+  readonly label: string;
+}
+
+export interface ShownPart extends Part {
+  /** Null while the part is open. */
+  readonly outcome: PartOutcome | null;
+}
+
+export interface PartOutcome {
+  readonly picked: readonly string[];
+  readonly right: readonly string[];
+  readonly isRight: boolean;
+  /** The known mistake that leads to the picked answer, if there is one. Then the rule. */
+  readonly why: readonly Sentence[];
+}
+
+export type PracticeRequest = { readonly kind: "ready" } | (Wish & { readonly turn: number });
+
+export type Wish =
+  | { readonly kind: "move"; readonly line: string }
+  | { readonly kind: "undo" | "startOver" | "hint" }
+  | { readonly kind: "answer"; readonly picked: readonly string[] }
+  /** Another question of the same kind. */
+  | { readonly kind: "another" }
+  | { readonly kind: "play"; readonly film: "ruleBack" | "solution" | "proof" }
+  | { readonly kind: "closeFilm" | "next" | "lesson" };

@@ -87,6 +87,8 @@ export interface Part {
   /** Whether several options can be picked. A part never takes an empty answer. */
   readonly picks: "one" | "many";
   readonly options: readonly Option[];
+  /** The nodes, entries or messages that the prompt is about. The page points at them while the part is open. */
+  readonly marked: readonly Spot[];
 }
 
 export interface Option {

@@ -1,0 +1,119 @@
+import { invariant, type NodeId, type Term } from "../../raft/index.ts";
+import type { Chance } from "../../sources/simulator/index.ts";
+
+/** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
+export interface Disk {
+  readonly id: NodeId;
+  readonly currentTerm: Term;
+  readonly votedFor: NodeId | null;
+  readonly log: readonly Term[];
+}
+
+/** A cluster at the end of a term. */
+export interface Reached {
+  readonly term: Term;
+  readonly candidate: NodeId;
+  /** Whether the candidate has won. Then it still leads, and its log ends with an entry of this term. */
+  readonly isElected: boolean;
+  readonly disks: readonly Disk[];
+}
+
+/**
+ * Draws a history of elections and replication by the rules of Figure 2, and returns the cluster after each
+ * term. So every state could really occur. No log gets more than `longest` entries; the history ends early
+ * when a leader would need more.
+ *
+ * Any change to the order of the draws changes the question of every seed.
+ */
+export function reachableStates(
+  chance: Chance,
+  {
+    size,
+    terms,
+    longest,
+  }: { readonly size: number; readonly terms: number; readonly longest: number },
+): readonly Reached[] {
+  let disks: readonly Disk[] = Array.from({ length: size }, (_, at) => {
+    return { id: `n${at + 1}`, currentTerm: 0, votedFor: null, log: [] };
+  });
+  const states: Reached[] = [];
+  for (let term = 1; term <= terms; term++) {
+    const isElected = term === 1 || chance.happens(0.75);
+    const candidates = isElected ? disks.filter((each) => isElectable(each, disks)) : disks;
+    const candidate = oneOf(chance, candidates);
+    if (isElected && candidate.log.length >= longest) break;
+    disks = afterElection(chance, disks, { candidate, term, isElected });
+    if (isElected) disks = afterLeading(chance, disks, { leader: candidate, term, longest });
+    states.push({ term, candidate: candidate.id, isElected, disks });
+  }
+  return states;
+}
+
+/** §5.4.1: whether the first log is at least as up-to-date as the second. */
+export function isAsUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
+  const [last, otherLast] = [log.at(-1) ?? 0, other.at(-1) ?? 0];
+  return last === otherLast ? log.length >= other.length : last > otherLast;
+}
+
+/** How many entries at the start of two logs are the same. */
+export function agreedLength(log: readonly Term[], other: readonly Term[]): number {
+  const first = log.findIndex((term, at) => term !== other[at]);
+  return first < 0 ? log.length : first;
+}
+
+export function oneOf<T>(chance: Chance, choices: readonly T[]): T {
+  const choice = chance.pick(choices);
+  invariant(choice !== undefined, "there is something to choose from");
+  return choice;
+}
+
+export function shuffled<T>(chance: Chance, items: readonly T[]): readonly T[] {
+  const left = [...items];
+  return items.flatMap(() => left.splice(chance.below(left.length), 1));
+}
+
+function isElectable({ log }: Disk, disks: readonly Disk[]): boolean {
+  return 2 * disks.filter((voter) => isAsUpToDate(log, voter.log)).length > disks.length;
+}
+
+/** The request reaches just enough voters for a win, or too few. Some nodes that refuse get it, too. */
+function afterElection(
+  chance: Chance,
+  disks: readonly Disk[],
+  { candidate, term, isElected }: { candidate: Disk; term: Term; isElected: boolean },
+): readonly Disk[] {
+  const willing = disks.filter(
+    (disk) => disk !== candidate && isAsUpToDate(candidate.log, disk.log),
+  );
+  const needed = Math.floor(disks.length / 2);
+  const voters = shuffled(chance, willing).slice(0, isElected ? needed : chance.below(needed));
+  return disks.map((disk) => {
+    if (disk === candidate || voters.includes(disk)) {
+      return { ...disk, currentTerm: term, votedFor: candidate.id };
+    }
+    const refuses = !willing.includes(disk) && chance.happens(0.3);
+    return refuses ? { ...disk, currentTerm: term, votedFor: null } : disk;
+  });
+}
+
+/** The leader appends its no-op and some commands. Each other node gets its log up to some index, or nothing. */
+function afterLeading(
+  chance: Chance,
+  disks: readonly Disk[],
+  { leader, term, longest }: { leader: Disk; term: Term; longest: number },
+): readonly Disk[] {
+  const added = Array.from({ length: oneOf(chance, [1, 1, 2, 2, 3]) }, () => term);
+  const log = [...leader.log, ...added].slice(0, longest);
+  return disks.map((disk) => {
+    if (disk.id === leader.id) return { ...disk, log };
+    // Everybody hears the first leader, so that no log is empty.
+    if (term > 1 && chance.happens(0.6)) return disk;
+    const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
+    return {
+      id: disk.id,
+      currentTerm: term,
+      votedFor: disk.currentTerm === term ? disk.votedFor : null,
+      log: agreedLength(log, disk.log) >= sent ? disk.log : log.slice(0, sent),
+    };
+  });
+}

@@ -61,6 +61,8 @@ export interface SessionOptions {
   readonly speed?: number;
   /** The bookmarks that a saved run contains. */
   readonly bookmarks?: readonly Bookmark[];
+  /** Called when the run was played to its end. A jump to the end does not count. */
+  readonly playedToEnd?: () => void;
 }
 
 /** A command that the extension must run, because it goes beyond this panel. */
@@ -287,7 +289,9 @@ export class PanelSession {
 
   /** Moves a played past on by this much real time. */
   tick(realMillis: number): void {
+    if (!this.isPlaying) return;
     this.#playhead.tick(realMillis);
+    if (this.seq === this.#options.history.count) this.#options.playedToEnd?.();
   }
 
   /** The first update for a new panel, at this moment or at another time. This session does not change. */

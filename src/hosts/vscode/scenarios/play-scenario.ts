@@ -35,7 +35,7 @@ export async function playScenario(
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
   const { run, scenario, outcome } = opened;
-  panel.explore(run);
+  panel.exploreScenario(run, document.uri);
   if (panel.session !== undefined) play(scenario, panel.session);
   panel.refresh();
   // If the text was changed meanwhile, the numbers of the lines may be wrong.

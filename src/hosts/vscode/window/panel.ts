@@ -8,6 +8,7 @@ import {
   type Disposable,
   type ExtensionContext,
   type LogOutputChannel,
+  type Uri,
   type WebviewPanel,
 } from "vscode";
 import type { Run } from "../../../run/index.ts";
@@ -44,12 +45,14 @@ export class ClusterPanel implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
   readonly #changed = new EventEmitter<void>();
+  readonly #playedScenario = new EventEmitter<Uri>();
   readonly #pump: PanelPump;
   readonly #disposables: Disposable[] = [];
   #panel: WebviewPanel | undefined;
   #session: PanelSession | undefined;
   readonly #sessions = new WeakMap<Run, PanelSession>();
   readonly #guides = new WeakMap<Run, Guide>();
+  readonly #scenarioFiles = new WeakMap<Run, Uri>();
   /** The run that the session shows. */
   #sessionRun: Run | undefined;
   readonly #focus = new PanelFocus();
@@ -59,6 +62,8 @@ export class ClusterPanel implements Disposable {
 
   /** Fires when the panel opens or closes, shows another moment, or has another selection. */
   readonly onDidChange = this.#changed.event;
+  /** Fires with the file of a scenario, such as a lesson, when it was played to its end. */
+  readonly onDidPlayScenario = this.#playedScenario.event;
 
   constructor(extension: ExtensionContext, lab: Lab, channel: LogOutputChannel) {
     this.#extension = extension;
@@ -83,6 +88,7 @@ export class ClusterPanel implements Disposable {
     });
     this.#disposables.push(
       this.#changed,
+      this.#playedScenario,
       this.#pump,
       lab.onDidHappen(() => this.#pump.ask()),
       lab.onDidFind(() => this.#pump.ask()),
@@ -149,6 +155,12 @@ export class ClusterPanel implements Disposable {
     this.refresh();
   }
 
+  /** Shows the run of the scenario in this file in place of the lab's cluster. */
+  exploreScenario(guest: Run, file: Uri): void {
+    this.#scenarioFiles.set(guest, file);
+    this.explore(guest);
+  }
+
   /** The run that is shown: that of the lab's cluster, or another one in its place. */
   get run(): Run | undefined {
     return this.#guest ?? this.#lab.run;
@@ -174,11 +186,13 @@ export class ClusterPanel implements Disposable {
     known?.reset();
     if (known !== undefined) return known;
     const guide = this.#guides.get(run);
+    const file = this.#scenarioFiles.get(run);
     const session = new PanelSession({
       ...sessionOptionsOf(run, guide && (() => guide.picture())),
       say,
       strings: stringsOfPage(),
       runs: () => this.#lab.runs.all,
+      ...(file && { playedToEnd: () => this.#playedScenario.fire(file) }),
     });
     this.#sessions.set(run, session);
     return session;

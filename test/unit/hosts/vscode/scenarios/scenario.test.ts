@@ -28,7 +28,8 @@ async function opened(text: string, keep?: number) {
 /** The panel just after a scenario was run. */
 async function played(text: string, keep?: number) {
   const run = await opened(text, keep);
-  const session = new PanelSession(sessionOptionsOf(run.run));
+  let ends = 0;
+  const session = new PanelSession({ ...sessionOptionsOf(run.run), playedToEnd: () => ends++ });
   play(run.scenario, session);
   /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
   const arrive = (): number => {
@@ -42,7 +43,7 @@ async function played(text: string, keep?: number) {
     assert(update?.kind === "opened");
     return update.picture;
   };
-  return { run, session, arrive, told };
+  return { run, session, arrive, told, ends: () => ends };
 }
 
 longTest(
@@ -170,6 +171,20 @@ longTest(
       assert(arrive() > 1000);
       assert.equal(session.seq, run.history.count);
     }
+  },
+);
+
+longTest(
+  "a scenario counts as played when it has run to its end, not after a jump there",
+  async () => {
+    const { session, arrive, ends } = await played(scenario("run 500 ms"));
+    session.goLive();
+    session.tick(33);
+    assert.equal(ends(), 0);
+    session.playOrPause();
+    arrive();
+    session.tick(33);
+    assert.equal(ends(), 1);
   },
 );
 

@@ -1,4 +1,6 @@
 import { createScanner, parseTree, type Node, type ParseError } from "jsonc-parser";
+import { practiceIn } from "./read-practice.ts";
+import { membersOf, mostPoints, textsIn, wholeIn, type TaskComplaint } from "./task-values.ts";
 import { requirementIds, usualTask, type Requirement, type Task } from "./task.ts";
 
 /** A mistake in a task file. */
@@ -73,12 +75,15 @@ export function readTask(text: string): ReadTask {
         } else task = { ...task, questions: [...new Set(questions)] };
         break;
       }
+      case "practice":
+        task = { ...task, practice: practiceIn(value, wrong) };
+        break;
       case "$schema":
         break;
       default:
         wrong(
           at,
-          `"${name}" is unknown. A task may have "nodes", "entries", "points", "handout" and "questions".`,
+          `"${name}" is unknown. A task may have "nodes", "entries", "points", "handout", "questions" and "practice".`,
         );
     }
   }
@@ -86,7 +91,6 @@ export function readTask(text: string): ReadTask {
 }
 
 const ranges = { nodes: [1, 100], entries: [0, 1_000_000] } as const;
-const mostPoints = 1_000;
 const mostQuestions = 50;
 const longestQuestion = 2_000;
 const mostDepth = 100;
@@ -107,9 +111,7 @@ function whereTooDeep(text: string): number | undefined {
   return undefined;
 }
 
-type Wrong = (offset: number, sentence: string) => undefined;
-
-function requirementsIn(value: Node, wrong: Wrong): readonly Requirement[] {
+function requirementsIn(value: Node, wrong: TaskComplaint): readonly Requirement[] {
   const known = requirementIds.map((id) => `"${id}"`).join(", ");
   if (value.type !== "object") {
     wrong(value.offset, `"points" must be an object, such as {"leader": 2}. It may have ${known}.`);
@@ -130,34 +132,6 @@ function requirementsIn(value: Node, wrong: Wrong): readonly Requirement[] {
     const given = points.get(id);
     return given === undefined ? [] : [{ id, points: given }];
   });
-}
-
-interface Member {
-  readonly name: string;
-  readonly at: number;
-  readonly value: Node;
-}
-
-function membersOf({ children = [] }: Node): readonly Member[] {
-  return children.flatMap(({ offset, children: [key, value] = [] }) =>
-    key === undefined || value === undefined
-      ? []
-      : [{ name: String(key.value), at: offset, value }],
-  );
-}
-
-function wholeIn({ type, value }: Node, least: number, most: number): number | undefined {
-  const number: unknown = type === "number" ? value : undefined;
-  if (typeof number !== "number" || !Number.isInteger(number)) return undefined;
-  return number >= least && number <= most ? number : undefined;
-}
-
-function textsIn({ type, children = [] }: Node): readonly string[] | undefined {
-  if (type !== "array") return undefined;
-  const texts = children.map((child): unknown => (child.type === "string" ? child.value : null));
-  return texts.every((text) => typeof text === "string" && text !== "")
-    ? texts.map(String)
-    : undefined;
 }
 
 function lineAt(text: string, offset: number): number {

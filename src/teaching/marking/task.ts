@@ -1,4 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
+import type { PracticeTask } from "../answers/index.ts";
 
 /** All requirements that a task can have. */
 export const requirementIds = [
@@ -24,6 +25,8 @@ export interface Task {
   readonly handout: readonly string[];
   /** The teacher's questions for the lab report. If there are none, the report asks its own. */
   readonly questions: readonly string[];
+  /** Missing if the task asks for no puzzles and no questions that mark themselves. */
+  readonly practice?: PracticeTask;
 }
 
 export interface Requirement {

@@ -51,7 +51,7 @@ test("a mistake is told with its line and with what is allowed", () => {
     ),
     [
       '2: "nodes" must be a whole number from 1 to 100.',
-      '3: "entrys" is unknown. A task may have "nodes", "entries", "points", "handout" and "questions".',
+      '3: "entrys" is unknown. A task may have "nodes", "entries", "points", "handout", "questions" and "practice".',
       '5: The points for "leader" must be a whole number from 0 to 1000.',
       `6: "luck" is not a requirement. The requirements are ${known}.`,
       '8: "handout" must be a list of paths, such as ["handout", "sample/node1.log"].',

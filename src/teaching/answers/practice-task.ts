@@ -1,0 +1,19 @@
+import type { QuestionKind } from "../questions/index.ts";
+
+/** The puzzles and questions that a teacher asks for, in the order of the task file. */
+export interface PracticeTask {
+  /** `id` names one of our puzzles, or the teacher's own by its path from the task file: `./own.raft`. */
+  readonly puzzles: readonly { readonly id: string; readonly points: number }[];
+  /** Each of `count` right answers gives one point. */
+  readonly questions: readonly { readonly kind: QuestionKind; readonly count: number }[];
+}
+
+export function isOwnPuzzle(id: string): boolean {
+  return id.startsWith("./");
+}
+
+/** The id of a teacher's puzzle, from its path relative to the folder of the task. */
+export function ownPuzzleId(path: string): string {
+  const steps = path.normalize("NFC").split(/[\\/]/);
+  return `./${steps.filter((step) => step !== "" && step !== ".").join("/")}`;
+}

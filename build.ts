@@ -162,6 +162,8 @@ async function buildPages(): Promise<Metafile> {
       { in: "media/report.css", out: "report" },
       { in: "src/views/checklist/main.ts", out: "checklist" },
       { in: "media/checklist.css", out: "checklist" },
+      { in: "src/views/practice/main.ts", out: "practice" },
+      { in: "media/practice.css", out: "practice" },
     ],
     outdir: "dist",
     minify: true,

@@ -11,13 +11,14 @@ import type { FollowUpdate } from "../../src/views/node-output/index.ts";
 import type { Checklist } from "../../src/views/checklist/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
 import type { PanelUpdate } from "../../src/views/panel/index.ts";
+import type { PracticeUpdate } from "../../src/views/practice/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
 import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-export type PageName = "panel" | "follow" | "marks" | "checklist";
+export type PageName = "panel" | "follow" | "marks" | "checklist" | "practice";
 
 export interface PreviewOptions {
   readonly theme: PreviewTheme;
@@ -32,7 +33,9 @@ export interface PreviewOptions {
 /** An open page, and the requests that it has sent to its host. */
 export interface Preview {
   readonly page: Page;
-  readonly tell: (update: PanelUpdate | FollowUpdate | MarksUpdate | Checklist) => Promise<void>;
+  readonly tell: (
+    update: PanelUpdate | FollowUpdate | MarksUpdate | Checklist | PracticeUpdate,
+  ) => Promise<void>;
   /** Changes the theme, as a user does while the page is open. */
   readonly wear: (theme: PreviewTheme) => Promise<void>;
   /** All requests so far. */

@@ -20,6 +20,8 @@ const shipped = [
   "dist/marks.css",
   "dist/checklist.js",
   "dist/checklist.css",
+  "dist/practice.js",
+  "dist/practice.css",
   "dist/report.js",
   "dist/report.css",
   "dist/codicon.css",

@@ -108,11 +108,11 @@ export class FlightMark {
     set(this.#tail, { d: `M${isSmall ? -10 : -26} 0H${-reach - 1}` });
     const isPointed = ["RequestVote", "PreVote", "TimeoutNow", "ReadIndex"].includes(flight.kind);
     set(this.#ahead, { d: isSmall || isStepped || isPointed ? "" : `M${reach + 3.5} -3l4 3l-4 3` });
-    set(this.#shape, { d: shapeOf(flight, size) });
+    set(this.#shape, { d: flightShape(flight, size) });
     // Signs stand upright, whichever way the message goes.
     const upright = `rotate(${-Math.round(lane.degrees * 10) / 10})`;
     set(this.#sign, {
-      d: isSmall ? "" : signOf(flight),
+      d: isSmall ? "" : flightSign(flight),
       class: `flight-sign${isReply ? "" : " is-inside"}`,
       transform: upright,
     });
@@ -138,7 +138,10 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
 }
 
 /** The shape of a message that travels to the right. */
-function shapeOf({ kind, entries }: FlightPicture, size: number): string {
+export function flightShape(
+  { kind, entries }: Pick<FlightPicture, "kind" | "entries">,
+  size: number,
+): string {
   switch (kind) {
     case "RequestVote":
     case "PreVote":
@@ -164,7 +167,12 @@ function shapeSize({ kind, entries }: FlightPicture, size: number): number {
   return kind === "AppendEntries" && entries === 0 ? size * 0.52 : size;
 }
 
-function signOf({ kind, success, entries }: FlightPicture): string {
+/** The sign inside a message: what a reply says, or a bar for each entry. */
+export function flightSign({
+  kind,
+  success,
+  entries,
+}: Pick<FlightPicture, "kind" | "success" | "entries">): string {
   if (success !== null) {
     // There is less room in the triangle of a vote.
     if (kind !== "AppendEntriesReply") return success ? "M-2.4 0.2l1.6 1.7l2.7-3.2" : cross(1.7);

@@ -13,7 +13,7 @@ import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordWish } from "../ring-words.ts";
 import { shortNames } from "../short-names.ts";
 import type { Say } from "../../wording/index.ts";
-import { arc, circle, classOf, cross, crown, roleShape, roomForName, tick } from "./shapes.ts";
+import { arc, circle, nodeClasses, cross, crown, roleShape, roomForName, tick } from "./shapes.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "./svg.ts";
 import { cutToFit, textSize, textWidth } from "./text-size.ts";
 
@@ -110,7 +110,7 @@ export class NodeMark {
     });
     const hangs = isHanging(node, picture);
     set(this.element, {
-      class: classOf(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
+      class: nodeClasses(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
       "data-vscode-context": JSON.stringify({
         webviewSection: "node",
         node: node.id,

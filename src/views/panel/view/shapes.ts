@@ -96,13 +96,13 @@ export class NodeSign {
     set(this.#outline, { d: outline });
     set(this.#mark, { d: mark ?? "" });
     this.#mark.style.transform = mark === crown ? `scale(${this.#radius / 9})` : "";
-    this.element.setAttribute("class", classOf(look));
+    this.element.setAttribute("class", nodeClasses(look));
     this.element.style.setProperty("--term", termColour(look.term));
   }
 }
 
 /** The class names by which the style sheet colours a node. */
-export function classOf({ role, isDown, isStale }: NodeLook): string {
+export function nodeClasses({ role, isDown, isStale }: NodeLook): string {
   if (isDown) return "node is-down";
   return `node is-${role}${isStale ? " is-stale" : ""}`;
 }

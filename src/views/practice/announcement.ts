@@ -1,0 +1,66 @@
+import type { Say } from "../wording/index.ts";
+import type { Film, Frame, Sentence } from "./board.ts";
+import { answersIn, isSameExercise } from "./page-state.ts";
+import type { PuzzleScreen, Screen } from "./protocol.ts";
+
+/** What a screen reader says when a screen follows another one; empty if there is nothing new. */
+export function announcementOf(before: Screen | undefined, screen: Screen, say: Say): string {
+  const { exercise, film } = screen;
+  if (film !== null)
+    return before?.film?.title === film.title
+      ? ""
+      : `${film.title}\n${frameAnnouncement(film, 0, say)}`;
+  if (before === undefined || !isSameExercise(before, screen)) {
+    return exercise.kind === "puzzle"
+      ? `${exercise.story}\n${say("Goal: {0}", exercise.goal)}`
+      : exercise.situation;
+  }
+  if (exercise.kind === "puzzle") {
+    return before.exercise.kind === "puzzle"
+      ? puzzleNews(before.exercise, exercise, say).join("\n")
+      : "";
+  }
+  const outcome = exercise.parts[answersIn(screen) - 1]?.outcome;
+  if (answersIn(screen) === answersIn(before) || !outcome) return "";
+  return [verdictText(outcome.isRight, say), ...textsOf(outcome.why)].join("\n");
+}
+
+function puzzleNews(before: PuzzleScreen, puzzle: PuzzleScreen, say: Say): readonly string[] {
+  const { hints, made, frame, win } = puzzle;
+  if (hints.length > before.hints.length) return hints.slice(-1);
+  if (made.length === before.made.length) return [];
+  if (made.length < before.made.length) return [say("Taken back. Moves so far: {0}.", made.length)];
+  const end =
+    win === null
+      ? [
+          say(
+            "Waiting messages: {0}.",
+            frame.board.messages.filter((each) => !each.isDelivered).length,
+          ),
+        ]
+      : [say("Goal reached"), ...textsOf(win)];
+  return [...captionOf(frame), ...end];
+}
+
+export function frameAnnouncement({ frames, conclusion }: Film, at: number, say: Say): string {
+  const frame = frames[at];
+  const caption = frame === undefined ? [] : captionOf(frame);
+  const end = at === frames.length - 1 ? textsOf(conclusion) : [];
+  return [filmPlaceText(at, frames.length, say), ...caption, ...end].join("\n");
+}
+
+export function filmPlaceText(at: number, frames: number, say: Say): string {
+  return at === 0 ? say("The start") : say("Move {0} of {1}", at, frames - 1);
+}
+
+export function verdictText(isRight: boolean, say: Say): string {
+  return isRight ? say("Right") : say("Not right");
+}
+
+function captionOf({ move, effects }: Frame): readonly string[] {
+  return [move, ...textsOf(effects)];
+}
+
+function textsOf(sentences: readonly Sentence[]): readonly string[] {
+  return sentences.map(({ text }) => text);
+}

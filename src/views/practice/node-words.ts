@@ -1,0 +1,45 @@
+import { unreachable, type NodeId } from "../../raft/index.ts";
+import { joined, type Say } from "../wording/index.ts";
+import type { Board, BoardNode } from "./board.ts";
+
+export function nameOnBoard({ nodes }: Board, id: NodeId): string {
+  return nodes.find((node) => node.id === id)?.name ?? id;
+}
+
+/** Empty if the board does not tell the role. */
+export function roleWord({ isUp, role }: BoardNode, say: Say): string {
+  if (!isUp) return say("crashed");
+  switch (role) {
+    case null:
+      return "";
+    case "follower":
+      return say("follower");
+    case "candidate":
+      return say("candidate");
+    case "leader":
+      return say("leader");
+    default:
+      return unreachable(role);
+  }
+}
+
+/** The role and the term, as far as the board tells them. */
+export function standingWords(node: BoardNode, say: Say): string {
+  const term = node.currentTerm === null ? "" : say("term {0}", node.currentTerm);
+  return [roleWord(node, say), term].filter((part) => part !== "").join(", ");
+}
+
+/** The votes that a candidate has, or the vote that another node has given. */
+export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, say: Say): string {
+  if (votes.length > 0) return say("{0} of {1} votes", votes.length, board.nodes.length);
+  if (votedFor === null) return "";
+  return votedFor === id
+    ? say("voted for itself")
+    : say("voted for {0}", nameOnBoard(board, votedFor));
+}
+
+/** Whose votes a candidate has; empty for other nodes. */
+export function votersWords({ votes }: BoardNode, board: Board, say: Say): string {
+  const names = votes.map((id) => nameOnBoard(board, id));
+  return names.length === 0 ? "" : say("votes from {0}", joined(names, say));
+}

@@ -1,0 +1,92 @@
+import type { Film, Frame } from "./board.ts";
+import { numbersAfter, type MessageNumbers } from "./message-numbers.ts";
+import type { Screen } from "./protocol.ts";
+
+/** The little that the page knows and the host does not. */
+export interface PageState {
+  readonly numbers: MessageNumbers;
+  /** The options of the open part that are picked and not sent yet. */
+  readonly picked: readonly string[];
+  /** The part that the picture shows. After a wrong answer it stays until the student goes on. */
+  readonly part: number;
+  /** The hint that is shown, counted from 1; 0 for the story. */
+  readonly hint: number;
+  /** The frame of the film that is shown. */
+  readonly frame: number;
+  readonly isPlaying: boolean;
+}
+
+export const firstPageState: PageState = {
+  numbers: new Map(),
+  picked: [],
+  part: 0,
+  hint: 0,
+  frame: 0,
+  isPlaying: false,
+};
+
+/** The state when a new screen follows an earlier one. */
+export function pageStateAfter(
+  state: PageState,
+  before: Screen | undefined,
+  screen: Screen,
+): PageState {
+  const earlier = isSameExercise(before, screen) ? before : undefined;
+  const kept = earlier === undefined ? firstPageState : state;
+  const film =
+    earlier?.film?.title === screen.film?.title
+      ? {}
+      : { frame: 0, isPlaying: screen.film !== null };
+  const { exercise } = screen;
+  if (exercise.kind === "puzzle") {
+    const { hints, frame } = exercise;
+    const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise.hints.length : 0;
+    const hint = hints.length === known ? kept.hint : hints.length;
+    return { ...kept, ...film, hint, numbers: numbersAfter(kept.numbers, frame.board.messages) };
+  }
+  if (earlier !== undefined && answersIn(earlier) === answersIn(screen))
+    return { ...kept, ...film };
+  const last = exercise.parts.length - 1;
+  const staysAtMistake =
+    exercise.isRight === null && exercise.parts[last - 1]?.outcome?.isRight === false;
+  return { ...kept, ...film, picked: [], part: staysAtMistake ? last - 1 : last };
+}
+
+export function isSameExercise(before: Screen | undefined, screen: Screen): boolean {
+  return (
+    before !== undefined &&
+    identityOf(before) === identityOf(screen) &&
+    answersIn(before) <= answersIn(screen)
+  );
+}
+
+function identityOf({ exercise }: Screen): string {
+  return JSON.stringify(
+    exercise.kind === "puzzle"
+      ? [exercise.title, exercise.goal]
+      : [exercise.situation, exercise.board],
+  );
+}
+
+/** How many parts of a question are answered. */
+export function answersIn({ exercise }: Screen): number {
+  return exercise.kind === "puzzle"
+    ? 0
+    : exercise.parts.filter(({ outcome }) => outcome !== null).length;
+}
+
+/** The numbers of the messages in a frame. They are the same, whichever way one steps through the film. */
+export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
+  return frames
+    .slice(0, frame + 1)
+    .reduce<MessageNumbers>(
+      (numbers, { board }) => numbersAfter(numbers, board.messages),
+      new Map(),
+    );
+}
+
+/** How long a film shows a frame: long enough to read its caption, and to look at the board. */
+export function readingMillis({ move, effects }: Frame): number {
+  const letters = effects.reduce((sum, { text }) => sum + text.length, move.length);
+  return Math.min(1_500 + 30 * letters, 6_000);
+}

@@ -1,0 +1,103 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { Sentence, Spot } from "../board.ts";
+import type { Offer, OfferKind, Screen } from "../protocol.ts";
+import { spotKey } from "../spots.ts";
+import type { Desk } from "./desk.ts";
+import { glide } from "./glide.ts";
+
+interface ButtonLook {
+  readonly name: string;
+  readonly label: string;
+  readonly icon?: string;
+  readonly tip?: string;
+  readonly shortcut?: string;
+  readonly isPrimary?: boolean;
+  readonly isIconOnly?: boolean;
+  /** The button can do nothing now. It keeps its place and the focus. */
+  readonly isOff?: boolean;
+  /** Pressing it quickly several times is meant. */
+  readonly repeats?: boolean;
+}
+
+export function pageButton(look: ButtonLook, press: () => void): TemplateResult {
+  const { name, label, icon, tip, shortcut, isPrimary, isIconOnly, isOff, repeats } = look;
+  return html`<button
+    class=${`button${isPrimary && !isOff ? " primary" : ""}`}
+    data-name=${name}
+    ?data-repeats=${repeats}
+    title=${tip ?? nothing}
+    aria-label=${isIconOnly ? label : nothing}
+    aria-keyshortcuts=${shortcut ?? nothing}
+    aria-disabled=${isOff ? "true" : nothing}
+    @click=${isOff ? nothing : press}
+  >
+    ${icon === undefined ? nothing : iconView(icon)}${isIconOnly ? nothing : label}
+  </button>`;
+}
+
+export function nextButton(
+  { next }: Screen,
+  isPrimary: boolean,
+  { say, send }: Desk,
+): TemplateResult | typeof nothing {
+  if (next === null) return nothing;
+  const look = { name: "next", label: say("Next"), tip: next, icon: "arrow-right", isPrimary };
+  return pageButton(look, () => send({ kind: "next" }));
+}
+
+/** The moves that a node or a message nearly always has come first, so that their buttons stay put. */
+const order: readonly OfferKind[] = [
+  "deliver",
+  "repeat",
+  "lose",
+  "crash",
+  "restart",
+  "wake",
+  "submit",
+  "read",
+  "sync",
+];
+
+export function offersAt(offers: readonly Offer[], spot: Spot): readonly Offer[] {
+  return offers
+    .filter(({ at }) => spotKey(at) === spotKey(spot))
+    .toSorted((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind));
+}
+
+export function moveButtons(offers: readonly Offer[], desk: Desk): TemplateResult {
+  const button = (offer: Offer) =>
+    html`<button
+      class=${`button move is-${offer.kind}`}
+      data-name=${`${offer.kind} ${offer.line}`}
+      title=${offer.description}
+      aria-label=${`${offer.label}: ${offer.description}`}
+      @click=${() => makeMove(offer, desk)}
+    >
+      <span>${offer.label}</span>
+    </button>`;
+  return html`<div class="moves">
+    ${repeat(offers, ({ kind, line }) => `${kind} ${line}`, button)}
+  </div>`;
+}
+
+export function isDelivery({ kind }: Offer): boolean {
+  return kind === "deliver" || kind === "repeat";
+}
+
+export function makeMove(offer: Offer, { send }: Desk): void {
+  if (isDelivery(offer)) glide(offer.at);
+  send({ kind: "move", line: offer.line });
+}
+
+export function iconView(name: string): TemplateResult {
+  return html`<i class=${`codicon codicon-${name}`} aria-hidden="true"></i>`;
+}
+
+export function sentenceView({ text, section }: Sentence): TemplateResult {
+  return html`${text}${section === "" ? nothing : html` <span class="section">${section}</span>`}`;
+}
+
+export function paragraphsView(sentences: readonly Sentence[]): readonly TemplateResult[] {
+  return sentences.map((sentence) => html`<p>${sentenceView(sentence)}</p>`);
+}

@@ -1,0 +1,20 @@
+import type { Say } from "../../wording/index.ts";
+import type { PageState } from "../page-state.ts";
+import type { Wish } from "../protocol.ts";
+
+/** What every part of the page is drawn with. */
+export interface Desk {
+  readonly state: PageState;
+  readonly page: Extent;
+  /** The room that the texts leave for the ring. */
+  readonly ring: Extent;
+  readonly say: Say;
+  readonly send: (wish: Wish) => void;
+  /** Changes the page's own state. `focus` names the element that gets the focus. */
+  readonly change: (change: Partial<PageState>, focus?: string) => void;
+}
+
+interface Extent {
+  readonly width: number;
+  readonly height: number;
+}

@@ -1,0 +1,19 @@
+import { isMotionReduced } from "../../panel/view/index.ts";
+import type { Spot } from "../board.ts";
+import { spotKey } from "../spots.ts";
+
+const glideMillis = 260;
+
+/** Lets a copy of a message's shape glide to its receiver. The board itself does not wait for it. */
+export function glide(message: Spot): void {
+  if (isMotionReduced()) return;
+  const token = [...document.querySelectorAll<SVGElement>(".token")].find(
+    ({ dataset }) => dataset["spot"] === spotKey(message),
+  );
+  const copy = token?.querySelector(".flight")?.cloneNode(true);
+  if (token === undefined || !(copy instanceof SVGElement)) return;
+  document.querySelector(".gliding")?.append(copy);
+  const { from = "", to = "" } = token.dataset;
+  const frames = [{ transform: from }, { opacity: 1, offset: 0.8 }, { transform: to, opacity: 0 }];
+  copy.animate(frames, { duration: glideMillis, easing: "ease-in" }).onfinish = () => copy.remove();
+}

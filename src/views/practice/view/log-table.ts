@@ -1,0 +1,156 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { characterWidth, commandSize, type CellSize } from "../../panel/view/index.ts";
+import type { Say } from "../../wording/index.ts";
+import type { Board, BoardNode, Spot } from "../board.ts";
+import { standingWords, votersWords, voteWords } from "../node-words.ts";
+import { hasSpot, spotKey } from "../spots.ts";
+import { entrySignView, nodeSignView } from "./signs.ts";
+
+export interface LogTable {
+  readonly board: Board;
+  readonly marked: readonly Spot[];
+  /** The width for all entries of a row, and the height of one entry, in pixels. */
+  readonly width: number;
+  readonly height: number;
+  /** The indexes that have a column, also beyond the logs. */
+  readonly indexes: readonly number[];
+  /** A row also tells the role, the term and the vote of its node. */
+  readonly tellsState: boolean;
+  /** The buttons at the end of a node's row. */
+  readonly moves?: (node: BoardNode) => TemplateResult;
+  /** Makes a spot something to click. */
+  readonly wrap?: (spot: Spot, content: TemplateResult) => TemplateResult;
+}
+
+/** The logs as rows, with the entries of one index in one column. */
+export function logTable(table: LogTable, say: Say): TemplateResult {
+  const { board, marked, moves, wrap = (_, content) => content } = table;
+  const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
+  const first = Math.min(1, ...table.indexes);
+  const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  const { size, scale } = cellSizeOf(table, indexes.length);
+  const mark = (spot: Spot) => (hasSpot(marked, spot) ? " is-marked" : "");
+  const head = (index: number) => {
+    const spot: Spot = { kind: "index", index };
+    return html`<div class=${`slot${mark(spot)}`} role="columnheader">
+      ${wrap(spot, html`<span class="visually-hidden">${say("index")} </span>${index}`)}
+    </div>`;
+  };
+  const cell = (node: BoardNode, index: number) => {
+    const spot: Spot = { kind: "entry", node: node.id, index };
+    const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}${node.isUp && node.commitIndex === index ? " is-commit" : ""}`;
+    return html`<div class=${classes} role="cell">
+      ${wrap(spot, entryView(node, index, size, say))}
+    </div>`;
+  };
+  const row = (node: BoardNode) => {
+    const spot: Spot = { kind: "node", node: node.id };
+    return html`<div
+      class="log-row"
+      role="row"
+      data-line
+      data-name=${`row ${node.id}`}
+      data-spot=${spotKey(spot)}
+      tabindex="-1"
+    >
+      <div class=${`owner${mark(spot)}`} role="rowheader">
+        ${wrap(spot, ownerView(node, table, say))}
+      </div>
+      ${indexes.map((index) => cell(node, index))}
+      <div class="rest" role="cell">
+        ${node.note === "" ? nothing : html`<span class="note">${node.note}</span>`}
+      </div>
+      ${moves === undefined ? nothing : html`<div role="cell">${moves(node)}</div>`}
+    </div>`;
+  };
+  const style = `--columns: ${indexes.length}; --cell: ${size.width * scale}px; --high: ${size.height * scale}px`;
+  return html`<div
+    class=${`logs${moves === undefined ? "" : " has-moves"}`}
+    .style=${style}
+    role="table"
+    data-group
+    data-name="logs"
+    tabindex="-1"
+    aria-label=${say("Nodes and their logs")}
+  >
+    <div class="log-row log-head" role="row" data-line tabindex="-1">
+      <div class="owner" role="columnheader">${say("log index")}</div>
+      ${indexes.map(head)}
+      <div class="rest" role="columnheader">
+        <span class="visually-hidden">${say("Remarks")}</span>
+      </div>
+      ${moves === undefined ? nothing : html`<div role="columnheader"><span class="visually-hidden">${say("Moves")}</span></div>`}
+    </div>
+    ${board.nodes.map(row)}
+  </div>`;
+}
+
+/** What the looks of the entries mean, as far as this board has them. */
+export function logKey({ nodes }: Board, say: Say): TemplateResult {
+  const size = { width: 26, height: 18, hasCommand: false };
+  const looks = new Set(
+    nodes.flatMap((node) => node.log.map((_, at) => isCommittedOn(node, at + 1))),
+  );
+  const term = nodes.find(({ log }) => log.length > 0)?.log[0]?.term ?? 1;
+  const item = (look: boolean | null, text: string) =>
+    looks.has(look)
+      ? html`<span>${entrySignView({ term, text: "" }, look, size)}${text}</span>`
+      : nothing;
+  return html`<p class="log-key" aria-hidden="true">
+    ${looks.size === 0 ? nothing : html`<span>${say("An entry shows its term.")}</span>`}
+    ${item(true, say("committed"))}${item(false, say("not known to be committed"))}
+  </p>`;
+}
+
+/** The height for which the panel has designed an entry. */
+const designed = 20;
+const leastWidth = 26;
+
+/** Entries are magnified as far as they fit. If they do not fit in the panel's size, their commands are cut. */
+function cellSizeOf(
+  { board, width, height }: LogTable,
+  columns: number,
+): { size: CellSize; scale: number } {
+  const letters = Math.max(
+    0,
+    ...board.nodes.flatMap(({ log }) => log.map(({ text }) => text.length)),
+  );
+  const wanted =
+    letters === 0 ? leastWidth : 24 + Math.min(letters, 16) * commandSize * characterWidth;
+  const scale = Math.max(1, Math.min(height / designed, width / columns / wanted));
+  const fitting = Math.max(leastWidth, Math.min(wanted, width / columns / scale));
+  return { size: { width: fitting, height: designed, hasCommand: fitting > 36 }, scale };
+}
+
+function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): TemplateResult {
+  const hasSign = node.role !== null || !node.isUp;
+  const voters = votersWords(node, board, say);
+  return html`${hasSign ? nodeSignView(node, board) : nothing}
+    <span class="owner-words">
+      <span
+        ><b>${node.name}</b>
+        ${tellsState ? html`<span class="standing">${standingWords(node, say)}</span>` : nothing}</span
+      >
+      ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, say)} <span class="visually-hidden">${voters}</span></span>` : nothing}
+    </span>`;
+}
+
+function entryView(node: BoardNode, index: number, size: CellSize, say: Say): TemplateResult {
+  const entry = node.log[index - 1];
+  if (entry === undefined)
+    return html`<span class="no-entry"
+      ><span class="visually-hidden">${say("no entry")}</span></span
+    >`;
+  const isCommitted = isCommittedOn(node, index);
+  const words = [say("term {0}", entry.term), entry.text, isCommitted ? say("committed") : ""]
+    .filter((part) => part !== "")
+    .join(", ");
+  return html`<span class="entry" role="img" title=${words} aria-label=${words}
+    >${entrySignView(entry, isCommitted, size)}</span
+  >`;
+}
+
+/** Null if the board does not tell. A node that is down has forgotten its commit index. */
+function isCommittedOn({ isUp, commitIndex }: BoardNode, index: number): boolean | null {
+  return !isUp || commitIndex === null ? null : index <= commitIndex;
+}

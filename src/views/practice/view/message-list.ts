@@ -1,0 +1,85 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { Say } from "../../wording/index.ts";
+import type { Board, BoardMessage, Spot } from "../board.ts";
+import { nameOnBoard } from "../node-words.ts";
+import { hasSpot, spotKey } from "../spots.ts";
+import { moveButtons, offersAt } from "./controls.ts";
+import type { Desk } from "./desk.ts";
+import type { Play } from "./play.ts";
+import { messageSignView } from "./signs.ts";
+
+/** The waiting messages, each with the number that it has in the picture. */
+export function messageList(play: Play, desk: Desk): TemplateResult {
+  const { say } = desk;
+  const numberOf = ({ key }: BoardMessage) => play.numbers.get(key) ?? 0;
+  const messages = play.frame.board.messages.toSorted(
+    (one, other) => numberOf(one) - numberOf(other),
+  );
+  const canAct = play.offers.length > 0;
+  return html`<section
+    class="network"
+    data-group
+    data-name="network"
+    tabindex="-1"
+    aria-labelledby="network"
+  >
+    <h2 id="network">
+      ${say("In the network")}
+      ${messages.length === 0 ? nothing : html`<span class="count">${messages.length}</span>`}
+    </h2>
+    ${
+      canAct
+        ? html`<p class="muted">
+            ${messages.length === 0 ? say("No message waits. Make a move at a node.") : say("A message is held while you leave it alone.")}
+          </p>`
+        : nothing
+    }
+    <ul
+      class="letters"
+      tabindex=${canAct || messages.length === 0 ? nothing : 0}
+      aria-labelledby="network"
+    >
+      ${repeat(messages, numberOf, (message) => letterView(message, numberOf(message), play, desk))}
+    </ul>
+  </section>`;
+}
+
+function letterView(
+  message: BoardMessage,
+  number: number,
+  { frame, offers }: Play,
+  desk: Desk,
+): TemplateResult {
+  const spot: Spot = { kind: "message", key: message.key };
+  const classes = [
+    "letter",
+    message.isDelivered && "is-copy",
+    hasSpot(frame.marked, spot) && "is-marked",
+  ];
+  const fields = message.fields.map(([name, value]) => `${name}: ${value}`);
+  return html`<li
+    class=${classes.filter(Boolean).join(" ")}
+    data-line
+    data-name=${`letter ${number}`}
+    data-spot=${spotKey(spot)}
+    tabindex="-1"
+  >
+    <span class="number">${number}</span>
+    ${routeView(message, frame.board, desk.say)}
+    <p class="says" title=${[message.kind, ...fields].join("\n")}>
+      ${message.says}${message.isDelivered ? html` <span class="muted">${desk.say("(has arrived)")}</span>` : nothing}
+    </p>
+    ${moveButtons(offersAt(offers, spot), desk)}
+  </li>`;
+}
+
+/** The sender and the receiver, with the message's sign between them. */
+export function routeView(message: BoardMessage, board: Board, say: Say): TemplateResult {
+  const [from, to] = [nameOnBoard(board, message.from), nameOnBoard(board, message.to)];
+  return html`<span class="route">
+    <span class="visually-hidden">${say("From {0} to {1}:", from, to)}</span>
+    <svg viewBox="-13 -13 26 26" aria-hidden="true">${messageSignView(message, 0)}</svg>
+    <span aria-hidden="true">${from} → ${to}</span>
+  </span>`;
+}

@@ -1,0 +1,117 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { Sentence } from "../board.ts";
+import type { PuzzleScreen, Screen } from "../protocol.ts";
+import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
+import type { Desk } from "./desk.ts";
+import { playView } from "./play-view.ts";
+
+export function puzzleView(puzzle: PuzzleScreen, screen: Screen, desk: Desk): TemplateResult {
+  const { title, goal, without, frame, offers, win } = puzzle;
+  const { say, state } = desk;
+  return html`
+    <div class="title">
+      <h1 data-name="title" tabindex="-1">${title}</h1>
+      ${toolsView(puzzle, desk)}
+    </div>
+    <div class="brief">
+      ${storyView(puzzle, desk)}
+      <div class="task">
+        <p class="goal">
+          ${iconView(win === null ? "target" : "pass-filled")}<span>${say("Goal: {0}", goal)}</span>
+        </p>
+        <p class="rule">
+          ${
+            without === null
+              ? say("The nodes keep every rule.")
+              : html`<b>${say("Rule left out:")}</b> ${sentenceView(without)}`
+          }
+        </p>
+      </div>
+    </div>
+    ${playView({ frame, offers, numbers: state.numbers }, win === null ? null : winView(win, puzzle, screen, desk), desk)}
+  `;
+}
+
+function toolsView(
+  { made, hints, hintsLeft, win }: PuzzleScreen,
+  { say, send }: Desk,
+): TemplateResult {
+  const isOff = made.length === 0;
+  const undo = {
+    name: "undo",
+    label: say("Undo"),
+    icon: "discard",
+    shortcut: "Control+Z",
+    isOff,
+    repeats: true,
+  };
+  const startOver = { name: "startOver", label: say("Start Over"), icon: "debug-restart", isOff };
+  const hint = {
+    name: "hint",
+    label: say("Hint"),
+    icon: "lightbulb",
+    isOff: hintsLeft === 0 || win !== null,
+  };
+  return html`<div class="buttons">
+    <span class="tally" title=${made.join("\n")}
+      >${made.length === 1 ? say("1 move") : say("{0} moves", made.length)}</span
+    >
+    ${pageButton(undo, () => send({ kind: "undo" }))}
+    ${pageButton(startOver, () => send({ kind: "startOver" }))}
+    ${hints.length + hintsLeft === 0 ? nothing : pageButton(hint, () => send({ kind: "hint" }))}
+  </div>`;
+}
+
+/** The story and the hints share one place, so that the board keeps its room. */
+function storyView(
+  { story, hints, hintsLeft }: PuzzleScreen,
+  { say, state, change }: Desk,
+): TemplateResult {
+  const texts = [story, ...hints];
+  const tab = (at: number) =>
+    html`<button
+      class="tab"
+      data-name=${`text ${at}`}
+      data-repeats
+      aria-pressed=${String(at === state.hint)}
+      @click=${() => change({ hint: at })}
+    >
+      ${at === 0 ? say("Story") : say("Hint {0} of {1}", at, hints.length + hintsLeft)}
+    </button>`;
+  return html`<div class="story">
+    ${hints.length === 0 ? nothing : html`<div class="tabs" data-group>${texts.map((_, at) => tab(at))}</div>`}
+    <div class="texts">
+      ${texts.map((text, at) => html`<p class=${at === state.hint ? "" : "is-behind"}>${text}</p>`)}
+    </div>
+  </div>`;
+}
+
+function winView(
+  win: readonly Sentence[],
+  { made, shortest, without }: PuzzleScreen,
+  screen: Screen,
+  desk: Desk,
+): TemplateResult {
+  const { say, send } = desk;
+  const ruleBack = {
+    name: "ruleBack",
+    label: say("Replay with the Rule Back In"),
+    icon: "play",
+    isPrimary: true,
+  };
+  const solution = { name: "solution", label: say("Our Solution"), icon: "play" };
+  return html`<section class="ending is-win" aria-labelledby="win">
+    <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${say("Goal reached")}</h2>
+    <div class="ending-words" tabindex="0">
+      ${paragraphsView(win)}
+      <p class="muted">
+        ${say("Your moves: {0}. Our shortest solution: {1}.", made.length, shortest)}
+      </p>
+    </div>
+    <div class="buttons">
+      ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
+      ${pageButton(solution, () => send({ kind: "play", film: "solution" }))}
+      ${nextButton(screen, without === null, desk)}
+    </div>
+  </section>`;
+}

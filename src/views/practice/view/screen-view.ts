@@ -1,0 +1,32 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { Screen } from "../protocol.ts";
+import { iconView } from "./controls.ts";
+import type { Desk } from "./desk.ts";
+import { filmView } from "./film-view.ts";
+import { puzzleView } from "./puzzle-view.ts";
+import { questionView } from "./question-view.ts";
+
+export function screenView(screen: Screen, desk: Desk): TemplateResult {
+  const { place, lesson, warning, exercise, film } = screen;
+  const { say, send } = desk;
+  return html`
+    <div class="place">
+      <span>${place}</span>
+      ${
+        lesson === null
+          ? nothing
+          : html`<button class="link" data-name="lesson" @click=${() => send({ kind: "lesson" })}>
+              ${iconView("book")}<span>${say("Lesson: {0}", lesson)}</span>
+            </button>`
+      }
+    </div>
+    ${warning === null ? nothing : html`<p class="warning" role="alert">${iconView("warning")}${warning}</p>`}
+    ${
+      film !== null
+        ? filmView(film, screen, desk)
+        : exercise.kind === "puzzle"
+          ? puzzleView(exercise, screen, desk)
+          : questionView(exercise, screen, desk)
+    }
+  `;
+}

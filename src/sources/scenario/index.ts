@@ -1,9 +1,22 @@
+export type { GameRequest, Letter, NodeInput } from "./chronicle.ts";
+export type { Feat } from "./feats.ts";
+export {
+  Game,
+  gameLimits,
+  type GameNode,
+  type GameOptions,
+  type GameTurn,
+  type Obstacle,
+} from "./game.ts";
+export { lineOfMove } from "./game-move.ts";
 export { parseInSteps, parseScenario, type Parsed } from "./parse.ts";
-export { runScenario, type Failure, type Outcome } from "./run.ts";
+export { runScenario } from "./run-scenario.ts";
+export type { Failure, Outcome } from "./run.ts";
 export {
   scenarioSource,
   scenarioSpeed,
   type PlayedScenario,
   type ScenarioTask,
 } from "./scenario-source.ts";
-export type { Problem, Scenario } from "./scenario.ts";
+export type { Errand, GameMove, Puzzle, WinCondition, Problem, Scenario } from "./scenario.ts";
+export { isStartEntry } from "./stage.ts";

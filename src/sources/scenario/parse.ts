@@ -12,6 +12,7 @@ import { resultOf } from "../../cluster/index.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { Line } from "./line.ts";
 import { mostNodes } from "./read-nodes.ts";
+import { PuzzleReader } from "./read-puzzle.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import { readStep } from "./read-step.ts";
 import {
@@ -103,6 +104,7 @@ class Parser {
   readonly #problems: Problem[] = [];
   readonly #seen = new Set<Heading>();
   readonly #nodes = new Map<NodeId, NodeStart>();
+  readonly #puzzle = new PuzzleReader();
   #title = "";
   #shows = "";
   #size = 0;
@@ -136,6 +138,7 @@ class Parser {
       else this.#shows = rest.trim();
       return;
     }
+    if (!this.#inSteps && this.#puzzle.takeProse(number, text)) return;
     const line = new Line(number, text);
     if (!line.isAtEnd && line.problem === undefined) this.#read(line);
     if (line.problem !== undefined) this.#problems.push(line.problem);
@@ -146,11 +149,14 @@ class Parser {
       if (head === null) continue;
       this.#wrong(head.line, head.column, `this ${head.body.kind} has no end`);
     }
+    const { puzzle, problems: ofPuzzle } = this.#puzzle.end();
+    this.#problems.push(...ofPuzzle);
     for (const heading of ["title", "shows", "nodes"] as const) {
+      if (heading === "shows" && puzzle !== undefined) continue;
       if (!this.#seen.has(heading))
         this.#wrong(1, 1, `the scenario has no line that begins with ${heading}`);
     }
-    if (this.#problems.length === 0 && this.#block.steps.length === 0) {
+    if (this.#problems.length === 0 && this.#block.steps.length === 0 && puzzle === undefined) {
       this.#wrong(this.#lines, 1, "the scenario has no steps");
     }
     if (this.#problems.length > 0) {
@@ -159,30 +165,37 @@ class Parser {
     }
     const scenario = {
       title: this.#title,
-      shows: this.#shows,
+      shows: this.#shows === "" ? (puzzle?.goal ?? "") : this.#shows,
       size: this.#size,
       seed: this.#seed,
       weather: this.#weather,
       timing: this.#timing,
       extensions: this.#extensions,
       settings: this.#settings,
-      isByHand: this.#isByHand,
+      isByHand: this.#isByHand || puzzle !== undefined,
       ignoring: this.#ignoring,
       breaks: this.#breaks,
       breaksLine: this.#breaksLine,
       nodes: this.#nodes,
       steps: this.#block.steps,
+      ...(puzzle !== undefined && { puzzle }),
     };
     return { kind: "scenario", scenario };
   }
 
   #read(line: Line): void {
     const { column } = line;
+    const place = { names: this.#block.names, size: this.#size, isInSteps: this.#inSteps };
+    if (this.#puzzle.take(line, place)) {
+      this.#inSteps ||= this.#puzzle.isAfterScene;
+      return;
+    }
     // After the first step, the word `weather` begins a step, not a heading.
     const isHeading = !this.#inSteps && headings.some((heading) => heading === line.peek());
     if (isHeading) {
       const heading = line.oneOf(headings);
       if (heading === undefined || !this.#isFirst(heading, line.number)) return;
+      this.#puzzle.noteHeading(heading, line.number, column);
       this.#readHeading(heading, line);
       line.ends();
       return;
@@ -193,7 +206,8 @@ class Parser {
     const opensBlock = ["repeat", "when"].includes(first);
     const body = readStep(line, this.#block.names);
     if (body !== undefined) line.ends();
-    if (first in handReaders && !this.#isByHand)
+    if (body !== undefined) this.#puzzle.noteStep(body, line, column);
+    if (first in handReaders && !this.#isByHand && !this.#puzzle.hasGoal)
       line.wrong(`${first} is for scenarios with the heading: by hand`, column);
     // If the first line of a block is wrong, we still open a block. Otherwise its `end` would look wrong,
     // too.
@@ -251,7 +265,9 @@ class Parser {
     const name = line.oneOf([...this.#block.names]);
     if (name === undefined) return;
     if (this.#nodes.has(name)) return line.wrong(`${name} already has a line`);
-    const start = readNodeStart(line);
+    const { column } = line;
+    const start = readNodeStart(line, [...this.#block.names]);
+    if (start?.electionTimeoutMillis) this.#puzzle.noteHeading("timeout", line.number, column);
     if (start !== undefined) this.#nodes.set(name, start);
   }
 

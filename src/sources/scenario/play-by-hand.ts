@@ -8,7 +8,7 @@ export function playByHand(step: HandStep, stage: Stage): string | undefined {
   if (hand === null) return "this scenario is not played by hand";
   switch (step.kind) {
     case "wake": {
-      const asleep = stage.choose(step.nodes).find((node) => !hand.wake(node));
+      const asleep = stage.choose(step.nodes).find((node) => !stage.wake(node));
       return asleep && `${asleep} has no deadline`;
     }
     case "sync":
@@ -22,11 +22,16 @@ export function playByHand(step: HandStep, stage: Stage): string | undefined {
       ).length;
       return count === 0 ? "no such message is on its way" : undefined;
     }
-    case "lose":
-      for (const [from, to] of linksOf(stage.choose(step.from), stage.choose(step.to))) {
-        hand.lose(from, to);
+    case "lose": {
+      const links = linksOf(stage.choose(step.from), stage.choose(step.to));
+      const { number } = step;
+      if (number === undefined) {
+        for (const [from, to] of links) hand.lose(from, to);
+        return undefined;
       }
-      return undefined;
+      const lost = links.filter(([from, to]) => hand.loseNumber(from, to, number));
+      return lost.length === 0 ? "no such message is on its way" : undefined;
+    }
     case "talk":
       return talk(stage.choose(step.nodes), stage);
     case "elect": {
@@ -50,7 +55,7 @@ function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
   const others = voters.filter((voter) => voter !== node);
   const isLeading = (): boolean => stage.stateOf(node)?.role.kind === "leader";
   for (let i = 0; i < mostElections && !isLeading(); i++) {
-    hand?.wake(node);
+    stage.wake(node);
     // With PreVote, the node asks twice: first whether it could win, and then for the votes.
     for (let question = 0; question < 2 && !isLeading(); question++) {
       hand?.finish(node);

@@ -18,12 +18,15 @@ export const handReaders = {
     const link = readLink(line, names);
     if (link === undefined) return undefined;
     if (!line.has("number")) return { kind: "deliver", ...link, number: null };
-    const number = line.whole("the number of the message", { min: 1, max: 99_999 });
+    const number = readMessageNumber(line);
     return number === undefined ? undefined : { kind: "deliver", ...link, number };
   },
   lose(line, names) {
     const link = readLink(line, names);
-    return link && { kind: "lose", ...link };
+    if (link === undefined) return undefined;
+    if (!line.has("number")) return { kind: "lose", ...link };
+    const number = readMessageNumber(line);
+    return number === undefined ? undefined : { kind: "lose", ...link, number };
   },
   talk(line, names) {
     const nodes = readNodes(line, names);
@@ -35,6 +38,10 @@ export const handReaders = {
     return node && by && { kind: "elect", node, by };
   },
 } as const satisfies Record<string, Read>;
+
+export function readMessageNumber(line: Line): number | undefined {
+  return line.whole("the number of the message", { min: 1, max: 99_999 });
+}
 
 function readLink(
   line: Line,

@@ -1,4 +1,4 @@
-import { usualLimits, type Extensions, type Timing } from "../../raft/index.ts";
+import { usualLimits, type Extensions, type NodeId, type Timing } from "../../raft/index.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import type { Line } from "./line.ts";
 import { readDuration, readDurations, readTerms } from "./read-values.ts";
@@ -66,7 +66,8 @@ export function readTiming(line: Line): Timing | undefined {
   return { electionTimeoutMillis, heartbeatMillis };
 }
 
-export function readNodeStart(line: Line): NodeStart | undefined {
+/** `log 1 1 2 term 3 voted n2 timeout 100..150 ms`, or some of these parts */
+export function readNodeStart(line: Line, nodes: readonly NodeId[]): NodeStart | undefined {
   const { column } = line;
   const log = line.has("log") ? readTerms(line) : [];
   if (log === undefined) return undefined;
@@ -75,9 +76,12 @@ export function readNodeStart(line: Line): NodeStart | undefined {
     ? line.whole("the current term", { min: lastTerm, max: 999_999 })
     : lastTerm;
   if (currentTerm === undefined) return undefined;
+  const votedFor = currentTerm > 0 && line.has("voted") ? line.oneOf(nodes) : null;
+  if (votedFor === undefined) return undefined;
+  const saved = { log, currentTerm, ...(votedFor !== null && { votedFor }) };
   if (!line.has("timeout")) {
     if (line.column === column) return line.expected("log, term or timeout");
-    return { log, currentTerm, electionTimeoutMillis: null };
+    return { ...saved, electionTimeoutMillis: null };
   }
   const { column: at } = line;
   const electionTimeoutMillis = readDurations(line);
@@ -85,5 +89,5 @@ export function readNodeStart(line: Line): NodeStart | undefined {
   if (electionTimeoutMillis.min < shortestTimeout) {
     return line.wrong(`an election timeout must be at least ${shortestTimeout} ms`, at);
   }
-  return { log, currentTerm, electionTimeoutMillis };
+  return { ...saved, electionTimeoutMillis };
 }

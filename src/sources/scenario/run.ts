@@ -1,12 +1,11 @@
 import { ClientSessions, type ClientSession } from "../../cluster/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
 import { playByHand } from "./play-by-hand.ts";
 import { claimOf } from "./judge.ts";
 import { shownLog } from "./shown.ts";
 import type { Commands, Condition, Nodes, Scenario, Step } from "./scenario.ts";
-import { eventLimit, Stage } from "./stage.ts";
+import { eventLimit, type Stage } from "./stage.ts";
 import type { Fate } from "./witness.ts";
 
 /** The result of a scenario. It has passed if there are no failures and no findings. */
@@ -40,23 +39,8 @@ const patienceMillis = 2000;
 /** The client looks for an answer this often, and for a leader if there is none. */
 const turnMillis = 20;
 
-/**
- * Runs a scenario, and gives every event to all checks. The same scenario always gives the same trace.
- *
- * If an expectation is false, the run reports it and goes on. If a step is impossible, the run ends.
- * `wentWrong` is called at every failure and finding, with the number of events up to it.
- */
-export function runScenario(
-  scenario: Scenario,
-  listener: (event: TraceEvent) => void = () => {},
-  wentWrong: (events: number) => void = () => {},
-): Outcome {
-  const run = new Run(scenario, listener, wentWrong);
-  run.play();
-  return run.outcome();
-}
-
-class Run {
+/** Carries out the steps of a scenario on a stage, and keeps the lines that fail. */
+export class ScenarioRun {
   readonly #scenario: Scenario;
   readonly #stage: Stage;
   /** The first failure of each line. */
@@ -71,19 +55,17 @@ class Run {
   readonly #wentWrong: (events: number) => void;
   #told = 0;
 
-  constructor(
-    scenario: Scenario,
-    listener: (event: TraceEvent) => void,
-    wentWrong: (events: number) => void,
-  ) {
+  /** `wentWrong` is called at every failure, with the number of events up to it. */
+  constructor(scenario: Scenario, stage: Stage, wentWrong: (events: number) => void) {
     this.#scenario = scenario;
     this.#wentWrong = wentWrong;
-    this.#stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
+    this.#stage = stage;
+    stage.run(0);
   }
 
-  play(): void {
-    this.#stage.run(0);
-    this.#playAll(this.#scenario.steps);
+  /** The first failure of each line, in the order of the lines. */
+  get failures(): readonly Failure[] {
+    return [...this.#failures.values()].toSorted((one, other) => one.line - other.line);
   }
 
   outcome(): Outcome {
@@ -94,7 +76,7 @@ class Run {
       this.#fail(breaksLine, `${check} did not break`);
     }
     return {
-      failures: [...this.#failures.values()].toSorted((one, other) => one.line - other.line),
+      failures: this.failures,
       findings: breaks.length > 0 ? [] : findings,
       expected: breaks.length > 0 ? findings : [],
       events: this.#stage.eventCount,
@@ -103,7 +85,7 @@ class Run {
   }
 
   /** Carries out the steps. False if the run must end. */
-  #playAll(steps: readonly Step[]): boolean {
+  playAll(steps: readonly Step[]): boolean {
     return steps.every((step) => {
       const goesOn = this.#play(step);
       this.#tellFailedNodes(step.line);
@@ -164,10 +146,10 @@ class Run {
         this.#expect(step);
         return true;
       case "repeat":
-        for (let i = 0; i < step.times; i++) if (!this.#playAll(step.steps)) return false;
+        for (let i = 0; i < step.times; i++) if (!this.playAll(step.steps)) return false;
         return true;
       case "when":
-        return !this.#isSo(step.condition) || this.#playAll(step.steps);
+        return !this.#isSo(step.condition) || this.playAll(step.steps);
       case "wake":
       case "sync":
       case "deliver":

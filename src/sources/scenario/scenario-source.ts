@@ -4,7 +4,8 @@ import { takeAll, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { firstMembers } from "./first-members.ts";
 import { parseScenario } from "./parse.ts";
-import { runScenario, type Outcome } from "./run.ts";
+import { runScenario } from "./run-scenario.ts";
+import type { Outcome } from "./run.ts";
 import type { Problem, Scenario } from "./scenario.ts";
 
 export interface ScenarioTask {

@@ -37,8 +37,89 @@ export interface Scenario {
   readonly breaksLine: number;
   /** The nodes that start with entries, a term or a timeout of their own. All others start empty. */
   readonly nodes: ReadonlyMap<NodeId, NodeStart>;
+  /** In a puzzle, these steps set the scene. */
   readonly steps: readonly Step[];
+  /** Missing unless the scenario has a goal. */
+  readonly puzzle?: Puzzle;
 }
+
+/** What a player must bring about, and with which moves. */
+export interface Puzzle {
+  readonly story: string;
+  /** The task, as a sentence for the player. */
+  readonly goal: string;
+  readonly hints: readonly string[];
+  readonly allowed: readonly Allowance[];
+  /** The player wins when all of these hold at once. There is at least one. */
+  readonly conditions: readonly (WinCondition & { readonly line: number })[];
+  /** The shortest solution that the author knows. Empty if the file has none. */
+  readonly solution: readonly SolutionMove[];
+}
+
+export interface SolutionMove {
+  readonly move: GameMove;
+  /** The move as a line that `Game.play` takes. */
+  readonly text: string;
+  readonly line: number;
+}
+
+/** What a client can ask of a leader. */
+export type Errand =
+  | {
+      readonly kind: "submit";
+      /** The command as the file has it, such as `x=1`. */
+      readonly typed: string;
+      readonly command: string;
+      readonly by: Client | null;
+    }
+  | { readonly kind: "read"; readonly name: string };
+
+/** One move of a player. */
+export type GameMove =
+  | { readonly kind: "wake" | "crash" | "restart" | "sync"; readonly node: NodeId }
+  /** Without a `number`, the move is about the only message that waits on this link. */
+  | {
+      readonly kind: "deliver" | "lose";
+      readonly from: NodeId;
+      readonly to: NodeId;
+      readonly number: number | null;
+    }
+  | (Errand & { readonly node: NodeId });
+
+/** `repeat` lets the player deliver a request again that has arrived already. */
+export const plainMoves = [
+  "wake",
+  "deliver",
+  "lose",
+  "repeat",
+  "crash",
+  "restart",
+  "sync",
+] as const;
+export type PlainMove = (typeof plainMoves)[number];
+
+/** A kind of move that a puzzle offers. For a message, `nodes` are its receivers. Null means all nodes. */
+export type Allowance = ({ readonly kind: PlainMove } | Errand) & {
+  readonly nodes: readonly NodeId[] | null;
+};
+
+export type WinCondition =
+  | { readonly kind: "breaks"; readonly check: string }
+  | { readonly kind: "twoLeaders"; readonly terms: "one" | "different" }
+  /** A client was told that its command is committed, and a leader of that term or a later one lacks it. */
+  | { readonly kind: "confirmedLost" }
+  /** A client was told that its command is committed, and a node has deleted it from its log. */
+  | { readonly kind: "confirmedOverwritten" }
+  /** An entry was in a majority of the logs at one moment, and a node has deleted it since. */
+  | { readonly kind: "majorityOverwritten" }
+  /** A read missed a write that was confirmed before the read began, and returned another value. */
+  | { readonly kind: "staleRead" }
+  /** A node has applied one command of one client at two indexes. */
+  | { readonly kind: "appliedTwice" }
+  | { readonly kind: "holds"; readonly expectation: WinExpectation };
+
+export const winExpectations = ["role", "log", "applied", "committed", "uncommitted"] as const;
+export type WinExpectation = Extract<Expectation, { kind: (typeof winExpectations)[number] }>;
 
 /**
  * How a node starts if it is not empty, for example like a node in a figure of the paper. `log` has the
@@ -47,6 +128,8 @@ export interface Scenario {
 export interface NodeStart {
   readonly log: readonly Term[];
   readonly currentTerm: Term;
+  /** Missing if the node has not voted in its current term. */
+  readonly votedFor?: NodeId;
   /** Null if the node has the same timeout as the others. */
   readonly electionTimeoutMillis: Range | null;
 }
@@ -71,7 +154,8 @@ export type HandStep =
       readonly to: Nodes;
       readonly number: number | null;
     }
-  | { readonly kind: "lose"; readonly from: Nodes; readonly to: Nodes }
+  /** All messages that are under way between these nodes are lost, or only the one with this `number`. */
+  | { readonly kind: "lose"; readonly from: Nodes; readonly to: Nodes; readonly number?: number }
   /** These nodes exchange messages and save what they learn, until no message is left. */
   | { readonly kind: "talk"; readonly nodes: Nodes }
   /**

@@ -1,7 +1,8 @@
-import { Checker, checks } from "../../rules/checks/index.ts";
+import { Checker, checks, type Check } from "../../rules/checks/index.ts";
 import type { Action, ClientSession } from "../../cluster/index.ts";
 import {
   logOf,
+  sameEntry,
   type Entry,
   type LogIndex,
   type Millis,
@@ -11,15 +12,22 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
-import { Chance, Simulator, type Hand, type Slowness } from "../simulator/index.ts";
+import { Chance, Simulator, type DiskState, type Hand, type Slowness } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { Links } from "./links.ts";
-import type { Choice, Nodes, NodeSet, Scenario, WeatherName } from "./scenario.ts";
+import type { Choice, Nodes, NodeSet, NodeStart, Scenario, WeatherName } from "./scenario.ts";
 import { weatherOf } from "./weathers.ts";
 import { Witness, type Fate } from "./witness.ts";
 
 /** The greatest number of events in a scenario. Nodes with a bug could send more and more messages. */
 export const eventLimit = 2_000_000;
+
+export interface StageOptions {
+  /** If missing, all checks run. */
+  readonly checks?: readonly Check[];
+  /** If true, `wake` ends an election timeout at once, so that no time passes for the other nodes. */
+  readonly wakesAtOnce?: boolean;
+}
 
 /** The simulated cluster of a scenario. Its methods do what the steps of the scenario say. */
 export class Stage {
@@ -27,7 +35,8 @@ export class Stage {
   readonly links: Links;
   readonly witness: Witness;
   readonly #simulator: Simulator;
-  readonly #checker: Checker;
+  readonly #checker: Checker | undefined;
+  readonly #wakesAtOnce: boolean;
   readonly #names = new Map<string, readonly NodeId[]>();
   readonly #reads = new Map<NodeId, { readonly id: ActionId; readonly name: string }>();
   #slowness: readonly Slowness[] = [];
@@ -38,8 +47,10 @@ export class Stage {
     scenario: Scenario,
     listener: (event: TraceEvent) => void,
     found: (finding: Finding) => void,
+    { checks: chosen = checks, wakesAtOnce = false }: StageOptions = {},
   ) {
-    this.#checker = new Checker(checks, found);
+    this.#checker = chosen.length === 0 ? undefined : new Checker(chosen, found);
+    this.#wakesAtOnce = wakesAtOnce;
     const { seed, size, timing, extensions, settings, ignoring, isByHand } = scenario;
     // We change the seed a little, because the simulator uses the seed itself for its own random numbers.
     this.chance = new Chance(seed ^ 0x5ce11a);
@@ -53,7 +64,7 @@ export class Stage {
       ignoring,
       isByHand,
       weather: weatherOf("calm", []).weather,
-      saved: new Map(starts.map(([id, { log, currentTerm }]) => [id, diskOf(log, currentTerm)])),
+      saved: new Map(starts.map(([id, start]) => [id, firstDisk(start)])),
       timings: new Map(
         starts.flatMap(([id, { electionTimeoutMillis }]) =>
           electionTimeoutMillis === null ? [] : [[id, { ...timing, electionTimeoutMillis }]],
@@ -64,7 +75,7 @@ export class Stage {
     this.witness = new Witness((id) => this.stateOf(id));
     this.setWeather(scenario.weather);
     this.#simulator.subscribe((event) => {
-      this.#checker.take(event);
+      this.#checker?.take(event);
       this.witness.take(event);
       listener(event);
     });
@@ -89,12 +100,16 @@ export class Stage {
   }
 
   get findings(): readonly Finding[] {
-    return this.#checker.findings;
+    return this.#checker?.findings ?? [];
   }
 
   /** The whole state of a node; undefined while it is down. */
   stateOf(id: NodeId): RaftState | undefined {
     return this.#simulator.stateOf(id);
+  }
+
+  diskOf(id: NodeId): DiskState | undefined {
+    return this.#simulator.diskOf(id);
   }
 
   isUp(id: NodeId): boolean {
@@ -187,6 +202,14 @@ export class Stage {
     return this.#simulator.hand;
   }
 
+  /** By hand: the node starts an election, or sends heartbeats if it leads. False if it has no deadline. */
+  wake(node: NodeId): boolean {
+    const role = this.stateOf(node)?.role.kind;
+    if (!this.#wakesAtOnce || role === "leader") return this.hand?.wake(node) ?? false;
+    if (role !== undefined) this.act({ kind: "timeOut", node });
+    return role !== undefined;
+  }
+
   setWeather(name: WeatherName): void {
     const { weather, slowness } = weatherOf(name, this.members);
     this.#simulator.weather = weather;
@@ -243,9 +266,14 @@ export class Stage {
  * The disk of a node whose log has these terms. Two entries with the same index and term must be equal on
  * all nodes (Log Matching, §5.3), so the text of an entry has just these two numbers.
  */
-function diskOf(terms: readonly Term[], currentTerm: Term): Persistent {
+function firstDisk({ log: terms, currentTerm, votedFor }: NodeStart): Persistent {
   const entries = terms.map((term, at) => entryOf(at + 1, term));
-  return { currentTerm, votedFor: null, log: logOf(entries) };
+  return { currentTerm, votedFor: votedFor ?? null, log: logOf(entries) };
+}
+
+/** Whether a node has started with this entry. Only its term has a meaning then. */
+export function isStartEntry(entry: Entry, index: LogIndex): boolean {
+  return sameEntry(entry, entryOf(index, entry.term));
 }
 
 function entryOf(index: LogIndex, term: Term): Entry {

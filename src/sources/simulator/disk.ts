@@ -21,6 +21,9 @@ type Piece =
   | ({ readonly kind: "snapshot" } & SnapshotChange)
   | { readonly kind: "truncation"; readonly from: LogIndex };
 
+/** What a disk has saved, and whether it is writing more. */
+export type DiskState = Pick<Disk, "saved" | "isWriting">;
+
 /**
  * The disk of one node. A crash keeps everything that was synced. Of the pieces that were written after
  * the last sync, it keeps any number.

@@ -130,11 +130,13 @@ export class Hand implements Agenda {
 
   /** All messages that are under way over this link are lost. */
   lose(from: NodeId, to: NodeId): void {
-    for (const { id, appointment } of this.#lettersOf(from, to)) {
-      if (appointment.cancelled) continue;
-      appointment.cancelled = true;
-      this.#held.recorder.cluster({ kind: "dropped", id, reason: "lost" });
-    }
+    for (const letter of this.#lettersOf(from, to)) this.#lose(letter);
+  }
+
+  /** The message with this number is lost. False if it is not under way. */
+  loseNumber(from: NodeId, to: NodeId, number: number): boolean {
+    const letter = this.#lettersOf(from, to)[number - 1];
+    return letter !== undefined && this.#lose(letter);
   }
 
   /** True if a message is under way over this link. */
@@ -147,6 +149,13 @@ export class Hand implements Agenda {
     let letters = this.#letters.get(link);
     if (letters === undefined) this.#letters.set(link, (letters = []));
     return letters;
+  }
+
+  #lose({ id, appointment }: Letter): boolean {
+    if (appointment.cancelled) return false;
+    appointment.cancelled = true;
+    this.#held.recorder.cluster({ kind: "dropped", id, reason: "lost" });
+    return true;
   }
 
   #arrive(appointment: Appointment): void {

@@ -1,4 +1,5 @@
 export { Chance, type Range } from "./chance.ts";
+export type { DiskState } from "./disk.ts";
 export type { Hand } from "./hand.ts";
 export type { Slowness } from "./network.ts";
 export { pastOf, Told, type Run } from "./past-of.ts";

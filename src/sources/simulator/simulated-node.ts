@@ -20,7 +20,7 @@ import {
 import type { ActionId, ClientRead, Failure, MessageId, Recorder } from "../../trace/index.ts";
 import type { Agenda } from "./agenda.ts";
 import type { Chance } from "./chance.ts";
-import { Disk } from "./disk.ts";
+import { Disk, type DiskState } from "./disk.ts";
 import { NodeClock } from "./node-clock.ts";
 import { walOf, type LifeBefore, type NodePast } from "./past.ts";
 import { diskDelay, drawDelay, type Weather } from "./weather.ts";
@@ -94,6 +94,10 @@ export class SimulatedNode {
 
   get state(): RaftState | undefined {
     return this.#driver?.state;
+  }
+
+  get disk(): DiskState {
+    return this.#disk;
   }
 
   /**

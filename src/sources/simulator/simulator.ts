@@ -24,6 +24,7 @@ import {
 import { Recorder, type ActionId, type Refusal } from "../../trace/index.ts";
 import { TimedAgenda, type Agenda } from "./agenda.ts";
 import { Chance } from "./chance.ts";
+import type { DiskState } from "./disk.ts";
 import { Hand } from "./hand.ts";
 import { Network, type Slowness } from "./network.ts";
 import { noPast, type Past } from "./past.ts";
@@ -212,6 +213,11 @@ export class Simulator implements Cluster {
   /** The whole state of a node; undefined while it is down. */
   stateOf(id: NodeId): RaftState | undefined {
     return this.#nodes.get(id)?.state;
+  }
+
+  /** The disk of a member, whether the node is up or down. */
+  diskOf(id: NodeId): DiskState | undefined {
+    return this.#nodes.get(id)?.disk;
   }
 
   /** The weather from now on. */

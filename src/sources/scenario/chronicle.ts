@@ -1,0 +1,271 @@
+import { membersOfCommand, typedCommand } from "../../cluster/index.ts";
+import {
+  emptyLog,
+  entryAt,
+  lastIndex,
+  majorityOf,
+  sameEntry,
+  type Entry,
+  type Input,
+  type Log,
+  type LogIndex,
+  type Message,
+  type Millis,
+  type NodeId,
+  type RaftState,
+  type Term,
+} from "../../raft/index.ts";
+import {
+  inputOf,
+  type ActionId,
+  type Answer,
+  type EventOf,
+  type MessageId,
+  type TraceEvent,
+} from "../../trace/index.ts";
+import type { Errand } from "./scenario.ts";
+import type { Stage } from "./stage.ts";
+
+/** A message of a game. Its `number` counts the messages that were ever sent over its link, from 1. */
+export interface Letter {
+  readonly message: Message;
+  readonly number: number;
+  readonly fate: "waiting" | "delivered" | "lost";
+}
+
+/** What a client has asked of a node. */
+export interface GameRequest {
+  readonly id: ActionId;
+  readonly node: NodeId;
+  readonly errand: Errand;
+  /** Null while the client waits. `unanswered`: the node has crashed, so no answer will come. */
+  readonly answer: Answer | { readonly kind: "unanswered" } | null;
+  /** For a read: the newest write to its name that was confirmed before the read began. */
+  readonly mustSee: Confirmed | undefined;
+}
+
+/** An input of a node, with the state in which the node got it. */
+export interface NodeInput {
+  readonly before: RaftState;
+  readonly input: Input;
+  readonly now: Millis;
+}
+
+export interface PlacedEntry {
+  readonly index: LogIndex;
+  readonly entry: Entry;
+}
+
+/** A command about which its client was told that it is committed. */
+export interface Confirmed extends PlacedEntry {
+  readonly entry: Extract<Entry, { kind: "command" }>;
+  /** The current term of the node that told the client. */
+  readonly toldIn: Term;
+}
+
+/** A node has deleted an entry from its log. */
+export interface Deletion extends PlacedEntry {
+  readonly node: NodeId;
+  /** The entry that took its place, if one did. */
+  readonly replacement: Entry | undefined;
+}
+
+export interface SecondApplication extends PlacedEntry {
+  readonly node: NodeId;
+  readonly firstIndex: LogIndex;
+}
+
+/** Remembers from the events of a game what its board shows, and what its winning conditions ask about. */
+export class Chronicle {
+  readonly #stage: Stage;
+  readonly #size: number;
+  readonly #letters = new Map<MessageId, Letter>();
+  readonly #copies = new Map<MessageId, Message>();
+  readonly #sent = new Map<string, number>();
+  readonly #requests = new Map<ActionId, GameRequest>();
+  /** The log of each node; for a node that is down, the log on its disk. */
+  readonly #logs = new Map<NodeId, Log>();
+  /** For each node, the index at which it has applied each command of a client since it started. */
+  readonly #applied = new Map<NodeId, Map<string, LogIndex>>();
+  readonly confirmed: Confirmed[] = [];
+  /** The entries that were in a majority of the logs at some moment. */
+  readonly onMajority: PlacedEntry[] = [];
+  /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */
+  readonly deeds = new Set<string>();
+  /** The first case of each kind. */
+  confirmedDeleted: Deletion | undefined;
+  majorityDeleted: Deletion | undefined;
+  appliedTwice: SecondApplication | undefined;
+  /** The events and the inputs since `beginTurn`. */
+  events: TraceEvent[] = [];
+  inputs: NodeInput[] = [];
+
+  constructor(stage: Stage, size: number) {
+    this.#stage = stage;
+    this.#size = size;
+  }
+
+  /** All messages that were ever sent, oldest first. */
+  get letters(): readonly Letter[] {
+    return [...this.#letters.values()];
+  }
+
+  /** Oldest first. */
+  get requests(): readonly GameRequest[] {
+    return [...this.#requests.values()];
+  }
+
+  beginTurn(): void {
+    this.events = [];
+    this.inputs = [];
+  }
+
+  take(event: TraceEvent): void {
+    this.events.push(event);
+    this.#noteInput(event);
+    switch (event.kind) {
+      case "sent":
+        return this.#noteSent(event);
+      case "duplicated": {
+        const message = this.#letters.get(event.id)?.message;
+        if (message !== undefined) this.#copies.set(event.copy, message);
+        return;
+      }
+      case "received":
+        return this.#settle(event.id, "delivered");
+      case "dropped":
+        return this.#settle(event.id, "lost");
+      case "requested":
+        return this.#noteCommands(event);
+      case "readRequested":
+        return this.#noteReads(event);
+      case "answered":
+        return this.#noteAnswer(event, event.answer);
+      case "unanswered":
+        return this.#noteAnswer(event, { kind: "unanswered" });
+      case "started":
+        this.#applied.set(event.node, new Map());
+        return this.#noteLog(event.node, event.saved.log, 1);
+      case "crashed":
+      case "failed":
+        this.#logs.set(event.node, this.#stage.diskOf(event.node)?.saved.log ?? emptyLog);
+        return;
+      case "truncated":
+        return this.#noteDeletions(event);
+      case "appended":
+        return this.#noteLog(event.node, this.#logOf(event.node), event.first);
+      case "applied":
+        return this.#noteApplied(event);
+      case "roleChanged":
+        if (event.role === "leader") this.deeds.add(`${event.node} led ${event.term}`);
+        return;
+      case "voted":
+        this.deeds.add(`${event.node} chose ${event.candidate} in ${event.term}`);
+        return;
+      case "committed":
+        this.deeds.add(`${event.index} of ${entryAt(this.#logOf(event.node), event.index)?.term}`);
+        return;
+      default:
+        return;
+    }
+  }
+
+  /** A driver records an input before the node gets it, so the node still has its old state. */
+  #noteInput(event: TraceEvent): void {
+    if (event.node === null) return;
+    const input = inputOf(event, (id) => this.#letters.get(id)?.message ?? this.#copies.get(id));
+    const before = input && this.#stage.stateOf(event.node);
+    if (input && before) this.inputs.push({ before, input, now: event.time });
+  }
+
+  #noteSent({ id, message }: EventOf<"sent">): void {
+    const link = `${message.from} ${message.to}`;
+    const number = (this.#sent.get(link) ?? 0) + 1;
+    this.#sent.set(link, number);
+    this.#letters.set(id, { message, number, fate: "waiting" });
+  }
+
+  #settle(id: MessageId, fate: Letter["fate"]): void {
+    const letter = this.#letters.get(id);
+    if (letter !== undefined) this.#letters.set(id, { ...letter, fate });
+  }
+
+  #noteCommands({ node, requests }: EventOf<"requested">): void {
+    for (const { id, command, session } of requests) {
+      const by =
+        session === undefined ? null : { name: session.client, sequence: session.sequence };
+      const errand = { kind: "submit", typed: typedCommand(command, 40), command, by } as const;
+      this.#requests.set(id, { id, node, errand, answer: null, mustSee: undefined });
+    }
+  }
+
+  #noteReads({ node, reads }: EventOf<"readRequested">): void {
+    for (const { id, name } of reads) {
+      if (name === null) continue;
+      const mustSee = this.confirmed
+        .filter(({ entry }) => membersOfCommand(entry.command).has(name))
+        .toSorted((one, other) => one.index - other.index)
+        .at(-1);
+      this.#requests.set(id, { id, node, errand: { kind: "read", name }, answer: null, mustSee });
+    }
+  }
+
+  #noteAnswer(
+    { node, action }: EventOf<"answered" | "unanswered">,
+    answer: NonNullable<GameRequest["answer"]>,
+  ): void {
+    const request = this.#requests.get(action);
+    if (request === undefined) return;
+    this.#requests.set(action, { ...request, answer });
+    if (answer.kind !== "committed" || request.errand.kind !== "submit") return;
+    const { index, term } = answer;
+    const entry = { kind: "command", term, command: request.errand.command } as const;
+    this.confirmed.push({ index, entry, toldIn: this.#stage.stateOf(node)?.currentTerm ?? term });
+  }
+
+  #noteLog(node: NodeId, log: Log, first: LogIndex): void {
+    this.#logs.set(node, log);
+    for (let index = first; index <= lastIndex(log); index++) {
+      const entry = entryAt(log, index);
+      if (entry === undefined || isAmong({ index, entry }, this.onMajority)) continue;
+      const holders = [...this.#logs.values()].filter((each) => logHolds(each, { index, entry }));
+      if (holders.length >= majorityOf(this.#size)) this.onMajority.push({ index, entry });
+    }
+  }
+
+  #noteDeletions({ node, from }: EventOf<"truncated">): void {
+    const [before, after] = [this.#logs.get(node) ?? emptyLog, this.#logOf(node)];
+    this.#logs.set(node, after);
+    for (let index = from; index <= lastIndex(before); index++) {
+      const entry = entryAt(before, index);
+      if (entry === undefined || logHolds(after, { index, entry })) continue;
+      const deletion = { node, index, entry, replacement: entryAt(after, index) };
+      if (isAmong(deletion, this.confirmed)) this.confirmedDeleted ??= deletion;
+      if (isAmong(deletion, this.onMajority)) this.majorityDeleted ??= deletion;
+    }
+  }
+
+  #noteApplied({ node, first, entries }: EventOf<"applied">): void {
+    const applied = this.#applied.get(node);
+    for (const [offset, entry] of entries.entries()) {
+      if (entry.kind !== "command" || entry.session === undefined) continue;
+      const name = `${entry.session.client} ${entry.session.sequence}`;
+      const [firstIndex, index] = [applied?.get(name), first + offset];
+      if (firstIndex === undefined) applied?.set(name, index);
+      else this.appliedTwice ??= { node, index, entry, firstIndex };
+    }
+  }
+
+  #logOf(node: NodeId): Log {
+    return this.#stage.stateOf(node)?.log ?? emptyLog;
+  }
+}
+
+export function logHolds(log: Log, { index, entry }: PlacedEntry): boolean {
+  const own = entryAt(log, index);
+  return own !== undefined && sameEntry(own, entry);
+}
+
+function isAmong({ index, entry }: PlacedEntry, others: readonly PlacedEntry[]): boolean {
+  return others.some((other) => other.index === index && sameEntry(other.entry, entry));
+}

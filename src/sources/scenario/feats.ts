@@ -1,0 +1,111 @@
+import { membersOfCommand } from "../../cluster/index.ts";
+import { unreachable, type NodeId, type RaftState } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
+import {
+  logHolds,
+  type Chronicle,
+  type Confirmed,
+  type Deletion,
+  type SecondApplication,
+} from "./chronicle.ts";
+import { claimOf } from "./judge.ts";
+import type { WinCondition, WinExpectation } from "./scenario.ts";
+import type { Stage } from "./stage.ts";
+
+/** The facts that make a winning condition true. */
+export type Feat =
+  | { readonly kind: "breaks"; readonly finding: Finding }
+  /** The term of `one` is not newer than that of `other`. */
+  | { readonly kind: "twoLeaders"; readonly one: RaftState; readonly other: RaftState }
+  | ({ readonly kind: "confirmedLost"; readonly leader: RaftState } & Confirmed)
+  | ({ readonly kind: "confirmedOverwritten" | "majorityOverwritten" } & Deletion)
+  | {
+      readonly kind: "staleRead";
+      readonly node: NodeId;
+      readonly name: string;
+      /** As JSON; null if the node answered that the name is not set. */
+      readonly value: string | null;
+      readonly missed: Confirmed;
+    }
+  | ({ readonly kind: "appliedTwice" } & SecondApplication)
+  /** `nodes` are those that the expectation names; empty if it names none. */
+  | {
+      readonly kind: "holds";
+      readonly expectation: WinExpectation;
+      readonly nodes: readonly NodeId[];
+    };
+
+/** Undefined if the condition is not true now. */
+export function featOf(
+  condition: WinCondition,
+  stage: Stage,
+  chronicle: Chronicle,
+): Feat | undefined {
+  switch (condition.kind) {
+    case "breaks": {
+      const finding = stage.findings.find(({ rule }) => rule === condition.check);
+      return finding && { kind: "breaks", finding };
+    }
+    case "twoLeaders":
+      return twoLeaders(leadersOf(stage), condition.terms === "one");
+    case "confirmedLost":
+      return confirmedLost(leadersOf(stage), chronicle.confirmed);
+    case "confirmedOverwritten":
+      return chronicle.confirmedDeleted && { kind: condition.kind, ...chronicle.confirmedDeleted };
+    case "majorityOverwritten":
+      return chronicle.majorityDeleted && { kind: condition.kind, ...chronicle.majorityDeleted };
+    case "staleRead":
+      return staleRead(chronicle);
+    case "appliedTwice":
+      return chronicle.appliedTwice && { kind: condition.kind, ...chronicle.appliedTwice };
+    case "holds": {
+      const { expectation } = condition;
+      if (!claimOf(expectation, stage).holds()) return undefined;
+      const isOfNodes = expectation.kind !== "committed" && expectation.kind !== "uncommitted";
+      return { kind: "holds", expectation, nodes: isOfNodes ? stage.choose(expectation.on) : [] };
+    }
+    default:
+      return unreachable(condition);
+  }
+}
+
+/** In the order of their terms. */
+function leadersOf(stage: Stage): readonly RaftState[] {
+  return stage.members
+    .flatMap((id) => stage.stateOf(id) ?? [])
+    .filter(({ role }) => role.kind === "leader")
+    .toSorted((one, other) => one.currentTerm - other.currentTerm);
+}
+
+function twoLeaders(leaders: readonly RaftState[], isSameTerm: boolean): Feat | undefined {
+  for (const [at, one] of leaders.entries()) {
+    const other = leaders
+      .slice(at + 1)
+      .find(({ currentTerm }) => (currentTerm === one.currentTerm) === isSameTerm);
+    if (other !== undefined) return { kind: "twoLeaders", one, other };
+  }
+  return undefined;
+}
+
+/** A leader of an older term may lack a committed entry in correct Raft, too. So it does not count. */
+function confirmedLost(leaders: readonly RaftState[], all: readonly Confirmed[]): Feat | undefined {
+  for (const confirmed of all) {
+    const leader = leaders.findLast(
+      ({ currentTerm, log }) => currentTerm >= confirmed.toldIn && !logHolds(log, confirmed),
+    );
+    if (leader !== undefined) return { kind: "confirmedLost", leader, ...confirmed };
+  }
+  return undefined;
+}
+
+function staleRead({ requests }: Chronicle): Feat | undefined {
+  for (const { node, errand, answer, mustSee: missed } of requests) {
+    if (errand.kind !== "read" || answer?.kind !== "read" || missed === undefined) continue;
+    const { name } = errand;
+    const { value, index } = answer;
+    if (index < missed.index && value !== membersOfCommand(missed.entry.command).get(name)) {
+      return { kind: "staleRead", node, name, value, missed };
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,442 @@
+import {
+  lastIndex,
+  nothingSaved,
+  paperOnly,
+  paperTiming,
+  unreachable,
+  type NodeId,
+  type Persistent,
+  type RaftState,
+  type RuleId,
+} from "../../raft/index.ts";
+import { checks } from "../../rules/checks/index.ts";
+import type { Finding } from "../../rules/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { Chronicle, type GameRequest, type Letter, type NodeInput } from "./chronicle.ts";
+import { featOf, type Feat } from "./feats.ts";
+import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
+import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
+import { Line } from "./line.ts";
+import { sceneSteps } from "./read-puzzle.ts";
+import { readStep } from "./read-step.ts";
+import { ScenarioRun, type Failure } from "./run.ts";
+import type { Allowance, Errand, GameMove, Puzzle, Scenario, Step } from "./scenario.ts";
+import { Stage } from "./stage.ts";
+
+export const gameLimits = {
+  moves: 200,
+  /** While this many messages wait, the player can only make moves that add none by themselves. */
+  waiting: 40,
+  /** The newest requests that have arrived stay on the board, if the puzzle allows `repeat`. */
+  copies: 12,
+  /** The longest log with which a puzzle can begin. */
+  entries: 30,
+  /** The length of a line, in characters. */
+  line: 200,
+};
+
+export interface GameOptions {
+  /** The rules that the nodes leave out, in place of those of the scenario. */
+  readonly ignoring?: readonly RuleId[];
+  /** If true, only the checks that the goal names run. That is faster, and `findings` lacks the others. */
+  readonly isQuick?: boolean;
+  readonly listener?: (event: TraceEvent) => void;
+}
+
+export interface GameNode {
+  readonly id: NodeId;
+  /** Undefined while the node is down. */
+  readonly state: RaftState | undefined;
+  /** What the node would have after a crash. */
+  readonly disk: Persistent;
+  /** True while the disk waits for `sync`. */
+  readonly isWriting: boolean;
+}
+
+/** What one move or step has caused. */
+export interface GameTurn {
+  /** Null for a step. A move about a message has the message's number. */
+  readonly move: GameMove | null;
+  /** The message that the move has delivered or lost, as it was before the move. */
+  readonly letter: Letter | undefined;
+  readonly events: readonly TraceEvent[];
+  readonly inputs: readonly NodeInput[];
+}
+
+/** Why a line cannot be played. The game has not changed then. */
+export interface Obstacle {
+  readonly kind:
+    | "unreadable"
+    | "notAllowed"
+    | "impossible"
+    | "tooManyMessages"
+    | "tooManyMoves"
+    | "won";
+  /** In the words of a failed line of a scenario. */
+  readonly text: string;
+}
+
+/**
+ * A scenario that a player moves by hand, after its steps have set the scene.
+ *
+ * No deadline passes unless the player wakes its node: a client waits for ever, and a message waits even
+ * while its receiver is down. Disks finish after each move and each step, unless the puzzle allows `sync`.
+ * A scenario without a goal allows every move but `sync` and `repeat`, and is never won.
+ */
+export class Game {
+  readonly scenario: Scenario;
+  /** The lines of the scene that have failed. Such a game is not what its author meant. */
+  readonly sceneFailures: readonly Failure[];
+  readonly #stage: Stage;
+  readonly #chronicle: Chronicle;
+  readonly #ids: readonly NodeId[];
+  readonly #allowed: readonly Allowance[];
+  readonly #conditions: Puzzle["conditions"];
+  readonly #made: GameMove[] = [];
+  /** For each node whose disk is writing, the inputs since the write began. Their replies wait for it. */
+  readonly #behindDisk = new Map<NodeId, readonly NodeInput[]>();
+  #last: GameTurn | null = null;
+  #feats: readonly (Feat | undefined)[] = [];
+
+  constructor(scenario: Scenario, { ignoring, isQuick = false, listener }: GameOptions = {}) {
+    this.scenario = { ...timeless(scenario), ignoring: ignoring ?? scenario.ignoring };
+    this.#allowed = scenario.puzzle?.allowed ?? everyMove;
+    this.#conditions = scenario.puzzle?.conditions ?? [];
+    const named = this.#conditions.flatMap((each) => (each.kind === "breaks" ? each.check : []));
+    const take = (event: TraceEvent): void => {
+      this.#chronicle.take(event);
+      listener?.(event);
+    };
+    this.#stage = new Stage(this.scenario, take, () => {}, {
+      checks: isQuick ? checks.filter(({ id }) => named.includes(id)) : checks,
+      wakesAtOnce: true,
+    });
+    this.#chronicle = new Chronicle(this.#stage, scenario.size);
+    this.#ids = this.#stage.members;
+    const failures = this.#playSteps(scenario.steps);
+    this.#judge();
+    this.sceneFailures = failures.length > 0 ? failures : this.#flawsOfScene();
+  }
+
+  get nodes(): readonly GameNode[] {
+    return this.#ids.map((id) => {
+      const { saved = nothingSaved, isWriting = false } = this.#stage.diskOf(id) ?? {};
+      return { id, state: this.#stage.stateOf(id), disk: saved, isWriting };
+    });
+  }
+
+  /** The messages that wait, and those of which the player may deliver a copy. Oldest first. */
+  get letters(): readonly Letter[] {
+    const { letters } = this.#chronicle;
+    // A second copy of a reply never tells a node anything new.
+    const copies = letters
+      .filter((letter) => letter.fate === "delivered" && !letter.message.kind.endsWith("Reply"))
+      .filter((letter) => isAllowed(moveOf("deliver", letter), this.#allowed, true))
+      .slice(-gameLimits.copies);
+    return letters.filter((letter) => letter.fate === "waiting" || copies.includes(letter));
+  }
+
+  /** What the clients have asked and were told, in the scene too. Oldest first. */
+  get requests(): readonly GameRequest[] {
+    return this.#chronicle.requests;
+  }
+
+  get findings(): readonly Finding[] {
+    return this.#stage.findings;
+  }
+
+  /** The moves so far. `lineOfMove` gives their lines. */
+  get made(): readonly GameMove[] {
+    return this.#made;
+  }
+
+  /** Null before the first move. */
+  get last(): GameTurn | null {
+    return this.#last;
+  }
+
+  get isWon(): boolean {
+    return this.#feats.length > 0 && !this.#feats.includes(undefined);
+  }
+
+  /** What makes each winning condition true. Null until all of them are. */
+  get feats(): readonly Feat[] | null {
+    return this.isWon ? this.#feats.filter((feat) => feat !== undefined) : null;
+  }
+
+  /** The winning conditions that are not true now. */
+  get unmet(): Puzzle["conditions"] {
+    return this.#conditions.filter((_, at) => this.#feats[at] === undefined);
+  }
+
+  /** True while so many messages wait that the player cannot cause more. */
+  get isCrowded(): boolean {
+    return isCrowded(this.#chronicle.letters);
+  }
+
+  /** The moves that are possible now: those at nodes, and then those of the messages, oldest first. */
+  moves(): readonly GameMove[] {
+    const { letters } = this;
+    const errands = this.#allowed
+      .filter((each) => each.kind === "submit" || each.kind === "read")
+      .filter((each, at, all) => all.findIndex((other) => isSameErrand(each, other)) === at)
+      .map((each): Errand => {
+        const { nodes: _, ...errand } = each;
+        return errand;
+      });
+    const atNodes = this.#ids.flatMap((node): readonly GameMove[] => [
+      { kind: "wake", node },
+      ...errands.map((errand) => ({ ...errand, node })),
+      { kind: "sync", node },
+      { kind: "crash", node },
+      { kind: "restart", node },
+    ]);
+    const ofLetters = letters.flatMap((each) => [moveOf("deliver", each), moveOf("lose", each)]);
+    return [...atNodes, ...ofLetters].filter(
+      (move) => this.#obstacleTo(move, letters) === undefined,
+    );
+  }
+
+  /** Plays a line, which may be any text. Undefined if it was played. */
+  play(text: string): Obstacle | undefined {
+    if (text.length > gameLimits.line) {
+      return { kind: "unreadable", text: `a move has at most ${gameLimits.line} characters` };
+    }
+    const line = new Line(1, text);
+    const move = readMove(line, this.#ids);
+    return move === undefined ? unreadable(line) : this.make(move);
+  }
+
+  /** Undefined if the move was made. */
+  make(wanted: GameMove): Obstacle | undefined {
+    const { letters } = this;
+    const obstacle = this.#obstacleTo(wanted, letters);
+    if (obstacle !== undefined) return obstacle;
+    const [letter] = "to" in wanted ? lettersMeant(wanted, letters) : [];
+    const move = "to" in wanted && letter !== undefined ? moveOf(wanted.kind, letter) : wanted;
+    this.#chronicle.beginTurn();
+    this.#carryOut(move);
+    this.#finishDisks();
+    this.#made.push(move);
+    this.#endTurn(move, letter);
+    return undefined;
+  }
+
+  /**
+   * Plays a step as the scene does, such as `elect n1 by n2`, `talk all` or `lose all to all`. It is no move,
+   * so nothing limits it: a player's lines belong to `play`. A step that fails may have been played in part.
+   */
+  direct(text: string): Obstacle | undefined {
+    const line = new Line(1, text);
+    const step = readStep(line, new Set(this.#ids));
+    if (step === undefined || line.ends() === undefined) return unreadable(line);
+    if (!sceneSteps.includes(step.kind))
+      return { kind: "notAllowed", text: "a game has no such step" };
+    this.#chronicle.beginTurn();
+    const [failure] = this.#playSteps([{ ...step, line: 1 }]);
+    this.#endTurn(null, undefined);
+    return failure && { kind: "impossible", text: failure.text };
+  }
+
+  /**
+   * Equal for two games of one puzzle that go on alike, whichever moves led to them. The numbers of their
+   * messages may differ. Of what the checks remember, the key has only who has led, voted and committed. So a
+   * search by keys may miss a way to break another check, but whatever it finds does win.
+   */
+  get key(): string {
+    const nodes = this.nodes.map(({ id, state, disk, isWriting }) => {
+      if (state === undefined) return `down ${savedKey(disk)}`;
+      if (!isWriting) return stateKey(state);
+      const behind = (this.#behindDisk.get(id) ?? []).map(({ input }) =>
+        input.kind === "receive" ? messageKey(input.message) : input.kind,
+      );
+      return `${stateKey(state)} on ${savedKey(disk)} before ${behind.join()}`;
+    });
+    const letters = this.letters.map(({ message, fate }) => `${fate} ${messageKey(message)}`);
+    const past = this.#conditions.map((condition, at) => {
+      return `${this.#feats[at] !== undefined} ${pastKey(condition, this.#chronicle)}`;
+    });
+    const requests = this.requests.map(requestKey);
+    return [...nodes, ...letters.toSorted(), ...requests.toSorted(), ...past].join("\n");
+  }
+
+  #playSteps(steps: readonly Step[]): readonly Failure[] {
+    const run = new ScenarioRun(this.scenario, this.#stage, () => {});
+    for (const step of steps) {
+      const goesOn = run.playAll([step]);
+      this.#finishDisks();
+      if (!goesOn) break;
+    }
+    return run.failures;
+  }
+
+  #flawsOfScene(): readonly Failure[] {
+    const [first] = this.#conditions;
+    if (first === undefined) return [];
+    const at = { line: first.line, events: this.#stage.eventCount };
+    if (this.isWon) return [{ ...at, text: "the puzzle is won before the first move" }];
+    const { entries, waiting } = gameLimits;
+    if (this.nodes.some(({ state, disk }) => lastIndex((state ?? disk).log) > entries)) {
+      return [{ ...at, text: `a puzzle begins with at most ${entries} entries in a log` }];
+    }
+    const text = `a puzzle begins with fewer than ${waiting} waiting messages: lose some in the scene`;
+    return this.isCrowded ? [{ ...at, text }] : [];
+  }
+
+  #obstacleTo(move: GameMove, letters: readonly Letter[]): Obstacle | undefined {
+    if (this.isWon) return { kind: "won", text: "the puzzle is already won" };
+    if (this.#made.length >= gameLimits.moves) {
+      return { kind: "tooManyMoves", text: `a game has at most ${gameLimits.moves} moves` };
+    }
+    const meant = "to" in move ? lettersMeant(move, letters) : [];
+    const isCopy = meant[0]?.fate === "delivered";
+    const isErrand = move.kind === "submit" || move.kind === "read";
+    const isFree = isErrand && this.scenario.puzzle === undefined;
+    if (!isFree && !isAllowed(move, this.#allowed, isCopy)) {
+      return { kind: "notAllowed", text: "the puzzle does not offer this move" };
+    }
+    const text = "to" in move ? this.#whyNotMessage(move, meant) : this.#whyNotAt(move);
+    if (text !== undefined) return { kind: "impossible", text };
+    if (!(isErrand || isCopy || move.kind === "wake") || !isCrowded(letters)) return undefined;
+    const full = `${gameLimits.waiting} messages are waiting: deliver or lose some first`;
+    return { kind: "tooManyMessages", text: full };
+  }
+
+  #whyNotMessage({ kind, from, to }: MessageMove, meant: readonly Letter[]): string | undefined {
+    if (meant.length === 0) return "no such message is on its way";
+    if (meant.length > 1) {
+      const numbers = meant.map(({ number }) => number).join(", ");
+      return `several messages from ${from} to ${to} are waiting: add number and one of ${numbers}`;
+    }
+    return kind === "deliver" && !this.#stage.isUp(to) ? `${to} is down` : undefined;
+  }
+
+  #whyNotAt(move: Exclude<GameMove, MessageMove>): string | undefined {
+    const { node } = move;
+    const state = this.#stage.stateOf(node);
+    if (move.kind === "restart") return state && `${node} is not down`;
+    if (state === undefined) return `${node} is down`;
+    if (move.kind === "sync") {
+      return this.#stage.diskOf(node)?.isWriting === true
+        ? undefined
+        : `${node} has nothing to save`;
+    }
+    const isLeader = state.role.kind === "leader";
+    if (move.kind === "wake" && isLeader && this.#ids.length === 1)
+      return `${node} has no followers`;
+    if (move.kind !== "submit" && move.kind !== "read") return undefined;
+    return isLeader ? this.#whyNotErrand(move) : `${node} is not a leader`;
+  }
+
+  #whyNotErrand(move: Errand & { readonly node: NodeId }): string | undefined {
+    const { requests } = this;
+    const same = requests.filter(({ errand }) => isSameErrand(errand, move));
+    const isWaiting = same.some(({ node, answer }) => node === move.node && answer === null);
+    if (move.kind === "read") return isWaiting ? "the client still waits for this read" : undefined;
+    const { by } = move;
+    // Without a client's number, no node could tell a retry from a new command.
+    if (by === null) return same.length > 0 ? "this command was already submitted" : undefined;
+    const hasGoneOn = requests.some(({ errand }) => {
+      return (
+        errand.kind === "submit" && errand.by?.name === by.name && errand.by.sequence > by.sequence
+      );
+    });
+    return hasGoneOn ? `${by.name} has already submitted a later command` : undefined;
+  }
+
+  #carryOut(move: GameMove): void {
+    const stage = this.#stage;
+    switch (move.kind) {
+      case "wake":
+        return void stage.wake(move.node);
+      case "crash":
+      case "restart":
+        return void stage.act({ kind: move.kind, node: move.node });
+      case "sync":
+        return stage.hand?.finish(move.node);
+      case "deliver":
+        return void stage.hand?.deliverNumber(move.from, move.to, move.number ?? 0);
+      case "lose":
+        return void stage.hand?.loseNumber(move.from, move.to, move.number ?? 0);
+      case "submit": {
+        const { node, command, by } = move;
+        stage.submit(node, command, by && { client: by.name, sequence: by.sequence, opened: 0 });
+        return stage.run(0);
+      }
+      case "read":
+        stage.read(move.node, move.name);
+        return stage.run(0);
+      default:
+        return unreachable(move);
+    }
+  }
+
+  #finishDisks(): void {
+    for (const node of this.#ids) {
+      if (!isAllowed({ kind: "sync", node }, this.#allowed)) this.#stage.hand?.finish(node);
+    }
+  }
+
+  #endTurn(move: GameMove | null, letter: Letter | undefined): void {
+    const { events, inputs } = this.#chronicle;
+    this.#last = { move, letter, events, inputs };
+    for (const id of this.#ids) {
+      if (this.#stage.diskOf(id)?.isWriting !== true) this.#behindDisk.delete(id);
+      else {
+        const own = inputs.filter(({ before }) => before.id === id);
+        this.#behindDisk.set(id, [...(this.#behindDisk.get(id) ?? []), ...own]);
+      }
+    }
+    this.#judge();
+  }
+
+  #judge(): void {
+    this.#feats = this.#conditions.map((each) => featOf(each, this.#stage, this.#chronicle));
+  }
+}
+
+type MessageMove = Extract<GameMove, { readonly to: NodeId }>;
+
+const everyMove: readonly Allowance[] = (
+  ["wake", "deliver", "lose", "crash", "restart"] as const
+).map((kind) => ({ kind, nodes: null }));
+
+/** Longer than any game. A node gives up a read after an election timeout, which the player would not see. */
+const neverMillis = 86_400_000;
+
+/** The scenario without everything that depends on time or on chance. */
+function timeless(scenario: Scenario): Scenario {
+  const { limits } = scenario.settings;
+  return {
+    ...scenario,
+    isByHand: true,
+    weather: "calm",
+    extensions: paperOnly,
+    settings: limits === undefined ? {} : { limits },
+    timing: { ...paperTiming, electionTimeoutMillis: { min: neverMillis, max: neverMillis } },
+    nodes: new Map(
+      [...scenario.nodes].map(([id, start]) => [id, { ...start, electionTimeoutMillis: null }]),
+    ),
+  };
+}
+
+function moveOf(kind: MessageMove["kind"], { message: { from, to }, number }: Letter): MessageMove {
+  return { kind, from, to, number };
+}
+
+/** The messages that the move can mean. Only `deliver` with a number can mean one that has arrived. */
+function lettersMeant(move: MessageMove, letters: readonly Letter[]): readonly Letter[] {
+  return letters.filter(({ message, number, fate }) => {
+    if (message.from !== move.from || message.to !== move.to) return false;
+    if (move.number === null) return fate === "waiting";
+    return number === move.number && (fate === "waiting" || move.kind === "deliver");
+  });
+}
+
+function isCrowded(letters: readonly Letter[]): boolean {
+  return letters.filter(({ fate }) => fate === "waiting").length >= gameLimits.waiting;
+}
+
+function unreadable({ problem }: Line): Obstacle {
+  return { kind: "unreadable", text: problem?.text ?? "this line is no move" };
+}

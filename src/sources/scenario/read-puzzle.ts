@@ -1,0 +1,299 @@
+import type { NodeId } from "../../raft/index.ts";
+import { checks } from "../../rules/checks/index.ts";
+import { firstMembers } from "./first-members.ts";
+import { isAllowed, lineOfMove, readClient, readCommand, readMove, readName } from "./game-move.ts";
+import { listed, type Line } from "./line.ts";
+import { readExpectation } from "./read-expectation.ts";
+import type { Names } from "./read-nodes.ts";
+import {
+  plainMoves,
+  winExpectations,
+  type Allowance,
+  type Expectation,
+  type Problem,
+  type Puzzle,
+  type SolutionMove,
+  type StepBody,
+  type WinCondition,
+  type WinExpectation,
+} from "./scenario.ts";
+
+/** The steps that can set a scene. The others need time, or change something that the board does not show. */
+export const sceneSteps: readonly StepBody["kind"][] = [
+  "wake",
+  "sync",
+  "deliver",
+  "lose",
+  "talk",
+  "elect",
+  "submit",
+  "read",
+  "crash",
+  "restart",
+  "let",
+  "expect",
+];
+
+/** A puzzle has at most this many lines of each kind, so that a click on it stays fast. */
+const mostLines = { scene: 100, allow: 20, win: 20 };
+
+const timeless = "time stands still between its moves";
+
+/** The headings that a puzzle cannot have, and why. */
+const foreignHeadings = new Map([
+  ["timing", timeless],
+  ["timeout", timeless],
+  ["extensions", timeless],
+  ["weather", "the player is the network"],
+  ["snapshots", "its board shows whole logs"],
+  ["breaks", "write win when CHECK breaks"],
+]);
+
+/** What the parser knows when it reaches a line. */
+interface Place {
+  readonly names: Names;
+  /** 0 before the line with `nodes`. */
+  readonly size: number;
+  readonly isInSteps: boolean;
+}
+
+/** Reads the lines that make a scenario a puzzle: its headings, the winning conditions and the solution. */
+export class PuzzleReader {
+  readonly #problems: Problem[] = [];
+  /** These count only if the scenario turns out to have a goal. */
+  readonly #foreign: Problem[] = [];
+  /** The first line that only a puzzle can have. */
+  #first: { readonly word: string; readonly line: number } | undefined;
+  #goal: { readonly text: string; readonly line: number } | undefined;
+  readonly #story: string[] = [];
+  readonly #hints: string[] = [];
+  readonly #allowed: Allowance[] = [];
+  readonly #conditions: Puzzle["conditions"][number][] = [];
+  readonly #solution: SolutionMove[] = [];
+  /** Wrong lines count, too. Otherwise one mistake would be reported again as a missing line. */
+  readonly #lines = { scene: 0, allow: 0, win: 0, solution: 0 };
+  #isAllowUnread = false;
+  #solutionLine: number | undefined;
+
+  get hasGoal(): boolean {
+    return this.#goal !== undefined;
+  }
+
+  get isAfterScene(): boolean {
+    return this.#lines.win > 0 || this.#solutionLine !== undefined;
+  }
+
+  /** Takes a heading whose text needs no quotes. False if the line is something else. */
+  takeProse(line: number, whole: string): boolean {
+    const [, word, rest = ""] = /^\s*(story|goal|hint)\s+(\S.*)$/.exec(whole) ?? [];
+    if (word === undefined) return false;
+    const text = rest.trim();
+    this.#first ??= { word, line };
+    if (word === "story") this.#story.push(text);
+    else if (word === "hint") this.#hints.push(text);
+    else if (this.#goal === undefined) this.#goal = { text, line };
+    else this.#wrong(line, "there is already a line that begins with goal");
+    return true;
+  }
+
+  /** Reads the line if it belongs to the puzzle, and answers whether it does. */
+  take(line: Line, place: Place): boolean {
+    const { column } = line;
+    const word = line.peek() ?? "";
+    const isHeading = ["story", "goal", "hint", "allow"].includes(word);
+    if (!isHeading && word !== "win" && word !== "solution" && !this.isAfterScene) return false;
+    this.#first ??= { word, line: line.number };
+    if (isHeading && place.isInSteps) line.wrong(`${word} must come before the first step`);
+    else if (line.has("allow")) this.#readAllow(line, place, column);
+    else if (isHeading && line.has(word)) line.expected("a sentence");
+    else if (line.has("win")) this.#readWin(line, place, column);
+    else if (this.#solutionLine !== undefined) this.#readSolutionMove(line, place);
+    else if (line.has("solution")) this.#solutionLine = line.number;
+    else line.wrong("the steps of the scene come before win, and the moves after solution");
+    line.ends();
+    if (word === "allow" && line.problem !== undefined) this.#isAllowUnread = true;
+    return true;
+  }
+
+  noteHeading(word: string, line: number, column: number): void {
+    const why = foreignHeadings.get(word);
+    if (why !== undefined)
+      this.#foreign.push({ line, column, text: `a puzzle has no ${word}: ${why}` });
+  }
+
+  noteStep({ kind }: StepBody, line: Line, column: number): void {
+    if (!this.hasGoal) return;
+    if (!sceneSteps.includes(kind)) {
+      line.wrong(`the scene of a puzzle is set with ${listed(sceneSteps)}`, column);
+    }
+    this.#count("scene", line, column);
+  }
+
+  /** There is no puzzle if the scenario has no goal. */
+  end(): { readonly puzzle: Puzzle | undefined; readonly problems: readonly Problem[] } {
+    const goal = this.#goal;
+    if (goal === undefined) {
+      const first = this.#first;
+      if (first)
+        this.#wrong(first.line, `${first.word} is for puzzles, which have the heading: goal`);
+      return { puzzle: undefined, problems: this.#problems };
+    }
+    if (this.#lines.win === 0) {
+      this.#wrong(goal.line, "this goal has no condition: add a line that begins with win when");
+    } else if (this.#lines.allow === 0 && !this.#isAllowUnread) {
+      this.#wrong(goal.line, "the player has no moves: add a line like allow wake deliver");
+    }
+    if (this.#solutionLine !== undefined && this.#lines.solution === 0) {
+      this.#wrong(this.#solutionLine, "this solution has no moves");
+    }
+    const puzzle = {
+      story: this.#story.join(" "),
+      goal: goal.text,
+      hints: this.#hints,
+      allowed: this.#allowed,
+      conditions: this.#conditions,
+      solution: this.#solution,
+    };
+    return { puzzle, problems: [...this.#problems, ...this.#foreign] };
+  }
+
+  /** `allow wake n1 n3 deliver lose`, `allow submit "x=1" as alice 1`, `allow read x from n1` */
+  #readAllow(line: Line, place: Place, column: number): void {
+    this.#count("allow", line, column);
+    if (place.size === 0) return line.wrong("a line with nodes must come first", column);
+    const nodes = idsOf(place);
+    const own = new Set<string>();
+    do {
+      const at = line.column;
+      const allowance = readAllowance(line, nodes);
+      if (allowance === undefined) return;
+      if (own.has(allowance.kind)) return line.wrong(`a line has only one ${allowance.kind}`, at);
+      own.add(allowance.kind);
+      this.#allowed.push(allowance);
+    } while (!line.isAtEnd);
+  }
+
+  #readWin(line: Line, { names }: Place, column: number): void {
+    this.#count("win", line, column);
+    if (this.#solutionLine !== undefined)
+      return line.wrong("win must come before solution", column);
+    const condition = line.oneOf(["when"]) && readCondition(line, names);
+    if (condition !== undefined) this.#conditions.push({ ...condition, line: line.number });
+  }
+
+  #readSolutionMove(line: Line, place: Place): void {
+    const { column } = line;
+    this.#lines.solution++;
+    const move = readMove(line, idsOf(place));
+    if (move === undefined) return;
+    const isOffered =
+      isAllowed(move, this.#allowed) ||
+      (move.kind === "deliver" && isAllowed(move, this.#allowed, true));
+    if (!isOffered && this.#lines.allow > 0 && !this.#isAllowUnread) {
+      return line.wrong("no line with allow offers this move to the player", column);
+    }
+    this.#solution.push({ move, text: lineOfMove(move), line: line.number });
+  }
+
+  #count(kind: keyof typeof mostLines, line: Line, column: number): void {
+    if (++this.#lines[kind] !== mostLines[kind] + 1) return;
+    const what = kind === "scene" ? "steps in its scene" : `lines with ${kind}`;
+    line.wrong(`a puzzle has at most ${mostLines[kind]} ${what}`, column);
+  }
+
+  #wrong(line: number, text: string): void {
+    this.#problems.push({ line, column: 1, text });
+  }
+}
+
+function idsOf(place: Place): readonly NodeId[] {
+  return firstMembers(place).map(({ id }) => id);
+}
+
+function readAllowance(line: Line, all: readonly NodeId[]): Allowance | undefined {
+  const kind = line.oneOf([...plainMoves, "submit", "read"]);
+  if (kind === undefined) return undefined;
+  if (kind === "submit") {
+    const command = readCommand(line);
+    const nodes = line.has("to") ? readIds(line, all) : null;
+    const by = readClient(line);
+    if (command === undefined || nodes === undefined || by === undefined) return undefined;
+    return { kind, ...command, by, nodes };
+  }
+  if (kind === "read") {
+    const name = readName(line, "the name of a value");
+    const nodes = line.has("from") ? readIds(line, all) : null;
+    return name === undefined || nodes === undefined ? undefined : { kind, name, nodes };
+  }
+  const isOfMessages = kind === "deliver" || kind === "lose" || kind === "repeat";
+  const hasNodes = isOfMessages ? line.has("to") : looksLikeNode(line);
+  const nodes = hasNodes ? readIds(line, all) : null;
+  return nodes === undefined ? undefined : { kind, nodes };
+}
+
+function readIds(line: Line, all: readonly NodeId[]): readonly NodeId[] | undefined {
+  const nodes = new Set<NodeId>();
+  do {
+    const node = line.oneOf(all);
+    if (node === undefined) return undefined;
+    nodes.add(node);
+  } while (looksLikeNode(line));
+  return [...nodes];
+}
+
+function looksLikeNode(line: Line): boolean {
+  return /^n\d/.test(line.peek() ?? "");
+}
+
+/** The conditions that are fixed phrases. No phrase is the beginning of another. */
+const phrases: readonly (readonly [words: readonly string[], WinCondition])[] = (
+  [
+    ["two leaders in one term", { kind: "twoLeaders", terms: "one" }],
+    ["two leaders in different terms", { kind: "twoLeaders", terms: "different" }],
+    ["confirmed command lost", { kind: "confirmedLost" }],
+    ["confirmed command overwritten", { kind: "confirmedOverwritten" }],
+    ["majority entry overwritten", { kind: "majorityOverwritten" }],
+    ["stale read", { kind: "staleRead" }],
+    ["command applied twice", { kind: "appliedTwice" }],
+  ] as const
+).map(([text, condition]) => [text.split(" "), condition]);
+
+function readCondition(line: Line, names: Names): WinCondition | undefined {
+  const first = line.peek() ?? "";
+  if (checks.some(({ id }) => id === first)) {
+    line.has(first);
+    return line.oneOf(["breaks"]) && { kind: "breaks", check: first };
+  }
+  if (phrases.some(([words]) => words[0] === first)) return readPhrase(line);
+  if (!winExpectations.some((word) => word === first)) {
+    const all = phrases.map(([words]) => `"${words.join(" ")}"`);
+    return line.expected(listed([...all, "the name of a check", ...winExpectations]));
+  }
+  const { column } = line;
+  const expectation = readExpectation(line, names);
+  if (expectation === undefined || !isForWinning(expectation)) return undefined;
+  if (isDrawn(expectation)) return line.wrong("a condition cannot choose nodes with any", column);
+  return { kind: "holds", expectation };
+}
+
+function readPhrase(line: Line): WinCondition | undefined {
+  let left = phrases;
+  for (let at = 0; ; at++) {
+    const word = line.oneOf([...new Set(left.flatMap(([words]) => words[at] ?? []))]);
+    if (word === undefined) return undefined;
+    left = left.filter(([words]) => words[at] === word);
+    const whole = left.find(([words]) => words.length === at + 1);
+    if (whole !== undefined) return whole[1];
+  }
+}
+
+function isForWinning(expectation: Expectation): expectation is WinExpectation {
+  return winExpectations.some((kind) => kind === expectation.kind);
+}
+
+/** Whether chance chooses the nodes. The player could not know which ones count. */
+function isDrawn(expectation: WinExpectation): boolean {
+  if (expectation.kind === "committed" || expectation.kind === "uncommitted") return false;
+  const { of, except } = expectation.on;
+  return [...of, ...except].some(({ kind }) => kind === "any");
+}

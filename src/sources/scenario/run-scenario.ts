@@ -1,0 +1,65 @@
+import type { TraceEvent } from "../../trace/index.ts";
+import { Game } from "./game.ts";
+import { ScenarioRun, type Failure, type Outcome } from "./run.ts";
+import type { Puzzle, Scenario } from "./scenario.ts";
+import { Stage } from "./stage.ts";
+
+/**
+ * Runs a scenario, and gives every event to all checks. The same scenario always gives the same trace.
+ *
+ * If an expectation is false, the run reports it and goes on. If a step is impossible, the run ends.
+ * `wentWrong` is called at every failure and finding, with the number of events up to it.
+ *
+ * A puzzle fails if its solution does not win with its last move.
+ */
+export function runScenario(
+  scenario: Scenario,
+  listener: (event: TraceEvent) => void = () => {},
+  wentWrong: (events: number) => void = () => {},
+): Outcome {
+  const { puzzle } = scenario;
+  if (puzzle !== undefined) return runPuzzle(scenario, puzzle, listener, wentWrong);
+  const stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
+  const run = new ScenarioRun(scenario, stage, wentWrong);
+  run.playAll(scenario.steps);
+  return run.outcome();
+}
+
+function runPuzzle(
+  scenario: Scenario,
+  puzzle: Puzzle,
+  listener: (event: TraceEvent) => void,
+  wentWrong: (events: number) => void,
+): Outcome {
+  let [events, millis] = [0, 0];
+  const game = new Game(scenario, {
+    listener(event) {
+      [events, millis] = [event.seq + 1, event.time];
+      listener(event);
+    },
+  });
+  const failures =
+    game.sceneFailures.length > 0
+      ? game.sceneFailures
+      : playSolution(game, puzzle).map((failure) => ({ ...failure, events }));
+  const { findings } = game;
+  for (const failure of failures) wentWrong(failure.events);
+  for (const { at } of findings) wentWrong(at.seq + 1);
+  const isHarmExpected = scenario.ignoring.length > 0;
+  return {
+    failures,
+    findings: isHarmExpected ? [] : findings,
+    expected: isHarmExpected ? findings : [],
+    events,
+    millis,
+  };
+}
+
+function playSolution(game: Game, { solution }: Puzzle): readonly Omit<Failure, "events">[] {
+  if (solution.length === 0) return [];
+  for (const { move, line } of solution) {
+    const obstacle = game.make(move);
+    if (obstacle !== undefined) return [{ line, text: obstacle.text }];
+  }
+  return game.unmet.map(({ line }) => ({ line, text: "this is not true after the solution" }));
+}

@@ -1,0 +1,122 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runScenario } from "../../../../src/sources/scenario/index.ts";
+import { calm, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
+import { failuresOf, problemsIn, text } from "./texts.ts";
+
+test("a puzzle needs no shows, no by hand, no scene and no solution", () => {
+  const lines =
+    "story One.; story Two # three.; hint A; hint B; allow wake n1 deliver; win when stale read";
+  const { shows, isByHand, steps, puzzle } = scenarioIn(puzzleText(lines));
+  assert.deepEqual([shows, isByHand, steps], ["Win.", true, []]);
+  assert.deepEqual(puzzle, {
+    story: "One. Two # three.",
+    goal: "Win.",
+    hints: ["A", "B"],
+    allowed: [
+      { kind: "wake", nodes: ["n1"] },
+      { kind: "deliver", nodes: null },
+    ],
+    conditions: [{ kind: "staleRead", line: 9 }],
+    solution: [],
+  });
+});
+
+const mistakes: readonly (readonly [lines: string, problem: string | RegExp])[] = [
+  ["allow wake", "2:1 this goal has no condition: add a line that begins with win when"],
+  [never, "2:1 the player has no moves: add a line like allow wake deliver"],
+  [`goal Again.; allow wake; ${never}`, "4:1 there is already a line that begins with goal"],
+  [`hint; allow wake; ${never}`, "4:5 a sentence is expected here, but the line ends"],
+  [`allow wake; wake n1; hint Late.; ${never}`, "6:1 hint must come before the first step"],
+  [`allow wake n4; ${never}; solution; wake n1`, /^4:12 n1, n2 or n3 is expected here/],
+  [
+    `allow fly; ${never}`,
+    /^4:7 wake, deliver, lose, repeat, crash, restart, sync, submit or read is/,
+  ],
+  [`allow submit x=1; ${never}`, /^4:14 a command like "x=1" is expected here/],
+  [`allow read ${"x".repeat(41)}; ${never}`, /^4:12 .* at most 40 characters$/],
+  [`allow wake wake; ${never}`, "4:12 a line has only one wake"],
+  [
+    `extensions preVote; allow wake; ${never}`,
+    /^4:1 a puzzle has no extensions: time stands still/,
+  ],
+  [`node n1 timeout 1 s; allow wake; ${never}`, /^4:9 a puzzle has no timeout/],
+  [`allow wake; isolate n1; ${never}`, /^5:1 the scene of a puzzle is set with wake, sync, /],
+  [`allow wake; ${"wake n1; ".repeat(101)}${never}`, /^105:1 .* at most 100 steps in its scene$/],
+  ["allow wake; win when peace", /^5:10 "two leaders in one term", .* but there is "peace"$/],
+  ["allow wake; win when two leaders in a term", /^5:25 one or different is expected here/],
+  ["allow wake; win when election-safety", /^5:25 breaks is expected here/],
+  ["allow wake; win when role leader on any up", "5:10 a condition cannot choose nodes with any"],
+  [`allow wake; ${never}; wake n1`, /^6:1 the steps of the scene come before win/],
+  [`allow wake; ${never}; solution`, "6:1 this solution has no moves"],
+  [`allow wake; ${never}; solution; wake n1; ${never}`, "8:1 win must come before solution"],
+  [`allow wake; ${never}; solution; wake all`, /^7:6 n1, n2 or n3 is expected here/],
+  [
+    `allow wake n1; ${never}; solution;   wake n2`,
+    "7:3 no line with allow offers this move to the player",
+  ],
+];
+
+for (const [lines, problem] of mistakes) {
+  test(`one mistake is reported in the puzzle: ${lines.slice(0, 70)}`, () => {
+    const [first = "", ...more] = problemsIn(puzzleText(lines));
+    if (typeof problem === "string") assert.equal(first, problem);
+    else assert.match(first, problem);
+    assert.deepEqual(more, []);
+  });
+}
+
+test("the words of a puzzle need a goal", () => {
+  assert.deepEqual(problemsIn(text("heal\nwin when stale read")), [
+    "5:1 win is for puzzles, which have the heading: goal",
+  ]);
+});
+
+test("the words of a puzzle are still free as names of nodes", () => {
+  for (const name of ["goal", "story", "hint", "allow", "win", "solution", "voted"]) {
+    assert.deepEqual(failuresOf(`let ${name} = n1\ncrash n2 ${name}\nrestart ${name}`), []);
+  }
+});
+
+test("lose with a number loses only that message, and fails if it is not on its way", () => {
+  const lost = "by hand\nwake n1\nwake n1\nsync n1\nlose n1 to n2 number 2";
+  const voted = "deliver n1 to n2\nsync n2\ndeliver n2 to n1\nexpect role candidate on n1";
+  assert.deepEqual(failuresOf(`${lost}\n${voted}`), []);
+  assert.deepEqual(failuresOf(`${lost}\nlose n1 to n2 number 2`), [
+    "9 no such message is on its way",
+  ]);
+});
+
+function failuresOfPuzzle(lines: string): readonly string[] {
+  const { failures, findings } = runScenario(scenarioIn(puzzleText(lines)));
+  assert.deepEqual(findings, []);
+  return failures.map((failure) => `${failure.line} ${failure.text}`);
+}
+
+test("a puzzle passes as a scenario if its solution wins with the last move, or if it has none", () => {
+  const [puzzle, moves] = wins.oneTerm;
+  assert.deepEqual(failuresOfPuzzle(puzzle), []);
+  assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; ${moves}`), []);
+  assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; ${moves}; wake n2`), [
+    "14 the puzzle is already won",
+  ]);
+  assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; wake n1`), [
+    "6 this is not true after the solution",
+  ]);
+  assert.deepEqual(failuresOfPuzzle(`${puzzle}; solution; deliver n1 to n2`), [
+    "8 no such message is on its way",
+  ]);
+});
+
+test("a puzzle fails if its scene wins it, or does not fit on the board", () => {
+  assert.deepEqual(failuresOfPuzzle(`allow wake; ${calm}; win when role leader on n1`), [
+    "7 the puzzle is won before the first move",
+  ]);
+  assert.deepEqual(failuresOfPuzzle(`node n1 log 1*31; allow wake; ${never}`), [
+    "6 a puzzle begins with at most 30 entries in a log",
+  ]);
+  assert.match(
+    failuresOfPuzzle(`allow wake; ${"wake n1; ".repeat(20)}${never}`).join(),
+    /fewer than 40 waiting/,
+  );
+});

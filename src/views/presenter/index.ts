@@ -10,7 +10,7 @@ export { PanelSession, type SessionOptions } from "./panel-session.ts";
 export { sessionOptionsOf } from "./session-options.ts";
 export type { OpenRun } from "./run-list.ts";
 export { entryText, configurationText } from "./entry-text.ts";
-export { messageLabel } from "./message-text.ts";
+export { messageFields, messageLabel } from "./message-text.ts";
 export { answerText, membershipText, transferText } from "./answer-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { refusalText } from "./refusal-text.ts";

@@ -32,6 +32,7 @@ const speakers: readonly Speaker[] = [
   { folder: "src/views/panel", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/pictures", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/tour", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/teaching/board", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/checklist", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/marks", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/practice", call: String.raw`(?<!function |\.)\bsay` },

@@ -1,0 +1,241 @@
+import { ignores, lastIndex, RaftNode, type Message } from "../../raft/index.ts";
+import type { Game, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
+import type { EventOf, TraceEvent } from "../../trace/index.ts";
+import type { Sentence } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { followerRemarks } from "./follower-remarks.ts";
+import {
+  appendReplyRemarks,
+  heartbeatRemarks,
+  leaderCommitRemarks,
+  proposalRemarks,
+  readRemarks,
+} from "./leader-remarks.ts";
+import { commandWords, nodeName, readWords } from "./phrases.ts";
+import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
+import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./vote-remarks.ts";
+
+const mostSentences = 3;
+
+/** The weightiest remarks, in the order in which things happened. Of equal ones, the later are kept. */
+export function effectsOf(remarks: readonly Remark[]): readonly Sentence[] {
+  const distinct = remarks.filter(
+    ({ text }, at) => remarks.findIndex((each) => each.text === text) === at,
+  );
+  const kept = distinct.toSorted((one, other) => one.weight - other.weight).slice(-mostSentences);
+  return distinct
+    .filter((each) => kept.includes(each))
+    .map(({ text, section }) => ({ text, section }));
+}
+
+/** Everything that can be said about the game's last move or step. */
+export function remarksOf(game: Game, say: Say): readonly Remark[] {
+  const turn = game.last;
+  if (turn === null) return [];
+  const isFailed = turn.events.some(({ kind }) => kind === "failed");
+  // The step that has stopped a node would fail here again.
+  const steps = isFailed ? [] : stepsOf(turn);
+  return [
+    ...turn.events.flatMap((event) => lifeRemarks(event, say)),
+    ...steps.flatMap((step) => [...stepRemarks(step, say), ...readRemarks(step, say)]),
+    ...diskRemarks(game, turn, steps, say),
+    ...turn.events.flatMap((event) => clientRemarks(event, game.requests, say)),
+  ];
+}
+
+function stepsOf({ inputs }: GameTurn): readonly TakenStep[] {
+  return inputs.map((taken) => {
+    const node = RaftNode.at(taken.before);
+    const effects = node.step(taken.input, taken.now);
+    return { ...taken, after: node.state, effects };
+  });
+}
+
+function stepRemarks(step: TakenStep, say: Say): readonly Remark[] {
+  const { before, input, after } = step;
+  switch (input.kind) {
+    case "receive":
+      return messageRemarks(step, input.message, say);
+    case "timeOut": {
+      const text = say(
+        "{0} becomes a candidate in term {1} and votes for itself.",
+        nodeName(after.id),
+        after.currentTerm,
+      );
+      return [remark(text, "§5.2")];
+    }
+    case "wake":
+      return heartbeatRemarks(step, say);
+    case "propose":
+      return proposalRemarks(step, input.commands, say);
+    case "saved":
+      // A candidate counts its own vote only now, so this can be the vote that elects it.
+      return before.role.kind === "candidate" && after.role.kind === "leader"
+        ? tallyRemarks(step, before.role.votes.size + 1, say)
+        : leaderCommitRemarks(step, say);
+    default:
+      return [];
+  }
+}
+
+function messageRemarks(step: TakenStep, message: Message, say: Say): readonly Remark[] {
+  const { id, currentTerm, role } = step.before;
+  const [node, term] = [nodeName(id), message.term];
+  if (term > step.after.currentTerm) {
+    const text = say(
+      "{0} ignores the message from term {1}, and stays in term {2}.",
+      node,
+      term,
+      currentTerm,
+    );
+    return [neglect(text, "newer-terms-are-adopted", say)];
+  }
+  const changed: Remark[] = [];
+  if (term > currentTerm && role.kind === "leader") {
+    changed.push(turningPoint(say("{0} learns of term {1} and steps down.", node, term), "§5.1"));
+  } else if (term > currentTerm && role.kind === "candidate") {
+    changed.push(
+      remark(say("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
+    );
+  }
+  if (message.kind === "RequestVote")
+    return [...changed, ...voteRequestRemarks(step, message, say)];
+  if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message, say)];
+  if (term > currentTerm) {
+    return changed.length > 0
+      ? changed
+      : [aside(say("{0} moves on to term {1}.", node, term), "§5.1")];
+  }
+  if (term < currentTerm) {
+    return [
+      aside(
+        say(
+          "{0} ignores the message: it is from term {1}, and {0} is already in term {2}.",
+          node,
+          term,
+          currentTerm,
+        ),
+        "§5.1",
+      ),
+    ];
+  }
+  if (message.kind === "RequestVoteReply") return voteReplyRemarks(step, message, say);
+  return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message, say) : [];
+}
+
+function lifeRemarks(event: TraceEvent, say: Say): readonly Remark[] {
+  switch (event.kind) {
+    case "crashed": {
+      const node = nodeName(event.node);
+      const text =
+        event.unsaved > 0
+          ? say("{0} is down, and has lost what was not on its disk yet.", node)
+          : say("{0} is down. Its term, its vote and its log stay on its disk.", node);
+      return [remark(text, "Figure 2")];
+    }
+    case "started":
+      return [remark(restartText(event, say), "Figure 2")];
+    case "failed": {
+      const text = say(
+        "{0} stops: it has met a state that cannot occur in Raft.",
+        nodeName(event.node),
+      );
+      return [turningPoint(text, "")];
+    }
+    case "dropped":
+      return [aside(say("Nobody is told that a message is lost."), "")];
+    default:
+      return [];
+  }
+}
+
+function restartText({ node, saved }: EventOf<"started">, say: Say): string {
+  const { currentTerm, votedFor, log } = saved;
+  const name = nodeName(node);
+  if (votedFor === null)
+    return say(
+      "{0} is back as a follower in term {1}, with no vote on its disk.",
+      name,
+      currentTerm,
+    );
+  return lastIndex(log) === 0
+    ? say("{0} is back as a follower in term {1}, and remembers its vote.", name, currentTerm)
+    : say("{0} is back as a follower in term {1}, with its vote and its log.", name, currentTerm);
+}
+
+/** Says what a slow disk holds back, or would have to hold back. */
+function diskRemarks(
+  game: Game,
+  turn: GameTurn,
+  steps: readonly TakenStep[],
+  say: Say,
+): readonly Remark[] {
+  const { move, events } = turn;
+  if (move?.kind === "sync") {
+    const text = events.some(({ kind }) => kind === "sent")
+      ? say("{0} has saved its state, and its messages leave.", nodeName(move.node))
+      : say("{0} has saved its state, so a crash cannot undo it.", nodeName(move.node));
+    return [remark(text, "Figure 2")];
+  }
+  const writing = game.nodes.filter(({ isWriting }) => isWriting).map(({ id }) => id);
+  return steps.flatMap(({ before, effects }) => {
+    const isPromising = effects.some(
+      (each) => each.kind === "send" && each.message.kind !== "AppendEntries",
+    );
+    if (move === null || !isPromising || !writing.includes(before.id)) return [];
+    const node = nodeName(before.id);
+    return ignores(before, "save-before-answering")
+      ? [
+          neglect(
+            say("{0} sends its message before its disk has saved its state.", node),
+            "save-before-answering",
+            say,
+          ),
+        ]
+      : [
+          remark(
+            say("{0} holds its message back until its disk has saved its state.", node),
+            "Figure 2",
+          ),
+        ];
+  });
+}
+
+function clientRemarks(
+  event: TraceEvent,
+  requests: readonly GameRequest[],
+  say: Say,
+): readonly Remark[] {
+  if (event.kind === "requested") return retryRemarks(event, say);
+  if (event.kind !== "answered") return [];
+  const errand = requests.find(({ id }) => id === event.action)?.errand;
+  if (errand === undefined) return [];
+  const [node, answer] = [nodeName(event.node), event.answer];
+  if (errand.kind === "read") {
+    return answer.kind === "read"
+      ? [
+          turningPoint(
+            say("{0} tells the client that {1}.", node, readWords(errand.name, answer.value, say)),
+            "§8",
+          ),
+        ]
+      : [remark(say("{0} refuses the read: the client must ask the new leader.", node), "§8")];
+  }
+  const [client, command] = [errand.by?.name ?? say("the client"), commandWords(errand.command)];
+  if (answer.kind === "committed") {
+    return [
+      turningPoint(say("{0} tells {1} that {2} is committed.", node, client, command), "§5.3"),
+    ];
+  }
+  if (answer.kind !== "superseded") return [];
+  return [remark(say("{0} tells {1} that {2} was not committed.", node, client, command), "§5.3")];
+}
+
+function retryRemarks({ node, requests }: EventOf<"requested">, say: Say): readonly Remark[] {
+  if (!requests.some(({ withheld }) => withheld === "repeated")) return [];
+  const text = say(
+    "{0} recognises the retry, and does not append the command again.",
+    nodeName(node),
+  );
+  return [turningPoint(text, "§8")];
+}

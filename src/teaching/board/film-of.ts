@@ -1,0 +1,54 @@
+import { invariant } from "../../raft/index.ts";
+import type { Game, GameTurn } from "../../sources/scenario/index.ts";
+import type { Film, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { boardOf, type BoardOptions } from "./board-of.ts";
+import { effectsOf, remarksOf } from "./effects-of.ts";
+import { frameOf, lastMoveText, markedOf } from "./frame-of.ts";
+import type { Remark } from "./remark.ts";
+
+/**
+ * The lines of one frame. A line is a move, or a step such as `elect n1 by n2`, `talk n1 n2` or
+ * `lose all to all`. A single move needs no caption.
+ */
+export type Shot =
+  | string
+  | {
+      readonly lines: readonly string[];
+      readonly caption: string;
+      /** If missing, the most important things that the lines have caused. */
+      readonly effects?: readonly Sentence[];
+      /** If missing, the nodes that have acted, and their new entries. */
+      readonly marked?: readonly Spot[];
+    };
+
+export interface FilmScript extends BoardOptions, Omit<Film, "frames"> {
+  readonly shots: readonly Shot[];
+}
+
+/** Plays the shots in the game. The first frame shows the game as it was before them. */
+export function filmOf(game: Game, script: FilmScript, say: Say): Film {
+  const first = { ...frameOf(game, say, script), move: "", effects: [], marked: [] };
+  const frames = script.shots.map((shot) => frameOfShot(game, shot, say, script));
+  return { title: script.title, frames: [first, ...frames], conclusion: script.conclusion };
+}
+
+/** Plays the shot in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
+export function frameOfShot(game: Game, shot: Shot, say: Say, options: BoardOptions = {}): Frame {
+  const turns: GameTurn[] = [];
+  const remarks: Remark[] = [];
+  for (const line of typeof shot === "string" ? [shot] : shot.lines) {
+    const obstacle = game.play(line) && game.direct(line);
+    invariant(
+      obstacle === undefined && game.last !== null,
+      `a film can play ${line}: ${obstacle?.text}`,
+    );
+    turns.push(game.last);
+    remarks.push(...remarksOf(game, say));
+  }
+  const board = boardOf(game, say, options);
+  const told = { board, effects: effectsOf(remarks), marked: markedOf(turns, board) };
+  if (typeof shot === "string") return { ...told, move: lastMoveText(game, say) };
+  const { caption, effects = told.effects, marked = told.marked } = shot;
+  return { board, move: caption, effects, marked };
+}

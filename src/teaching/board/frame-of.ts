@@ -1,0 +1,64 @@
+import { gameLimits, type Game, type GameTurn } from "../../sources/scenario/index.ts";
+import type { Board, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { boardOf, type BoardOptions } from "./board-of.ts";
+import { effectsOf, remarksOf } from "./effects-of.ts";
+import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";
+
+/** The board, with the game's last move and what it has caused. */
+export function frameOf(game: Game, say: Say, options: BoardOptions = {}): Frame {
+  const board = boardOf(game, say, options);
+  return {
+    board,
+    move: lastMoveText(game, say),
+    effects: [...effectsOf(remarksOf(game, say)), ...limitSentences(game, say)],
+    marked: game.last === null ? [] : markedOf([game.last], board),
+  };
+}
+
+/** The last move in the words of its offer. Empty before the first move, and after a step. */
+export function lastMoveText({ last, requests }: Game, say: Say): string {
+  if (last === null || last.move === null) return "";
+  const { move, letter, inputs } = last;
+  if ("to" in move)
+    return letter === undefined ? "" : messageMoveWords(move.kind, letter, say).description;
+  const isLeader = inputs[0]?.before.role.kind === "leader";
+  const isRetry = isRetryIn(move, requests.slice(0, -1));
+  return nodeMoveWords(move, { isLeader, isRetry }, say).description;
+}
+
+/** Says why the player has fewer moves than before. */
+function limitSentences(game: Game, say: Say): readonly Sentence[] {
+  if (game.isWon || game.scenario.puzzle === undefined) return [];
+  if (game.made.length >= gameLimits.moves) {
+    const text = say(
+      "You have made {0} moves, which is the limit. Undo some, or start over.",
+      gameLimits.moves,
+    );
+    return [{ text, section: "" }];
+  }
+  if (!game.isCrowded) return [];
+  const text = say(
+    "The network is full: timers and clients wait until fewer than {0} messages are on their way.",
+    gameLimits.waiting,
+  );
+  return [{ text, section: "" }];
+}
+
+/** The nodes that have acted in these turns, and the entries that they have written or, as leaders, committed. */
+export function markedOf(turns: readonly GameTurn[], board: Board): readonly Spot[] {
+  const events = turns.flatMap((turn) => turn.events);
+  return board.nodes.flatMap(({ id: node, log, role }): readonly Spot[] => {
+    const own = events.filter((event) => event.node === node);
+    if (own.length === 0) return [];
+    const indexes = own.flatMap((event) => {
+      if (event.kind === "appended") return event.entries.map((_, at) => event.first + at);
+      return event.kind === "committed" && role === "leader" ? [event.index] : [];
+    });
+    const entries = [...new Set(indexes)].filter((index) => index <= log.length);
+    return [
+      { kind: "node", node },
+      ...entries.map((index): Spot => ({ kind: "entry", node, index })),
+    ];
+  });
+}

@@ -1,0 +1,229 @@
+import {
+  ignores,
+  lastIndex,
+  majorityOf,
+  progressOf,
+  slice,
+  termAt,
+  type Command,
+  type LogIndex,
+  type Message,
+  type RaftState,
+} from "../../raft/index.ts";
+import { joined, type Say } from "../../views/wording/index.ts";
+import { nodeName, rangeWords } from "./phrases.ts";
+import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
+
+// Says how a leader spreads its entries and commits them (§5.3, §5.4.2), and how it treats reads (§8).
+
+/** The reply is from the node's own term. */
+export function appendReplyRemarks(
+  step: TakenStep,
+  { from, outcome }: Extract<Message, { kind: "AppendEntriesReply" }>,
+  say: Say,
+): readonly Remark[] {
+  const { before, after } = step;
+  const [node, peer] = [nodeName(before.id), nodeName(from)];
+  if (before.role.kind !== "leader") {
+    return [aside(say("Nothing changes: {0} is not the leader.", node), "§5.3")];
+  }
+  const [sent] = entriesSent(step);
+  const range = sent && rangeWords(sent.first, sent.last, say);
+  if (!outcome.success) {
+    return range === undefined
+      ? [aside(say("{0} sends nothing new: the rejection is out of date.", node), "§5.3")]
+      : [remark(say("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
+  }
+  const more =
+    range === undefined ? [] : [aside(say("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
+  if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, say), ...more];
+  const isNews = outcome.matchIndex > (progressOf(before.role, from)?.matchIndex ?? 0);
+  if (isNews) return [countRemark(after, outcome.matchIndex, say), ...more];
+  return more.length > 0
+    ? more
+    : [aside(say("{0} hears that {1} follows it.", node, peer), "§5.2")];
+}
+
+/** Why the leader commits nothing, although it has learnt of another copy of this entry. */
+function countRemark(leader: RaftState, index: LogIndex, say: Say): Remark {
+  const node = nodeName(leader.id);
+  const { count, all } = copiesOf(leader, index);
+  if (index <= leader.commitIndex) {
+    return aside(
+      say("{0} counts {1} copies of entry {2}, which is already committed.", node, count, index),
+      "§5.3",
+    );
+  }
+  if (count < majorityOf(all)) {
+    return aside(
+      say(
+        "{0} knows that entry {1} is on {2} of {3} nodes. A majority is {4}.",
+        node,
+        index,
+        count,
+        all,
+        majorityOf(all),
+      ),
+      "§5.3",
+    );
+  }
+  const text = say(
+    "Entry {0} is on {1} of {2} nodes, but {3} does not commit it: it is from term {4}, and {3} leads term {5}.",
+    index,
+    count,
+    all,
+    node,
+    termAt(leader.log, index) ?? 0,
+    leader.currentTerm,
+  );
+  return turningPoint(text, "§5.4.2");
+}
+
+export function leaderCommitRemarks({ before, after }: TakenStep, say: Say): readonly Remark[] {
+  const { id, log, commitIndex: index, currentTerm } = after;
+  if (index <= before.commitIndex) return [];
+  const [node, term] = [nodeName(id), termAt(log, index) ?? 0];
+  const range = rangeWords(before.commitIndex + 1, index, say);
+  const { count, all } = copiesOf(after, index);
+  if (count < majorityOf(all)) {
+    const text = say(
+      "{0} commits {1}, although it has counted only {2} of {3} nodes.",
+      node,
+      range,
+      count,
+      all,
+    );
+    return [neglect(text, "majority-commits", say)];
+  }
+  if (term !== currentTerm) {
+    const text = say(
+      "{0} commits entry {1} by counting its copies, although it is from term {2} and {0} leads term {3}.",
+      node,
+      index,
+      term,
+      currentTerm,
+    );
+    return [neglect(text, "own-term-commits", say)];
+  }
+  const text = say("{0} commits entry {1}: it is on {2} of {3} nodes.", node, index, count, all);
+  if (index === before.commitIndex + 1) return [turningPoint(text, "§5.3")];
+  const isWithOlder = termAt(log, before.commitIndex + 1) !== currentTerm;
+  return [
+    turningPoint(
+      say("{0} That commits all entries before it, too.", text),
+      isWithOlder ? "§5.4.2" : "§5.3",
+    ),
+  ];
+}
+
+/** The copies that the leader knows of. Its own counts when it is on disk. */
+function copiesOf({ role, savedIndex }: RaftState, index: LogIndex) {
+  const known = role.kind === "leader" ? role.progress.map(({ matchIndex }) => matchIndex) : [];
+  const all = [savedIndex, ...known];
+  return { count: all.filter((reached) => reached >= index).length, all: all.length };
+}
+
+function entriesSent({ effects }: TakenStep) {
+  return effects.flatMap((effect) => {
+    if (effect.kind !== "send" || effect.message.kind !== "AppendEntries") return [];
+    const { to, prevLogIndex, entries } = effect.message;
+    return entries.length === 0
+      ? []
+      : [{ to, first: prevLogIndex + 1, last: prevLogIndex + entries.length }];
+  });
+}
+
+export function heartbeatRemarks(step: TakenStep, say: Say): readonly Remark[] {
+  const { id, currentTerm } = step.before;
+  const told = aside(
+    say("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
+    "§5.2",
+  );
+  const names = entriesSent(step).map(({ to }) => nodeName(to));
+  if (names.length === 0) return [told];
+  return [
+    told,
+    aside(
+      say("{0} also sends the entries that {1} may lack.", nodeName(id), joined(names, say)),
+      "§5.3",
+    ),
+  ];
+}
+
+export function proposalRemarks(
+  { before, after }: TakenStep,
+  commands: readonly Command[],
+  say: Say,
+): readonly Remark[] {
+  const node = nodeName(after.id);
+  if (after.role.kind !== "leader")
+    return [remark(say("{0} refuses: it is not the leader.", node), "§8")];
+  const range = rangeWords(lastIndex(before.log) + 1, lastIndex(after.log), say);
+  const appended = commands.some((command) => isInLog(command, before))
+    ? neglect(
+        say("{0} appends the retry as {1}, although its log has the command already.", node, range),
+        "repeated-once",
+        say,
+      )
+    : remark(say("{0} appends the command as {1}.", node, range), "§5.3");
+  const names = after.role.progress
+    .filter(({ isProbing }) => isProbing)
+    .map(({ peer }) => nodeName(peer));
+  if (names.length === 0) return [appended];
+  const text = say(
+    "{0} sends it to {1} with the next heartbeat, or once an earlier message is acknowledged.",
+    node,
+    joined(names, say),
+  );
+  return [appended, aside(text, "§5.3")];
+}
+
+function isInLog({ session }: Command, { log }: RaftState): boolean {
+  return slice(log, 1).some((entry) => {
+    if (session === undefined || entry.kind !== "command") return false;
+    return entry.session?.client === session.client && entry.session.sequence === session.sequence;
+  });
+}
+
+/** Says why a leader lets a read wait, or which check it skips. This can follow any input. */
+export function readRemarks(
+  { before, input, after, effects }: TakenStep,
+  say: Say,
+): readonly Remark[] {
+  if (after.role.kind !== "leader") return [];
+  const { log, commitIndex, currentTerm } = after;
+  const node = nodeName(after.id);
+  const isInformed = termAt(log, commitIndex) === currentTerm;
+  if (effects.some(({ kind }) => kind === "readReady")) {
+    const unasked = say(
+      "{0} answers the read without asking whether it is still the leader.",
+      node,
+    );
+    const early = say(
+      "{0} answers the read before it has committed an entry of its own term.",
+      node,
+    );
+    const confirmed = say("A majority has confirmed that {0} is still the leader.", node);
+    return [
+      ignores(after, "reads-confirm-the-leader")
+        ? neglect(unasked, "reads-confirm-the-leader", say)
+        : remark(confirmed, "§8"),
+      ...(isInformed ? [] : [neglect(early, "reads-wait-for-own-term", say)]),
+    ];
+  }
+  const isUnplaced = ({ role }: RaftState): boolean =>
+    role.kind === "leader" && role.reading.pending.some(({ index }) => index === null);
+  if (isUnplaced(after)) {
+    const text = say(
+      "{0} lets the read wait until it has committed an entry of term {1}.",
+      node,
+      currentTerm,
+    );
+    return input.kind === "read" ? [remark(text, "§8")] : [];
+  }
+  const text = say(
+    "Before {0} answers the read, a majority must confirm that it is still the leader.",
+    node,
+  );
+  return input.kind === "read" || isUnplaced(before) ? [remark(text, "§8")] : [];
+}

@@ -1,0 +1,39 @@
+import { rules, type Effect, type RaftState, type RuleId } from "../../raft/index.ts";
+import type { NodeInput } from "../../sources/scenario/index.ts";
+import type { Sentence } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+
+/** One step of a node, and what came of it. */
+export interface TakenStep extends NodeInput {
+  readonly after: RaftState;
+  readonly effects: readonly Effect[];
+}
+
+/** A sentence about a move. If there are too many, those with the lowest weight are left out. */
+export interface Remark extends Sentence {
+  readonly weight: number;
+}
+
+/** Something that a reader can see on the board, or can do without. */
+export function aside(text: string, section: string): Remark {
+  return { text, section, weight: 0 };
+}
+
+export function remark(text: string, section: string): Remark {
+  return { text, section, weight: 1 };
+}
+
+/** A change of leader, a commit, a deletion or an answer: a summary of many moves must have it. */
+export function turningPoint(text: string, section: string): Remark {
+  return { text, section, weight: 2 };
+}
+
+/** Something that happened only because the nodes leave out this rule. */
+export function neglect(text: string, rule: RuleId, say: Say): Remark {
+  const section = rules.find(({ id }) => id === rule)?.section ?? "";
+  return {
+    text: say("{0} Raft forbids this, but the rule is left out.", text),
+    section,
+    weight: 3,
+  };
+}

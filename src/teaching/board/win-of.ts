@@ -1,0 +1,140 @@
+import { unreachable } from "../../raft/index.ts";
+import type { Feat, Game } from "../../sources/scenario/index.ts";
+import type { Sentence } from "../../views/practice/index.ts";
+import { inNames } from "../../views/presenter/index.ts";
+import { joined, type Say } from "../../views/wording/index.ts";
+import { commandWords, entryWords, nodeName, readWords } from "./phrases.ts";
+
+/** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
+export function winOf({ feats }: Game, say: Say): readonly Sentence[] | null {
+  return feats?.map((feat) => featSentence(feat, say)) ?? null;
+}
+
+function featSentence(feat: Feat, say: Say): Sentence {
+  switch (feat.kind) {
+    case "breaks": {
+      const { text, section } = feat.finding;
+      return { text: inNames(text, { say, nameOf: nodeName }), section };
+    }
+    case "twoLeaders": {
+      const { one, other } = feat;
+      const [first, second] = [nodeName(one.id), nodeName(other.id)];
+      const text =
+        one.currentTerm === other.currentTerm
+          ? say("{0} and {1} are both leaders of term {2}.", first, second, one.currentTerm)
+          : say(
+              "{0} leads term {1}, and {2} leads term {3} at the same time.",
+              first,
+              one.currentTerm,
+              second,
+              other.currentTerm,
+            );
+      return { text, section: "§5.2" };
+    }
+    case "confirmedLost": {
+      const { entry, index, leader } = feat;
+      const text = say(
+        "A client was told that {0} is committed as entry {1}. But {2}, the leader of term {3}, does not have that entry.",
+        commandWords(entry.command),
+        index,
+        nodeName(leader.id),
+        leader.currentTerm,
+      );
+      return { text, section: "§5.4" };
+    }
+    case "confirmedOverwritten": {
+      const text = say(
+        "A client was told that {0} is committed as entry {1}. {2}",
+        entryWords(feat.entry, feat.index),
+        feat.index,
+        deletionText(feat, say),
+      );
+      return { text, section: "§5.4" };
+    }
+    case "majorityOverwritten": {
+      const text = say(
+        "Entry {0} of term {1} was on a majority of the nodes. {2}",
+        feat.index,
+        feat.entry.term,
+        deletionText(feat, say),
+      );
+      return { text, section: "§5.4.2" };
+    }
+    case "staleRead": {
+      const { node, name, value, missed } = feat;
+      const text = say(
+        "{0} answered that {1}, although a client had been told before the read that {2} is committed.",
+        nodeName(node),
+        readWords(name, value, say),
+        commandWords(missed.entry.command),
+      );
+      return { text, section: "§8" };
+    }
+    case "appliedTwice": {
+      const { node, entry, firstIndex, index } = feat;
+      const text = say(
+        "{0} has applied the one command {1} twice: as entry {2} and as entry {3}.",
+        nodeName(node),
+        entryWords(entry, index),
+        firstIndex,
+        index,
+      );
+      return { text, section: "§8" };
+    }
+    case "holds":
+      return { text: expectationText(feat, say), section: "" };
+    default:
+      return unreachable(feat);
+  }
+}
+
+function deletionText(
+  { node, replacement }: Extract<Feat, { replacement: unknown }>,
+  say: Say,
+): string {
+  return replacement === undefined
+    ? say("But {0} has deleted it.", nodeName(node))
+    : say("But {0} has replaced it with an entry of term {1}.", nodeName(node), replacement.term);
+}
+
+function expectationText(
+  { expectation, nodes }: Extract<Feat, { kind: "holds" }>,
+  say: Say,
+): string {
+  const names = joined(nodes.map(nodeName), say);
+  switch (expectation.kind) {
+    case "role":
+      return nodes.map((node) => roleText(nodeName(node), expectation.role, say)).join(" ");
+    case "log":
+      return say("On {0}, the terms of the entries are {1}.", names, expectation.terms.join(", "));
+    case "applied": {
+      const { commands } = expectation;
+      if (commands.length === 0) return say("No command is applied on {0}.", names);
+      return say(
+        "Applied on {0}, in this order: {1}.",
+        names,
+        commands.map(commandWords).join(", "),
+      );
+    }
+    case "committed": {
+      const { what, on } = expectation;
+      const where = on === "all" ? say("all nodes") : say("at least {0} of the nodes", on);
+      if (what.kind === "index") return say("Entry {0} is committed on {1}.", what.index, where);
+      if (what.kind === "acknowledged")
+        return say("Every confirmed command is applied on {0}.", where);
+      return say("Applied on {0}: {1}.", where, what.commands.map(commandWords).join(", "));
+    }
+    case "uncommitted": {
+      const { what } = expectation;
+      if (what.kind === "index") return say("No node has ever committed entry {0}.", what.index);
+      return say("No node has ever committed {0}.", what.commands.map(commandWords).join(", "));
+    }
+    default:
+      return unreachable(expectation);
+  }
+}
+
+function roleText(node: string, role: "leader" | "follower" | "candidate", say: Say): string {
+  if (role === "leader") return say("{0} is a leader.", node);
+  return role === "follower" ? say("{0} is a follower.", node) : say("{0} is a candidate.", node);
+}

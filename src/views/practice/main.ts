@@ -14,6 +14,7 @@ import {
 import type { PracticeRequest, PracticeUpdate, Screen, Wish } from "./protocol.ts";
 import { keepingFocus } from "./view/focus.ts";
 import { listenToInput } from "./view/input.ts";
+import { showNewMessages } from "./view/message-list.ts";
 import { screenView } from "./view/screen-view.ts";
 
 /** What VS Code gives to the page of a webview. */
@@ -64,6 +65,7 @@ class Page {
     this.#told = update;
     this.#state = pageStateAfter(this.#state, before, screen);
     this.#draw(this.#focusAfter(before, screen));
+    showNewMessages(this.#main);
     this.#announce(announcementOf(before, screen, sayIn(strings)));
     this.#playOn();
   }
@@ -73,7 +75,7 @@ class Page {
     if (before === undefined || !isSameExercise(before, screen)) return "title";
     if (screen.film !== null) return before.film === null ? "play" : undefined;
     if (before.film !== null) return this.#opener;
-    if (answersIn(screen) > answersIn(before)) return `verdict ${answersIn(screen) - 1}`;
+    if (answersIn(screen) > answersIn(before)) return "verdict";
     return isWon(screen) && !isWon(before) ? "win" : undefined;
   }
 
@@ -92,6 +94,7 @@ class Page {
       this.#announce(frameAnnouncement(screen.film, this.#state.frame, sayIn(strings)));
     }
     this.#draw(focus);
+    if (screen.film !== null) showNewMessages(this.#main);
     this.#playOn();
   }
 

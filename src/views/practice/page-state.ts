@@ -7,7 +7,7 @@ export interface PageState {
   readonly numbers: MessageNumbers;
   /** The options of the open part that are picked and not sent yet. */
   readonly picked: readonly string[];
-  /** The part that the picture shows. After a wrong answer it stays until the student goes on. */
+  /** The part that is shown. After the check it stays, with its explanation, until the student goes on. */
   readonly part: number;
   /** The hint that is shown, counted from 1; 0 for the story. */
   readonly hint: number;
@@ -39,17 +39,20 @@ export function pageStateAfter(
       : { frame: 0, isPlaying: screen.film !== null };
   const { exercise } = screen;
   if (exercise.kind === "puzzle") {
-    const { hints, frame } = exercise;
-    const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise.hints.length : 0;
-    const hint = hints.length === known ? kept.hint : hints.length;
-    return { ...kept, ...film, hint, numbers: numbersAfter(kept.numbers, frame.board.messages) };
+    const { hints, frame, made } = exercise;
+    const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise : undefined;
+    const hint = hints.length === known?.hints.length ? kept.hint : hints.length;
+    const isFirst = known === undefined || made.length === 0;
+    const numbers =
+      !isFirst && made.length === known.made.length
+        ? kept.numbers
+        : numbersAfter(isFirst ? null : kept.numbers, frame.board.messages);
+    return { ...kept, ...film, hint, numbers };
   }
   if (earlier !== undefined && answersIn(earlier) === answersIn(screen))
     return { ...kept, ...film };
-  const last = exercise.parts.length - 1;
-  const staysAtMistake =
-    exercise.isRight === null && exercise.parts[last - 1]?.outcome?.isRight === false;
-  return { ...kept, ...film, picked: [], part: staysAtMistake ? last - 1 : last };
+  const part = earlier === undefined ? exercise.parts.length - 1 : answersIn(screen) - 1;
+  return { ...kept, ...film, picked: [], part };
 }
 
 export function isSameExercise(before: Screen | undefined, screen: Screen): boolean {
@@ -80,7 +83,7 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
   return frames
     .slice(0, frame + 1)
     .reduce<MessageNumbers>(
-      (numbers, { board }) => numbersAfter(numbers, board.messages),
+      (numbers, { board }, at) => numbersAfter(at === 0 ? null : numbers, board.messages),
       new Map(),
     );
 }

@@ -16,6 +16,8 @@ export interface RingRoom {
 
 export interface RingPlan {
   readonly radius: number;
+  /** How much the signs of the messages are magnified. */
+  readonly scale: number;
   readonly centre: Xy;
   readonly nodes: ReadonlyMap<NodeId, Xy>;
   /** By the key of the message. */
@@ -24,7 +26,8 @@ export interface RingPlan {
 
 /** A waiting message in the picture: its shape, and behind the shape its number. */
 export interface Token {
-  readonly shape: Xy;
+  /** Null if so many messages wait that there is room only for their numbers. */
+  readonly shape: Xy | null;
   readonly number: Xy;
   /** The arrow from the sender to the receiver. */
   readonly from: Xy;
@@ -39,18 +42,16 @@ export const numberRadius = 9;
 export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
   const { width, height, isRoomy } = room;
   const count = nodes.length;
-  const radius = Math.max(
-    20,
-    Math.min(isRoomy ? 38 : 32, height / (count > 5 ? 12 : count > 3 ? 9.5 : 8)),
-  );
+  const radius = Math.max(20, Math.min(isRoomy ? 40 : 32, height / (count > 3 ? 12 : 8)));
   const reach = radius * 1.16;
   const angles = nodes.map((_, at) => (2 * Math.PI * at) / count);
   const lowest = Math.max(0.01, ...angles.map((angle) => -Math.cos(angle)));
   const widest = Math.max(0.01, ...angles.map((angle) => Math.sin(angle)));
-  const top = reach + (isRoomy ? 64 : 18);
-  const bottom = reach + (isRoomy ? 22 : 18);
+  const margin = radius * 1.3 + 1;
+  const top = margin + (isRoomy ? 14 : 0);
+  const bottom = margin + (isRoomy ? (count > 3 ? 14 : 40) : 0);
   const down = (height - top - bottom) / (1 + lowest);
-  const across = Math.min(down * 1.6, (width / 2 - reach - (isRoomy ? 176 : 8)) / widest);
+  const across = Math.min(down * 1.7, (width / 2 - margin - (isRoomy ? 128 : 0)) / widest);
   const centre = { x: width / 2, y: top + down };
   const places = new Map(
     nodes.map(({ id }, at) => {
@@ -58,67 +59,72 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
       return [id, { x: centre.x + across * Math.sin(angle), y: centre.y - down * Math.cos(angle) }];
     }),
   );
+  const scale = isRoomy ? (count > 3 ? 1.15 : 1.35) : 1;
+  const hasShapes = messages.length <= (isRoomy ? 12 : 8);
   const taken = [...places.values()].map((at) => ({ at, radius: reach }));
   const tokens = new Map<string, Token>();
   for (const { key, from, to } of messages) {
     const [start, end] = [places.get(from), places.get(to)];
     if (start === undefined || end === undefined || from === to) continue;
-    const token = freeToken(start, end, reach, taken, room);
-    taken.push(
-      { at: token.shape, radius: tokenRadius },
-      { at: token.number, radius: numberRadius },
-    );
+    const token = freeToken(start, end, { ...room, reach, scale, taken, hasShapes });
+    taken.push({ at: token.number, radius: numberRadius * scale });
+    if (token.shape !== null) taken.push({ at: token.shape, radius: tokenRadius * scale });
     tokens.set(key, token);
   }
-  return { radius, centre, nodes: places, tokens };
+  return { radius, scale, centre, nodes: places, tokens };
 }
 
-interface Disc {
-  readonly at: Xy;
-  readonly radius: number;
+interface Ground extends RingRoom {
+  /** How far a node's shape reaches from its middle. */
+  readonly reach: number;
+  readonly scale: number;
+  readonly hasShapes: boolean;
+  /** The nodes, and the messages that have their places already. */
+  readonly taken: readonly { readonly at: Xy; readonly radius: number }[];
 }
 
 /** Messages keep to the right of their link, so that the two directions do not meet. */
-const lane = 11;
-/** The distances from the link to try. All but the first are for a link that is full. */
-const sideways = [lane, 3 * lane, -lane, 5 * lane, -3 * lane, 7 * lane, -5 * lane];
+const lane = 10;
+/** The lanes to try. All but the first are for a link that is full. */
+const lanes = [1, 3, -1, 5, -3, 7, -5];
 
 /** The free place on a link that is nearest to the sender; if there is none, the least crowded place. */
-function freeToken(
-  start: Xy,
-  end: Xy,
-  reach: number,
-  taken: readonly Disc[],
-  room: RingRoom,
-): Token {
+function freeToken(start: Xy, end: Xy, ground: Ground): Token {
+  const { width, height, reach, scale, hasShapes, taken } = ground;
   const length = Math.max(1, distance(start, end));
   const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
   const point = (ahead: number, aside: number) => ({
-    x: start.x + along.x * ahead - along.y * aside,
-    y: start.y + along.y * ahead + along.x * aside,
+    x: start.x + along.x * ahead - along.y * aside * lane * scale,
+    y: start.y + along.y * ahead + along.x * aside * lane * scale,
   });
   const gapAround = (at: Xy, radius: number) =>
-    Math.min(
-      Math.min(at.x, at.y, room.width - at.x, room.height - at.y) - radius,
-      ...taken.map((disc) => distance(at, disc.at) - disc.radius - radius),
-    );
-  const behind = tokenRadius + numberRadius;
-  const first = Math.min(length / 2, Math.max(reach + behind + numberRadius + 2, length * 0.36));
+    taken.reduce(
+      (gap, disc) => Math.min(gap, distance(at, disc.at) - disc.radius),
+      Math.min(at.x, at.y, width - at.x, height - at.y),
+    ) -
+    radius * scale;
   const way = {
-    from: point(reach, lane),
-    to: point(length - reach - 2, lane),
+    from: point(reach, 1),
+    to: point(length - reach - 2, 1),
     degrees: (Math.atan2(along.y, along.x) * 180) / Math.PI,
   };
-  let best = { gap: Number.NEGATIVE_INFINITY, shape: start, number: start };
-  for (const aside of sideways) {
-    for (let ahead = first; ahead <= Math.max(first, length - reach); ahead += 4) {
-      const [shape, number] = [point(ahead, aside), point(ahead - behind, aside)];
-      const gap = Math.min(gapAround(shape, tokenRadius), gapAround(number, numberRadius));
-      if (gap >= 1.5) return { ...way, shape, number };
-      if (gap > best.gap) best = { gap, shape, number };
+  const nearest = reach + numberRadius * scale + (hasShapes ? length / 10 : 0);
+  const first = Math.min(nearest, length / 2);
+  let best: Token = { ...way, number: start, shape: null };
+  let widestGap = Number.NEGATIVE_INFINITY;
+  for (const aside of lanes) {
+    for (let ahead = first; ahead <= Math.max(first, length - reach - 2 * lane); ahead += 3) {
+      const number = point(ahead, aside);
+      const shape = hasShapes ? point(ahead + (numberRadius + tokenRadius) * scale, aside) : null;
+      const gap = Math.min(
+        gapAround(number, numberRadius),
+        shape === null ? length : gapAround(shape, tokenRadius),
+      );
+      if (gap >= 1) return { ...way, number, shape };
+      if (gap > widestGap) [widestGap, best] = [gap, { ...way, number, shape }];
     }
   }
-  return { ...way, shape: best.shape, number: best.number };
+  return best;
 }
 
 function distance(one: Xy, other: Xy): number {

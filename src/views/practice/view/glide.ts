@@ -4,16 +4,19 @@ import { spotKey } from "../spots.ts";
 
 const glideMillis = 260;
 
-/** Lets a copy of a message's shape glide to its receiver. The board itself does not wait for it. */
+/** Lets a copy of a message glide to its receiver. The board itself does not wait for it. */
 export function glide(message: Spot): void {
   if (isMotionReduced()) return;
   const token = [...document.querySelectorAll<SVGElement>(".token")].find(
     ({ dataset }) => dataset["spot"] === spotKey(message),
   );
-  const copy = token?.querySelector(".flight")?.cloneNode(true);
+  const copy = token?.querySelector("g")?.cloneNode(true);
   if (token === undefined || !(copy instanceof SVGElement)) return;
+  copy.style.setProperty("--term", token.style.getPropertyValue("--term"));
   document.querySelector(".gliding")?.append(copy);
-  const { from = "", to = "" } = token.dataset;
-  const frames = [{ transform: from }, { opacity: 1, offset: 0.8 }, { transform: to, opacity: 0 }];
+  const frames = [
+    { opacity: 1, offset: 0.8 },
+    { opacity: 0, transform: token.dataset["goal"] },
+  ];
   copy.animate(frames, { duration: glideMillis, easing: "ease-in" }).onfinish = () => copy.remove();
 }

@@ -1,4 +1,5 @@
 import { buttonAfterKey, chooseTabStop } from "./focus.ts";
+import { showInList } from "./message-list.ts";
 
 /** The keys of the page, and what the pointer and the focus point at. */
 export function listenToInput(main: HTMLElement): void {
@@ -56,14 +57,6 @@ function point(main: HTMLElement, event: Event): void {
     each.toggleAttribute("data-pointed", isPointed);
     if (isPointed && each.matches(".letter") && source?.matches(".token")) showInList(each);
   }
-}
-
-/** Scrolls only the list. If the page scrolled too, the picture would move under the pointer. */
-function showInList(item: Element): void {
-  const list = item.parentElement;
-  if (list === null || !(item instanceof HTMLElement)) return;
-  const least = item.offsetTop + item.offsetHeight - list.clientHeight;
-  list.scrollTop = Math.min(Math.max(list.scrollTop, least), item.offsetTop);
 }
 
 function closest({ target }: Event, selector: string): Element | null {

@@ -145,8 +145,8 @@ function entryView(node: BoardNode, index: number, size: CellSize, say: Say): Te
   const words = [say("term {0}", entry.term), entry.text, isCommitted ? say("committed") : ""]
     .filter((part) => part !== "")
     .join(", ");
-  return html`<span class="entry" role="img" title=${words} aria-label=${words}
-    >${entrySignView(entry, isCommitted, size)}</span
+  return html`<span class="entry" role="img" aria-label=${words}
+    >${entrySignView(entry, isCommitted, size, words)}</span
   >`;
 }
 

@@ -17,7 +17,7 @@ export function playView(play: Play, ending: TemplateResult | null, desk: Desk):
   const moves = ({ id }: BoardNode) =>
     moveButtons(offersAt(play.offers, { kind: "node", node: id }), desk);
   // These are the widths that the style sheet gives to the rest of a row.
-  const beside = isRoomy ? 540 : page.width < 600 ? 200 : hasMoves ? 440 : 220;
+  const beside = isRoomy ? 634 : page.width < 600 ? 230 : hasMoves ? 462 : 234;
   const logs = {
     board,
     marked,

@@ -1,10 +1,22 @@
-import type { Frame } from "../board.ts";
+import type { BoardMessage, Frame } from "../board.ts";
 import type { MessageNumbers } from "../message-numbers.ts";
 import type { Offer } from "../protocol.ts";
+import { hasSpot } from "../spots.ts";
 
 /** A moment of a puzzle or of a film. A film offers no moves. */
 export interface Play {
   readonly frame: Frame;
   readonly numbers: MessageNumbers;
   readonly offers: readonly Offer[];
+}
+
+/** The classes that a message has both in the picture and in the list. */
+export function messageClasses(
+  { key, isDelivered }: BoardMessage,
+  { frame, numbers }: Play,
+): string {
+  const isMarked = hasSpot(frame.marked, { kind: "message", key });
+  return [numbers.get(key)?.isNew && "is-new", isDelivered && "is-copy", isMarked && "is-marked"]
+    .filter(Boolean)
+    .join(" ");
 }

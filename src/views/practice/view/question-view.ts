@@ -9,11 +9,12 @@ import { hasSpot, spotKey } from "../spots.ts";
 import { iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { logKey, logTable } from "./log-table.ts";
-import { routeView } from "./message-list.ts";
+import { letterSign, routeView } from "./message-list.ts";
 
 export function questionView(question: QuestionScreen, screen: Screen, desk: Desk): TemplateResult {
   const { title, tally, situation, board, parts } = question;
   const shown = parts.slice(0, desk.state.part + 1);
+  const current = shown.at(-1);
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
@@ -21,9 +22,10 @@ export function questionView(question: QuestionScreen, screen: Screen, desk: Des
     </div>
     <p class="situation">${situation}</p>
     <div class="quiz">
-      ${boardView(board, shown.at(-1), desk)}
+      ${boardView(board, current, desk)}
       <div class="parts">
-        ${shown.map((part, at) => partView(part, at, at === shown.length - 1, desk))}
+        ${shown.slice(0, -1).map(earlierPartView)}
+        ${current === undefined ? nothing : partView(current, desk)}
         <div class="buttons onward">${onwardButtons(question, screen, desk)}</div>
       </div>
     </div>
@@ -55,7 +57,7 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
     board,
     marked,
     wrap,
-    width: page.width - (isLarge ? 400 : page.width < 600 ? 200 : 290),
+    width: page.width - (isLarge ? 400 : page.width < 600 ? 260 : 310),
     height: Math.min(isLarge ? 44 : 32, (page.height * 0.3) / board.nodes.length),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
     tellsState: true,
@@ -74,25 +76,34 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
 
 function fieldsView(message: BoardMessage, board: Board, say: Say): TemplateResult {
   return html`<span class="letter-head"
-      >${routeView(message, board, say)} <b>${message.kind}</b></span
+      >${letterSign(message)}${routeView(message, board, say)} <b>${message.kind}</b></span
     >
     <span class="fields">
       ${message.fields.map(([name, value]) => html`<span class="field"><span class="muted">${name}</span> <b>${value}</b></span>`)}
     </span>`;
 }
 
-function partView(part: ShownPart, at: number, isCurrent: boolean, desk: Desk): TemplateResult {
+/** A part that is done shows its right answer, on which the later parts may build. */
+function earlierPartView({ prompt, options, outcome }: ShownPart): TemplateResult {
+  const right = options.filter(({ id }) => outcome?.right.includes(id));
+  return html`<details class="earlier">
+    <summary>${prompt} <b>${right.map(({ label }) => label).join(", ")}</b></summary>
+    <div class="why">${paragraphsView(outcome?.why ?? [])}</div>
+  </details>`;
+}
+
+function partView(part: ShownPart, desk: Desk): TemplateResult {
   const { prompt, options, outcome } = part;
   const worded = options.filter((option) => option.at === null);
-  return html`<section class=${`part${isCurrent ? " is-current" : ""}`}>
-    <h2 data-name=${`prompt ${at}`} tabindex="-1">${prompt}</h2>
+  return html`<section class="part">
+    <h2 data-name="prompt" tabindex="-1">${prompt}</h2>
     ${
       outcome === null
         ? html`<p class="muted">${howToPick(part, desk.say)}</p>
             <div class="worded" data-group>
               ${worded.map((option) => optionView(option, part, html`${option.label}`, desk))}
             </div>`
-        : outcomeView(part, outcome, at, desk)
+        : outcomeView(part, outcome, desk)
     }
   </section>`;
 }
@@ -104,12 +115,7 @@ function howToPick({ picks, options }: ShownPart, say: Say): string {
     : say("Pick all that apply in the picture.");
 }
 
-function outcomeView(
-  part: ShownPart,
-  { isRight, why }: PartOutcome,
-  at: number,
-  desk: Desk,
-): TemplateResult {
+function outcomeView(part: ShownPart, { isRight, why }: PartOutcome, desk: Desk): TemplateResult {
   const chip = (option: Option) => {
     const state = optionState(part, [], option.id);
     if (state === "left") return nothing;
@@ -121,11 +127,7 @@ function outcomeView(
     </li>`;
   };
   return html`<div class="outcome">
-      <p
-        class=${`verdict ${isRight ? "is-right" : "is-wrong"}`}
-        data-name=${`verdict ${at}`}
-        tabindex="-1"
-      >
+      <p class=${`verdict ${isRight ? "is-right" : "is-wrong"}`} data-name="verdict" tabindex="-1">
         ${verdictText(isRight, desk.say)}
       </p>
       <ul>
@@ -198,7 +200,7 @@ function onwardButtons(
   if (state.part < parts.length - 1) {
     const part = state.part + 1;
     return pageButton({ name: "continue", label: say("Continue"), isPrimary: true }, () =>
-      change({ part }, `prompt ${part}`),
+      change({ part }, "prompt"),
     );
   }
   if (isRight === null) {

@@ -8,12 +8,12 @@ import {
   textWidth,
 } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
-import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
+import { roleWord, votersWords, voteWords } from "../node-words.ts";
 import { numberRadius, ringPlan, tokenRadius, type RingPlan, type Xy } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { isDelivery, makeMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
-import type { Play } from "./play.ts";
+import { messageClasses, type Play } from "./play.ts";
 import { lookOfNode, messageSignView, termStyle } from "./signs.ts";
 
 /**
@@ -30,8 +30,8 @@ export function ringPicture(play: Play, isRoomy: boolean, desk: Desk): TemplateR
   return html`<div class="ring-room">
     <svg aria-hidden="true">
       <path class="links" d=${links.join("")} />
-      ${board.messages.map((message) => wayView(message, plan))}
-      ${board.nodes.map((node) => nodeView(node, play, plan, isRoomy, desk))}
+      ${board.messages.map((message) => wayView(message, play, plan))}
+      ${board.nodes.map((node) => nodeView(node, play, plan))}
       ${repeat(
         board.messages,
         ({ key }) => key,
@@ -52,31 +52,24 @@ export function ringPicture(play: Play, isRoomy: boolean, desk: Desk): TemplateR
 /** The radius for which the panel has designed a node's shape and texts. */
 const designed = 29;
 
-function nodeView(
-  node: BoardNode,
-  { frame }: Play,
-  plan: RingPlan,
-  isRoomy: boolean,
-  { say }: Desk,
-): TemplateResult {
+function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
   const look = lookOfNode(node, frame.board);
   const { outline, inner, mark } = roleShape(look, designed);
   const spot: Spot = { kind: "node", node: node.id };
   const room = roomForName(designed);
   const size = Math.max(10, Math.min(15, (15 * room) / textWidth(node.name, "600 15px")));
-  const reach = plan.radius * 1.16;
-  return svg`<g class=${nodeClasses(look)} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
+
+  return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
     <g transform=${`scale(${plan.radius / designed})`}>
-      <circle class=${`halo${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} r=${designed * 1.3} />
+      <circle class="halo" r=${designed * 1.3} />
       <path class="node-outline" d=${outline} />
       <path class="node-inner" d=${inner ?? ""} />
       <path class="node-mark" d=${mark ?? ""} transform="translate(0 -15)" />
       <text class="node-name" y=${mark === null ? 2 : 5} .style=${`font-size: ${size}px`}>${cutToFit(node.name, room + 1, `600 ${size}px`)}</text>
       <text class="node-term mono" y=${mark === null ? 16 : 19}>${node.currentTerm === null ? "" : `t${node.currentTerm}`}</text>
     </g>
-    ${isRoomy ? nothing : svg`<text class="node-title" y=${y > plan.centre.y ? reach + 14 : -reach - 5}>${roleWord(node, say)}</text>`}
-  </g>`;
+    </g>`;
 }
 
 /** The state and the moves of a node, on its outer side. */
@@ -92,7 +85,7 @@ function besideView(
   const side =
     x < plan.centre.x - 1 ? "left" : x > plan.centre.x + 1 || y > plan.centre.y ? "right" : "top";
   const style = {
-    top: `left: ${x - 80}px; right: 0; top: 0`,
+    top: `left: ${x + away}px; right: 0; top: 0`,
     left: `left: 0; right: ${ring.width - x + away}px; top: ${y - 40}px`,
     right: `left: ${x + away}px; right: 0; top: ${y - 40}px`,
   }[side];
@@ -107,7 +100,7 @@ function besideView(
     tabindex="-1"
   >
     <p class="standing">
-      <span class="visually-hidden">${node.name}: </span>${standingWords(node, say)}
+      <span class="visually-hidden">${node.name}: </span>${roleWord(node, say)}
     </p>
     <p class="vote" title=${voters}>
       ${voteWords(node, frame.board, say)} <span class="visually-hidden">${voters}</span>
@@ -117,13 +110,18 @@ function besideView(
 }
 
 function wayView(
-  { key, term, isDelivered }: BoardMessage,
+  message: BoardMessage,
+  play: Play,
   { tokens }: RingPlan,
 ): TemplateResult | typeof nothing {
-  const token = tokens.get(key);
+  const token = tokens.get(message.key);
   if (token === undefined) return nothing;
-  const { from, to, degrees } = token;
-  return svg`<g class=${`way${isDelivered ? " is-copy" : ""}`} data-spot=${spotKey({ kind: "message", key })} .style=${termStyle(term)}>
+  const { from, to, degrees, shape } = token;
+  return svg`<g
+    class=${`way ${messageClasses(message, play)}${shape === null ? " is-bare" : ""}`}
+    data-spot=${spotKey({ kind: "message", key: message.key })}
+    .style=${termStyle(message.term)}
+  >
     <path class="flight-way" d=${`M${from.x} ${from.y}L${to.x} ${to.y}`} />
     <path class="way-head" d="M1 0l-9 -4.5v9z" transform=${`translate(${to.x} ${to.y}) rotate(${degrees})`} />
   </g>`;
@@ -140,24 +138,27 @@ function tokenView(
   const { shape, number, to, degrees } = token;
   const spot: Spot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
-  const classes = ["token", delivery && "is-offered", message.isDelivered && "is-copy"];
+  const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
+  const halo = (radius: number) => svg`<circle class="halo" r=${radius} />`;
+  const sign =
+    shape === null
+      ? nothing
+      : svg`<g .style=${`transform: ${placed(shape)}`}>
+          ${halo(tokenRadius + 4)}${messageSignView(message, degrees)}
+        </g>`;
   return svg`<g
-    class=${classes.filter(Boolean).join(" ")}
+    class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}
-    data-from=${translation(shape)}
-    data-to=${translation(to)}
+    data-goal=${placed(to)}
+    .style=${termStyle(message.term)}
     @click=${delivery === undefined ? nothing : () => makeMove(delivery, desk)}
   >
     <title>${delivery?.description ?? message.says}</title>
-    <g .style=${`transform: ${translation(shape)}`}>
-      <circle class=${`halo${hasSpot(play.frame.marked, spot) ? " is-marked" : ""}`} r=${tokenRadius + 5} />
-      ${messageSignView(message, degrees)}
+    ${sign}
+    <g .style=${`transform: ${placed(number)}`}>
+      ${shape === null ? halo(numberRadius + 3) : nothing}
+      <circle class="number-disc" r=${numberRadius} />
+      <text class="number-text" y="4">${play.numbers.get(message.key)?.number}</text>
     </g>
-    <circle class="number-disc" cx=${number.x} cy=${number.y} r=${numberRadius} />
-    <text class="number-text" x=${number.x} y=${number.y + 4}>${play.numbers.get(message.key)}</text>
   </g>`;
-}
-
-function translation({ x, y }: Xy): string {
-  return `translate(${x}px, ${y}px)`;
 }

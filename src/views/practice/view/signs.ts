@@ -43,6 +43,7 @@ export function entrySignView(
   { term, text }: BoardEntry,
   isCommitted: boolean | null,
   size: CellSize,
+  tip = "",
 ): TemplateResult {
   const mark = new CellMark();
   const kind = isCommitted === null ? "onDisk" : isCommitted ? "committed" : "uncommitted";
@@ -51,6 +52,7 @@ export function entrySignView(
     size,
     false,
   );
+  mark.label(tip);
   for (const name of ["role", "tabindex"]) mark.element.removeAttribute(name);
   return html`<svg
     class="entry-sign"

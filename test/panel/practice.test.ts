@@ -1,0 +1,299 @@
+/**
+ * Tests the page of puzzles and questions, in Chromium: everybody can read it, nothing is cut off, and it
+ * works by keyboard.
+ */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { decodePracticeRequest, type Screen } from "../../src/views/practice/index.ts";
+import {
+  sampleBoard,
+  sampleFilm,
+  samplePuzzle,
+  sampleQuestion,
+  sampleScreen,
+  sampleWin,
+} from "../support/sample-practice.ts";
+import { faultsOf } from "./axe.ts";
+import { measureContrast } from "./contrast.ts";
+import { PreviewServer, type Preview } from "./preview.ts";
+
+/**
+ * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
+ * (§1.4.6).
+ */
+const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const themes = ["light", "hc-dark", "hc-light", "dark"] as const;
+
+/** The page in a window of 1024×768 and of 1440×900, beside the side bar. */
+const small = { width: 670, height: 680 };
+const large = { width: 1090, height: 810 };
+
+const crowded = sampleScreen(samplePuzzle(sampleBoard(5, 12)));
+const won = sampleScreen(samplePuzzle(sampleBoard(3, 2), { win: sampleWin }));
+const film = { ...won, film: sampleFilm() };
+const mistake = { picked: ["n1", "n2"], right: ["n1", "n4"] };
+
+let server: PreviewServer;
+let preview: Preview;
+before(async () => {
+  server = await PreviewServer.start("practice");
+  preview = await server.open({ theme: "dark", ...small });
+});
+after(() => server.stop());
+
+/** Shows a screen. The page has drawn it when this returns. */
+function show(screen: Screen): Promise<unknown> {
+  return preview.page.evaluate((data) => dispatchEvent(new MessageEvent("message", { data })), {
+    screen,
+    strings: {},
+  });
+}
+
+/** Shows a screen as a new exercise, and forgets the requests so far. */
+async function begin(screen: Screen, size = small): Promise<void> {
+  await preview.page.setViewportSize(size);
+  await show(sampleScreen(samplePuzzle(sampleBoard(1, 0), { title: "Another one" })));
+  await show(screen);
+  await wishes();
+}
+
+/** The requests since the last call, as the host reads them. */
+async function wishes(): Promise<readonly unknown[]> {
+  const raw: unknown[] = await preview.page.evaluate(() =>
+    Reflect.get(globalThis, "raftLabRequests").splice(0),
+  );
+  return raw.map(decodePracticeRequest);
+}
+
+async function press(...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await preview.page.keyboard.press(key);
+}
+
+const focused = () =>
+  preview.page.evaluate(() => document.activeElement?.getAttribute("data-name"));
+const textOf = async (selector: string) =>
+  (await preview.page.locator(selector).allTextContents()).join(" ").replaceAll(/\s+/g, " ").trim();
+const move = (line: string) => ({ kind: "move", line, turn: 7 });
+
+/** Runs in the page: whatever is cut off, needs scrolling, or lies on something else. */
+function flawsOfLayout(mayScroll: boolean): readonly string[] {
+  const all = (selector: string) => [...document.querySelectorAll(selector)];
+  const nameOf = (element: Element) =>
+    `${element.getAttribute("class")} “${element.textContent.trim().slice(0, 30)}”`;
+  const cut = [
+    ...all("main, .log-room, .route [aria-hidden], .move span, .owner-words > span").filter(
+      (each) => each.scrollWidth > each.clientWidth,
+    ),
+    ...all(mayScroll ? ".last-move" : "main, .last-move, .clients, .ending-words, .parts").filter(
+      (each) => each.scrollHeight > each.clientHeight,
+    ),
+  ];
+  const boxes = all(
+    "button:not(.letter *), h1, .task, .node-name, .node-term, .number-disc, .beside p",
+  ).map((element) => ({ element, box: element.getBoundingClientRect() }));
+  const isOnTop = (one: DOMRect, other: DOMRect) =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > one.width / 3 &&
+    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > one.height / 3;
+  const covered = boxes.filter((one) =>
+    boxes.some((other) => one !== other && isOnTop(one.box, other.box)),
+  );
+  return [
+    ...cut.map((each) => `cut: ${nameOf(each)}`),
+    ...covered.map(({ element }) => `covered: ${nameOf(element)}`),
+  ];
+}
+
+test("each kind of screen fits both windows, and needs no scrolling sideways at 400 px", async () => {
+  const screens = [
+    crowded,
+    won,
+    film,
+    sampleScreen(sampleQuestion()),
+    sampleScreen(sampleQuestion(mistake)),
+  ];
+  for (const size of [small, large, { width: 400, height: 680 }]) {
+    await preview.page.setViewportSize(size);
+    for (const [at, screen] of screens.entries()) {
+      await show(screen);
+      assert.deepEqual(
+        await preview.page.evaluate(flawsOfLayout, size.width < 600),
+        [],
+        `screen ${at} at ${size.width} px`,
+      );
+    }
+  }
+});
+
+test("puzzles, films and questions can be read by all, in every theme", async () => {
+  const { page, wear } = preview;
+  const wrong: string[] = [];
+  await begin(crowded, large);
+  for (const theme of themes) {
+    await wear(theme);
+    for (const screen of [crowded, won, sampleScreen(sampleQuestion(mistake))]) {
+      await show(screen);
+      const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+      assert(measured > 20, `only ${measured} texts`);
+      wrong.push(
+        ...faint.map(({ text, ratio }) => `${theme}: “${text.trim()}” has ${ratio.toFixed(2)}`),
+      );
+      if (theme === "dark") wrong.push(...(await faultsOf(page, theme)));
+    }
+  }
+  const hinted = sampleScreen(samplePuzzle(sampleBoard(3, 2), { hints: ["Wake two nodes."] }));
+  for (const screen of [hinted, film, sampleScreen(sampleQuestion())]) {
+    await begin(screen);
+    wrong.push(...(await faultsOf(page, "dark")));
+  }
+  assert.deepEqual(wrong, []);
+});
+
+test("a puzzle is played by keys alone, and a second Enter makes no second move", async () => {
+  const board = sampleBoard(3, 3);
+  for (const size of [small, large]) {
+    await begin(sampleScreen(samplePuzzle(board)), size);
+    assert.equal(await focused(), "title");
+    // Tab stops at Undo, Start Over and Hint, and then once for the nodes and once for the messages.
+    await press(
+      "Tab",
+      "Tab",
+      "Tab",
+      "Tab",
+      "ArrowDown",
+      "ArrowRight",
+      "Enter",
+      "Tab",
+      "ArrowDown",
+      "Enter",
+    );
+    assert.deepEqual(await wishes(), [move("wake n2"), move("deliver m1")]);
+  }
+  const messages = board.messages.map((each) =>
+    each.key === "m1" ? { ...each, key: "reply" } : each,
+  );
+  await show(sampleScreen(samplePuzzle({ ...board, messages }, { made: ["one", "two"] })));
+  assert.match(
+    await textOf("[role=status]"),
+    /^The timer of node2 runs out\. node2 is a candidate .* Waiting messages: 3\.$/,
+  );
+  await press("Enter");
+  assert.deepEqual([await focused(), await wishes()], ["letter 2", []]);
+  await press("ArrowRight", "ArrowRight", "Enter", "Control+z");
+  assert.deepEqual(await wishes(), [move("lose reply"), { kind: "undo", turn: 7 }]);
+  await show(sampleScreen(samplePuzzle(board, { made: ["one", "two", "three"], win: sampleWin })));
+  await press("Enter");
+  assert.deepEqual([await focused(), await wishes()], ["win", []]);
+  assert.match(await textOf("[role=status]"), /Goal reached node1 and node2 are both leaders/);
+  assert.match(await textOf(".ending"), /Your moves: 3\. Our shortest solution: 6\./);
+});
+
+test("each of 20 messages is delivered by one click in the picture, and a double click moves once", async () => {
+  const board = sampleBoard(5, 20);
+  await begin(sampleScreen(samplePuzzle(board)), large);
+  const boxes = await preview.page
+    .locator(".number-disc")
+    .evaluateAll((discs) => discs.map((disc) => disc.getBoundingClientRect()));
+  for (const { x, y, width } of boxes) await preview.page.mouse.click(x + width / 2, y + width / 2);
+  assert.deepEqual(
+    await wishes(),
+    board.messages.map(({ key }) => move(`deliver ${key}`)),
+  );
+  assert.equal(await textOf(".letter[data-pointed] .number"), "20");
+  await preview.page.locator(".letter[data-pointed] .is-lose").dblclick();
+  assert.deepEqual(await wishes(), [move("lose m19")]);
+});
+
+test("a film plays by itself, can be stepped, stops at its conclusion, and Escape leaves it", async () => {
+  const { page } = preview;
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await begin(won);
+  await press("Tab", "Tab", "Tab");
+  await page.locator("[data-name=ruleBack]").press("Enter");
+  await show(film);
+  await page.clock.runFor(2_000);
+  assert.equal(await textOf(".player .tally"), "Move 1 of 2");
+  await press("ArrowLeft");
+  await page.clock.runFor(20_000);
+  assert.deepEqual([await textOf(".player .tally"), await textOf(".ending")], ["The start", ""]);
+  await press("Enter");
+  await page.clock.runFor(20_000);
+  assert.match(await textOf(".ending"), /node3 has voted already/);
+  assert.match(await textOf("[role=status]"), /^Move 2 of 2 .* node3 has voted already/);
+  assert.equal(await page.locator(".is-marked .halo, .slot.is-marked").count(), 3);
+  await press("Escape");
+  await page.clock.resume();
+  await show(won);
+  assert.deepEqual(
+    [await focused(), await wishes()],
+    [
+      "ruleBack",
+      [
+        { kind: "play", film: "ruleBack", turn: 7 },
+        { kind: "closeFilm", turn: 7 },
+      ],
+    ],
+  );
+});
+
+test("a question is answered by keys: nodes, an entry and columns, and None is picked alone", async () => {
+  const answer = (...picked: readonly string[]) => [{ kind: "answer", picked, turn: 7 }];
+  await begin(sampleScreen(sampleQuestion()));
+  await press("Tab", "Space", "Tab", "Space");
+  assert.equal(await textOf("[aria-pressed=true]"), "None");
+  await press("Shift+Tab", "ArrowDown", "Space", "ArrowUp", "Space", "Tab", "Tab", "Enter");
+  assert.deepEqual(await wishes(), answer("n1", "n2"));
+  await show(sampleScreen(sampleQuestion(mistake)));
+  assert.equal(await focused(), "verdict");
+  assert.equal(await textOf(".outcome"), "Not right node1 (right) node2 (wrong) node4 (missed)");
+  assert.match(await textOf("[role=status]"), /^Not right A node votes only/);
+  assert.equal(await preview.page.locator(".logs .option .codicon").count(), 3);
+  await press("Tab", "Enter", "Tab", "Enter");
+  assert.deepEqual(await wishes(), [], "an empty answer is not sent");
+  await preview.page.locator("[data-name='option n1:1']").press("Space");
+  await press("ArrowRight", "Space");
+  await preview.page.locator("[data-name=check]").press("Enter");
+  assert.deepEqual(await wishes(), answer("n1:2"));
+  await show(sampleScreen(sampleQuestion(mistake, { picked: ["n1:2"], right: ["n1:2"] })));
+  await press("Tab", "Enter");
+  await preview.page.locator(".in-column").nth(1).click();
+  await preview.page.locator("[data-name='option 1']").press("Space");
+  await preview.page.locator("[data-name=check]").press("Enter");
+  assert.deepEqual(await wishes(), answer("1", "2"));
+});
+
+test("outside text stays text, and an update that is not one changes nothing", async () => {
+  const hostile = `"]><img src=x onerror=alert(1)>${"W".repeat(200)}`;
+  const texts = new Set([
+    "title",
+    "story",
+    "goal",
+    "text",
+    "name",
+    "says",
+    "asked",
+    "told",
+    "label",
+    "description",
+    "move",
+    "place",
+    "lesson",
+    "prompt",
+    "situation",
+    "note",
+  ]);
+  for (const screen of [crowded, film, sampleScreen(sampleQuestion())]) {
+    await begin({
+      ...JSON.parse(JSON.stringify(screen, (key, value) => (texts.has(key) ? hostile : value))),
+      warning: hostile,
+    });
+    await show(JSON.parse(`{ "turn": 8 }`));
+    assert.equal(await textOf("h1"), hostile);
+    const found = await preview.page.evaluate(() => {
+      const main = document.querySelector("main");
+      return [document.images.length, (main?.scrollWidth ?? 1) - (main?.clientWidth ?? 0)];
+    });
+    assert.deepEqual(found, [0, 0]);
+  }
+  assert.deepEqual(preview.errors, []);
+});

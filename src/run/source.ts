@@ -4,6 +4,7 @@ import type { Diagnosis, Finding } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
 import type { About, TraceEvent } from "../trace/index.ts";
 import type { Excerpt } from "./history/index.ts";
+import type { Prediction } from "./prediction.ts";
 
 /**
  * Makes the events of one run: a live cluster, a simulation, a scenario, a recorded test, logs or a saved
@@ -61,6 +62,8 @@ export interface Description {
   readonly file?: { readonly name: string; readonly problem: string | null };
   /** What the user can learn from the run. `total` counts all its events if only some are kept. */
   readonly lesson?: { readonly shows: string; readonly total: number | null };
+  /** The questions that the panel asks while it plays the run, in order. They are not saved. */
+  readonly predictions?: readonly Prediction[];
   /** The result of a test, once it is known. `complaint` is the tester's reason for a failure. */
   readonly verdict?: { readonly outcome: "passed" | "failed" | null; readonly complaint?: string };
   /** In a recording of a sharded lab, the group whose nodes the run has. */

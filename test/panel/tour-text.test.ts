@@ -4,6 +4,8 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import type { Prediction } from "../../src/run/index.ts";
+import type { PredictionPicture } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { tourRun } from "../support/tour-run.ts";
 import { drawn, PreviewServer, showSample } from "./preview.ts";
@@ -14,8 +16,18 @@ before(async () => {
 });
 after(() => server.stop());
 
+/** The question at a stop, or the verdict on a wrong guess, which is the longer one. */
+function longestAt(seq: number, predictions: readonly Prediction[]): PredictionPicture | null {
+  const found = predictions.find((each) => each.seq === seq || each.shownAt === seq);
+  if (found === undefined) return null;
+  const { question, choices, right, why } = found;
+  if (found.seq === seq) return { kind: "asked", question, choices };
+  const answer = choices[right]?.text ?? "";
+  return { kind: "shown", question, guess: answer, isRight: false, answer, why };
+}
+
 test("no text of the tour is cut off, and the way to the next stop is in sight", async () => {
-  const { stops } = await tourRun();
+  const { stops, predictions } = await tourRun();
   assert(stops.length > 5);
   const sample = openSample("tour", null);
   assert(sample.opened.kind === "opened");
@@ -32,9 +44,12 @@ test("no text of the tour is cut off, and the way to the next stop is in sight",
       [1400, 700],
     ] as const) {
       await page.setViewportSize({ width, height });
-      for (const [stop, { title, text, section, focus, isEnd }] of stops.entries()) {
+      for (const [stop, { seq, title, text, section, focus, isEnd }] of stops.entries()) {
         const tour = { stop, count: stops.length, title, text, section, focus, isEnd };
-        await preview.tell({ kind: "changed", change: { tour } });
+        await preview.tell({
+          kind: "changed",
+          change: { tour, prediction: longestAt(seq, predictions) },
+        });
         const isWhole = await page.evaluate(async (wanted) => {
           const frame = () => new Promise((next) => requestAnimationFrame(next));
           const isSeen = () => {

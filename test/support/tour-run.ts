@@ -1,10 +1,12 @@
 import { Run } from "../../src/run/index.ts";
-import { stopsOf, tourSource } from "../../src/teaching/tour/index.ts";
+import { stopsOf, tourPredictions, tourSource } from "../../src/teaching/tour/index.ts";
 import { inEnglish, namesOf } from "../../src/views/presenter/index.ts";
 
-/** The run of the guided tour, and its stops in English. */
+/** The run of the guided tour, and its stops and questions in English. */
 export async function tourRun() {
   const run = new Run(tourSource);
   const recorded = await run.start(new AbortController().signal);
-  return { run, stops: stopsOf(recorded, namesOf(run.members), inEnglish) };
+  const nameOf = namesOf(run.members);
+  const predictions = tourPredictions(recorded, nameOf, inEnglish);
+  return { run, stops: stopsOf(recorded, nameOf, inEnglish), predictions };
 }

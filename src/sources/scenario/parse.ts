@@ -9,6 +9,7 @@ import {
 } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
 import { resultOf } from "../../cluster/index.ts";
+import { askProblems } from "./read-ask.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { Line } from "./line.ts";
 import { mostNodes } from "./read-nodes.ts";
@@ -159,6 +160,7 @@ class Parser {
     if (this.#problems.length === 0 && this.#block.steps.length === 0 && puzzle === undefined) {
       this.#wrong(this.#lines, 1, "the scenario has no steps");
     }
+    if (this.#problems.length === 0) this.#problems.push(...askProblems(this.#block.steps));
     if (this.#problems.length > 0) {
       const problems = this.#problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
       return { kind: "problems", problems };

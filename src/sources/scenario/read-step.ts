@@ -1,5 +1,6 @@
 import type { Message } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
+import { askReaders } from "./read-ask.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { readNodes, type Names } from "./read-nodes.ts";
@@ -127,6 +128,7 @@ const readers = {
     return condition && { kind: "when", condition, steps: [] };
   },
   ...handReaders,
+  ...askReaders,
 } as const satisfies Record<string, Read>;
 
 type FirstWord = keyof typeof readers;
@@ -159,6 +161,8 @@ const firstWords = [
   "lose",
   "talk",
   "elect",
+  "ask",
+  "answer",
 ] as const satisfies readonly FirstWord[];
 
 export function readStep(line: Line, names: Names): StepBody | undefined {

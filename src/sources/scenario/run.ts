@@ -145,6 +145,9 @@ export class ScenarioRun {
       case "expect":
         this.#expect(step);
         return true;
+      case "ask":
+      case "answer":
+        return true;
       case "repeat":
         for (let i = 0; i < step.times; i++) if (!this.playAll(step.steps)) return false;
         return true;

@@ -4,6 +4,7 @@ import { takeAll, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { firstMembers } from "./first-members.ts";
 import { parseScenario } from "./parse.ts";
+import { predictionsOf } from "./predictions-of.ts";
 import { runScenario } from "./run-scenario.ts";
 import type { Outcome } from "./run.ts";
 import type { Problem, Scenario } from "./scenario.ts";
@@ -29,6 +30,7 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
       if (parsed.kind === "problems") return parsed;
       const { scenario } = parsed;
       const { outcome, events, ...beginning } = partWorthShowing(scenario, keep);
+      const end = (events.at(-1)?.seq ?? -1) + 1;
       into.describe({
         about: { kind: "scenario", name: scenario.title },
         ignoring: scenario.ignoring,
@@ -37,10 +39,10 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
           shows: scenario.shows,
           total: events.length === outcome.events ? null : outcome.events,
         },
+        predictions: predictionsOf(scenario, outcome, { from: events[0]?.seq ?? 0, to: end }),
       });
       into.begin(beginning);
       await takeAll(events, into, signal);
-      const end = (events.at(-1)?.seq ?? -1) + 1;
       for (const finding of findingsOf(outcome, text)) if (seqOf(finding) < end) into.note(finding);
       return { kind: "played", scenario, outcome };
     },

@@ -164,11 +164,23 @@ export type HandStep =
    */
   | { readonly kind: "elect"; readonly node: Nodes; readonly by: Nodes };
 
+/** The question of a lesson, and its answer at the place where the run has shown it. Neither changes the run. */
+export type AskStep =
+  | { readonly kind: "ask"; readonly question: string; readonly choices: readonly Offered[] }
+  | { readonly kind: "answer"; readonly right: Offered; readonly why: string };
+
+/** A choice of a question: a node, or a text. */
+export interface Offered {
+  readonly text: string;
+  readonly node: NodeId | null;
+}
+
 /** One line of a scenario, or the block that it opens. */
 export type Step = StepBody & { readonly line: number };
 
 export type StepBody =
   | HandStep
+  | AskStep
   /** Lets time pass. */
   | { readonly kind: "run"; readonly millis: Range }
   /** Gives a name to the nodes that are chosen at this moment. */

@@ -68,7 +68,7 @@ const pages: Readonly<Record<StopId, Page>> = {
     focus: "ring",
   }),
   candidate: ({ first, firstAsked, firstTerm }, say) => ({
-    watch: say("Whose timeout runs out first?"),
+    watch: say("Watch the rings run down."),
     title: say("{0} starts an election", first),
     text: [
       say(

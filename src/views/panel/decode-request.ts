@@ -33,6 +33,7 @@ const request = v.variant("kind", [
     isOneWay: v.exactOptional(v.boolean()),
     isAgain: v.exactOptional(v.boolean()),
   }),
+  v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
   v.object({ kind: v.literal("showRun"), id: count }),
   v.object({ kind: v.literal("removeBookmark"), seq: count }),
   v.object({ kind: v.literal("toRule"), rule: v.picklist(figureRules) }),

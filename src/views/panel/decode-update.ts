@@ -309,6 +309,24 @@ const tour = v.object({
   isEnd: v.boolean(),
 });
 
+const prediction = v.variant("kind", [
+  v.object({ kind: v.literal("coming") }),
+  v.object({
+    kind: v.literal("asked"),
+    question: text,
+    choices: list(v.object({ text, node: orNull(text) })),
+  }),
+  v.object({ kind: v.literal("waiting"), question: text, guess: orNull(text) }),
+  v.object({
+    kind: v.literal("shown"),
+    question: text,
+    guess: orNull(text),
+    isRight: v.boolean(),
+    answer: text,
+    why: text,
+  }),
+]);
+
 const run = v.object({
   id: count,
   name: text,
@@ -356,6 +374,7 @@ const momentParts = {
   findings: list(finding),
   detail: orNull(detail),
   tour: orNull(tour),
+  prediction: orNull(prediction),
   runs: list(run),
 };
 
@@ -381,6 +400,7 @@ const change = v.object({
   findings: v.exactOptional(list(finding)),
   detail: v.exactOptional(orNull(detail)),
   tour: v.exactOptional(orNull(tour)),
+  prediction: v.exactOptional(orNull(prediction)),
   runs: v.exactOptional(list(run)),
 });
 

@@ -2,7 +2,7 @@ import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
 import { decodePanelUpdate } from "./decode-update.ts";
 import { Frames } from "./frames.ts";
-import { loading, modelAfter, type Model } from "./model.ts";
+import { choiceBy, loading, modelAfter, type Model } from "./model.ts";
 import { decodePageOrder, type PageOrder } from "./orders.ts";
 import type { PanelRequest, Selection } from "./protocol.ts";
 import { readSavedState } from "./saved-state.ts";
@@ -148,6 +148,8 @@ class Page {
   }
 
   #select(selection: Selection | null): void {
+    const choice = choiceBy(selection, this.#model);
+    if (choice !== undefined) return this.#host.postMessage({ kind: "predict", choice });
     this.#model = { ...this.#model, selection };
     this.#keep();
     this.#host.postMessage({ kind: "select", selection });

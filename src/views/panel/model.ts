@@ -97,10 +97,18 @@ export function modelAfter(model: Model, update: PanelUpdate): Model {
   }
 }
 
+/** The choice of the question that a click on this selection makes; undefined if it makes none. */
+export function choiceBy(selection: Selection | null, { picture }: Model): number | undefined {
+  const prediction = picture?.prediction;
+  if (prediction?.kind !== "asked" || selection?.kind !== "node") return undefined;
+  const choice = prediction.choices.findIndex(({ node }) => node === selection.node);
+  return choice === -1 ? undefined : choice;
+}
+
 /** The picture with its changed parts in place of the old ones. */
 export function pictureAfter(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, ledger, tape } = change;
-  const { events, event, reason, findings, detail, tour, runs } = change;
+  const { events, event, reason, findings, detail, tour, prediction, runs } = change;
   const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;
   return {
     ...picture,
@@ -120,6 +128,7 @@ export function pictureAfter(picture: Picture, change: PictureChange): Picture {
     ...(findings === undefined ? {} : { findings }),
     ...(detail === undefined ? {} : { detail }),
     ...(tour === undefined ? {} : { tour }),
+    ...(prediction === undefined ? {} : { prediction }),
     ...(runs === undefined ? {} : { runs }),
     ...(members === undefined ? {} : { members }),
     ...(nodes === undefined && members === undefined

@@ -91,6 +91,7 @@ export interface Picture extends ReadingAids {
   /** Details of the selected thing; null if there is none, or if it does not exist at this moment. */
   readonly detail: Detail | null;
   readonly tour: TourPicture | null;
+  readonly prediction: PredictionPicture | null;
   /** All runs that can be shown, including this one; empty if there is no other. */
   readonly runs: readonly RunPicture[];
 }
@@ -124,6 +125,7 @@ export interface PictureChange extends Partial<ReadingAids> {
   readonly findings?: readonly FindingLine[];
   readonly detail?: Detail | null;
   readonly tour?: TourPicture | null;
+  readonly prediction?: PredictionPicture | null;
   /** All runs, not only the new ones. */
   readonly runs?: readonly RunPicture[];
 }
@@ -515,6 +517,27 @@ export interface TourPicture {
   readonly isEnd: boolean;
 }
 
+/** A question of the tour or of a lesson. `guess` is the text of the user's choice; null if it was skipped. */
+export type PredictionPicture =
+  /** The run has not reached the question yet. */
+  | { readonly kind: "coming" }
+  | {
+      readonly kind: "asked";
+      readonly question: string;
+      /** A click on the `node` of a choice makes that choice too. */
+      readonly choices: readonly { readonly text: string; readonly node: NodeId | null }[];
+    }
+  /** The run has not shown the answer yet. */
+  | { readonly kind: "waiting"; readonly question: string; readonly guess: string | null }
+  | {
+      readonly kind: "shown";
+      readonly question: string;
+      readonly guess: string | null;
+      readonly isRight: boolean;
+      readonly answer: string;
+      readonly why: string;
+    };
+
 /** Requests from the panel to the host. */
 export type PanelRequest =
   /** The page has loaded or has become visible again, and needs the whole picture. */
@@ -522,6 +545,8 @@ export type PanelRequest =
   /** Travels to the moment after `seq` events. Beyond the end of the run, the panel goes live. */
   | { readonly kind: "seek"; readonly seq: number }
   | { readonly kind: "seekTime"; readonly time: Millis }
+  /** Answers the question with the choice at this place, from 0, and plays on. Null skips it. */
+  | { readonly kind: "predict"; readonly choice: number | null }
   /** Shows one of the runs. */
   | { readonly kind: "showRun"; readonly id: number }
   /** Runs a command, as a key or a menu can do too. */

@@ -26,7 +26,7 @@ import {
 import { cutLinksAmong } from "../../trace/index.ts";
 import { Aids } from "./aids.ts";
 import { Bookmarks } from "./bookmarks.ts";
-import type { Bookmark } from "../../run/index.ts";
+import type { Bookmark, Prediction } from "../../run/index.ts";
 import { inEnglish, inNames, namesOf, type Words } from "./words.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
@@ -36,12 +36,14 @@ import { ledgerPicture, type LedgerWindow } from "./ledger.ts";
 import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
 import { nodeText } from "./node-text.ts";
 import { Playhead } from "./playhead.ts";
+import { Predictions } from "./predictions.ts";
 import { PrintFeed } from "./print-feed.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { Remembered } from "./remembered.ts";
 import { TapeFeed } from "./tape-feed.ts";
 import { commandText, entryText } from "./entry-text.ts";
 import { stepTexts } from "./why.ts";
+import { withoutFuture } from "./without-future.ts";
 
 export interface SessionOptions {
   readonly history: History;
@@ -61,6 +63,8 @@ export interface SessionOptions {
   readonly speed?: number;
   /** The bookmarks that a saved run contains. */
   readonly bookmarks?: readonly Bookmark[];
+  /** The questions that are asked on the way, in order. The run must have ended. */
+  readonly predictions?: readonly Prediction[];
   /** Called when the run was played to its end. A jump to the end does not count. */
   readonly playedToEnd?: () => void;
 }
@@ -104,6 +108,7 @@ export class PanelSession {
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
   readonly #aids: Aids;
+  readonly #predictions: Predictions;
   readonly #told = new Remembered<SmallParts>();
   #window: LedgerWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
@@ -113,6 +118,8 @@ export class PanelSession {
   #variable: string | null = null;
   /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
   #moment: Moment | undefined;
+  /** The question whose future the panel was not told. */
+  #withheld: Prediction | undefined;
   #jumps = 0;
   #findingCount = 0;
 
@@ -126,6 +133,7 @@ export class PanelSession {
     this.#events = new EventList(history, this.#words);
     this.#prints = new PrintFeed(history, this.#words);
     this.#runs = new RunList(history, this.#words);
+    this.#predictions = new Predictions(options.predictions ?? [], this.#playhead, this.#words);
     this.bookmarks = new Bookmarks(options.bookmarks);
     this.#aids = new Aids({
       history,
@@ -142,6 +150,11 @@ export class PanelSession {
   /** True while the past is played. `tick` must then be called. */
   get isPlaying(): boolean {
     return this.#playhead.isPlaying;
+  }
+
+  /** True while the run waits for the user to answer a question. */
+  get isAsking(): boolean {
+    return this.#predictions.asked() !== undefined;
   }
 
   /** True while time goes on by itself, so there is news even if nothing happens. */
@@ -198,8 +211,11 @@ export class PanelSession {
         this.seek(request.seq);
         return undefined;
       case "seekTime":
-        this.#playhead.seekTime(request.time);
+        this.#seekTime(request.time);
         return undefined;
+      case "predict":
+        if (!this.#predictions.guess(request.choice)) return undefined;
+        return { kind: "run", command: "playOrPause", target: {} };
       case "showRun":
         return request;
       case "run": {
@@ -252,6 +268,18 @@ export class PanelSession {
     this.#playhead.seek(seq);
   }
 
+  /** The timeline ends at the next question. Its end must not lead past it, to later events of the same time. */
+  #seekTime(time: Millis): void {
+    const next = this.#predictions.next();
+    if (next !== undefined && time >= this.timeAt(next.seq)) this.seek(next.seq);
+    else this.#playhead.seekTime(time);
+  }
+
+  /** Asks the questions from the shown moment on once more. */
+  askAgain(): void {
+    this.#predictions.askAgain();
+  }
+
   goLive(): void {
     this.#playhead.goLive();
   }
@@ -268,9 +296,13 @@ export class PanelSession {
     this.seek(history.nextInteresting(this.seq, direction) ?? end);
   }
 
-  /** Starts or stops playing the past. Answers false if the panel is live and has no past to play. */
+  /**
+   * Starts or stops playing the past, up to the next question. At a question, this skips it. Answers false
+   * if the panel is live and has no past to play.
+   */
   playOrPause(): boolean {
-    return this.#playhead.playOrPause();
+    this.#predictions.guess(null);
+    return this.#playhead.playOrPause(this.#predictions.next()?.seq);
   }
 
   /** How fast a past is played, compared to real time. */
@@ -296,7 +328,7 @@ export class PanelSession {
 
   /** The first update for a new panel, at this moment or at another time. This session does not change. */
   opened(time?: Millis): Extract<PanelUpdate, { readonly kind: "opened" }> {
-    const other = new PanelSession(this.#options);
+    const other = new PanelSession({ ...this.#options, predictions: [] });
     other.#window = this.#window;
     if (time !== undefined) other.#playhead.seekTime(time);
     else if (this.isPast) other.seek(this.seq);
@@ -307,6 +339,15 @@ export class PanelSession {
 
   /** The next update for the panel; undefined if nothing has changed. */
   nextUpdate(): PanelUpdate | undefined {
+    const next = this.#predictions.next();
+    if (next !== this.#withheld) this.reset();
+    this.#withheld = next;
+    const update = this.#update();
+    if (update === undefined || next === undefined) return update;
+    return withoutFuture(update, { seq: next.seq, time: this.timeAt(next.seq) });
+  }
+
+  #update(): PanelUpdate | undefined {
     const { history, strings = {} } = this.#options;
     this.#playhead.keepWithin();
     const moment = history.moment(this.seq);
@@ -377,8 +418,11 @@ export class PanelSession {
     const { source, tour, runs } = this.#options;
     const members = this.#members(moment);
     const hasPrints = virtualSeedOf(source().about) !== undefined || isOfOwnNodes(source());
+    const aids = this.#aids.at(moment, this.#selection);
     return {
-      ...this.#aids.at(moment, this.#selection),
+      ...aids,
+      // The outlook would answer the question.
+      ...(this.isAsking && { outlook: { ...aids.outlook, lines: [] } }),
       source: source(),
       members: members.map(memberPicture),
       clock: this.#playhead.clock(moment),
@@ -391,6 +435,7 @@ export class PanelSession {
       printMarks: this.#prints.marks(),
       detail: this.#detail(moment),
       tour: tour?.() ?? null,
+      prediction: this.#predictions.picture(),
       runs: this.#runs.pictures(runs?.() ?? []),
     };
   }
@@ -400,9 +445,9 @@ export class PanelSession {
     return this.isPast && !this.isPlaying ? this.#events.at(this.seq) : null;
   }
 
-  /** Only for a past that stands still, because nobody can read sentences that pass by. */
+  /** Only for a past that stands still, because nobody can read sentences that pass by. Not at a question. */
   #reason(): Picture["reason"] {
-    if (!this.isPast || this.isPlaying) return null;
+    if (!this.isPast || this.isPlaying || this.isAsking) return null;
     const seq = this.#events.newest(this.seq);
     if (seq === undefined) return null;
     const { history } = this.#options;

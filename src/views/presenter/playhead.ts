@@ -137,11 +137,11 @@ export class Playhead {
   }
 
   /**
-   * Starts or stops playing. It plays to the next moment with a finding, or to the end. A scenario
-   * or a saved run starts again if it is at its end. Answers false if there was nothing to play or
-   * to pause.
+   * Starts or stops playing. It plays to the next moment with a finding, to `latest`, or to the end. A
+   * scenario or a saved run starts again if it is at its end. Answers false if there was nothing to play
+   * or to pause.
    */
-  playOrPause(): boolean {
+  playOrPause(latest: number | null = null): boolean {
     const { count, start } = this.#history;
     const source = this.#source();
     if (isOnlyWatched(source) && this.seq === count) {
@@ -157,7 +157,7 @@ export class Playhead {
     if (position.kind === "live") return false;
     const { speed } = this;
     const next = this.#history.findings.find(({ at: { seq } }) => seq >= position.seq);
-    const until = next === undefined ? null : next.at.seq + 1;
+    const until = next === undefined ? latest : Math.min(next.at.seq + 1, latest ?? Infinity);
     this.#position = { ...position, play: position.play === null ? { speed, until } : null };
     return true;
   }

@@ -28,6 +28,8 @@ const coloured: readonly (readonly [line: string, ...shown: readonly string[]])[
     `leader  ${nodes}`,
     `1  ${number}`,
   ],
+  ['ask "Who?" n1', "ask  support.function.ask", `"Who?"  ${command}`, `n1  ${node}`],
+  ['answer n1 because "So."', "answer  support.function.ask", `n1  ${node}`, `"So."  ${command}`],
   ["end", `end  ${step}`],
 ];
 

@@ -63,6 +63,20 @@ suite("scenarios", () => {
     );
   });
 
+  test("a lesson waits for a guess, and then plays on to the answer", async function () {
+    if (!hasWindow) this.skip();
+    this.timeout(60_000);
+    const { extensionPath } = vscode.extensions.getExtension("raft-lab.raft-lab") ?? assert.fail();
+    const file = join(extensionPath, "scenarios", "conflicting-logs.raft");
+    await vscode.commands.executeCommand("raftLab.playScenario", file);
+    await vscode.commands.executeCommand("raftLab.setSpeed", 0.25);
+    await said(/^The run waits for your guess/);
+    await screenshot("scenario-question");
+    await click('.prediction .choice:has-text("replaces")');
+    assert.match((await texts(".prediction.is-right")).join(), /You were right/);
+    await screenshot("scenario-answer");
+  });
+
   test("a scenario is played by its path, beside a cluster that goes on, and is left again", async function () {
     this.timeout(90_000);
     const { members } = await vscode.commands.executeCommand<Started>("raftLab.startCluster", {

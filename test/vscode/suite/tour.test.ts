@@ -77,7 +77,7 @@ async function arrived(number: number): Promise<void> {
   await until(`stop ${number}`, async () => {
     const [isThere, paragraphs] = [
       (await numberOfStop()) === number,
-      await texts(".tour .tour-text"),
+      await texts(".tour .tour-text > p"),
     ];
     return isThere && paragraphs.some((text) => text.trim() !== "") ? true : undefined;
   });
@@ -128,9 +128,12 @@ suite("getting started", () => {
     // Back goes to the previous stop at once. When the user returns, the stop has the same words.
     await click(".tour .buttons .button:not(.tour-next)");
     await arrived(1);
-    await click(".tour-next");
+    // The question was skipped the first time. Now a click in the picture answers it.
+    await click('.ring [data-node="n3"]');
     await arrived(2);
     assert.equal(await titleOfStop(), elected);
+    assert.match((await texts(".tour .prediction")).join(), /You were right: “node3”/);
+    await screenshot("tour-guessed");
 
     // The button has the focus. Enter plays to the next stop, and a second Enter goes there at once.
     for (let stop = 3; stop <= stopCount; stop++) {

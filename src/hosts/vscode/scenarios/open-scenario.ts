@@ -22,8 +22,11 @@ export async function openScenario(
   return { ...(await run.start(signal)), run };
 }
 
-/** Plays the run from the moment at which all nodes have started, up to the first thing that goes wrong. */
+/**
+ * Plays the run from the moment at which all nodes have started, up to its question or to the first thing
+ * that goes wrong.
+ */
 export function play({ size }: Scenario, session: PanelSession): void {
   session.seek(size);
-  session.playOrPause();
+  if (!session.isAsking) session.playOrPause();
 }

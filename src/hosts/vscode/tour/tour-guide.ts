@@ -1,5 +1,5 @@
 import { Run } from "../../../run/index.ts";
-import { stopsOf, tourSource } from "../../../teaching/tour/index.ts";
+import { stopsOf, tourPredictions, tourSource } from "../../../teaching/tour/index.ts";
 import { namesOf } from "../../../views/presenter/index.ts";
 import { say } from "../ui/say.ts";
 import type { ClusterPanel } from "../window/panel.ts";
@@ -27,8 +27,10 @@ export class TourGuide {
   async start(): Promise<void> {
     const run = new Run(tourSource);
     const recorded = await run.start(new AbortController().signal);
+    const nameOf = namesOf(run.members);
     const tour: Tour = new Tour({
-      stops: stopsOf(recorded, namesOf(run.members), say),
+      stops: stopsOf(recorded, nameOf, say),
+      predictions: tourPredictions(recorded, nameOf, say),
       timeAt: (seq) => run.history.timeAt(seq),
       session: () => (this.tour === tour ? this.#panel.session : undefined),
       ended: this.#ended,

@@ -1,5 +1,6 @@
 import type { TourPicture } from "../../../views/panel/index.ts";
 import type { Millis } from "../../../raft/index.ts";
+import type { Prediction } from "../../../run/index.ts";
 import type { TourStop } from "../../../teaching/tour/index.ts";
 
 /** The part of the panel's session that the tour needs: it shows a moment, and plays the run. */
@@ -9,10 +10,12 @@ export interface TourSession {
   readonly isPlaying: boolean;
   seek(seq: number): void;
   playTo(until: number, speed: number): void;
+  askAgain(): void;
 }
 
 export interface TourOptions {
   readonly stops: readonly TourStop[];
+  readonly predictions: readonly Prediction[];
   /** The cluster's time at a moment of the run. */
   readonly timeAt: (seq: number) => Millis;
   /** Undefined once the panel shows something else. */
@@ -33,6 +36,11 @@ export class Tour {
 
   constructor(options: TourOptions) {
     this.#options = options;
+  }
+
+  /** The questions that are asked at some of the stops. */
+  get predictions(): readonly Prediction[] {
+    return this.#options.predictions;
   }
 
   /** Goes to the first stop. */
@@ -61,7 +69,7 @@ export class Tour {
     return { ...common, title: stop.title, text: stop.text, isEnd };
   }
 
-  /** Plays the run to the next stop. If the run is being played already, jumps to the stop. */
+  /** Plays the run to the next stop, and so skips a question. If it is being played already, jumps there. */
   next(): void {
     const { stops, session: sessionNow } = this.#options;
     const [here, next] = [stops[this.#at], stops[this.#at + 1]];
@@ -91,7 +99,7 @@ export class Tour {
     return true;
   }
 
-  /** Jumps to the stop before. */
+  /** Jumps to the stop before. If that has a question, the user can guess again. */
   back(): void {
     this.#jump(Math.max(this.#at - 1, 0));
   }
@@ -102,5 +110,6 @@ export class Tour {
     if (stop === undefined) return;
     this.#at = to;
     session()?.seek(stop.seq);
+    session()?.askAgain();
   }
 }

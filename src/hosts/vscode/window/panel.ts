@@ -11,7 +11,7 @@ import {
   type Uri,
   type WebviewPanel,
 } from "vscode";
-import type { Run } from "../../../run/index.ts";
+import type { Prediction, Run } from "../../../run/index.ts";
 import type {
   ClosedBecause,
   PanelRequest,
@@ -31,6 +31,8 @@ import { panelIcon, showPage } from "../ui/show-page.ts";
 
 /** Leads the user through a run, as the guided tour does. */
 export interface Guide {
+  /** The questions that the panel asks on the way. */
+  readonly predictions: readonly Prediction[];
   /** The card that the panel shows. */
   picture(): TourPicture | null;
   /** Plays the run to the next stop. Answers false if there is none. */
@@ -189,6 +191,7 @@ export class ClusterPanel implements Disposable {
     const file = this.#scenarioFiles.get(run);
     const session = new PanelSession({
       ...sessionOptionsOf(run, guide && (() => guide.picture())),
+      ...(guide && { predictions: guide.predictions }),
       say,
       strings: stringsOfPage(),
       runs: () => this.#lab.runs.all,

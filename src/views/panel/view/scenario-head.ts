@@ -1,27 +1,38 @@
 import { html, type TemplateResult } from "lit";
-import type { LessonPicture, Source, Why } from "../protocol.ts";
+import type { LessonPicture, Picture, Why } from "../protocol.ts";
 import type { Say } from "../../wording/index.ts";
 import { sectionMark } from "./inspector-parts.ts";
+import { predictionBox } from "./prediction-box.ts";
 import type { Surroundings } from "./view.ts";
 
 /** The name of the scenario that is played, and what the user can learn from it. */
 export function scenarioHead(
-  { about, without }: Source,
+  { source: { about, without }, prediction }: Picture,
   { shows, total }: LessonPicture,
   say: Say,
   { send }: Surroundings,
 ): TemplateResult {
   const close = say("Close the Scenario");
+  // What a lesson shows is also the answer to its question.
+  const isWithheld = prediction !== null && prediction.kind !== "shown";
   return html`<section class="scenario" aria-label=${say("Scenario")}>
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
-      <p>${shows}</p>
+      ${isWithheld ? null : html`<p>${shows}</p>`}
+      ${
+        prediction?.kind === "coming"
+          ? html`<p class="muted">${say("Watch closely: a question is coming.")}</p>`
+          : null
+      }
       ${rulesLeftOut(without, say)}
       ${
         total === null
           ? null
           : html`<p class="muted">${say("Only some of its {0} events are kept.", total)}</p>`
       }
+      <div class="scenario-prediction" aria-live="polite">
+        ${predictionBox(prediction, { say, send, hasSkip: true })}
+      </div>
     </div>
     <button
       class="tool"

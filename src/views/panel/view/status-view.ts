@@ -33,6 +33,7 @@ export class StatusView implements View {
   #drawn = "";
   #told = "";
   #isWaiting = false;
+  #wasAsking = false;
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings;
@@ -45,13 +46,17 @@ export class StatusView implements View {
   draw({ picture, strings, refusal }: Model): void {
     if (picture === null) return;
     const say = sayIn(strings);
-    const pieces = sentenceOf(picture, say);
-    const { source, clock, findings, reason, runs } = picture;
+    const { source, clock, findings, reason, runs, prediction } = picture;
+    // The sentence about the cluster may answer a lesson's question.
+    const isAsking = prediction?.kind === "asked" && source.lesson !== undefined;
+    const pieces: readonly Piece[] = isAsking
+      ? [{ kind: "muted", text: say("The run waits for your guess.") }]
+      : sentenceOf(picture, say);
     const event = happenedNow(picture, pieces);
     const why = reason?.why.map(({ text }) => text) ?? [];
     const faults = faultsText(picture, say);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
-    const seen = [pieces, ...parts];
+    const seen = [pieces, ...parts, prediction];
     const key = JSON.stringify(seen);
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -63,16 +68,25 @@ export class StatusView implements View {
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}`,
       this.#shown,
     );
+    if (isAsking && !this.#wasAsking) this.#focusQuestion();
+    this.#wasAsking = isAsking;
     const happened = [causeAbove(source), event].flatMap((text) => (text ? [`${text}.`] : []));
     this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
   }
 
+  /** The space bar and Enter then skip the question, so that no key makes a guess by accident. */
+  #focusQuestion(): void {
+    if (!document.hasFocus()) return;
+    this.#shown.querySelector<HTMLElement>(".prediction-skip")?.focus({ preventScroll: true });
+  }
+
   /** Describes the run, unless it is the user's own cluster. */
-  #head({ source, runs }: Picture, say: Say): TemplateResult | null {
+  #head(picture: Picture, say: Say): TemplateResult | null {
+    const { source, runs } = picture;
     const { about, file, lesson, verdict, hasControl } = source;
     if (file !== undefined) return runHead(source, file, say, this.#surroundings);
     if (about?.kind === "ownNodes") return ownNodesHead(source, about, say, this.#surroundings);
-    if (lesson !== undefined) return scenarioHead(source, lesson, say, this.#surroundings);
+    if (lesson !== undefined) return scenarioHead(picture, lesson, say, this.#surroundings);
     if (verdict !== undefined) return recordingHead(source, verdict, say, this.#surroundings);
     const seed = hasControl ? seedOf(source.about) : null;
     return seed === null ? null : simulationHead(source, seed, runs, say, this.#surroundings);

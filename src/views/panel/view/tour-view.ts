@@ -3,6 +3,7 @@ import type { Model } from "../model.ts";
 import type { PanelCommand } from "../protocol.ts";
 import { sayIn } from "../../wording/index.ts";
 import { html } from "./html.ts";
+import { predictionBox } from "./prediction-box.ts";
 import type { Surroundings, View } from "./view.ts";
 
 /** The card of the guided tour: what to see at this stop, and the way to the next one. */
@@ -23,11 +24,17 @@ export class TourView implements View {
     const tour = picture?.tour ?? null;
     this.element.hidden = tour === null;
     const isPlaying = picture?.clock.runs === true;
-    const key = JSON.stringify([tour, isPlaying]);
+    const prediction = picture?.prediction ?? null;
+    const key = JSON.stringify([tour, isPlaying, prediction]);
     if (tour === null || key === this.#drawn) return;
     this.#drawn = key;
     const say = sayIn(strings);
     const run = (command: PanelCommand) => () => this.#send({ kind: "run", command });
+    const isAsking = prediction?.kind === "asked";
+    // The tour's own texts are enough for somebody who has skipped the question.
+    const hasGuess = prediction !== null && "guess" in prediction && prediction.guess !== null;
+    const box = predictionBox(prediction, { say, send: this.#send, hasSkip: false });
+    const isGuessShown = hasGuess && (prediction.kind === "waiting" || tour.text.length > 0);
     this.element.setAttribute("aria-label", say("Guided tour"));
     this.element.classList.toggle("is-end", tour.isEnd);
     this.element.classList.toggle("is-playing", isPlaying);
@@ -43,15 +50,19 @@ export class TourView implements View {
         </div>
         <progress max=${tour.count} value=${tour.stop + 1} aria-label=${say("Tour progress")}></progress>
         <h2>${tour.isEnd ? template`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : null}${tour.title}</h2>
-        <div class="tour-text" aria-live="polite">${tour.text.map((paragraph) => template`<p>${paragraph}</p>`)}</div>
+        <div class="tour-text" aria-live="polite">
+          ${isGuessShown ? box : null}
+          ${tour.text.map((paragraph) => template`<p>${paragraph}</p>`)}
+          ${isAsking ? box : null}
+        </div>
         <div class="buttons">
           <button class="button" ?disabled=${tour.stop === 0} @click=${run("tourBack")}>${say("Back")}</button>
           ${
             tour.isEnd
               ? template`<button class="button primary tour-next" @click=${run("startCluster")}>
                   <i class="codicon codicon-play" aria-hidden="true"></i>${say("Start Raft Cluster")}</button>`
-              : template`<button class="button primary tour-next" @click=${run("tourNext")}>
-                  ${isPlaying ? say("Skip to the Next Step") : say("Next")}
+              : template`<button class="button tour-next ${isAsking ? "" : "primary"}" @click=${run("tourNext")}>
+                  ${isAsking ? say("Skip the Question") : isPlaying ? say("Skip to the Next Step") : say("Next")}
                   <i class="codicon codicon-arrow-right" aria-hidden="true"></i></button>`
           }
         </div>`,

@@ -50,6 +50,7 @@ test("every word of docs/scenarios.md stands in a scenario", () => {
     // Takes the part about the language, without the example and the last section.
     .replace(/^[\s\S]*?^## The cluster$/m, "")
     .replace(/^## Where they come from$[\s\S]*/m, "")
+    .replaceAll("```", "`")
     .matchAll(/`([^`]+)`/g);
   const words = [...spans]
     .flatMap(([, span = ""]) => span.replace(/"[^"]*"/g, "").split(/\s+/))

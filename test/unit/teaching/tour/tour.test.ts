@@ -7,6 +7,7 @@ import {
   recordTour,
   stopIds,
   stopsOf,
+  tourPredictions,
   type RecordedTour,
   type Say,
   type StopId,
@@ -283,4 +284,34 @@ test("there are two elections, each with one candidate", () => {
     event.kind === "roleChanged" && event.role === "candidate" ? [event.node] : [],
   );
   assert.deepEqual(candidates, [cast.first, cast.second]);
+});
+
+/** The right choice of the question at a stop. The next stop must show it. */
+function answerAt(id: StopId): string | undefined {
+  const asked = tourPredictions(tour, (name) => name, say).find(({ seq }) => seq === seqs[id]);
+  assert(asked, id);
+  assert.equal(asked.shownAt, stops[stopIds.indexOf(id) + 1]?.seq);
+  assert.equal(new Set(asked.choices.map(({ text }) => text)).size, asked.choices.length);
+  return asked.choices[asked.right]?.text;
+}
+
+test("the node that times out first has a ring less than half as long as any other", () => {
+  const [first, second] = [...at("start").states.values()].toSorted(
+    (one, other) => one.electionDeadline - other.electionDeadline,
+  );
+  assert(first && second && 2 * first.electionDeadline < second.electionDeadline);
+  assert.equal(answerAt("start"), first.id);
+  assert.equal(node("candidate", first.id).role, "candidate");
+});
+
+test("the answer about the commit is the number of copies that the leader knows of by then", () => {
+  const role = at("committed").states.get(cast.first)?.role;
+  assert(role?.kind === "leader");
+  const others = role.progress.filter(({ matchIndex }) => matchIndex >= cast.entry);
+  assert.equal(answerAt("copies"), `${others.length + 1} of 5`);
+});
+
+test("the answer about the restart is the role and the term that the node then has", () => {
+  const { role, currentTerm } = node("returns", cast.first);
+  assert.equal(answerAt("goesOn")?.toLowerCase(), `${role} in term ${currentTerm}`);
 });

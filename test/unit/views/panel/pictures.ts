@@ -79,6 +79,7 @@ export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = 
     findings: [],
     detail: null,
     tour: null,
+    prediction: null,
     runs: [],
     bookmarks: [],
     rules: { followed: [], counts: {} },

@@ -18,7 +18,8 @@ const read = (path: string) => readFileSync(join(root, "media", path), "utf8");
 const paths = [...read("panel.css").matchAll(/^@import "(.+)";$/gm)].map(([, path = ""]) => path);
 
 /** Style sheets that only the page needs: a picture has none of their elements. */
-const left = /\/(?:page|stage|status|toolbar|tour|events|inspector|program|failed|closed)\.css$/;
+const left =
+  /\/(?:page|stage|status|toolbar|tour|prediction|events|inspector|program|failed|closed)\.css$/;
 /** Selectors that apply only with a pointer, a keyboard or another theme. */
 const unseen =
   /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.tape-(?:flag|note|live)/;

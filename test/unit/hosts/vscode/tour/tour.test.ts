@@ -9,17 +9,19 @@ const { PanelSession } = await import("../../../../../src/views/presenter/panel-
 const { playOrPause } = await import("../../../../../src/hosts/vscode/timeline/panel-commands.ts");
 const { Tour } = await import("../../../../../src/hosts/vscode/tour/tour.ts");
 
-const { run, stops } = await tourRun();
+const { run, stops, predictions } = await tourRun();
 const { history } = run;
 
 /** A tour at its first stop, with its own session. */
 function started() {
   let ends = 0;
-  const session: InstanceType<typeof PanelSession> = new PanelSession(
-    sessionOptionsOf(run, () => tour.picture()),
-  );
+  const session: InstanceType<typeof PanelSession> = new PanelSession({
+    ...sessionOptionsOf(run, () => tour.picture()),
+    predictions,
+  });
   const tour = new Tour({
     stops,
+    predictions,
     timeAt: (seq) => history.timeAt(seq),
     session: () => session,
     ended: () => ends++,
@@ -41,11 +43,15 @@ function started() {
 }
 
 /** What the panel now shows of the tour. */
-function told({ session }: ReturnType<typeof started>) {
+function told(running: ReturnType<typeof started>) {
+  return pictureOf(running).tour;
+}
+
+function pictureOf({ session }: ReturnType<typeof started>) {
   session.reset();
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
-  return update.picture.tour;
+  return update.picture;
 }
 
 test("a tour begins at its first stop, which stands still in the past", () => {
@@ -183,13 +189,49 @@ test("the panel is told of the tour, and that the run is simulated", () => {
   running.tour.next();
   const update = running.session.nextUpdate();
   const change = update?.kind === "changed" ? update.change : undefined;
-  const picture = update?.kind === "moved" ? update.picture : undefined;
+  const picture = update !== undefined && "picture" in update ? update.picture : undefined;
   assert.equal((change?.tour ?? picture?.tour)?.title, stops[1]?.title);
+});
+
+test("three stops ask, and Next skips each question without a call of its own", () => {
+  const running = started();
+  const asking = stops.filter(() => {
+    const { isAsking } = running.session;
+    running.tour.next();
+    running.arrive();
+    return isAsking;
+  });
+  assert.deepEqual(
+    asking.map(({ id }) => id),
+    ["start", "copies", "goesOn"],
+  );
+  assert.equal(told(running)?.isEnd, true);
+});
+
+test("a guess plays to the next stop, which alone tells the verdict; after Back one can guess again", () => {
+  const running = started();
+  const { session, tour, arrive, space } = running;
+  const verdictOn = (choice: number) => {
+    const answer = session.request({ kind: "predict", choice });
+    assert.deepEqual(answer, { kind: "run", command: "playOrPause", target: {} });
+    space();
+    arrive();
+    assert.equal(session.seq, stops[1]?.seq);
+    const { prediction } = pictureOf(running);
+    return prediction?.kind === "shown" && [prediction.guess, prediction.isRight];
+  };
+  assert.deepEqual(verdictOn(0), ["node1", false]);
+  tour.back();
+  assert.deepEqual(verdictOn(2), ["node3", true]);
+  tour.next();
+  arrive();
+  assert.equal(pictureOf(running).prediction?.kind, "coming");
 });
 
 test("a tour whose panel is gone does nothing", () => {
   const tour = new Tour({
     stops,
+    predictions,
     timeAt: (seq) => history.timeAt(seq),
     session: () => undefined,
     ended: () => assert.fail(),

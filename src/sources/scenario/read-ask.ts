@@ -1,0 +1,87 @@
+import type { Line } from "./line.ts";
+import { mostNodes, type Names } from "./read-nodes.ts";
+import type { AskStep, Offered, Problem, Step } from "./scenario.ts";
+
+/** The greatest lengths in characters. The question stands above the picture, which needs the room. */
+const longest = { question: 200, choice: 80, why: 300 };
+
+/** Read the two lines of a question. */
+export const askReaders = {
+  /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
+  ask(line: Line, names: Names): AskStep | undefined {
+    const question = readText(line, "a question", longest.question);
+    if (question === undefined) return undefined;
+    const choices: Offered[] = [];
+    while (choices.length < 2 || !line.isAtEnd) {
+      const { column } = line;
+      const choice = readOffered(line, names);
+      if (choice === undefined) return undefined;
+      if (choices.some(({ text }) => text === choice.text))
+        return line.wrong("the question already has this choice", column);
+      if (choices.push(choice) > mostNodes)
+        return line.wrong(`a question has at most ${mostNodes} choices`, column);
+    }
+    return { kind: "ask", question, choices };
+  },
+  /** `answer n1 because "Its log is the newest."` */
+  answer(line: Line, names: Names): AskStep | undefined {
+    const right = readOffered(line, names);
+    const why = right && line.oneOf(["because"]) && readText(line, "a reason", longest.why);
+    return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
+  },
+};
+
+function readOffered(line: Line, names: Names): Offered | undefined {
+  const word = line.peek() ?? "";
+  if (/^n\d{1,9}$/.test(word) && names.has(word) && line.has(word))
+    return { text: word, node: word };
+  const text = readText(line, "a node, or a choice", longest.choice);
+  return text === undefined ? undefined : { text, node: null };
+}
+
+function readText(line: Line, what: string, most: number): string | undefined {
+  const { column } = line;
+  const text = line.quoted()?.trim();
+  if (text === undefined) return line.expected(`${what} in quotes`);
+  if (text.length > 0 && text.length <= most) return text;
+  return line.wrong(`this text must have 1 to ${most} characters`, column);
+}
+
+/** What is wrong with the question of a scenario, if each of its lines can be read. */
+export function askProblems(steps: readonly Step[]): readonly Problem[] {
+  const [ask, answer, third] = askStepsIn(steps);
+  if (ask === undefined) return [];
+  const nested = [ask, answer].find((step) => step !== undefined && !steps.includes(step));
+  if (nested !== undefined) return problemAt(nested, `${nested.kind} cannot be inside a block`);
+  if (ask.kind !== "ask") return problemAt(ask, "there is no ask before this answer");
+  if (answer?.kind !== "answer") return problemAt(ask, "this ask has no answer");
+  if (third !== undefined) return problemAt(third, "a scenario has at most one question");
+  const { text, node } = answer.right;
+  if (!ask.choices.some((choice) => choice.text === text && choice.node === node)) {
+    return problemAt(answer, `this is not one of the choices in line ${ask.line}`);
+  }
+  const before = steps[steps.indexOf(answer) - 1];
+  if (before?.kind !== "expect") {
+    return problemAt(answer, "the line before an answer must be an expect that shows it");
+  }
+  return node === null || isAbout(before, node)
+    ? []
+    : problemAt(answer, `the expect before this answer must be about ${node} alone: … on ${node}`);
+}
+
+function askStepsIn(steps: readonly Step[]): readonly Extract<Step, AskStep>[] {
+  return steps.flatMap((step) => {
+    if (step.kind === "ask" || step.kind === "answer") return [step];
+    return step.kind === "repeat" || step.kind === "when" ? askStepsIn(step.steps) : [];
+  });
+}
+
+function isAbout({ expectation }: Extract<Step, { kind: "expect" }>, node: string): boolean {
+  const on = "on" in expectation ? expectation.on : null;
+  if (on === null || typeof on !== "object" || on.except.length > 0) return false;
+  return on.of.every((choice) => choice.kind === "name" && choice.name === node);
+}
+
+function problemAt({ line }: Step, text: string): readonly Problem[] {
+  return [{ line, column: 1, text }];
+}

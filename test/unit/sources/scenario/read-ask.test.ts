@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TraceEvent } from "../../../../src/trace/index.ts";
+import { outcomeOf, problemsIn, text } from "./texts.ts";
+
+const ask = 'ask "Who?" n1 n2 "Nobody"';
+const expect = "expect no leader";
+const answer = 'answer "Nobody" because "No time has passed."';
+
+test("a question changes nothing in the run", () => {
+  const runOf = (...steps: readonly string[]) => {
+    const events: TraceEvent[] = [];
+    return [outcomeOf(steps.join("\n"), (event) => events.push(event)), events];
+  };
+  assert.deepEqual(runOf(ask, expect, answer, "run 300 ms"), runOf(expect, "run 300 ms"));
+});
+
+const ten = Array.from({ length: 10 }, (_, at) => `"${at}"`).join(" ");
+
+for (const [steps, problem] of [
+  [["ask Who"], '4:5 a question in quotes is expected here, but there is "Who"'],
+  [['ask " " n1 n2'], "4:5 this text must have 1 to 200 characters"],
+  [[`ask "Who?" n1 "${"x".repeat(81)}"`], "4:15 this text must have 1 to 80 characters"],
+  [['ask "Who?" n1'], "4:14 a node, or a choice in quotes is expected here, but the line ends"],
+  [['ask "Who?" n1 n4'], '4:15 a node, or a choice in quotes is expected here, but there is "n4"'],
+  [['ask "Who?" n1 n1'], "4:15 the question already has this choice"],
+  [[`ask "Who?" ${ten}`], "4:48 a question has at most 9 choices"],
+  [[ask, expect, 'answer "Nobody"'], "6:16 because is expected here, but the line ends"],
+  [[ask, expect], "4:1 this ask has no answer"],
+  [[expect, answer], "5:1 there is no ask before this answer"],
+  [[ask, expect, answer, ask], "7:1 a scenario has at most one question"],
+  [[ask, "repeat 2", expect, answer, "end"], "7:1 answer cannot be inside a block"],
+  [[ask, expect, 'answer n3 because "So."'], "6:1 this is not one of the choices in line 4"],
+  [[ask, "run 1 s", answer], "6:1 the line before an answer must be an expect that shows it"],
+  [
+    [ask, "expect role leader on n2", 'answer n1 because "So."'],
+    "6:1 the expect before this answer must be about n1 alone: … on n1",
+  ],
+] as const) {
+  test(`a mistake in a question is told: ${problem}`, () => {
+    assert.deepEqual(problemsIn(text(steps.join("\n"))), [problem]);
+  });
+}

@@ -31,7 +31,7 @@ export function appendReplyRemarks(
   const range = sent && rangeWords(sent.first, sent.last, say);
   if (!outcome.success) {
     return range === undefined
-      ? [aside(say("{0} sends nothing new: the rejection is out of date.", node), "§5.3")]
+      ? [aside(say("{0} takes the rejection for an old one, and sends nothing new.", node), "§5.3")]
       : [remark(say("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
   }
   const more =
@@ -171,7 +171,7 @@ export function proposalRemarks(
     .map(({ peer }) => nodeName(peer));
   if (names.length === 0) return [appended];
   const text = say(
-    "{0} sends it to {1} with the next heartbeat, or once an earlier message is acknowledged.",
+    "{0} has not sent it to {1} yet, because it still waits for an acknowledgement.",
     node,
     joined(names, say),
   );

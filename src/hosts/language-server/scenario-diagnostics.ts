@@ -1,6 +1,11 @@
 import { DiagnosticSeverity, type Diagnostic } from "vscode-languageserver";
 import type { TextDocument } from "vscode-languageserver-textdocument";
-import { parseInSteps, type Parsed } from "../../sources/scenario/index.ts";
+import {
+  parseInSteps,
+  runScenario,
+  type Parsed,
+  type Problem,
+} from "../../sources/scenario/index.ts";
 import { problemLimit } from "../../sources/files/index.ts";
 import { Slices, visible } from "../../sources/files/node/index.ts";
 
@@ -38,11 +43,23 @@ export class ScenarioDiagnostics {
   }
 }
 
+/**
+ * A puzzle is also played, because the editor has no other way to try its solution. That is quick: its scene
+ * and its solution are short.
+ */
+function problemsOf(parsed: Parsed, lines: readonly string[]): readonly Problem[] {
+  if (parsed.kind === "problems") return parsed.problems;
+  if (parsed.scenario.puzzle === undefined) return [];
+  return runScenario(parsed.scenario).failures.map(({ line, text }) => {
+    return { line, column: (lines[line - 1] ?? "").search(/\S/) + 1, text };
+  });
+}
+
 /** Marks each problem at the word where it begins. */
 function diagnosticsOf(parsed: Parsed, text: string): Diagnostic[] {
-  if (parsed.kind === "scenario") return [];
   const lines = text.split("\n");
-  return parsed.problems.slice(0, problemLimit).map(({ line, column, text: message }) => {
+  const problems = problemsOf(parsed, lines);
+  return problems.slice(0, problemLimit).map(({ line, column, text: message }) => {
     const start = { line: line - 1, character: column - 1 };
     const [word = ""] =
       /^(?:"[^"]*"?|[^\s"]+)/.exec(lines[line - 1]?.slice(column - 1) ?? "") ?? [];

@@ -265,9 +265,17 @@ export class Game {
     for (const step of steps) {
       const goesOn = run.playAll([step]);
       this.#finishDisks();
-      if (!goesOn) break;
+      if (!goesOn || this.#isTooLong) break;
     }
     return run.failures;
+  }
+
+  /** Whether a log is longer than a puzzle may begin with. */
+  get #isTooLong(): boolean {
+    if (this.scenario.puzzle === undefined) return false;
+    return this.nodes.some(
+      ({ state, disk }) => lastIndex((state ?? disk).log) > gameLimits.entries,
+    );
   }
 
   #flawsOfScene(): readonly Failure[] {
@@ -276,7 +284,7 @@ export class Game {
     const at = { line: first.line, events: this.#stage.eventCount };
     if (this.isWon) return [{ ...at, text: "the puzzle is won before the first move" }];
     const { entries, waiting } = gameLimits;
-    if (this.nodes.some(({ state, disk }) => lastIndex((state ?? disk).log) > entries)) {
+    if (this.#isTooLong) {
       return [{ ...at, text: `a puzzle begins with at most ${entries} entries in a log` }];
     }
     const text = `a puzzle begins with fewer than ${waiting} waiting messages: lose some in the scene`;

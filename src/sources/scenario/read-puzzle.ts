@@ -9,6 +9,7 @@ import {
   plainMoves,
   winExpectations,
   type Allowance,
+  type Commands,
   type Expectation,
   type Problem,
   type Puzzle,
@@ -36,6 +37,8 @@ export const sceneSteps: readonly StepBody["kind"][] = [
 
 /** A puzzle has at most this many lines of each kind, so that a click on it stays fast. */
 const mostLines = { scene: 100, allow: 20, win: 20 };
+
+const mostCommands = 10;
 
 const timeless = "time stands still between its moves";
 
@@ -121,10 +124,13 @@ export class PuzzleReader {
       this.#foreign.push({ line, column, text: `a puzzle has no ${word}: ${why}` });
   }
 
-  noteStep({ kind }: StepBody, line: Line, column: number): void {
+  noteStep(step: StepBody, line: Line, column: number): void {
     if (!this.hasGoal) return;
-    if (!sceneSteps.includes(kind)) {
+    if (!sceneSteps.includes(step.kind)) {
       line.wrong(`the scene of a puzzle is set with ${listed(sceneSteps)}`, column);
+    }
+    if (step.kind === "submit" && !isShort(step.commands)) {
+      line.wrong(`a line of a scene submits at most ${mostCommands} short commands`, column);
     }
     this.#count("scene", line, column);
   }
@@ -204,6 +210,12 @@ export class PuzzleReader {
   #wrong(line: number, text: string): void {
     this.#problems.push({ line, column: 1, text });
   }
+}
+
+function isShort(commands: Commands): boolean {
+  if (commands.kind === "new") return commands.count <= mostCommands && commands.bytes === 0;
+  const { length } = commands.commands;
+  return length <= mostCommands && commands.commands.every((each) => each.length <= 100);
 }
 
 function idsOf(place: Place): readonly NodeId[] {

@@ -30,6 +30,14 @@ const coloured: readonly (readonly [line: string, ...shown: readonly string[]])[
   ],
   ['ask "Who?" n1', "ask  support.function.ask", `"Who?"  ${command}`, `n1  ${node}`],
   ['answer n1 because "So."', "answer  support.function.ask", `n1  ${node}`, `"So."  ${command}`],
+  ["hint   Is n2 up?", `hint  ${heading}`, "Is n2 up?  string.unquoted.prose"],
+  ["allow  wake n1 deliver", `allow  ${heading}`, `n1  ${node}`],
+  [
+    "win when election-safety breaks",
+    "win  support.function.expect",
+    "election-safety  variable.parameter.rule",
+  ],
+  ["solution", `solution  ${heading}`],
   ["end", `end  ${step}`],
 ];
 

@@ -46,6 +46,18 @@ test("what is wrong with a scenario is underlined as one types, until it is mend
   );
 });
 
+test("a puzzle is played as one types, and the move that its solution cannot make is underlined", async (t) => {
+  const editor = await TestEditor.open(t);
+  const puzzle =
+    "title A\ngoal B\nnodes 3\nallow restart\nwin when stale read\nsolution\n  restart n1";
+  await editor.show(uri, puzzle, "raft-scenario");
+  await until(
+    () => editor.diagnostics(uri).length > 0,
+    () => "a problem",
+  );
+  assert.deepEqual(underlined(editor, puzzle), ["7: restart: n1 is not down"]);
+});
+
 test("a scenario is no file of a lab: nothing else is told of it, and no folder is watched", async (t) => {
   const editor = await TestEditor.open(t);
   await editor.show(uri, whole, "raft-scenario");

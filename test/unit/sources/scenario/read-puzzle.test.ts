@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { runScenario } from "../../../../src/sources/scenario/index.ts";
 import { calm, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
@@ -43,6 +45,10 @@ const mistakes: readonly (readonly [lines: string, problem: string | RegExp])[] 
   [`node n1 timeout 1 s; allow wake; ${never}`, /^4:9 a puzzle has no timeout/],
   [`allow wake; isolate n1; ${never}`, /^5:1 the scene of a puzzle is set with wake, sync, /],
   [`allow wake; ${"wake n1; ".repeat(101)}${never}`, /^105:1 .* at most 100 steps in its scene$/],
+  [
+    `allow wake; submit 1000 commands; ${never}`,
+    "5:1 a line of a scene submits at most 10 short commands",
+  ],
   ["allow wake; win when peace", /^5:10 "two leaders in one term", .* but there is "peace"$/],
   ["allow wake; win when two leaders in a term", /^5:25 one or different is expected here/],
   ["allow wake; win when election-safety", /^5:25 breaks is expected here/],
@@ -118,5 +124,23 @@ test("a puzzle fails if its scene wins it, or does not fit on the board", () => 
   assert.match(
     failuresOfPuzzle(`allow wake; ${"wake n1; ".repeat(20)}${never}`).join(),
     /fewer than 40 waiting/,
+  );
+});
+
+test("the puzzle in docs/scenarios.md is solved, and each phrase in its table wins a game of these tests", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../docs/scenarios.md"), "utf8");
+  const [, section = ""] = page.split("## Puzzles");
+  const [, example = "", rest = ""] = section.split("```");
+  const scenario = scenarioIn(example);
+  assert.equal(scenario.puzzle?.solution.length, 4);
+  assert.deepEqual(runScenario(scenario).failures, []);
+
+  const [, table = ""] = rest.split("| condition");
+  const phrases = [...table.matchAll(/^\| `([a-z ]+)`/gm)].map(([, phrase]) => phrase);
+  assert.equal(phrases.length, 7);
+  const played = Object.values(wins).map(([puzzle]) => puzzle);
+  assert.deepEqual(
+    phrases.filter((phrase) => !played.some((each) => each.endsWith(`win when ${phrase}`))),
+    [],
   );
 });

@@ -47,9 +47,9 @@ test("every word of docs/scenarios.md stands in a scenario", () => {
     ),
   );
   const spans = readFileSync(join(root, "docs/scenarios.md"), "utf8")
-    // Takes the part about the language, without the example and the last section.
+    // Takes the part about the language, without the example. read-puzzle.test.ts tests the puzzles' part.
     .replace(/^[\s\S]*?^## The cluster$/m, "")
-    .replace(/^## Where they come from$[\s\S]*/m, "")
+    .replace(/^## Puzzles$[\s\S]*/m, "")
     .replaceAll("```", "`")
     .matchAll(/`([^`]+)`/g);
   const words = [...spans]

@@ -172,7 +172,7 @@ test("a game ends after its greatest number of moves", () => {
 test("the key does not depend on the order of independent moves, but on what a disk holds back", () => {
   const keyAfter = (moves: string) => gameAfter(`allow wake deliver sync n2; ${never}`, moves).key;
   const both = "wake n1; wake n3; deliver n1 to n2";
-  assert.equal(keyAfter(both), keyAfter("wake n1; deliver n1 to n2; wake n3"));
+  assert.equal(keyAfter(both), keyAfter("wake n3; wake n1; deliver n1 to n2"));
   assert.notEqual(keyAfter(both), keyAfter("wake n1; wake n3; deliver n3 to n2"));
   assert.notEqual(keyAfter(both), keyAfter(`${both}; sync n2`));
 });

@@ -3,11 +3,11 @@ import { unreachable, type NodeId, type RaftState } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import {
   logHolds,
-  type Chronicle,
-  type Confirmed,
+  type GameChronicle,
+  type ConfirmedCommand,
   type Deletion,
   type SecondApplication,
-} from "./chronicle.ts";
+} from "./game-chronicle.ts";
 import { claimOf } from "./judge.ts";
 import type { WinCondition, WinExpectation } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
@@ -17,7 +17,7 @@ export type Feat =
   | { readonly kind: "breaks"; readonly finding: Finding }
   /** The term of `one` is not newer than that of `other`. */
   | { readonly kind: "twoLeaders"; readonly one: RaftState; readonly other: RaftState }
-  | ({ readonly kind: "confirmedLost"; readonly leader: RaftState } & Confirmed)
+  | ({ readonly kind: "confirmedLost"; readonly leader: RaftState } & ConfirmedCommand)
   | ({ readonly kind: "confirmedOverwritten" | "majorityOverwritten" } & Deletion)
   | {
       readonly kind: "staleRead";
@@ -25,7 +25,7 @@ export type Feat =
       readonly name: string;
       /** As JSON; null if the node answered that the name is not set. */
       readonly value: string | null;
-      readonly missed: Confirmed;
+      readonly missed: ConfirmedCommand;
     }
   | ({ readonly kind: "appliedTwice" } & SecondApplication)
   /** `nodes` are those that the expectation names; empty if it names none. */
@@ -39,7 +39,7 @@ export type Feat =
 export function featOf(
   condition: WinCondition,
   stage: Stage,
-  chronicle: Chronicle,
+  chronicle: GameChronicle,
 ): Feat | undefined {
   switch (condition.kind) {
     case "breaks": {
@@ -88,7 +88,10 @@ function twoLeaders(leaders: readonly RaftState[], isSameTerm: boolean): Feat | 
 }
 
 /** A leader of an older term may lack a committed entry in correct Raft, too. So it does not count. */
-function confirmedLost(leaders: readonly RaftState[], all: readonly Confirmed[]): Feat | undefined {
+function confirmedLost(
+  leaders: readonly RaftState[],
+  all: readonly ConfirmedCommand[],
+): Feat | undefined {
   for (const confirmed of all) {
     const leader = leaders.findLast(
       ({ currentTerm, log }) => currentTerm >= confirmed.toldIn && !logHolds(log, confirmed),
@@ -98,7 +101,7 @@ function confirmedLost(leaders: readonly RaftState[], all: readonly Confirmed[])
   return undefined;
 }
 
-function staleRead({ requests }: Chronicle): Feat | undefined {
+function staleRead({ requests }: GameChronicle): Feat | undefined {
   for (const { node, errand, answer, mustSee: missed } of requests) {
     if (errand.kind !== "read" || answer?.kind !== "read" || missed === undefined) continue;
     const { name } = errand;

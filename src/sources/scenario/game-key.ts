@@ -5,7 +5,7 @@ import {
   type Persistent,
   type RaftState,
 } from "../../raft/index.ts";
-import type { Chronicle, GameRequest } from "./chronicle.ts";
+import type { GameChronicle, GameRequest } from "./game-chronicle.ts";
 import type { WinCondition } from "./scenario.ts";
 
 // The parts of `Game.key`. They leave out times, ids and the numbers of messages, because these depend on
@@ -40,7 +40,7 @@ export function requestKey({ node, errand, answer, mustSee }: GameRequest): stri
 }
 
 /** The part of the past on which the condition depends, beyond what nodes and clients still know. */
-export function pastKey(condition: WinCondition, chronicle: Chronicle): string {
+export function pastKey(condition: WinCondition, chronicle: GameChronicle): string {
   switch (condition.kind) {
     case "majorityOverwritten":
       return chronicle.onMajority

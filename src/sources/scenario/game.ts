@@ -12,7 +12,7 @@ import {
 import { checks } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { Chronicle, type GameRequest, type Letter, type NodeInput } from "./chronicle.ts";
+import { GameChronicle, type GameRequest, type Letter, type NodeInput } from "./game-chronicle.ts";
 import { featOf, type Feat } from "./feats.ts";
 import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
@@ -88,7 +88,7 @@ export class Game {
   /** The lines of the scene that have failed. Such a game is not what its author meant. */
   readonly sceneFailures: readonly Failure[];
   readonly #stage: Stage;
-  readonly #chronicle: Chronicle;
+  readonly #chronicle: GameChronicle;
   readonly #ids: readonly NodeId[];
   readonly #allowed: readonly Allowance[];
   readonly #conditions: Puzzle["conditions"];
@@ -111,7 +111,7 @@ export class Game {
       checks: isQuick ? checks.filter(({ id }) => named.includes(id)) : checks,
       wakesAtOnce: true,
     });
-    this.#chronicle = new Chronicle(this.#stage, scenario.size);
+    this.#chronicle = new GameChronicle(this.#stage, scenario.size);
     this.#ids = this.#stage.members;
     const failures = this.#playSteps(scenario.steps);
     this.#judge();

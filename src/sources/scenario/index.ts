@@ -1,4 +1,4 @@
-export type { GameRequest, Letter, NodeInput } from "./chronicle.ts";
+export type { GameRequest, Letter, NodeInput } from "./game-chronicle.ts";
 export type { Feat } from "./feats.ts";
 export {
   Game,

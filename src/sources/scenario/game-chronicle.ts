@@ -41,7 +41,7 @@ export interface GameRequest {
   /** Null while the client waits. `unanswered`: the node has crashed, so no answer will come. */
   readonly answer: Answer | { readonly kind: "unanswered" } | null;
   /** For a read: the newest write to its name that was confirmed before the read began. */
-  readonly mustSee: Confirmed | undefined;
+  readonly mustSee: ConfirmedCommand | undefined;
 }
 
 /** An input of a node, with the state in which the node got it. */
@@ -57,7 +57,7 @@ export interface PlacedEntry {
 }
 
 /** A command about which its client was told that it is committed. */
-export interface Confirmed extends PlacedEntry {
+export interface ConfirmedCommand extends PlacedEntry {
   readonly entry: Extract<Entry, { kind: "command" }>;
   /** The current term of the node that told the client. */
   readonly toldIn: Term;
@@ -76,7 +76,7 @@ export interface SecondApplication extends PlacedEntry {
 }
 
 /** Remembers from the events of a game what its board shows, and what its winning conditions ask about. */
-export class Chronicle {
+export class GameChronicle {
   readonly #stage: Stage;
   readonly #size: number;
   readonly #letters = new Map<MessageId, Letter>();
@@ -87,7 +87,7 @@ export class Chronicle {
   readonly #logs = new Map<NodeId, Log>();
   /** For each node, the index at which it has applied each command of a client since it started. */
   readonly #applied = new Map<NodeId, Map<string, LogIndex>>();
-  readonly confirmed: Confirmed[] = [];
+  readonly confirmed: ConfirmedCommand[] = [];
   /** The entries that were in a majority of the logs at some moment. */
   readonly onMajority: PlacedEntry[] = [];
   /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */

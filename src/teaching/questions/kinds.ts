@@ -1,8 +1,15 @@
 import { invariant } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
+import { electionQuestion } from "./election.ts";
 import type { Question, QuestionKind, QuestionMaker } from "./question.ts";
+import { repairQuestion } from "./repair.ts";
+import { replyQuestion } from "./reply.ts";
 
-const makers: Partial<Record<QuestionKind, QuestionMaker>> = {};
+const makers: Partial<Record<QuestionKind, QuestionMaker>> = {
+  election: electionQuestion,
+  reply: replyQuestion,
+  repair: repairQuestion,
+};
 
 /** The question of a seed. Stored answers are marked later, so a seed must give the same question for ever. */
 export function questionOf(kind: QuestionKind, seed: number, say: Say): Question {

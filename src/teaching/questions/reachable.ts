@@ -2,48 +2,50 @@ import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
 
 /** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
-export interface Disk {
+export interface DrawnNode {
   readonly id: NodeId;
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly log: readonly Term[];
 }
 
+export interface HistoryShape {
+  readonly size: number;
+  readonly terms: number;
+  /** No log gets more entries. The history ends early when a leader would need more. */
+  readonly longest: number;
+  /** If true, a node may miss the first leader. Otherwise all logs have the same first entry. */
+  readonly mayMissFirst?: boolean;
+}
+
 /** A cluster at the end of a term. */
-export interface Reached {
+export interface ReachedState {
   readonly term: Term;
   readonly candidate: NodeId;
   /** Whether the candidate has won. Then it still leads, and its log ends with an entry of this term. */
   readonly isElected: boolean;
-  readonly disks: readonly Disk[];
+  readonly disks: readonly DrawnNode[];
 }
 
 /**
  * Draws a history of elections and replication by the rules of Figure 2, and returns the cluster after each
- * term. So every state could really occur. No log gets more than `longest` entries; the history ends early
- * when a leader would need more.
+ * term. So every state could really occur.
  *
  * Any change to the order of the draws changes the question of every seed.
  */
-export function reachableStates(
-  chance: Chance,
-  {
-    size,
-    terms,
-    longest,
-  }: { readonly size: number; readonly terms: number; readonly longest: number },
-): readonly Reached[] {
-  let disks: readonly Disk[] = Array.from({ length: size }, (_, at) => {
+export function reachableStates(chance: Chance, history: HistoryShape): readonly ReachedState[] {
+  const { size, terms, longest } = history;
+  let disks: readonly DrawnNode[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, votedFor: null, log: [] };
   });
-  const states: Reached[] = [];
+  const states: ReachedState[] = [];
   for (let term = 1; term <= terms; term++) {
     const isElected = term === 1 || chance.happens(0.75);
     const candidates = isElected ? disks.filter((each) => isElectable(each, disks)) : disks;
     const candidate = oneOf(chance, candidates);
     if (isElected && candidate.log.length >= longest) break;
     disks = afterElection(chance, disks, { candidate, term, isElected });
-    if (isElected) disks = afterLeading(chance, disks, { leader: candidate, term, longest });
+    if (isElected) disks = afterLeading(chance, disks, { ...history, leader: candidate, term });
     states.push({ term, candidate: candidate.id, isElected, disks });
   }
   return states;
@@ -72,16 +74,16 @@ export function shuffled<T>(chance: Chance, items: readonly T[]): readonly T[] {
   return items.flatMap(() => left.splice(chance.below(left.length), 1));
 }
 
-function isElectable({ log }: Disk, disks: readonly Disk[]): boolean {
+function isElectable({ log }: DrawnNode, disks: readonly DrawnNode[]): boolean {
   return 2 * disks.filter((voter) => isAsUpToDate(log, voter.log)).length > disks.length;
 }
 
 /** The request reaches just enough voters for a win, or too few. Some nodes that refuse get it, too. */
 function afterElection(
   chance: Chance,
-  disks: readonly Disk[],
-  { candidate, term, isElected }: { candidate: Disk; term: Term; isElected: boolean },
-): readonly Disk[] {
+  disks: readonly DrawnNode[],
+  { candidate, term, isElected }: { candidate: DrawnNode; term: Term; isElected: boolean },
+): readonly DrawnNode[] {
   const willing = disks.filter(
     (disk) => disk !== candidate && isAsUpToDate(candidate.log, disk.log),
   );
@@ -99,15 +101,14 @@ function afterElection(
 /** The leader appends its no-op and some commands. Each other node gets its log up to some index, or nothing. */
 function afterLeading(
   chance: Chance,
-  disks: readonly Disk[],
-  { leader, term, longest }: { leader: Disk; term: Term; longest: number },
-): readonly Disk[] {
+  disks: readonly DrawnNode[],
+  { leader, term, longest, mayMissFirst = false }: HistoryShape & { leader: DrawnNode; term: Term },
+): readonly DrawnNode[] {
   const added = Array.from({ length: oneOf(chance, [1, 1, 2, 2, 3]) }, () => term);
   const log = [...leader.log, ...added].slice(0, longest);
   return disks.map((disk) => {
     if (disk.id === leader.id) return { ...disk, log };
-    // Everybody hears the first leader, so that no log is empty.
-    if (term > 1 && chance.happens(0.6)) return disk;
+    if ((term > 1 || mayMissFirst) && chance.happens(0.6)) return disk;
     const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
     return {
       id: disk.id,

@@ -34,6 +34,7 @@ const speakers: readonly Speaker[] = [
   { folder: "src/teaching/tour", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/board", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/checklist", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/teaching/questions", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/marks", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/practice", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/report", call: String.raw`(?<!function |\.)\bsay` },

@@ -1,0 +1,131 @@
+import type { Message, NodeId } from "../../raft/index.ts";
+import type { Sentence } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
+import { whyEnd, whyVote } from "./why-vote.ts";
+
+type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
+export type EntriesRequest = Extract<Message, { kind: "AppendEntries" }>;
+
+/** A request, and the two nodes just before it arrives. */
+export interface WaitingRequest {
+  readonly request: VoteRequest | EntriesRequest;
+  readonly sender: DrawnNode;
+  readonly receiver: DrawnNode;
+}
+
+/** Something that the receiver of a request tests. */
+export interface ReceiverCondition {
+  readonly id: string;
+  /** The reason for a refusal, as an option. */
+  readonly label: string;
+  readonly holds: boolean;
+  /** The condition, applied to this request. Empty if another condition says it all. */
+  readonly why: readonly Sentence[];
+}
+
+/** The conditions in the order of Figure 2. They only explain the reply, which a real node gives. */
+export function receiverConditions(
+  waiting: WaitingRequest,
+  say: Say,
+): readonly ReceiverCondition[] {
+  const { request, sender, receiver } = waiting;
+  const term = {
+    id: "old-term",
+    label: say("The request comes from an older term"),
+    holds: request.term >= receiver.currentTerm,
+    why: [{ text: termText(waiting, say), section: "§5.1" }],
+  };
+  if (request.kind === "AppendEntries") return [term, ...entryConditions(request, receiver, say)];
+  const vote = request.term === receiver.currentTerm ? receiver.votedFor : null;
+  return [
+    term,
+    {
+      id: "voted",
+      label: say("It has already voted in the request's term"),
+      holds: vote === null || vote === request.from,
+      why: [{ text: voteText(request, vote, say), section: "§5.2" }],
+    },
+    {
+      id: "log",
+      label: say("The candidate's log is less up-to-date"),
+      holds: isAsUpToDate(sender.log, receiver.log),
+      why: [whyEnd(sender, say), whyVote(sender, receiver, say)],
+    },
+  ];
+}
+
+function termText(
+  { request: { term }, receiver: { id, currentTerm } }: WaitingRequest,
+  say: Say,
+): string {
+  const name = nodeName(id);
+  if (term === currentTerm)
+    return say("The request has term {0}, and {1} is in the same term.", term, name);
+  if (term > currentTerm) {
+    return say("The request has the newer term {0}, so {1} first moves to that term.", term, name);
+  }
+  return say(
+    "The request has term {0}, but {1} is already in term {2}. It refuses, and replies with its own term.",
+    term,
+    name,
+    currentTerm,
+  );
+}
+
+function voteText({ from, to, term }: VoteRequest, vote: NodeId | null, say: Say): string {
+  const name = nodeName(to);
+  if (vote === null) return say("{0} has not voted in term {1}.", name, term);
+  return vote === from
+    ? say("{0} has voted for the same candidate in this term, and may repeat that vote.", name)
+    : say(
+        "{0} has voted for {1} in this term, so it refuses every other candidate.",
+        name,
+        nodeName(vote),
+      );
+}
+
+function entryConditions(
+  { prevLogIndex, prevLogTerm }: EntriesRequest,
+  { id, log }: DrawnNode,
+  say: Say,
+): readonly ReceiverCondition[] {
+  const name = nodeName(id);
+  const term = log[prevLogIndex - 1];
+  const missing = say(
+    "prevLogIndex is {0}, but the log of {1} ends at index {2}. So it refuses.",
+    prevLogIndex,
+    name,
+    log.length,
+  );
+  const compared = (own: number) =>
+    own === prevLogTerm
+      ? say(
+          "At prevLogIndex {0}, {1} has an entry of term {2}. That is prevLogTerm, so it accepts the request.",
+          prevLogIndex,
+          name,
+          own,
+        )
+      : say(
+          "At prevLogIndex {0}, {1} has an entry of term {2}. But prevLogTerm is {3}, so it refuses.",
+          prevLogIndex,
+          name,
+          own,
+          prevLogTerm,
+        );
+  return [
+    {
+      id: "no-entry",
+      label: say("Its log has no entry at prevLogIndex"),
+      holds: term !== undefined,
+      why: term === undefined ? [{ text: missing, section: "§5.3" }] : [],
+    },
+    {
+      id: "other-term",
+      label: say("Its entry at prevLogIndex has another term"),
+      holds: term === undefined || term === prevLogTerm,
+      why: term === undefined ? [] : [{ text: compared(term), section: "§5.3" }],
+    },
+  ];
+}

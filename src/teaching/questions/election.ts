@@ -1,0 +1,301 @@
+import type { Term } from "../../raft/index.ts";
+import { Chance } from "../../sources/simulator/index.ts";
+import type { Film, Frame, Sentence } from "../../views/practice/index.ts";
+import { joined, type Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { isSamePick } from "./outcome.ts";
+import { mistakesBeside, nodeOption, noneOption, orNone } from "./parts.ts";
+import type { AskedPart, Question } from "./question.ts";
+import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
+import { Rehearsal } from "./rehearsal.ts";
+import { whyEnd, whyVote } from "./why-vote.ts";
+
+/**
+ * Who can be elected, and by whose votes (§5.2, §5.4.1)?
+ *
+ * 1. The nodes that can win. Ids: the running nodes, `n1` …
+ * 2. The other nodes that vote for the marked node. Ids: the other running nodes, and `none`.
+ */
+export function electionQuestion(seed: number, say: Say): Question {
+  const chance = new Chance(seed);
+  const cluster = drawCluster(chance);
+  const candidate = drawCandidate(chance, cluster);
+  return {
+    situation: situationOf(cluster, say),
+    board: rehearsalOf(cluster, say).board,
+    parts: [winnersPart(cluster, say), votersPart(cluster, candidate, say)],
+    proof: () => proofOf(cluster, candidate, say),
+  };
+}
+
+interface Cluster {
+  readonly disks: readonly DrawnNode[];
+  readonly running: readonly DrawnNode[];
+}
+
+/** Whether a node votes for a candidate, by the rule or by a mistake. */
+type Voting = (candidate: DrawnNode, voter: DrawnNode) => boolean;
+
+const byRule: Voting = (candidate, voter) => isAsUpToDate(candidate.log, voter.log);
+
+/** With fewer than two nodes down, a majority of the running nodes is a majority of all. */
+const shapes = [
+  { size: 3, down: 0 },
+  { size: 5, down: 0 },
+  { size: 5, down: 0 },
+  { size: 5, down: 0 },
+  { size: 5, down: 1 },
+  { size: 5, down: 1 },
+  { size: 5, down: 2 },
+] as const;
+
+function drawCluster(chance: Chance): Cluster {
+  const { size, down } = oneOf(chance, shapes);
+  const isLengthMisleading = chance.happens(0.7);
+  for (;;) {
+    const states = reachableStates(chance, { size, terms: 3 + chance.below(4), longest: 6 });
+    const disks = states.at(-1)?.disks ?? [];
+    const stopped = shuffled(chance, disks).slice(0, down);
+    const cluster = { disks, running: disks.filter((disk) => !stopped.includes(disk)) };
+    const winners = idsOf(winnersOf(cluster, byRule));
+    if (winners.length === cluster.running.length) continue;
+    if (!isLengthMisleading || !isSamePick(idsOf(winnersOf(cluster, byLength)), winners))
+      return cluster;
+  }
+}
+
+/** A candidate for which all or none vote teaches least, so it is drawn less often. */
+function drawCandidate(chance: Chance, cluster: Cluster): DrawnNode {
+  const weighted = cluster.running.flatMap((disk) => {
+    const { length } = votersOf(cluster, disk, byRule);
+    return length === 0 || length === cluster.running.length - 1 ? [disk] : [disk, disk, disk];
+  });
+  return oneOf(chance, weighted);
+}
+
+const byLength: Voting = (candidate, voter) => candidate.log.length >= voter.log.length;
+const byCurrentTerm: Voting = (candidate, voter) => candidate.currentTerm >= voter.currentTerm;
+const byLastTerm: Voting = (candidate, voter) =>
+  (candidate.log.at(-1) ?? 0) >= (voter.log.at(-1) ?? 0);
+const onlyIfNewer: Voting = (candidate, voter) => !byRule(voter, candidate);
+
+/** The other running nodes that vote for the candidate. */
+function votersOf({ running }: Cluster, candidate: DrawnNode, votes: Voting): readonly DrawnNode[] {
+  return running.filter((voter) => voter !== candidate && votes(candidate, voter));
+}
+
+function winnersOf(
+  cluster: Cluster,
+  votes: Voting,
+  needed = majorityIn(cluster.disks),
+): readonly DrawnNode[] {
+  return cluster.running.filter((disk) => 1 + votersOf(cluster, disk, votes).length >= needed);
+}
+
+function majorityIn(disks: readonly DrawnNode[]): number {
+  return Math.floor(disks.length / 2) + 1;
+}
+
+function idsOf(disks: readonly DrawnNode[]): readonly string[] {
+  return disks.map(({ id }) => id);
+}
+
+function namesOf(disks: readonly DrawnNode[], say: Say): string {
+  return joined(idsOf(disks).map(nodeName), say);
+}
+
+function stoppedIn({ disks, running }: Cluster): readonly DrawnNode[] {
+  return disks.filter((disk) => !running.includes(disk));
+}
+
+function situationOf(cluster: Cluster, say: Say): string {
+  const stopped = stoppedIn(cluster);
+  return [
+    say("These {0} nodes have no leader.", cluster.disks.length),
+    ...(stopped.length === 1 ? [say("{0} stays down.", namesOf(stopped, say))] : []),
+    ...(stopped.length > 1 ? [say("{0} stay down.", namesOf(stopped, say))] : []),
+    say(
+      "One node becomes a candidate in a term that is newer than all terms here. It votes for itself and asks the others. No message is lost, and no log changes before the votes.",
+    ),
+  ].join(" ");
+}
+
+/** The wrong ways to vote, each with its correction. */
+function wrongVotings(say: Say): readonly { readonly votes: Voting; readonly text: string }[] {
+  return [
+    {
+      votes: byLength,
+      text: say(
+        "A longer log is not always more up-to-date. The term of the last entry counts first.",
+      ),
+    },
+    {
+      votes: onlyIfNewer,
+      text: say("The candidate's log need not be newer than the voter's. An equal log is enough."),
+    },
+    {
+      votes: byLastTerm,
+      text: say("If two logs end with the same term, the longer one is more up-to-date."),
+    },
+    {
+      votes: byCurrentTerm,
+      text: say("A high current term wins no votes. Voters compare the last entries of the logs."),
+    },
+  ];
+}
+
+function winnersPart(cluster: Cluster, say: Say): AskedPart {
+  const { disks, running } = cluster;
+  const winners = winnersOf(cluster, byRule);
+  const right = idsOf(winners);
+  const counts = running.map((disk) =>
+    say("{0} would get {1}", nodeName(disk.id), 1 + votersOf(cluster, disk, byRule).length),
+  );
+  return {
+    prompt: say("Which nodes would win as this candidate? Click all of them."),
+    picks: "many",
+    options: idsOf(running).map(nodeOption),
+    marked: [],
+    right,
+    why: [
+      {
+        text: say(
+          "A node votes for a candidate whose log is at least as up-to-date as its own. The term of the last entry decides; if it is the same, the length does.",
+        ),
+        section: "§5.4.1",
+      },
+      {
+        text: say(
+          "A candidate needs the votes of {0} of the {1} nodes, its own included. {2}. So {3} can win.",
+          majorityIn(disks),
+          disks.length,
+          joined(counts, say),
+          namesOf(winners, say),
+        ),
+        section: "§5.2",
+      },
+    ],
+    mistakes: mistakesBeside(right, [
+      {
+        picked: idsOf(winnersOf(cluster, byRule, running.length)),
+        text: say(
+          "The winner need not have the most up-to-date log of all. A majority of the votes is enough.",
+        ),
+      },
+      {
+        picked: idsOf(winnersOf(cluster, byRule, majorityIn(running))),
+        text: say("A candidate needs a majority of all nodes, not only of those that are running."),
+      },
+      // A mistake can count a majority as well, or pick only the nodes that it takes for the best.
+      ...wrongVotings(say).flatMap(({ votes, text }) => [
+        { picked: idsOf(winnersOf(cluster, votes)), text },
+        { picked: idsOf(winnersOf(cluster, votes, running.length)), text },
+      ]),
+    ]),
+  };
+}
+
+function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart {
+  const others = cluster.running.filter((disk) => disk !== candidate);
+  const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
+  const right = pickedBy(byRule);
+  return {
+    prompt: say(
+      "Suppose that {0} is the candidate. Which other nodes vote for it?",
+      nodeName(candidate.id),
+    ),
+    picks: "many",
+    options: [...idsOf(others).map(nodeOption), noneOption(say)],
+    marked: [{ kind: "node", node: candidate.id }],
+    right,
+    why: whyVotes(cluster, candidate, say),
+    mistakes: mistakesBeside(
+      right,
+      wrongVotings(say).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
+    ),
+  };
+}
+
+function whyVotes({ running }: Cluster, candidate: DrawnNode, say: Say): readonly Sentence[] {
+  const others = running.filter((disk) => disk !== candidate);
+  return [whyEnd(candidate, say), ...others.map((voter) => whyVote(candidate, voter, say))];
+}
+
+function rehearsalOf(cluster: Cluster, say: Say): Rehearsal {
+  const rehearsal = new Rehearsal(cluster.disks, say);
+  rehearsal.play(...stoppedIn(cluster).map(({ id }) => `crash ${id}`));
+  return rehearsal;
+}
+
+/**
+ * A loser and then a winner stand, and the asked candidate is one of them. The other is the one that comes
+ * closest to the line between them. A lost election changes no log, so the second one has the same votes.
+ */
+function proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Film {
+  const winners = winnersOf(cluster, byRule);
+  const votesFor = (disk: DrawnNode) => votersOf(cluster, disk, byRule).length;
+  const ranked = cluster.running.toSorted((one, other) => votesFor(one) - votesFor(other));
+  const candidates = winners.includes(asked)
+    ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
+    : [asked, ranked.find((disk) => winners.includes(disk))];
+  const rehearsal = rehearsalOf(cluster, say);
+  const start = rehearsal.firstFrame();
+  const newest = Math.max(...cluster.disks.map(({ currentTerm }) => currentTerm));
+  const elections = candidates
+    .filter((disk) => disk !== undefined)
+    .flatMap((candidate, at) =>
+      electionFrames(rehearsal, { cluster, candidate, term: newest + 1 + at }, say),
+    );
+  return {
+    title: say("One candidate loses, and another wins"),
+    frames: [start, ...elections],
+    conclusion: winnersPart(cluster, say).why,
+  };
+}
+
+function electionFrames(
+  rehearsal: Rehearsal,
+  { cluster, candidate, term }: { cluster: Cluster; candidate: DrawnNode; term: Term },
+  say: Say,
+): readonly Frame[] {
+  const { id } = candidate;
+  const name = nodeName(id);
+  const isBehind = () => rehearsal.diskOf(id).currentTerm < term - 1;
+  const timeOut = isBehind()
+    ? say("{0} times out again and again, until it is in term {1}", name, term)
+    : say("{0} times out", name);
+  const [votes, needed] = [
+    1 + votersOf(cluster, candidate, byRule).length,
+    majorityIn(cluster.disks),
+  ];
+  const result =
+    votes < needed
+      ? say(
+          "{0} gets {1} of {2} votes, but needs {3}. No log has changed.",
+          name,
+          votes,
+          cluster.disks.length,
+          needed,
+        )
+      : say(
+          "{0} gets {1} of {2} votes. It becomes leader, and appends its no-op.",
+          name,
+          votes,
+          cluster.disks.length,
+        );
+  while (isBehind()) rehearsal.play(`wake ${id}`);
+  rehearsal.clearNetwork();
+  return [
+    rehearsal.frameAfter({ lines: [`wake ${id}`], caption: timeOut }),
+    rehearsal.frameAfter({
+      lines: [`deliver ${id} to up`, `lose ${id} to down`],
+      caption: say("The requests of {0} arrive", name),
+      effects: whyVotes(cluster, candidate, say),
+    }),
+    rehearsal.frameAfter({
+      lines: [`deliver up to ${id}`],
+      caption: say("The replies arrive at {0}", name),
+      effects: [{ text: result, section: "§5.2" }],
+    }),
+  ];
+}

@@ -1,0 +1,44 @@
+import type { LogIndex, NodeId } from "../../raft/index.ts";
+import type { Option } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { isSamePick } from "./outcome.ts";
+import type { AskedPart } from "./question.ts";
+
+export function nodeOption(node: NodeId): Option {
+  return { id: node, at: { kind: "node", node }, label: nodeName(node) };
+}
+
+/** One option for each column of the logs, up to `last`. */
+export function indexOptions(last: LogIndex, say: Say): readonly Option[] {
+  return indexesAfter(0, last).map((index) => {
+    return { id: String(index), at: { kind: "index", index }, label: say("Index {0}", index) };
+  });
+}
+
+export function noneOption(say: Say): Option {
+  return { id: "none", at: null, label: say("None") };
+}
+
+/** A part never takes an empty answer. */
+export function orNone(ids: readonly string[]): readonly string[] {
+  return ids.length === 0 ? ["none"] : ids;
+}
+
+/** The indexes after `before`, up to `last`. */
+export function indexesAfter(before: LogIndex, last: LogIndex): readonly LogIndex[] {
+  return Array.from({ length: Math.max(0, last - before) }, (_, at) => before + 1 + at);
+}
+
+/** Keeps the mistakes that lead to a wrong answer on this board, and of those with the same answer the first. */
+export function mistakesBeside(
+  right: readonly string[],
+  all: AskedPart["mistakes"],
+): AskedPart["mistakes"] {
+  return all.filter(
+    ({ picked }, at) =>
+      picked.length > 0 &&
+      !isSamePick(picked, right) &&
+      all.findIndex((other) => isSamePick(other.picked, picked)) === at,
+  );
+}

@@ -1,0 +1,117 @@
+import { invariant, slice, type NodeId } from "../../raft/index.ts";
+import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
+import type { Board, BoardMessage, Frame, Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { boardMessageOf, boardOf, frameOfShot, type Shot } from "../board/index.ts";
+import type { DrawnNode } from "./reachable.ts";
+
+/**
+ * Real nodes that start from drawn terms and logs, and the board that a question shows of them. A question and
+ * its proof play the same lines, so the film begins with the question's board.
+ */
+export class Rehearsal {
+  readonly #game: Game;
+  readonly #say: Say;
+  readonly #hidden: NodeId | null;
+  #held: Letter | null = null;
+
+  /** The `hidden` node only helps to elect a leader. The board shows neither that node nor any vote then. */
+  constructor(disks: readonly DrawnNode[], say: Say, hidden: NodeId | null = null) {
+    const starts = disks
+      .filter(({ currentTerm }) => currentTerm > 0)
+      .map(({ id, log, currentTerm }) => {
+        return `node ${id} ${log.length > 0 ? `log ${log.join(" ")}` : ""} term ${currentTerm}`;
+      });
+    const headings = ["title A question", "shows Its answer.", `nodes ${disks.length}`, "by hand"];
+    const parsed = parseScenario([...headings, ...starts, "sync all"].join("\n"));
+    invariant(parsed.kind === "scenario", "drawn nodes can be written as a scenario");
+    this.#game = new Game(parsed.scenario, { isQuick: true });
+    this.#say = say;
+    this.#hidden = hidden;
+  }
+
+  get board(): Board {
+    return this.#shown(boardOf(this.#game, this.#say, { isTermsOnly: true }));
+  }
+
+  /** Plays steps of the scenario language, without frames. */
+  play(...lines: readonly string[]): void {
+    for (const line of lines) {
+      const obstacle = this.#game.direct(line);
+      invariant(obstacle === undefined, `a question can play ${line}: ${obstacle?.text}`);
+    }
+  }
+
+  /** The newest message that waits on this link. */
+  newest(from: NodeId, to: NodeId): Letter {
+    const letter = this.#game.letters.findLast(
+      ({ message }) => message.from === from && message.to === to,
+    );
+    invariant(letter !== undefined, `a message from ${from} to ${to} waits`);
+    return letter;
+  }
+
+  /** Delivers only the newest message on this link, and returns it. */
+  deliver(from: NodeId, to: NodeId): Letter {
+    const letter = this.newest(from, to);
+    this.play(deliveryOf(letter));
+    return letter;
+  }
+
+  /** Loses all messages. The board shows the `held` one as waiting, because a copy of it can still arrive. */
+  clearNetwork(held: Letter | null = null): void {
+    this.play("lose all to all");
+    this.#held = held;
+  }
+
+  diskOf(id: NodeId): DrawnNode {
+    const node = this.#game.nodes.find((each) => each.id === id);
+    invariant(node !== undefined, `${id} is in the rehearsal`);
+    const { currentTerm, votedFor, log } = node.disk;
+    return { id, currentTerm, votedFor, log: slice(log, 1).map(({ term }) => term) };
+  }
+
+  firstFrame(marked: readonly Spot[] = []): Frame {
+    return { board: this.board, move: "", effects: [], marked };
+  }
+
+  frameAfter(shot: Shot): Frame {
+    this.#held = null;
+    const frame = frameOfShot(this.#game, shot, this.#say, { isTermsOnly: true });
+    return { ...frame, board: this.#shown(frame.board) };
+  }
+
+  /** All nodes have just started, so their commit indexes would say nothing about the drawn past. */
+  #shown({ nodes }: Board): Board {
+    const hidden = this.#hidden;
+    const letters = this.#held === null ? this.#game.letters : [this.#held];
+    return {
+      nodes: nodes
+        .filter(({ id }) => id !== hidden)
+        .map((node) => ({
+          ...node,
+          votedFor: hidden === null ? node.votedFor : null,
+          commitIndex: null,
+        })),
+      messages: letters
+        .filter(({ message }) => message.to !== hidden)
+        .map((letter) => withEntryTerms(letter, this.#say)),
+      requests: [],
+    };
+  }
+}
+
+export function deliveryOf({ message: { from, to }, number }: Letter): string {
+  return `deliver ${from} to ${to} number ${number}`;
+}
+
+/** The panel counts the entries of a request. To find a conflict, a student needs their terms. */
+function withEntryTerms(letter: Letter, say: Say): BoardMessage {
+  const shown = boardMessageOf(letter, say);
+  if (letter.message.kind !== "AppendEntries") return shown;
+  const terms = letter.message.entries.map(({ term }) => say("term {0}", term));
+  const fields = shown.fields.map((field) =>
+    field[0] === "entries[]" ? (["entries", `[${terms.join(", ")}]`] as const) : field,
+  );
+  return { ...shown, fields };
+}

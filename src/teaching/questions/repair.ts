@@ -1,0 +1,217 @@
+import type { LogIndex, Term } from "../../raft/index.ts";
+import { Chance } from "../../sources/simulator/index.ts";
+import type { Film, Frame } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { canSenderLead, drawTrio, electSender, longestLog, type Trio } from "./trio.ts";
+import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
+import type { AskedPart, Question } from "./question.ts";
+import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
+import { deliveryOf, Rehearsal } from "./rehearsal.ts";
+
+/**
+ * How does a new leader repair the log of a follower (§5.3, Figure 7)? The board shows only these two nodes.
+ * The leader's log ends with the no-op of its term, which the follower does not have yet.
+ *
+ * 1. The last index at which the logs agree. Ids: `1` …, and `none`.
+ * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
+ */
+export function repairQuestion(seed: number, say: Say): Question {
+  const trio = drawLogs(new Chance(seed));
+  const rehearsal = staged(trio, say);
+  const { board } = rehearsal;
+  const [leader, follower] = [rehearsal.diskOf(trio.sender.id), rehearsal.diskOf(trio.receiver.id)];
+  rehearsal.play(`wake ${leader.id}`, `talk ${leader.id} ${follower.id}`);
+  const repair = {
+    leader,
+    follower,
+    kept: agreedLength(follower.log, rehearsal.diskOf(follower.id).log),
+  };
+  return {
+    situation: say(
+      "{0} has just been elected in term {1}, and has appended the no-op entry of this term. It stays leader, and sends AppendEntries to {2} until their logs are the same. The other nodes are not shown.",
+      nodeName(leader.id),
+      leader.currentTerm,
+      nodeName(follower.id),
+    ),
+    board,
+    parts: [agreementPart(repair, say), deletionPart(repair, say)],
+    proof: () => proofOf(staged(trio, say), repair, say),
+  };
+}
+
+/** The two nodes before the repair, and how many of its entries the follower has kept after it. */
+interface Repair {
+  readonly leader: DrawnNode;
+  readonly follower: DrawnNode;
+  readonly kept: LogIndex;
+}
+
+/** The answer is drawn first, and then logs that have it. So no answer is much more frequent than others. */
+function drawLogs(chance: Chance): Trio {
+  const agreed = oneOf(chance, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
+  const deleted = oneOf(
+    chance,
+    [0, 1, 2, 2, 3, 3, 4].filter((count) => agreed + count > 0 && agreed + count <= longestLog),
+  );
+  return drawTrio(chance, { longest: longestLog, mayMissFirst: agreed === 0 }, (trio) => {
+    const { sender, receiver } = trio;
+    return (
+      sender.log.length < longestLog &&
+      receiver.log.length === agreed + deleted &&
+      agreedLength(sender.log, receiver.log) === agreed &&
+      canSenderLead(trio)
+    );
+  });
+}
+
+function staged(trio: Trio, say: Say): Rehearsal {
+  const rehearsal = new Rehearsal([trio.sender, trio.receiver, trio.third], say, trio.third.id);
+  electSender(rehearsal, trio, false);
+  rehearsal.clearNetwork();
+  return rehearsal;
+}
+
+function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
+  const right = [kept === 0 ? "none" : String(kept)];
+  const shorter = Math.min(leader.log.length, follower.log.length);
+  const same =
+    kept === 0
+      ? say("The logs agree nowhere.")
+      : say(
+          "At index {0}, both logs have an entry of term {1}. So they are the same up to there.",
+          kept,
+          follower.log[kept - 1] ?? 0,
+        );
+  const next =
+    kept === follower.log.length
+      ? say("The log of {0} ends there.", nodeName(follower.id))
+      : say(
+          "At index {0}, the entry of {1} has term {2}, but that of {3} has term {4}.",
+          kept + 1,
+          nodeName(leader.id),
+          leader.log[kept] ?? 0,
+          nodeName(follower.id),
+          follower.log[kept] ?? 0,
+        );
+  return {
+    prompt: say("Which is the last index at which the two logs agree?"),
+    picks: "one",
+    options: [
+      ...indexOptions(Math.max(leader.log.length, follower.log.length), say),
+      noneOption(say),
+    ],
+    marked: [],
+    right,
+    why: [{ text: `${same} ${next}`, section: "§5.3" }],
+    mistakes: mistakesBeside(right, [
+      {
+        picked: [String(shorter)],
+        text: say(
+          "The same index is not enough. Two entries agree only if they have the same term, too.",
+        ),
+      },
+      {
+        picked: [String(kept + 1)],
+        text: say("This is the first index at which the logs differ."),
+      },
+    ]),
+  };
+}
+
+function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
+  const { id: node, log } = follower;
+  const name = nodeName(node);
+  const idsOf = (indexes: readonly LogIndex[]) =>
+    orNone(indexes.map((index) => `${node}:${index}`));
+  const deleted = indexesAfter(kept, log.length);
+  const right = idsOf(deleted);
+  const isNewer = (index: LogIndex) => termOf(follower, index) > termOf(leader, index);
+  const text =
+    deleted.length === 0
+      ? say(
+          "No entry of {0} conflicts with the leader's log. It only appends the entries from index {1} on.",
+          name,
+          kept + 1,
+        )
+      : say(
+          "The entry of {0} at index {1} conflicts with the leader's entry there. {0} deletes it and all entries after it, and appends the leader's entries instead.",
+          name,
+          kept + 1,
+        );
+  return {
+    prompt: say("Which entries does {0} delete? Click all of them.", name),
+    picks: "many",
+    options: [
+      ...indexesAfter(0, log.length).map((index) => ({
+        id: `${node}:${index}`,
+        at: { kind: "entry", node, index } as const,
+        label: say("Entry {0} of {1}", index, name),
+      })),
+      noneOption(say),
+    ],
+    marked: [{ kind: "node", node }],
+    right,
+    why: [{ text, section: "§5.3" }],
+    mistakes: mistakesBeside(right, [
+      {
+        picked: idsOf(indexesAfter(0, log.length)),
+        text: say(
+          "The follower keeps the entries on which the logs agree. It need not start from an empty log.",
+        ),
+      },
+      {
+        picked: idsOf(deleted.filter((index) => index <= leader.log.length)),
+        text: say(
+          "A longer log does not keep its end. All entries after a conflict are deleted, even beyond the leader's last index.",
+        ),
+      },
+      {
+        picked: idsOf(indexesAfter(leader.log.length, log.length)),
+        text: say(
+          "An entry does not stay just because the leader has one at the same index. Their terms must be the same.",
+        ),
+      },
+      {
+        picked: idsOf(deleted.filter((index) => index > leader.log.length || !isNewer(index))),
+        text: say(
+          "A newer term does not save an entry. In a conflict, the leader's entry always wins.",
+        ),
+      },
+      {
+        picked: ["none"],
+        text: say("A follower's log gives way to the leader's, however long it is."),
+      },
+    ]),
+  };
+}
+
+function termOf({ log }: DrawnNode, index: LogIndex): Term {
+  return log[index - 1] ?? 0;
+}
+
+function proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Film {
+  const { leader, follower } = repair;
+  const text = say(
+    "A new leader first assumes that the follower lacks only the no-op, entry {0}.",
+    leader.log.length,
+  );
+  const frames: Frame[] = [
+    rehearsal.firstFrame(),
+    rehearsal.frameAfter({
+      lines: [`wake ${leader.id}`],
+      caption: say("{0} sends AppendEntries", nodeName(leader.id)),
+      effects: [{ text, section: "§5.3" }],
+    }),
+  ];
+  for (;;) {
+    frames.push(rehearsal.frameAfter(deliveryOf(rehearsal.newest(leader.id, follower.id))));
+    if (rehearsal.diskOf(follower.id).log.at(-1) === leader.currentTerm) break;
+    frames.push(rehearsal.frameAfter(deliveryOf(rehearsal.newest(follower.id, leader.id))));
+  }
+  return {
+    title: say("{0} repairs the log of {1}", nodeName(leader.id), nodeName(follower.id)),
+    frames,
+    conclusion: [...agreementPart(repair, say).why, ...deletionPart(repair, say).why],
+  };
+}

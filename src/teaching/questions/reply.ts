@@ -1,0 +1,248 @@
+import { invariant, type Term } from "../../raft/index.ts";
+import type { Letter } from "../../sources/scenario/index.ts";
+import { Chance } from "../../sources/simulator/index.ts";
+import type { Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
+import { indexOptions, mistakesBeside } from "./parts.ts";
+import type { AskedPart, Question } from "./question.ts";
+import { agreedLength, shuffled } from "./reachable.ts";
+import { drawPlot, type Plot } from "./plots.ts";
+import { deliveryOf, Rehearsal } from "./rehearsal.ts";
+
+/**
+ * What does a node reply to the one message on the board (Figure 2)? The message is marked in every part.
+ *
+ * 1. The reply. Ids: `yes:TERM` for a granted vote or a success, `no:TERM` for a refusal.
+ * 2. After a refusal, its reason. Ids for RequestVote: `old-term`, `voted`, `log`. For AppendEntries:
+ *    `old-term`, `no-entry`, `other-term`.
+ *    After a successful AppendEntries, the receiver's last index afterwards. Ids: `1` …
+ *    After a granted vote there is no second part.
+ */
+export function replyQuestion(seed: number, say: Say): Question {
+  const chance = new Chance(seed);
+  const plot = drawPlot(chance, say);
+  const { rehearsal, letter } = staged(plot, say);
+  const { board } = rehearsal;
+  const exchange = exchangeOf(rehearsal, letter);
+  const parts = [replyPart(exchange, plot, chance, say), ...laterParts(exchange, chance, say)];
+  return {
+    situation: situationOf(exchange, say),
+    board,
+    parts,
+    proof: () => {
+      const again = staged(plot, say).rehearsal;
+      const caption = say("The request arrives at {0}", nodeName(exchange.receiver.id));
+      const frames = [
+        again.firstFrame(exchange.marked),
+        again.frameAfter({ lines: [deliveryOf(letter)], caption }),
+      ];
+      const conclusion = exchange.isYes
+        ? parts.flatMap(({ why }) => why)
+        : (parts.at(-1)?.why ?? []);
+      return { title: say("The reply of {0}", nodeName(exchange.receiver.id)), frames, conclusion };
+    },
+  };
+}
+
+/** One step of a real node: the request, and what came of it. */
+interface Exchange extends WaitingRequest {
+  readonly marked: readonly Spot[];
+  readonly isYes: boolean;
+  readonly replyTerm: Term;
+  readonly logAfter: readonly Term[];
+}
+
+function staged({ kind, trio, play }: Plot, say: Say): { rehearsal: Rehearsal; letter: Letter } {
+  const { sender, receiver, third } = trio;
+  const rehearsal = new Rehearsal(
+    [sender, receiver, third],
+    say,
+    kind === "RequestVote" ? null : third.id,
+  );
+  const letter = play(rehearsal);
+  rehearsal.clearNetwork(letter);
+  return { rehearsal, letter };
+}
+
+function exchangeOf(rehearsal: Rehearsal, letter: Letter): Exchange {
+  const request = letter.message;
+  invariant(request.kind === "RequestVote" || request.kind === "AppendEntries", "a request waits");
+  const [sender, receiver] = [rehearsal.diskOf(request.from), rehearsal.diskOf(request.to)];
+  const marked = rehearsal.board.messages.map(({ key }): Spot => ({ kind: "message", key }));
+  rehearsal.play(deliveryOf(letter));
+  const reply = rehearsal.newest(receiver.id, sender.id).message;
+  return {
+    request,
+    marked,
+    sender,
+    receiver,
+    isYes:
+      (reply.kind === "RequestVoteReply" && reply.voteGranted) ||
+      (reply.kind === "AppendEntriesReply" && reply.outcome.success),
+    replyTerm: reply.term,
+    logAfter: rehearsal.diskOf(receiver.id).log,
+  };
+}
+
+function situationOf({ request, sender, receiver }: Exchange, say: Say): string {
+  const [from, to] = [nodeName(sender.id), nodeName(receiver.id)];
+  if (request.kind === "AppendEntries") {
+    return say(
+      "{0} has sent AppendEntries to {1}. The request may have been delayed, and it arrives now. The other nodes are not shown.",
+      from,
+      to,
+    );
+  }
+  const { currentTerm, votedFor } = receiver;
+  const vote =
+    votedFor === null
+      ? say("{0} is in term {1}, and has not voted in this term.", to, currentTerm)
+      : say(
+          "{0} is in term {1}, and has voted for {2} in this term.",
+          to,
+          currentTerm,
+          nodeName(votedFor),
+        );
+  return `${vote} ${say("Now a RequestVote from {0} arrives.", from)}`;
+}
+
+function replyPart(exchange: Exchange, { correction }: Plot, chance: Chance, say: Say): AskedPart {
+  const { request, receiver, isYes, replyTerm, marked } = exchange;
+  const isSameTerm = request.term === receiver.currentTerm;
+  const wrongTerm = isSameTerm ? replyTerm + 1 : Math.min(request.term, receiver.currentTerm);
+  const terms = shuffled(chance, [replyTerm, wrongTerm]);
+  const options = shuffled(chance, [true, false]).flatMap((yes) =>
+    terms.map((term) => ({
+      id: idOf(yes, term),
+      at: null,
+      label: replyText(request, yes, term, say),
+    })),
+  );
+  // The next part asks for the reason of a refusal, so this one must not name it.
+  const refusal = say(
+    "{0} refuses. Every reply carries the newer of the two terms, here {1}.",
+    nodeName(receiver.id),
+    replyTerm,
+  );
+  const why = isYes
+    ? receiverConditions(exchange, say).flatMap((condition) => condition.why)
+    : [{ text: refusal, section: "§5.1" }];
+  return {
+    prompt: say("What does {0} reply?", nodeName(receiver.id)),
+    picks: "one",
+    options,
+    marked,
+    right: [idOf(isYes, replyTerm)],
+    why,
+    mistakes: [
+      { picked: [idOf(isYes, wrongTerm)], text: termCorrection(exchange, say) },
+      ...terms.map((term) => ({ picked: [idOf(!isYes, term)], text: correction })),
+    ],
+  };
+}
+
+function idOf(isYes: boolean, term: Term): string {
+  return `${isYes ? "yes" : "no"}:${term}`;
+}
+
+function replyText(
+  { kind }: WaitingRequest["request"],
+  isYes: boolean,
+  term: Term,
+  say: Say,
+): string {
+  if (kind === "RequestVote") {
+    return isYes ? say("Vote granted, in term {0}", term) : say("Vote refused, in term {0}", term);
+  }
+  return isYes ? say("Success, in term {0}", term) : say("Failure, in term {0}", term);
+}
+
+function termCorrection(
+  { request: { term }, receiver: { currentTerm } }: Exchange,
+  say: Say,
+): string {
+  if (term === currentTerm) return say("A reply starts no new term. Only an election does.");
+  return term > currentTerm
+    ? say("A node moves to a newer term before it does anything else with the request.")
+    : say(
+        "A node never goes back to an older term. From the reply, the sender learns that it is behind.",
+      );
+}
+
+function laterParts(exchange: Exchange, chance: Chance, say: Say): readonly AskedPart[] {
+  const { request, isYes } = exchange;
+  if (!isYes) return [reasonPart(exchange, chance, say)];
+  return request.kind === "AppendEntries" ? [logEndPart(exchange, request, say)] : [];
+}
+
+function reasonPart(exchange: Exchange, chance: Chance, say: Say): AskedPart {
+  const conditions = receiverConditions(exchange, say);
+  const [broken, ...others] = conditions.filter(({ holds }) => !holds);
+  invariant(broken !== undefined && others.length === 0, "exactly one rule refuses the request");
+  return {
+    prompt: say("Why does {0} refuse?", nodeName(exchange.receiver.id)),
+    picks: "one",
+    options: shuffled(chance, conditions).map(({ id, label }) => ({ id, at: null, label })),
+    marked: exchange.marked,
+    right: [broken.id],
+    why: broken.why,
+    mistakes: [],
+  };
+}
+
+function logEndPart(
+  exchange: Exchange,
+  { prevLogIndex, entries }: EntriesRequest,
+  say: Say,
+): AskedPart {
+  const { sender, receiver, logAfter, marked } = exchange;
+  const right = [String(logAfter.length)];
+  const delayed = {
+    picked: [String(prevLogIndex + entries.length)],
+    text: say(
+      "A follower deletes entries only if they conflict. A delayed request does not shorten its log.",
+    ),
+  };
+  const wholeLog = {
+    picked: [String(sender.log.length)],
+    text: say("The follower gets only the entries in the request, not the leader's whole log."),
+  };
+  const longerStays = {
+    picked: [String(Math.max(receiver.log.length, logAfter.length))],
+    text: say("With a conflicting entry, the follower also deletes all entries after it."),
+  };
+  return {
+    prompt: say("At which index does the log of {0} end afterwards?", nodeName(receiver.id)),
+    picks: "one",
+    options: indexOptions(Math.max(sender.log.length, receiver.log.length), say),
+    marked,
+    right,
+    why: [{ text: logChangeText(exchange, say), section: "§5.3" }],
+    mistakes: mistakesBeside(right, [delayed, longerStays, wholeLog]),
+  };
+}
+
+function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say): string {
+  const [name, kept, last] = [nodeName(id), agreedLength(log, logAfter), logAfter.length];
+  if (kept < log.length) {
+    return say(
+      "At index {0}, the request has an entry of another term. {1} deletes its own entry there and all after it. Then it appends the new entries, up to index {2}.",
+      kept + 1,
+      name,
+      last,
+    );
+  }
+  return kept < last
+    ? say(
+        "Nothing conflicts, so {0} only appends the entries of the request that it lacks. Its log ends at index {1}.",
+        name,
+        last,
+      )
+    : say(
+        "{0} already has all entries of the request. Nothing conflicts, so it deletes nothing, and its log still ends at index {1}.",
+        name,
+        last,
+      );
+}

@@ -1,0 +1,64 @@
+import { invariant } from "../../raft/index.ts";
+import type { Chance } from "../../sources/simulator/index.ts";
+import {
+  isAsUpToDate,
+  oneOf,
+  reachableStates,
+  type DrawnNode,
+  type HistoryShape,
+  type ReachedState,
+} from "./reachable.ts";
+import type { Rehearsal } from "./rehearsal.ts";
+
+/** With longer logs, a question would take more than a minute. */
+export const longestLog = 7;
+
+/** The three nodes of a question about requests. The sender and the third node are in the newest term. */
+export interface Trio {
+  readonly sender: DrawnNode;
+  readonly receiver: DrawnNode;
+  readonly third: DrawnNode;
+}
+
+/** Draws states that can occur until one fits, with its nodes in any order. */
+export function drawTrio(
+  chance: Chance,
+  history: Omit<HistoryShape, "size" | "terms">,
+  fits: (trio: Trio) => boolean,
+): Trio {
+  for (;;) {
+    const states = reachableStates(chance, { ...history, size: 3, terms: 6 });
+    const trios = states.slice(2).flatMap(triosIn).filter(fits);
+    if (trios.length > 0) return oneOf(chance, trios);
+  }
+}
+
+function triosIn({ disks, term }: ReachedState): readonly Trio[] {
+  const trios: Trio[] = [];
+  for (const sender of disks) {
+    const [one, other] = disks.filter((disk) => disk !== sender);
+    invariant(one !== undefined && other !== undefined, "a trio has three nodes");
+    const inTerm = (disk: DrawnNode) => ({ ...disk, currentTerm: term });
+    trios.push(
+      { sender: inTerm(sender), receiver: one, third: inTerm(other) },
+      { sender: inTerm(sender), receiver: other, third: inTerm(one) },
+    );
+  }
+  return trios;
+}
+
+export function canSenderLead({ sender, third }: Trio): boolean {
+  return isAsUpToDate(sender.log, third.log);
+}
+
+/** The third node elects the sender. The receiver learns the new term only if it `isAsked` for its vote. */
+export function electSender(
+  rehearsal: Rehearsal,
+  { sender, receiver, third }: Trio,
+  isAsked: boolean,
+): void {
+  rehearsal.play(`wake ${sender.id}`);
+  if (isAsked) rehearsal.deliver(sender.id, receiver.id);
+  rehearsal.deliver(sender.id, third.id);
+  rehearsal.deliver(third.id, sender.id);
+}

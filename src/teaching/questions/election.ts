@@ -152,7 +152,7 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
     say("{0} would get {1}", nodeName(disk.id), 1 + votersOf(cluster, disk, byRule).length),
   );
   return {
-    prompt: say("Which nodes would win as this candidate? Click all of them."),
+    prompt: say("Which nodes could win this election?"),
     picks: "many",
     options: idsOf(running).map(nodeOption),
     marked: [],

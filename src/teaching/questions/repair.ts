@@ -140,7 +140,7 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
           kept + 1,
         );
   return {
-    prompt: say("Which entries does {0} delete? Click all of them.", name),
+    prompt: say("Which entries does {0} delete?", name),
     picks: "many",
     options: [
       ...indexesAfter(0, log.length).map((index) => ({

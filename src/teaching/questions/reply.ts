@@ -1,7 +1,7 @@
 import { invariant, type Term } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Spot } from "../../views/practice/index.ts";
+import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
@@ -31,18 +31,7 @@ export function replyQuestion(seed: number, say: Say): Question {
     situation: situationOf(exchange, say),
     board,
     parts,
-    proof: () => {
-      const again = staged(plot, say).rehearsal;
-      const caption = say("The request arrives at {0}", nodeName(exchange.receiver.id));
-      const frames = [
-        again.firstFrame(exchange.marked),
-        again.frameAfter({ lines: [deliveryOf(letter)], caption }),
-      ];
-      const conclusion = exchange.isYes
-        ? parts.flatMap(({ why }) => why)
-        : (parts.at(-1)?.why ?? []);
-      return { title: say("The reply of {0}", nodeName(exchange.receiver.id)), frames, conclusion };
-    },
+    proof: () => proofOf(plot, exchange, parts, say),
   };
 }
 
@@ -245,4 +234,19 @@ function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say):
         name,
         last,
       );
+}
+
+function proofOf(plot: Plot, exchange: Exchange, parts: readonly AskedPart[], say: Say): Film {
+  const { request, receiver, isYes, replyTerm, marked } = exchange;
+  const { rehearsal, letter } = staged(plot, say);
+  const name = nodeName(receiver.id);
+  const arrival = { lines: [deliveryOf(letter)], caption: say("The request arrives at {0}", name) };
+  const reply = say("{0} replies: “{1}”.", name, replyText(request, isYes, replyTerm, say));
+  // The first part does not explain a refusal.
+  const why = parts.slice(isYes ? 0 : 1).flatMap((part) => part.why);
+  return {
+    title: say("The reply of {0}", name),
+    frames: [rehearsal.firstFrame(marked), rehearsal.frameAfter(arrival)],
+    conclusion: [{ text: reply, section: "" }, ...why],
+  };
 }

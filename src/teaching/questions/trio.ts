@@ -10,7 +10,7 @@ import {
 } from "./reachable.ts";
 import type { Rehearsal } from "./rehearsal.ts";
 
-/** With longer logs, a question would take more than a minute. */
+/** With longer logs, a student would need more than a minute for a question. */
 export const longestLog = 7;
 
 /** The three nodes of a question about requests. The sender and the third node are in the newest term. */

@@ -5,6 +5,9 @@ import { hasLost, lastAgreement } from "./agreement.ts";
 /**
  * §5.4: a committed entry never leaves a log that holds it, no matter which node committed it. A leader does
  * not remove it, because every leader has it, too. A crash does not remove it either, if it is on disk.
+ *
+ * One leader may lack it: a leader of a term after that of the entry, and before that of its commit. A node
+ * that is still in such a term rightly obeys this leader. It is not among the majority that holds the entry.
  */
 export const committedStays: Check = {
   id: "committed-stays",
@@ -23,6 +26,8 @@ export const committedStays: Check = {
         if (!holdsCommitted(before.log, from)) return;
         const commit = seen.commitOf(from);
         if (commit === undefined) return;
+        const { currentTerm } = before;
+        if ((termAt(before.log, from) ?? 0) < currentTerm && currentTerm < commit.term) return;
         found({
           about: `${node} ${from}`,
           text: `${node} removed entry ${from}, which ${commit.node} had committed.`,

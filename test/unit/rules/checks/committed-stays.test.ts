@@ -20,6 +20,18 @@ test("a node that removes an entry which another committed is found", () => {
   );
 });
 
+test("a node may still obey a leader from the terms between an entry and its commit", () => {
+  const textsIn = (term: number) =>
+    findings(
+      n1.starts({ log: "1 2:x 4", term: 4 }),
+      n2.starts({ log: "1 2:x", term }),
+      n1.commits(3),
+      n2.truncates(2),
+    ).map(({ text }) => text);
+  const found = ["n2 removed entry 2, which n1 had committed."];
+  assert.deepEqual([2, 3, 4].map(textsIn), [found, [], found]);
+});
+
 test("a committed entry that was saved and is gone after a restart is found", () => {
   assert.deepEqual(
     findings(

@@ -6,7 +6,7 @@
  * with its place. Exits with code 1 if a scenario failed, and with 2 if a file cannot be read.
  */
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { parseScenario, runScenario, type Outcome } from "../../src/sources/scenario/index.ts";
 import { figuresLine, type Figures } from "./figures.ts";
@@ -47,7 +47,8 @@ console.log(figuresLine(figures));
 process.exitCode = passed < reports.length ? 1 : 0;
 
 function reportOf(path: string, text: string): Report {
-  const name = basename(path, extension);
+  const isPuzzle = dirname(path) === join(folder, "puzzles");
+  const name = `${isPuzzle ? "puzzles/" : ""}${basename(path, extension)}`;
   const parsed = parseScenario(text);
   if (parsed.kind === "problems") {
     const problems = parsed.problems.map(
@@ -85,8 +86,11 @@ function pathOf(name: string): string {
 }
 
 async function allPaths(): Promise<readonly string[]> {
-  const files = (await readdir(folder)).filter((file) => file.endsWith(extension));
-  return files.toSorted().map((file) => join(folder, file));
+  const files = await readdir(folder, { recursive: true });
+  return files
+    .filter((file) => file.endsWith(extension))
+    .toSorted()
+    .map((file) => join(folder, file));
 }
 
 async function textOf(path: string): Promise<string> {

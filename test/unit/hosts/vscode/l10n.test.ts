@@ -33,6 +33,7 @@ const speakers: readonly Speaker[] = [
   { folder: "src/views/pictures", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/tour", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/board", call: String.raw`(?<!function |\.)\bsay` },
+  { folder: "src/teaching/puzzles", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/checklist", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/teaching/questions", call: String.raw`(?<!function |\.)\bsay` },
   { folder: "src/views/marks", call: String.raw`(?<!function |\.)\bsay` },

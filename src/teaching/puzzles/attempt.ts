@@ -1,0 +1,111 @@
+import { paced } from "../../platform/index.ts";
+import { Game, lineOfMove } from "../../sources/scenario/index.ts";
+import type { Film, PuzzleScreen, Sentence } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { frameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
+import { leftOutOf } from "./left-out.ts";
+import type { Level } from "./level.ts";
+import { ruleBackFilm } from "./rule-back-film.ts";
+import { solutionFilm } from "./solution-film.ts";
+
+/** A player at work on one puzzle. What plays many moves does so in slices: await it before the next call. */
+export class Attempt {
+  readonly #level: Level;
+  readonly #say: Say;
+  #game: Game;
+  /** The moves so far, in words. */
+  #made: readonly string[] = [];
+  #hints = 0;
+
+  constructor(level: Level, say: Say) {
+    this.#level = level;
+    this.#say = say;
+    this.#game = new Game(level, { isQuick: true });
+  }
+
+  /** The moves so far, as `isWonBy` and `replay` take them. */
+  get lines(): readonly string[] {
+    return this.#game.made.map(lineOfMove);
+  }
+
+  get isWon(): boolean {
+    return this.#game.isWon;
+  }
+
+  get screen(): PuzzleScreen {
+    const [game, say] = [this.#game, this.#say];
+    const { title, shows, ignoring, puzzle } = this.#level;
+    const offers = offersOf(game, say);
+    const frame = frameOf(game, say);
+    const win = winOf(game, say);
+    const stuck = { text: say("No move is left. Undo some moves, or start over."), section: "" };
+    const isStuck = offers.length === 0 && win === null;
+    // A file without a line `shows` has its goal in that place.
+    const lesson: readonly Sentence[] = shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
+    return {
+      kind: "puzzle",
+      title,
+      story: puzzle.story,
+      goal: puzzle.goal,
+      without: ignoring.length === 0 ? null : leftOutOf(ignoring),
+      frame: isStuck ? { ...frame, effects: [...frame.effects, stuck] } : frame,
+      made: this.#made,
+      offers,
+      hints: puzzle.hints.slice(0, this.#hints),
+      hintsLeft: puzzle.hints.length - this.#hints,
+      shortest: puzzle.solution.length,
+      win: win && [...win, ...lesson],
+    };
+  }
+
+  /** False if the line is no possible move. Nothing changes then. */
+  move(line: string): boolean {
+    if (this.#game.play(line) !== undefined) return false;
+    this.#made = [...this.#made, lastMoveText(this.#game, this.#say)];
+    return true;
+  }
+
+  undo(): Promise<void> {
+    return this.replay(this.lines.slice(0, -1));
+  }
+
+  /** The hints stay. */
+  startOver(): void {
+    this.#game = new Game(this.#level, { isQuick: true });
+    this.#made = [];
+  }
+
+  /** Starts over and plays these lines, up to the first one that is no possible move. */
+  replay(lines: readonly string[]): Promise<void> {
+    return paced(this.#replaying(lines));
+  }
+
+  /** Shows one more hint, if there is one. */
+  hint(): void {
+    this.#hints = Math.min(this.#hints + 1, this.#level.puzzle.hints.length);
+  }
+
+  /** The player's moves with the rule back in. Null before a win, and if the puzzle keeps every rule. */
+  async ruleBackFilm(): Promise<Film | null> {
+    if (!this.isWon || this.#level.ignoring.length === 0) return null;
+    return await paced(ruleBackFilm(this.#level, this.lines, this.#say));
+  }
+
+  /** Null if the file has no solution, or one that does not win. */
+  solutionFilm(): Promise<Film | null> {
+    return paced(solutionFilm(this.#level, this.#say));
+  }
+
+  /** The attempt changes only in the last step, so its screen is never one from the middle. */
+  *#replaying(lines: readonly string[]): Generator<void, void> {
+    const game = new Game(this.#level, { isQuick: true });
+    const made: string[] = [];
+    for (const line of lines) {
+      yield;
+      if (game.play(line) !== undefined) break;
+      made.push(lastMoveText(game, this.#say));
+    }
+    this.#game = game;
+    this.#made = made;
+  }
+}

@@ -1,0 +1,156 @@
+import type {
+  Board,
+  BoardEntry,
+  BoardMessage,
+  BoardNode,
+  Spot,
+} from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+
+/** One move, as it ends without a rule and with the rule kept. */
+export interface Outcomes<T> {
+  readonly before: T;
+  readonly without: T;
+  readonly kept: T;
+}
+
+/** Something that a node does differently if it keeps the rule. */
+export interface Difference {
+  readonly text: string;
+  /** Where the board with the rule shows it. */
+  readonly spots: readonly Spot[];
+}
+
+/**
+ * What a move changes differently with the rule: in the nodes, in what they send, and in what the clients are
+ * told. Of each it names only the first difference, because the others follow from that one.
+ */
+export function differencesOf(boards: Outcomes<Board>, say: Say): readonly Difference[] {
+  const ofNodes = boards.kept.nodes.flatMap((kept, at) => {
+    const [before = kept, without = kept] = [boards.before.nodes[at], boards.without.nodes[at]];
+    return nodeDifference({ before, without, kept }, say) ?? [];
+  });
+  // If a node is not elected or does not commit, it is no news that its requests differ, too.
+  const ofMessages =
+    changedMessage(boards, "reply", say) ??
+    (ofNodes.length > 0
+      ? undefined
+      : (changedMessage(boards, "request", say) ?? missingMessage(boards, say)));
+  return [...ofNodes, ofMessages ?? [], answerDifference(boards, say) ?? []].flat();
+}
+
+function nodeDifference(nodes: Outcomes<BoardNode>, say: Say): Difference | undefined {
+  const text = roleText(nodes, say);
+  if (text !== undefined) return { text, spots: [{ kind: "node", node: nodes.kept.id }] };
+  return logDifference(nodes, say) ?? commitDifference(nodes, say);
+}
+
+function roleText({ without, kept }: Outcomes<BoardNode>, say: Say): string | undefined {
+  const { name, currentTerm, votedFor, role } = kept;
+  if (kept.isUp !== without.isUp) {
+    return kept.isUp ? say("{0} goes on running.", name) : say("{0} stops.", name);
+  }
+  if (currentTerm !== without.currentTerm) {
+    return say("{0} moves on to term {1}.", name, currentTerm ?? 0);
+  }
+  if (role !== without.role) {
+    if (role === "leader") return say("{0} stays leader.", name);
+    if (role === "follower") return say("{0} becomes a follower.", name);
+    return without.role === "leader"
+      ? say("{0} does not become leader, but goes on waiting for votes.", name)
+      : say("{0} stays a candidate.", name);
+  }
+  if (votedFor === without.votedFor) return undefined;
+  if (without.votedFor === null) return say("{0} votes for {1}.", name, nodeName(votedFor ?? ""));
+  const candidate = nodeName(without.votedFor);
+  return votedFor === null
+    ? say("{0} does not vote for {1}.", name, candidate)
+    : say("{0} does not vote for {1}, but keeps its first vote.", name, candidate);
+}
+
+function logDifference(
+  { before, without, kept }: Outcomes<BoardNode>,
+  say: Say,
+): Difference | undefined {
+  const { id: node, name, log } = kept;
+  const longer = log.length > without.log.length ? log : without.log;
+  const at = longer.findIndex((_, place) => !isSameEntry(log[place], without.log[place]));
+  if (at < 0) return undefined;
+  const [entry, index] = [log[at], at + 1];
+  if (entry === undefined) {
+    const text =
+      before.log[at] === undefined
+        ? say("{0} does not append entry {1}.", name, index)
+        : say("{0} deletes entry {1}.", name, index);
+    return { text, spots: [{ kind: "node", node }] };
+  }
+  const text = isSameEntry(entry, before.log[at])
+    ? say("{0} keeps its entry {1}.", name, index)
+    : say("{0} stores entry {1} of term {2}.", name, index, entry.term);
+  return { text, spots: [{ kind: "entry", node, index }] };
+}
+
+function commitDifference(
+  { without, kept }: Outcomes<BoardNode>,
+  say: Say,
+): Difference | undefined {
+  const [own, other] = [kept.commitIndex ?? 0, without.commitIndex ?? 0];
+  if (own === other) return undefined;
+  const { id: node, name } = kept;
+  const index = Math.max(own, other);
+  const text =
+    own < other
+      ? say("{0} does not commit entry {1} yet.", name, index)
+      : say("{0} commits entry {1}.", name, index);
+  return { text, spots: [{ kind: "entry", node, index }] };
+}
+
+/** A message that is sent only with the rule, or says something else with it. */
+function changedMessage(
+  { without, kept }: Outcomes<Board>,
+  kind: "request" | "reply",
+  say: Say,
+): Difference | undefined {
+  const message = kept.messages
+    .filter(({ success }) => (success === null) === (kind === "request"))
+    .find((each) => !isAmong(each, without.messages));
+  if (message === undefined) return undefined;
+  const { key, from, to, says } = message;
+  const text =
+    kind === "request"
+      ? say("{0} sends a request to {1}: “{2}”.", nodeName(from), nodeName(to), says)
+      : say("{0} replies to {1}: “{2}”.", nodeName(from), nodeName(to), says);
+  const spots: readonly Spot[] = [
+    { kind: "node", node: from },
+    { kind: "message", key },
+  ];
+  return { text, spots };
+}
+
+function missingMessage({ without, kept }: Outcomes<Board>, say: Say): Difference | undefined {
+  const message = without.messages.find((each) => !isAmong(each, kept.messages));
+  if (message === undefined) return undefined;
+  const [from, to] = [nodeName(message.from), nodeName(message.to)];
+  const text = say("{0} does not send this message to {1} yet: “{2}”.", from, to, message.says);
+  return { text, spots: [{ kind: "node", node: message.from }] };
+}
+
+function answerDifference({ without, kept }: Outcomes<Board>, say: Say): Difference | undefined {
+  const request = kept.requests.find(({ told }, at) => told !== without.requests[at]?.told);
+  if (request === undefined) return undefined;
+  const text =
+    request.told === null
+      ? say("The client gets no answer yet.")
+      : say("The client is told: {0}.", request.told);
+  return { text, spots: [] };
+}
+
+function isSameEntry(one: BoardEntry | undefined, other: BoardEntry | undefined): boolean {
+  return one?.term === other?.term && one?.text === other?.text;
+}
+
+function isAmong(message: BoardMessage, others: readonly BoardMessage[]): boolean {
+  const same = others.find(({ key }) => key === message.key);
+  return JSON.stringify(same) === JSON.stringify(message);
+}

@@ -1,0 +1,4 @@
+export { Attempt } from "./attempt.ts";
+export { levelOf } from "./catalogue.ts";
+export { isWonBy, readLevel, type Level, type ReadLevel } from "./level.ts";
+export { isPuzzleId, puzzleIds, type PuzzleId } from "./puzzle-ids.ts";

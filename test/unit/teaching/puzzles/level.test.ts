@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isWonBy, levelOf, readLevel } from "../../../../src/teaching/puzzles/index.ts";
+import { never, puzzleText } from "../../sources/scenario/puzzles.ts";
+import { text } from "../../sources/scenario/texts.ts";
+import { solutionOf } from "./attempts.ts";
+
+function linesOfProblems(lines: string) {
+  const read = readLevel(puzzleText(lines));
+  return read.kind === "problems" ? read.problems.map(({ line }) => line) : read.kind;
+}
+
+test("a scenario without a goal is no level", () => {
+  assert.deepEqual(readLevel(text("heal")), { kind: "noGoal" });
+});
+
+test("a wrong line and a scene that fails are problems with their lines", () => {
+  assert.deepEqual(linesOfProblems(`allow fly; ${never}`), [4]);
+  assert.deepEqual(linesOfProblems(`allow wake; deliver n1 to n2; ${never}`), [5]);
+  assert.equal(linesOfProblems(`allow wake; ${never}`), "level");
+});
+
+test("edited moves win only if each of them is possible and the last one wins", () => {
+  const level = levelOf("second-vote");
+  const solution = solutionOf(level);
+  assert(isWonBy(level, solution));
+  for (const edited of [
+    solution.slice(1),
+    solution.toReversed(),
+    ["nonsense", ...solution],
+    ["elect n3 by n2"],
+    [solution.join("\n")],
+  ]) {
+    assert(!isWonBy(level, edited), edited.join("; "));
+  }
+});

@@ -1,13 +1,13 @@
 import type { LogIndex, Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Frame } from "../../views/practice/index.ts";
+import type { Film } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { canSenderLead, drawTrio, electSender, longestLog, type Trio } from "./trio.ts";
 import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
-import { deliveryOf, Rehearsal } from "./rehearsal.ts";
+import { Rehearsal } from "./rehearsal.ts";
 
 /**
  * How does a new leader repair the log of a follower (§5.3, Figure 7)? The board shows only these two nodes.
@@ -192,25 +192,33 @@ function termOf({ log }: DrawnNode, index: LogIndex): Term {
 
 function proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Film {
   const { leader, follower } = repair;
+  const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
+  const [there, back] = [
+    `deliver ${leader.id} to ${follower.id}`,
+    `deliver ${follower.id} to ${leader.id}`,
+  ];
   const text = say(
     "A new leader first assumes that the follower lacks only the no-op, entry {0}.",
     leader.log.length,
   );
-  const frames: Frame[] = [
+  const frames = [
     rehearsal.firstFrame(),
     rehearsal.frameAfter({
       lines: [`wake ${leader.id}`],
-      caption: say("{0} sends AppendEntries", nodeName(leader.id)),
+      caption: say("{0} sends AppendEntries", from),
       effects: [{ text, section: "§5.3" }],
     }),
+    rehearsal.frameAfter({ lines: [there], caption: say("The request arrives at {0}", to) }),
   ];
-  for (;;) {
-    frames.push(rehearsal.frameAfter(deliveryOf(rehearsal.newest(leader.id, follower.id))));
-    if (rehearsal.diskOf(follower.id).log.at(-1) === leader.currentTerm) break;
-    frames.push(rehearsal.frameAfter(deliveryOf(rehearsal.newest(follower.id, leader.id))));
+  const retry = {
+    lines: [back, there],
+    caption: say("{0} gets the refusal, and tries again", from),
+  };
+  while (rehearsal.diskOf(follower.id).log.at(-1) !== leader.currentTerm) {
+    frames.push(rehearsal.frameAfter(retry));
   }
   return {
-    title: say("{0} repairs the log of {1}", nodeName(leader.id), nodeName(follower.id)),
+    title: say("{0} repairs the log of {1}", from, to),
     frames,
     conclusion: [...agreementPart(repair, say).why, ...deletionPart(repair, say).why],
   };

@@ -165,7 +165,7 @@ function proofs(kind: Kind): readonly (Question & { boards: readonly Board[]; la
   return questions(kind, drawn(48)).map((question) => {
     const boards = question.proof().frames.map(({ board }) => board);
     assert.deepEqual(boards[0], question.board);
-    assert(boards.length <= 9, `${boards.length} frames`);
+    assert(boards.length <= 8, `${boards.length} frames`);
     return { ...question, boards, last: boards.at(-1) ?? assert.fail() };
   });
 }

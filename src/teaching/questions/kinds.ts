@@ -1,21 +1,24 @@
-import { invariant } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { electionQuestion } from "./election.ts";
+import { lostQuestion } from "./lost.ts";
 import type { Question, QuestionKind, QuestionMaker } from "./question.ts";
 import { repairQuestion } from "./repair.ts";
 import { replyQuestion } from "./reply.ts";
+import { safeQuestion } from "./safe.ts";
+import { togetherQuestion } from "./together.ts";
 
-const makers: Partial<Record<QuestionKind, QuestionMaker>> = {
+const makers: Record<QuestionKind, QuestionMaker> = {
   election: electionQuestion,
   reply: replyQuestion,
   repair: repairQuestion,
+  together: togetherQuestion,
+  safe: safeQuestion,
+  lost: lostQuestion,
 };
 
 /** The question of a seed. Stored answers are marked later, so a seed must give the same question for ever. */
 export function questionOf(kind: QuestionKind, seed: number, say: Say): Question {
-  const make = makers[kind];
-  invariant(make !== undefined, `questions of the kind ${kind} have a maker`);
-  return make(seed, say);
+  return makers[kind](seed, say);
 }
 
 export function titleOf(kind: QuestionKind, say: Say): string {

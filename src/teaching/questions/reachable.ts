@@ -9,6 +9,9 @@ export interface DrawnNode {
   readonly log: readonly Term[];
 }
 
+/** A node in a question whose answer depends on no vote of the past. */
+export type DrawnLog = Omit<DrawnNode, "votedFor">;
+
 export interface HistoryShape {
   readonly size: number;
   readonly terms: number;

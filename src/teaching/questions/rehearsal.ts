@@ -1,8 +1,9 @@
 import { invariant, slice, type NodeId } from "../../raft/index.ts";
-import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
+import type { Game, Letter } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, Frame, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, frameOfShot, type Shot } from "../board/index.ts";
+import { gameFrom } from "./game-from.ts";
 import type { DrawnNode } from "./reachable.ts";
 
 /**
@@ -17,15 +18,7 @@ export class Rehearsal {
 
   /** The `hidden` node only helps to elect a leader. The board shows neither that node nor any vote then. */
   constructor(disks: readonly DrawnNode[], say: Say, hidden: NodeId | null = null) {
-    const starts = disks
-      .filter(({ currentTerm }) => currentTerm > 0)
-      .map(({ id, log, currentTerm }) => {
-        return `node ${id} ${log.length > 0 ? `log ${log.join(" ")}` : ""} term ${currentTerm}`;
-      });
-    const headings = ["title A question", "shows Its answer.", `nodes ${disks.length}`, "by hand"];
-    const parsed = parseScenario([...headings, ...starts, "sync all"].join("\n"));
-    invariant(parsed.kind === "scenario", "drawn nodes can be written as a scenario");
-    this.#game = new Game(parsed.scenario, { isQuick: true });
+    this.#game = gameFrom(disks);
     this.#say = say;
     this.#hidden = hidden;
   }

@@ -1,10 +1,10 @@
 import type { Sentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
-import type { DrawnNode } from "./reachable.ts";
+import type { DrawnLog } from "./reachable.ts";
 
 /** Names the last entry of the candidate, with which each voter compares its own. */
-export function whyEnd({ id, log }: DrawnNode, say: Say): Sentence {
+export function whyEnd({ id, log }: DrawnLog, say: Say): Sentence {
   return {
     text: say(
       "The log of {0} ends at index {1} with term {2}.",
@@ -17,11 +17,11 @@ export function whyEnd({ id, log }: DrawnNode, say: Say): Sentence {
 }
 
 /** What a node does that is free to vote, and why. It follows the sentence of `whyEnd`. */
-export function whyVote(candidate: DrawnNode, voter: DrawnNode, say: Say): Sentence {
+export function whyVote(candidate: DrawnLog, voter: DrawnLog, say: Say): Sentence {
   return { text: comparisonOf(candidate, voter, say), section: "§5.4.1" };
 }
 
-function comparisonOf(candidate: DrawnNode, { id, log }: DrawnNode, say: Say): string {
+function comparisonOf(candidate: DrawnLog, { id, log }: DrawnLog, say: Say): string {
   const name = nodeName(id);
   const [own, theirs] = [log.at(-1) ?? 0, candidate.log.at(-1) ?? 0];
   if (own < theirs)

@@ -1,0 +1,24 @@
+import type { NodeId } from "../../raft/index.ts";
+import type { Board, BoardNode } from "../../views/practice/index.ts";
+import { nodeName } from "../board/index.ts";
+import type { DrawnLog } from "./reachable.ts";
+
+/** Only the logs. With a leader, the board also has the roles and the current terms. */
+export function boardOfLogs(drawn: readonly DrawnLog[], leader?: NodeId): Board {
+  const nodes = drawn.map(({ id, currentTerm, log }): BoardNode => {
+    const role = id === leader ? "leader" : "follower";
+    return {
+      id,
+      name: nodeName(id),
+      isUp: true,
+      role: leader === undefined ? null : role,
+      currentTerm: leader === undefined ? null : currentTerm,
+      votedFor: null,
+      votes: [],
+      log: log.map((term) => ({ term, text: "" })),
+      commitIndex: null,
+      note: "",
+    };
+  });
+  return { nodes, messages: [], requests: [] };
+}

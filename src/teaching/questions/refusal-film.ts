@@ -1,0 +1,117 @@
+import { invariant, type NodeId, type Term } from "../../raft/index.ts";
+import type { Film, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { whyImpossible, type Flaw } from "./flaws.ts";
+import { agreedLength, type DrawnLog } from "./reachable.ts";
+import { Retelling } from "./retelling.ts";
+
+/**
+ * Starts from three logs that can occur, in which the node has all entries before the flaw. The leader of
+ * the flaw's term then sends its entries, and the node refuses them.
+ */
+export function refusalFilm(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): Film {
+  const { node, index, term, witness } = flaw;
+  const others = nodes.filter((each) => each !== node);
+  const leader = others.find((each) => each === witness) ?? others[0];
+  const voter = others.find((each) => each !== leader);
+  invariant(leader !== undefined && voter !== undefined, "there are three nodes");
+  const kept = node.log.slice(0, index - 1);
+  const base = witness.log.slice(
+    0,
+    witness.log.findIndex((each) => each >= term),
+  );
+  const start = nodes.map(({ id, log }) => {
+    if (id === node.id) return { id, log: kept, currentTerm: Math.max(term - 1, ...kept) };
+    // The voter keeps only what both others have, so that it could have elected all their leaders.
+    const shared = base.slice(0, Math.min(agreedLength(base, log), agreedLength(base, kept)));
+    return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
+  });
+  const retelling = new Retelling(start, say);
+  const cast = { retelling, flaw, leader: leader.id, voter: voter.id };
+  if (flaw.rule === "falling") showStaleLeader(cast, Math.max(...kept), say);
+  else showMismatch(cast, say);
+  return retelling.film(
+    say("A node refuses the step that these logs need"),
+    whyImpossible(flaw, say),
+  );
+}
+
+interface Cast {
+  readonly retelling: Retelling;
+  readonly flaw: Flaw;
+  readonly leader: NodeId;
+  readonly voter: NodeId;
+}
+
+function showStaleLeader(cast: Cast, newerTerm: Term, say: Say): void {
+  const { retelling, flaw, leader, voter } = cast;
+  retelling.elect(leader, flaw.term, [voter]);
+  retelling.fill(leader, flaw.index);
+  // The node has entries of a newer term, so a majority must have been in that term.
+  retelling.raiseTerm(voter, newerTerm);
+  retelling.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
+  showStart(cast, say);
+  const text = say(
+    "{0} is in term {1}, so it rejects a request from term {2}.",
+    nodeName(flaw.node.id),
+    newerTerm,
+    flaw.term,
+  );
+  showRefusal(cast, { text, section: "§5.1" }, say);
+}
+
+function showMismatch(cast: Cast, say: Say): void {
+  const { retelling, flaw, leader, voter } = cast;
+  const { node, term, witness } = flaw;
+  const first = witness.log.indexOf(term) + 1;
+  showStart(cast, say);
+  retelling.showElection(leader, term, [voter]);
+  const text = say(
+    "Before its new entry, the leader has term {0} at index {1}. {2} has no such entry.",
+    witness.log[first - 2] ?? 0,
+    first - 1,
+    nodeName(node.id),
+  );
+  showRefusal(cast, { text, section: "§5.3" }, say);
+  retelling.play(`talk ${leader} ${node.id}`, "lose all to all");
+  retelling.show(
+    say(
+      "{0} goes back and sends earlier entries. {1} gets the entry of term {2} only together with them.",
+      nodeName(leader),
+      nodeName(node.id),
+      term,
+    ),
+    [],
+    [{ kind: "entry", node: node.id, index: first }],
+  );
+}
+
+function showStart({ retelling, flaw: { node, index, term } }: Cast, say: Say): void {
+  const text = say(
+    "These logs can occur. For the logs of the question, {0} would have to get an entry of term {1} at index {2}.",
+    nodeName(node.id),
+    term,
+    index,
+  );
+  retelling.show("", [{ text, section: "" }], [{ kind: "node", node: node.id }]);
+}
+
+function showRefusal({ retelling, flaw, leader, voter }: Cast, why: Sentence, say: Say): void {
+  const { id } = flaw.node;
+  const underWay = (): readonly Spot[] =>
+    retelling.board.messages.map(({ key }) => ({ kind: "message", key }));
+  retelling.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
+  retelling.show(
+    say(
+      "{0}, the leader of term {1}, sends AppendEntries to {2}.",
+      nodeName(leader),
+      flaw.term,
+      nodeName(id),
+    ),
+    [],
+    underWay(),
+  );
+  retelling.play(`deliver ${leader} to ${id}`);
+  retelling.show(say("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
+}

@@ -1,0 +1,74 @@
+import type { NodeId, Term } from "../../raft/index.ts";
+import type { Chance } from "../../sources/simulator/index.ts";
+import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
+import { canWin, holds, majorityOf, votersFor } from "./survival.ts";
+
+/** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
+export interface Reign {
+  readonly term: Term;
+  readonly leader: NodeId;
+  /** The other nodes that have voted for the leader. */
+  readonly voters: readonly NodeId[];
+  /** The leader's log at the end. */
+  readonly log: readonly Term[];
+  readonly before: readonly DrawnLog[];
+  readonly after: readonly DrawnLog[];
+}
+
+const longestLog = 5;
+
+/**
+ * Draws a history of at most `count` leaders by the rules of Figure 2. Most of them reach few followers, and
+ * are followed by a node that has missed their entries. That leads to logs as in Figures 7 and 8, which
+ * `reachableStates` draws only once in a hundred times. No log is empty after the first leader.
+ *
+ * Any change to the order of the draws changes the question of every seed.
+ */
+export function drawReigns(chance: Chance, size: number, count: number): readonly Reign[] {
+  let nodes: readonly DrawnLog[] = Array.from({ length: size }, (_, at) => {
+    return { id: `n${at + 1}`, currentTerm: 0, log: [] };
+  });
+  const reigns: Reign[] = [];
+  while (reigns.length < count) {
+    const previous = reigns.at(-1);
+    const leader = drawLeader(chance, nodes, previous?.log ?? []);
+    if (leader.log.length === longestLog) break;
+    // An election without a winner leaves a term without entries.
+    const term = previous === undefined ? 1 : previous.term + (chance.happens(0.15) ? 2 : 1);
+    const reign = drawReign(chance, nodes, { leader, term, isLast: reigns.length === count - 1 });
+    reigns.push(reign);
+    nodes = reign.after;
+  }
+  return reigns;
+}
+
+function drawLeader(chance: Chance, nodes: readonly DrawnLog[], newest: readonly Term[]): DrawnLog {
+  const able = nodes.filter((node) => canWin(node, nodes));
+  const behind = able.filter((node) => !holds(node, newest));
+  return oneOf(chance, behind.length > 0 && chance.happens(0.85) ? behind : able);
+}
+
+function drawReign(
+  chance: Chance,
+  before: readonly DrawnLog[],
+  { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },
+): Reign {
+  const others = before.filter((node) => node !== leader);
+  const needed = majorityOf(before) - 1;
+  const voters = shuffled(chance, votersFor(leader, others)).slice(0, needed);
+  const added = chance.happens(0.6) ? [term] : [term, term];
+  const log = [...leader.log, ...added].slice(0, longestLog);
+  const isHeard = isLast || chance.happens(0.2);
+  const reach = isHeard ? needed + chance.below(2) : chance.below(needed);
+  const reached = term === 1 ? others : shuffled(chance, others).slice(0, reach);
+  const after = before.map((node) => {
+    if (node === leader) return { ...node, currentTerm: term, log };
+    if (reached.includes(node)) {
+      const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
+      const isNews = sent > agreedLength(log, node.log);
+      if (isNews) return { ...node, currentTerm: term, log: log.slice(0, sent) };
+    }
+    return voters.includes(node) ? { ...node, currentTerm: term } : node;
+  });
+  return { term, leader: leader.id, voters: voters.map(({ id }) => id), log, before, after };
+}

@@ -1,0 +1,194 @@
+import { Chance } from "../../sources/simulator/index.ts";
+import type { Film, Sentence } from "../../views/practice/index.ts";
+import { joined, type Say } from "../../views/wording/index.ts";
+import { nodeName } from "../board/index.ts";
+import { boardOfLogs } from "./board-of-logs.ts";
+import { flawsOf, logRules, pairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
+import { mistakesBeside, nodeOption } from "./parts.ts";
+import type { AskedPart, Question } from "./question.ts";
+import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
+import { refusalFilm } from "./refusal-film.ts";
+import { drawReigns, type Reign } from "./reigns.ts";
+import { Retelling } from "./retelling.ts";
+
+/**
+ * Can these three logs occur at the same moment (§5.3)? Logs that can are the end of a history. Logs that
+ * cannot differ from such an end in one entry, and break exactly one of three rules.
+ *
+ * 1. Ids: `yes`, `no`.
+ * 2. Only after a no, one of these:
+ *    - The smallest set of logs that cannot occur; there is only one. Ids: `n1`, `n2`, `n3`.
+ *    - The broken rule. Ids: `falling` (terms fall within a log), `matching` (two logs have the same term at
+ *      an index, and differ before it), `start` (a term begins at different indexes in two logs).
+ */
+export function togetherQuestion(seed: number, say: Say): Question {
+  const chance = new Chance(seed);
+  const situation = say(
+    "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back. Each entry shows its term.",
+  );
+  if (chance.happens(0.5)) {
+    const { reigns, nodes } = drawPossible(chance);
+    const why = whyPossible(reigns, say);
+    return {
+      situation,
+      board: boardOfLogs(nodes),
+      parts: [possiblePart("yes", why, say)],
+      proof: () => historyFilm(reigns, say),
+    };
+  }
+  const asksPlace = chance.happens(0.5);
+  const { nodes, flaw } = drawImpossible(chance, asksPlace);
+  // The first explanation must not answer the second part.
+  const why = { text: say("No run of Raft leads to these logs."), section: "§5.3" };
+  return {
+    situation,
+    board: boardOfLogs(nodes),
+    parts: [
+      possiblePart("no", [why], say),
+      asksPlace ? placePart(nodes, flaw, say) : rulePart(shuffled(chance, logRules), flaw, say),
+    ],
+    proof: () => refusalFilm(nodes, flaw, say),
+  };
+}
+
+const newestTerm = 5;
+
+function drawPossible(chance: Chance): { reigns: readonly Reign[]; nodes: readonly DrawnLog[] } {
+  for (;;) {
+    const reigns = drawReigns(chance, 3, 3 + chance.below(2));
+    const { term, after: nodes } = reigns.at(-1) ?? { term: 0, after: [] };
+    if (term <= newestTerm && looksSuspicious(nodes)) return { reigns, nodes };
+  }
+}
+
+/** With `hasOnePlace`, only one log or one pair of logs breaks the rule. */
+function drawImpossible(
+  chance: Chance,
+  hasOnePlace: boolean,
+): { nodes: readonly DrawnLog[]; flaw: Flaw } {
+  const rule = oneOf(chance, logRules);
+  for (;;) {
+    const possible = drawPossible(chance).nodes;
+    for (let tries = 0; tries < 30; tries++) {
+      const nodes = withOneChange(chance, possible);
+      const flaws = flawsOf(nodes);
+      const [flaw] = flaws;
+      if (flaw === undefined || (hasOnePlace && flaws.length > 1)) continue;
+      if (flaws.every((each) => each.rule === rule) && looksSuspicious(nodes))
+        return { nodes, flaw };
+    }
+  }
+}
+
+/** One entry gets the term of another. First entries stay, because they are equal in all possible boards. */
+function withOneChange(chance: Chance, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+  const changed = oneOf(chance, nodes);
+  const place = 1 + chance.below(changed.log.length - 1);
+  const term = oneOf(chance, [...new Set(nodes.flatMap(({ log }) => log))]);
+  const log = changed.log.map((old, at) => (at === place ? term : old));
+  return nodes.map((node) => (node === changed ? { ...node, log } : node));
+}
+
+function isInConflict([one, other]: readonly [DrawnLog, DrawnLog]): boolean {
+  return agreedLength(one.log, other.log) < Math.min(one.log.length, other.log.length);
+}
+
+/** Both answers need logs that contradict each other; otherwise the looks would tell the answer. */
+function looksSuspicious(nodes: readonly DrawnLog[]): boolean {
+  return nodes.every(({ log }) => log.length > 1) && pairsOf(nodes).some(isInConflict);
+}
+
+function possiblePart(answer: "yes" | "no", why: readonly Sentence[], say: Say): AskedPart {
+  return {
+    prompt: say("Can these logs occur at the same moment?"),
+    picks: "one",
+    options: [
+      { id: "yes", at: null, label: say("Yes") },
+      { id: "no", at: null, label: say("No") },
+    ],
+    marked: [],
+    right: [answer],
+    why,
+    mistakes: mistakesBeside(
+      [answer],
+      [
+        { picked: ["yes"], text: say("Logs can differ, but not in every way.") },
+        {
+          picked: ["no"],
+          text: say(
+            "Logs can have different entries at one index until a leader repairs them (Figure 7).",
+          ),
+        },
+      ],
+    ),
+  };
+}
+
+function placePart(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): AskedPart {
+  const right = nodes
+    .filter((node) => node === flaw.node || node === flaw.witness)
+    .map(({ id }) => id);
+  const harmless = pairsOf(nodes).filter(
+    (pair) => isInConflict(pair) && flawsOf(pair).length === 0,
+  );
+  return {
+    prompt: say(
+      "Where does it go wrong? If one log is impossible by itself, click only its node. Otherwise click the two nodes whose logs cannot occur together.",
+    ),
+    picks: "many",
+    options: nodes.map(({ id }) => nodeOption(id)),
+    marked: [],
+    right,
+    why: whyImpossible(flaw, say),
+    mistakes: harmless.map((pair) => ({
+      picked: pair.map(({ id }) => id),
+      text: say(
+        "These two logs differ, but different leaders can have written their ends (Figure 7).",
+      ),
+    })),
+  };
+}
+
+function rulePart(order: readonly LogRule[], flaw: Flaw, say: Say): AskedPart {
+  const labels: Record<LogRule, string> = {
+    falling: say("In one log, an entry has a lower term than the entry before it."),
+    matching: say("Two logs have the same term at one index, but differ before it."),
+    start: say("The entries of one term begin at different indexes in two logs."),
+  };
+  return {
+    prompt: say("What is wrong with these logs?"),
+    picks: "one",
+    options: order.map((id) => ({ id, at: null, label: labels[id] })),
+    marked: [],
+    right: [flaw.rule],
+    why: whyImpossible(flaw, say),
+    mistakes: [],
+  };
+}
+
+function whyPossible(reigns: readonly Reign[], say: Say): readonly Sentence[] {
+  const leaders = reigns.map(({ leader, term }) => say("{0} in term {1}", nodeName(leader), term));
+  return [
+    {
+      text: say(
+        "The terms fall in none of these logs. Where two of them have the same term at one index, they also agree on all earlier entries.",
+      ),
+      section: "§5.3",
+    },
+    {
+      text: say(
+        "These leaders can leave such logs, if some of their messages are lost: {0}. Each gets a vote from a node whose log is not more up-to-date.",
+        joined(leaders, say),
+      ),
+      section: "§5.4.1",
+    },
+  ];
+}
+
+function historyFilm(reigns: readonly Reign[], say: Say): Film {
+  const retelling = new Retelling(reigns[0]?.before ?? [], say, { isStepwise: true });
+  retelling.show("");
+  for (const reign of reigns) retelling.showReign(reign);
+  const text = say("These are the logs of the question, and every node has followed every rule.");
+  return retelling.film(say("How these logs come about"), [{ text, section: "" }]);
+}

@@ -1,0 +1,99 @@
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { questionOf, type Question } from "../../../../src/teaching/questions/index.ts";
+import type { Board, Frame } from "../../../../src/views/practice/index.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
+import { longTest } from "../../../support/long-test.ts";
+
+const kinds = ["together", "safe", "lost"] as const;
+
+function questionsOf(kind: (typeof kinds)[number], count: number): readonly Question[] {
+  return Array.from({ length: count }, (_, seed) => questionOf(kind, seed, sayIn({})));
+}
+
+/** Each log as one digit for each term. */
+function logsOf({ nodes }: Board): readonly string[] {
+  return nodes.map(({ log }) => log.map(({ term }) => term).join(""));
+}
+
+function filmOf(question: Question): { frames: readonly Frame[]; end: Board } {
+  const { frames } = question.proof();
+  const end = frames.at(-1)?.board;
+  assert.ok(end !== undefined && frames.length <= 10, `${frames.length} frames`);
+  return { frames, end };
+}
+
+longTest("boards are varied, no fixed guess pays, and a seed keeps its question", () => {
+  const hashes = kinds.map((kind) => {
+    const questions = questionsOf(kind, 300);
+    assert.ok(new Set(questions.map(({ board }) => logsOf(board).join())).size > 250, kind);
+    const answers = questions.map(({ parts }) => parts.map(({ right }) => right).join(";"));
+    const commonest = Math.max(
+      ...answers.map((one) => answers.filter((other) => other === one).length),
+    );
+    assert.ok(commonest < (kind === "together" ? 170 : 95), `${kind}: ${commonest} of 300`);
+    const keys = questions.map(({ board, parts }) => [
+      logsOf(board),
+      board.nodes.map(({ role, currentTerm }) => [role, currentTerm]),
+      parts.map(({ options, marked, right }) => [options.map(({ id }) => id), marked, right]),
+    ]);
+    return createHash("sha256").update(JSON.stringify(keys)).digest("hex").slice(0, 12);
+  });
+  // Stored answers are marked by these questions. Never renew the hashes after a release.
+  assert.deepEqual(hashes, ["4213458b7d07", "e784f4063ede", "f14c0dd069b2"]);
+});
+
+longTest("real nodes reach the logs that can occur together, and refuse the others", () => {
+  for (const question of questionsOf("together", 30)) {
+    const { frames, end } = filmOf(question);
+    if (question.parts[0]?.right[0] === "yes") {
+      assert.deepEqual(logsOf(end), logsOf(question.board));
+      continue;
+    }
+    const messages = frames.flatMap(({ board }) => board.messages);
+    const replies = messages.filter(({ kind }) => kind === "AppendEntriesReply");
+    assert.deepEqual(
+      replies.map(({ success }) => success),
+      [false],
+    );
+  }
+});
+
+longTest("a real leader commits the committed entries, and only the safe ones survive", () => {
+  for (const question of questionsOf("safe", 20)) {
+    const { frames, end } = filmOf(question);
+    const [committed, safe] = question.parts.map(({ right }) => {
+      return right.filter((id) => id !== "none").length;
+    });
+    const logs = logsOf(question.board);
+    const leader = question.board.nodes.findIndex(({ role }) => role === "leader");
+    const asked = frames.findLast(({ board }) => board.nodes[leader]?.role === "leader")?.board;
+    assert.ok(asked !== undefined);
+    assert.deepEqual(logsOf(asked), logs);
+    assert.deepEqual(
+      asked.nodes.map(({ currentTerm }) => currentTerm),
+      question.board.nodes.map(({ currentTerm }) => currentTerm),
+    );
+    assert.equal(asked.nodes[leader]?.commitIndex, committed);
+    const kept = question.board.nodes[leader]?.log.filter(({ term }, at) =>
+      end.nodes.some(({ log }) => log[at]?.term === term),
+    );
+    assert.equal(kept?.length, safe);
+  }
+});
+
+longTest("a real rival overwrites the entry that can be lost, and is refused otherwise", () => {
+  for (const question of questionsOf("lost", 20)) {
+    const { frames, end } = filmOf(question);
+    const { right = [], marked: [spot] = [] } = question.parts[0] ?? {};
+    assert.ok(spot?.kind === "entry");
+    const logs = logsOf(question.board);
+    assert.deepEqual(frames[0] && logsOf(frames[0].board), logs);
+    const leader = end.nodes.find(({ role }) => role === "leader");
+    assert.equal(leader?.id ?? "none", right[0]);
+    const at = spot.index - 1;
+    const term = question.board.nodes.find(({ id }) => id === spot.node)?.log[at]?.term;
+    const isKept = end.nodes.some(({ log }) => log[at]?.term === term);
+    assert.equal(isKept, right[0] === "none");
+  }
+});

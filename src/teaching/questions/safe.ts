@@ -133,7 +133,9 @@ function countingMistakes({ reign, onAll, committed }: Case, say: Say): AskedPar
     },
     {
       picked: upTo(reign, onAll),
-      text: say("Whether every node has an entry is not the test. Raft never waits for all nodes."),
+      text: say(
+        "It does not matter whether all nodes have an entry. Raft never waits for all of them.",
+      ),
     },
   ];
 }
@@ -143,7 +145,7 @@ function committedPart(asked: Case, say: Say): AskedPart {
   const right = upTo(reign, committed);
   return {
     prompt: say(
-      "Suppose that {0} knows what each node stores. Which of its entries may it count as committed? Click all of them, or None.",
+      "Suppose that {0} knows what each node stores. Which of its entries may it count as committed?",
       nodeName(reign.leader),
     ),
     picks: "many",
@@ -189,7 +191,7 @@ function safePart(asked: Case, say: Say): AskedPart {
   const right = upTo(reign, safe);
   return {
     prompt: say(
-      "From now on any message may be lost, and any node may crash and come back. Which entries of {0} can never be lost? Click all of them, or None.",
+      "From now on any message may be lost, and any node may crash and come back. Which entries of {0} can never be lost?",
       nodeName(reign.leader),
     ),
     picks: "many",

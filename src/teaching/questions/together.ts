@@ -24,7 +24,7 @@ import { Retelling } from "./retelling.ts";
 export function togetherQuestion(seed: number, say: Say): Question {
   const chance = new Chance(seed);
   const situation = say(
-    "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back. Each entry shows its term.",
+    "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
   );
   if (chance.happens(0.5)) {
     const { reigns, nodes } = drawPossible(chance);

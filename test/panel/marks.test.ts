@@ -103,3 +103,31 @@ test("the signs and points of a row stay on one line with all requirements", asy
   assert.deepEqual([tops.length, new Set(tops).size], [requirementIds.length + 3, 1]);
   await page.close();
 });
+
+test("each missing part of the practice has its own line, and equal reasons stand once", async () => {
+  const { page, tell } = await server.open({ theme: "light", width: 1280, height: 320 });
+  const none = {
+    verdict: "notJudged",
+    points: 0,
+    most: 2,
+    reason: "No files.",
+    place: null,
+  } as const;
+  const missing = ["figure-8: No moves were handed in.", "safe: No question is answered."];
+  const cells = [
+    { ...none, id: "leader" },
+    { ...none, id: "rules" },
+    { ...none, id: "practice", verdict: "missed", practice: { missing } },
+  ] as const;
+  const submissions = sample.marks.submissions
+    .filter(({ problem }) => problem === null)
+    .slice(0, 1)
+    .map((row) => ({ ...row, requirements: cells, remarks: [], uncounted: [] }));
+  await tell({ ...sample, marks: { ...sample.marks, requirements: cells, submissions } });
+  await page.locator(".submission").waitFor();
+  assert.deepEqual(await page.locator(".submission .reasons p").allInnerTexts(), [
+    "No files.",
+    ...missing,
+  ]);
+  await page.close();
+});

@@ -187,6 +187,7 @@ const withFiles = [
   "sources/own-nodes",
   "sources/files",
   "sources/saved",
+  "teaching/answers",
   "teaching/checklist",
   "teaching/marking",
   "teaching/report",

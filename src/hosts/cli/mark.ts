@@ -14,7 +14,7 @@ import {
   markdownText,
   markSubmission,
   missingForClassroom50,
-  readTask,
+  openTask,
   singleText,
   tableText,
   usualTask,
@@ -34,6 +34,7 @@ const markHelp = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
 mark checks each submission of a class against a task, and prints a table. A submission is
 what one person has in FOLDER: an HTML lab report, a saved run, or a folder or zip with the
 files of the nodes. A submission with only a PDF or pictures is listed for marking by hand.
+If the task has practice, mark plays the moves and answers in raft-practice.json again.
 
   --task FILE  the task: what students must show, and the points for it. The default is
                lab.jsonc in FOLDER, or else the usual lab: a leader commits an entry and
@@ -145,7 +146,7 @@ async function taskFor(
       : { path: file, text: await textOf(file), problem: null };
   if (found === undefined) return { task: usualTask, folder: undefined };
   if (found.problem !== null) throw new Refusal(found.problem);
-  const result = readTask(found.text);
+  const result = await openTask(found);
   if (result.kind === "problems") {
     const lines = result.problems.map(({ line, text }) => `${found.path}:${line}: ${text}`);
     throw new Refusal(`the task has mistakes\n${lines.join("\n")}`);

@@ -4,7 +4,7 @@ import { parseArgs } from "node:util";
 import { errorName, textOfBytes } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
-import { readTask } from "../../teaching/marking/index.ts";
+import { openTask, type Task } from "../../teaching/marking/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
 import { labFoldersBelow } from "./folders.ts";
 import type { Terminal } from "./terminal.ts";
@@ -18,7 +18,8 @@ files, the rules of Raft that are broken, and questions to answer.
 
 FOLDER_OR_RUN is a saved run (a .rafttrace file), a folder with node files from Raft Lab or
 raftos, or an HTML report. A run shows more, because node files do not record messages.
-The name and the answers in an HTML report are kept.
+The name and the answers in an HTML report are kept. A raft-practice.json in the folder adds
+the puzzles and practice questions; name that file itself for a report about them alone.
 
   --out FILE    .html for one file to fill in and hand in, which raft-lab mark can mark;
                 .pdf to print it, with Chrome, Edge or Chromium (or RAFT_LAB_CHROMIUM);
@@ -55,9 +56,9 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
     return wrong;
   }
   const { source, out, title, name, task, isForced } = asked;
-  const questions = task === undefined ? [] : await questionsIn(task);
-  if (typeof questions === "string") {
-    terminal.err(`raft-lab: ${visible(questions)}\n`);
+  const set = task === undefined ? undefined : await taskAt(task);
+  if (typeof set === "string") {
+    terminal.err(`raft-lab: ${visible(set)}\n`);
     return wrong;
   }
   // If Ctrl+C ended the process at once, the browser would go on, and leave its profile behind.
@@ -68,7 +69,8 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
     out: resolve(out),
     ...(title !== undefined && { title }),
     ...(name !== undefined && { name }),
-    questions,
+    questions: set?.questions ?? [],
+    practice: set?.practice,
     replaces: isForced,
     strings: {},
   };
@@ -88,8 +90,8 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
   return outcome.kind === "noFiles" ? nothingFound : wrong;
 }
 
-/** The questions of a task, or a sentence that says what is wrong with it. */
-async function questionsIn(task: string): Promise<readonly string[] | string> {
+/** A task, or a sentence that says what is wrong with it. */
+async function taskAt(task: string): Promise<Task | string> {
   let text: string;
   try {
     text = textOfBytes(await readFile(task));
@@ -97,8 +99,8 @@ async function questionsIn(task: string): Promise<readonly string[] | string> {
     const name = errorName(error);
     return name === "EISDIR" ? `${task} is a folder, not a task file` : unreadText(task, name);
   }
-  const result = readTask(text);
-  if (result.kind === "task") return result.task.questions;
+  const result = await openTask({ path: task, text });
+  if (result.kind === "task") return result.task;
   return result.problems.map(({ line, text: said }) => `${task}:${line}: ${said}`).join(" ");
 }
 

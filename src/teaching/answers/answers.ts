@@ -3,6 +3,12 @@ import { tidyName } from "./names.ts";
 
 export const answersFileName = "raft-practice.json";
 
+/** Course sites and browsers add to the name of a file, as in `raft-practice (1).json`. */
+export function isAnswersFile(name: string): boolean {
+  const lower = name.toLowerCase();
+  return lower.includes("raft-practice") && lower.endsWith(".json");
+}
+
 /** What a student has done. It holds no result: whoever needs one plays the moves and asks the questions again. */
 export interface PracticeAnswers {
   /** Empty if nobody has asked for it. */
@@ -26,11 +32,9 @@ export interface GivenAnswer {
 
 /** These limits keep one file from stalling the marking of a class. docs/formats.md lists them, too. */
 export const answerLimits = {
-  fileBytes: 2 * 1024 * 1024,
+  fileBytes: 1024 * 1024,
   /** The characters of a name. */
   name: 200,
-  /** The moves of one puzzle. */
-  moves: 500,
   /** The answers to one kind of question. */
   answers: 200,
 } as const;
@@ -81,4 +85,16 @@ export function withAnswer(
 export function withLesson(answers: PracticeAnswers, lesson: string): PracticeAnswers {
   if (answers.lessons.includes(lesson)) return answers;
   return { ...answers, lessons: [...answers.lessons, lesson] };
+}
+
+/** Whether `later` has moves for each puzzle, and each answer, that `earlier` has. */
+export function holdsAllOf(later: PracticeAnswers, earlier: PracticeAnswers): boolean {
+  const keysOf = ({ puzzles, questions }: PracticeAnswers) => [
+    ...puzzles.keys(),
+    ...[...questions].flatMap(([kind, given]) =>
+      given.map(({ number, picks }) => JSON.stringify([kind, number, picks])),
+    ),
+  ];
+  const kept = new Set(keysOf(later));
+  return keysOf(earlier).every((key) => kept.has(key));
 }

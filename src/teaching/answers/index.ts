@@ -2,6 +2,8 @@ export { answersText } from "./answers-text.ts";
 export {
   answerLimits,
   answersFileName,
+  holdsAllOf,
+  isAnswersFile,
   nextQuestionNumber,
   noAnswers,
   withAnswer,
@@ -12,6 +14,7 @@ export {
   type PracticeAnswers,
 } from "./answers.ts";
 export { isAnsweredRight } from "./asked.ts";
-export { nameKey, questionSeed } from "./names.ts";
-export { isOwnPuzzle, ownPuzzleId, type PracticeTask } from "./practice-task.ts";
+export { nameKey, questionSeed, wordsOfName } from "./names.ts";
+export { playedAgain } from "./played-again.ts";
+export { isOwnPuzzle, ownPuzzleId, type AskedPuzzle, type PracticeTask } from "./practice-task.ts";
 export { readAnswers, type ReadAnswers } from "./read-answers.ts";

@@ -20,7 +20,7 @@ export type ReadAnswers =
 
 /** Reads `raft-practice.json`, as bytes or as text. A damaged entry is left out, and the others are read. */
 export function readAnswers(content: Uint8Array | string): ReadAnswers {
-  if (content.length > answerLimits.fileBytes) return unreadable("is larger than 2 MB");
+  if (content.length > answerLimits.fileBytes) return tooLarge;
   const text = (typeof content === "string" ? content : textOfBytes(content)).replace(
     /^\ufeff/,
     "",
@@ -42,7 +42,9 @@ export function readAnswers(content: Uint8Array | string): ReadAnswers {
   return reader.result();
 }
 
-function unreadable(why: string): ReadAnswers {
+export const tooLarge = unreadable("is larger than 1 MB");
+
+export function unreadable(why: string): ReadAnswers {
   return { kind: "unreadable", problem: `${answersFileName} ${why}.` };
 }
 
@@ -70,7 +72,10 @@ class AnswersReader {
   readonly #questions = new Map<string, Map<number, GivenAnswer>>();
   readonly #lessons = new Set<string>();
   readonly #problems = new Set<string>();
+  #leftOut = 0;
   #text = "";
+  /** Where the text ends. After a power cut, zeros may follow. */
+  #end = 0;
   #isValid = true;
 
   /** Answers why the text cannot be read at all; undefined if it can. */
@@ -79,6 +84,7 @@ class AnswersReader {
     const root = parseTree(text, errors, { allowTrailingComma: true });
     const [error] = errors;
     this.#text = text;
+    this.#end = text.replaceAll("\0", " ").trimEnd().length;
     this.#isValid = error === undefined;
     const damage = error && this.#damageText(error);
     const version = numberIn(memberOf(root, "version"));
@@ -125,9 +131,7 @@ class AnswersReader {
     for (const [id, value] of membersOf(puzzles)) {
       const moves = this.#isWhole(value) ? textsIn(value) : undefined;
       if (moves === undefined) this.#leaveOut(value);
-      else if (moves.length > answerLimits.moves) {
-        this.note(`has a puzzle with more than ${answerLimits.moves} moves, which was left out`);
-      } else if (!this.#puzzles.has(id)) this.#puzzles.set(id, moves);
+      else if (!this.#puzzles.has(id)) this.#puzzles.set(id, moves);
     }
   }
 
@@ -176,18 +180,17 @@ class AnswersReader {
     return errors.length === 0;
   }
 
-  #leaveOut({ offset }: Node): void {
-    if (this.#problems.size >= mostProblems) return;
+  #leaveOut({ offset, length }: Node): void {
+    // The entry in which a file is cut off needs no sentence of its own.
+    if (offset + length >= this.#end) return;
+    // Finding a line reads the whole text, and a file may have a million damaged entries.
+    if (++this.#leftOut > mostProblems) return;
     this.note(`has a damaged entry in line ${this.#lineAt(offset)}, which was left out`);
   }
 
   #damageText({ offset, length }: ParseError): string {
     const line = this.#lineAt(offset);
-    const isAtEnd =
-      this.#text
-        .slice(offset + length)
-        .replaceAll("\0", "")
-        .trim() === "";
+    const isAtEnd = offset + length >= this.#end;
     return isAtEnd ? `is cut off in line ${line}` : `is not valid JSON in line ${line}`;
   }
 

@@ -1,6 +1,6 @@
 import type { Button, Checklist, Item, Note } from "../../views/checklist/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { isViolation } from "../marking/index.ts";
+import { isViolation, type MarkedRequirement } from "../marking/index.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { Progress, Situation } from "./progress.ts";
 import { labelOf, titleOf } from "./words.ts";
@@ -21,7 +21,7 @@ export function checklistOf(progress: Progress, situation: Situation, say: Say):
   const steps = [...requirementSteps(progress, situation, say), reportStep(progress, say)];
   // The tour earns no points, so it does not hold up a student who has begun without it.
   const next =
-    tour.state === "open" && !progress.hasBegun
+    tour.state === "open" && !progress.hasBegun && sumOf(progress.requirements, "points") === 0
       ? tour
       : (steps.find(({ state }) => state === "open") ?? steps.at(-1));
   const moves = new Map<string, Move>();
@@ -74,6 +74,9 @@ function requirementSteps(progress: Progress, situation: Situation, say: Say): r
     const step = { id, title: titleOf(id, task, situation, say) };
     if (verdict === "met") return { ...step, state: "done", text: "", move: null };
     const move = nextMove(requirement, situation);
+    if (id === "practice") {
+      return { ...step, state: "open", text: practiceText(requirement, say), move };
+    }
     if (isViolation(requirement)) {
       const text =
         situation.isOwnProgram === true
@@ -90,7 +93,20 @@ function requirementSteps(progress: Progress, situation: Situation, say: Say): r
   });
 }
 
-function reportStep({ report, requirements }: Progress, say: Say): Step {
+function practiceText({ practice, place, reason }: MarkedRequirement, say: Say): string {
+  // Without a place, the file with the answers cannot be read, and the reason says why.
+  if (practice === undefined || place === null) return reason;
+  const puzzles = practice.items.filter(({ kind }) => kind === "puzzle");
+  const solved = puzzles.filter(({ verdict }) => verdict === "met").length;
+  const questions = practice.items.filter(({ kind }) => kind === "questions");
+  const [right, asked] = [sumOf(questions, "points"), sumOf(questions, "most")];
+  return [
+    ...(puzzles.length === 0 ? [] : [say("Puzzles solved: {0} of {1}.", solved, puzzles.length)]),
+    ...(asked === 0 ? [] : [say("Right answers: {0} of {1}.", right, asked)]),
+  ].join(" ");
+}
+
+function reportStep({ task, report, requirements }: Progress, say: Say): Step {
   const step = { id: "report", title: say("Write the report"), state: "open" } as const;
   const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)
@@ -113,10 +129,15 @@ function reportStep({ report, requirements }: Progress, say: Say): Step {
   ];
   const move = { kind: "openReport" } as const;
   if (missing.length > 0) return { ...step, text: missing.join(" "), move };
-  const text = say("Hand in {0}. It earns all {1} points for the run.", report.name, most);
+  const text =
+    task.practice === undefined
+      ? say("Hand in {0}. It earns all {1} points for the run.", report.name, most)
+      : say("Hand in {0}. It earns all {1} points of this list.", report.name, most);
   return { ...step, state: "done", text, move };
 }
 
-function sumOf(requirements: Progress["requirements"], field: "points" | "most"): number {
-  return requirements.reduce((sum, requirement) => sum + requirement[field], 0);
+type Points = Pick<MarkedRequirement, "points" | "most">;
+
+function sumOf(marked: readonly Points[], field: keyof Points): number {
+  return marked.reduce((sum, each) => sum + each[field], 0);
 }

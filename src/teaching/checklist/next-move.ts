@@ -7,6 +7,7 @@ export type Move =
   | {
       readonly kind:
         | "takeTour"
+        | "practise"
         | "start"
         | "startOwnNodes"
         | "resume"
@@ -28,7 +29,8 @@ export function nextMove(
   requirement: MarkedRequirement,
   { cluster, isOwnProgram = false }: Situation,
 ): Move | null {
-  const { place } = requirement;
+  const { id, place } = requirement;
+  if (id === "practice") return { kind: "practise" };
   if (isViolation(requirement))
     return isOwnProgram ? null : place && { kind: "showFault", ...place };
   if (cluster === "busy") return null;
@@ -78,6 +80,8 @@ function moveOnCluster(requirement: MarkedRequirement, cluster: ClusterNow): Mov
       return cluster.down.includes(shortfall.node)
         ? { kind: "restart", node: shortfall.node }
         : heal;
+    case "practice":
+      return null;
     default:
       return unreachable(id);
   }

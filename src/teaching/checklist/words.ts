@@ -7,7 +7,7 @@ import type { Situation } from "./progress.ts";
 /** A requirement, as a teacher would ask for it. */
 export function titleOf(
   id: RequirementId,
-  { entries }: Task,
+  { entries, practice }: Task,
   { isOwnProgram }: Situation,
   say: Say,
 ): string {
@@ -26,6 +26,11 @@ export function titleOf(
       return isOwnProgram === true ? say("The nodes' logs agree") : say("The nodes' files agree");
     case "rules":
       return say("No rule of Raft is broken");
+    case "practice":
+      if (practice?.puzzles.length === 0) return say("Answer the practice questions");
+      return practice?.questions.length === 0
+        ? say("Solve the puzzles")
+        : say("Solve puzzles, answer questions");
     default:
       return unreachable(id);
   }
@@ -35,6 +40,8 @@ export function labelOf(move: Move, say: Say): string {
   switch (move.kind) {
     case "takeTour":
       return say("Take the Guided Tour");
+    case "practise":
+      return say("Practise");
     case "start":
       return say("Start Raft Cluster");
     case "startOwnNodes":

@@ -12,12 +12,20 @@ export {
 } from "./marked.ts";
 export { submissionsJob } from "./node/mark-apart.ts";
 export { markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
-export { readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
+export { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
 export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
 export type { Stored } from "./reading/listing.ts";
 export { Unreadable } from "./reading/held-file.ts";
+export { judgePractice } from "./mark-practice.ts";
 export { judgeEvidence } from "./judge.ts";
-export { exampleTask, requirementText, usualTask, type RequirementId, type Task } from "./task.ts";
+export {
+  exampleTask,
+  isPracticeAlone,
+  requirementText,
+  usualTask,
+  type RequirementId,
+  type Task,
+} from "./task.ts";
 export {
   classroom50Text,
   gradescopeText,
@@ -28,5 +36,6 @@ export { csvText } from "./results/csv.ts";
 export { jsonText } from "./results/json.ts";
 export { markdownText } from "./results/markdown.ts";
 export { singleText, tableText } from "./results/table.ts";
-export { findTask } from "./node/find-task.ts";
+export { findTask, isTaskFile } from "./node/find-task.ts";
+export { openTask } from "./node/open-task.ts";
 export { writeResults } from "./node/write-results.ts";

@@ -6,7 +6,7 @@ import { better, untold, type Found } from "./evidence/found.ts";
 import { crashIn, leaderIn } from "./evidence/leaders.ts";
 import { foundInRun } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
-import type { RequirementId, Task } from "./task.ts";
+import type { ClusterRequirementId, Task } from "./task.ts";
 
 /** The contents of a submission, ready to be judged. */
 export interface Evidence {
@@ -19,11 +19,12 @@ export interface Evidence {
 
 export type Judged = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
-/** Compares a submission with the task. */
+/** Compares a submission with what the task asks of a cluster. */
 export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judged {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task);
   const ofRun = run?.opened.kind === "run" ? foundInRun(run.opened, run.file, task) : undefined;
-  const requirements = task.requirements.map(({ id, points: most }): MarkedRequirement => {
+  const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
+    if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);
     const { share, reason, place, shortfall } = together(id, file, ofRun?.[id]);
     return {
@@ -45,7 +46,11 @@ export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judge
  * of the two counts. The requirements `agree` and `rules` must always hold: there the files decide, and the
  * run counts only if the files do not tell.
  */
-function together(id: RequirementId, files: Found | undefined, run: Found | undefined): Found {
+function together(
+  id: ClusterRequirementId,
+  files: Found | undefined,
+  run: Found | undefined,
+): Found {
   const first = files ?? run ?? untold("Nothing in this submission shows it.");
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
@@ -56,7 +61,7 @@ function foundInFiles(
   lab: LabFolder,
   task: Task,
 ): {
-  readonly found: Readonly<Record<RequirementId, Found>>;
+  readonly found: Readonly<Record<ClusterRequirementId, Found>>;
   readonly uncounted: readonly string[];
 } {
   const view = lab.view();

@@ -2,13 +2,14 @@ import type { LineForm } from "../../sources/files/index.ts";
 import type { HandIn } from "./hand-ins.ts";
 import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
+import { markPractice, type PracticeOfSubmission } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isViolation } from "./marked.ts";
 import { Unreadable, type HeldFile } from "./reading/held-file.ts";
 import { listed, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
 import { linkProblems, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
-import type { Task } from "./task.ts";
+import { isPracticeAlone, type Task } from "./task.ts";
 
 /** A hand-in, and the folder that holds its uploads. */
 export interface StoredHandIn extends HandIn {
@@ -50,6 +51,56 @@ export function problemText(error: unknown): string {
   return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }
 
+async function markListed(
+  handIn: HandIn,
+  listing: Listing,
+  standard: Standard,
+): Promise<MarkedOne> {
+  const { task } = standard;
+  if (task.practice === undefined) return await markCluster(handIn, listing, standard);
+  if (isPracticeAlone(task)) {
+    const practice = await markPractice(listing, task.practice);
+    const problems = [...listing.problems, ...linkProblems(listing)];
+    const why =
+      practice.file === "read"
+        ? { problem: null, byHand: false, remarks: problems }
+        : practice.file === "none"
+          ? whyNothing(listing, problems, "answers")
+          : { problem: practice.requirement.reason, byHand: false, remarks: problems };
+    return { submission: withPractice(rowOf(handIn, task, why), practice, task), traits: [] };
+  }
+  const { submission, traits } = await markCluster(handIn, listing, standard);
+  const practice = await markPractice(listing, task.practice);
+  return { submission: withPractice(submission, practice, task), traits };
+}
+
+/** Adds the practice to the result for the cluster. Each earns its points even if the other is missing. */
+function withPractice(
+  row: MarkedSubmission,
+  { requirement, file, problems }: PracticeOfSubmission,
+  task: Task,
+): MarkedSubmission {
+  const { problem, byHand } = row;
+  const remarks = [...row.remarks, ...problems];
+  if (problem !== null && file !== "read") {
+    const isUntold = file === "unreadable" && requirement.reason !== problem;
+    return { ...row, remarks: isUntold ? [...remarks, requirement.reason] : remarks };
+  }
+  const { points, most } = requirement;
+  if (byHand) {
+    const earned = `The practice earns ${points} of ${most} points.`;
+    return { ...row, requirements: [requirement], remarks: [...remarks, earned] };
+  }
+  const ofCluster =
+    problem === null
+      ? row.requirements
+      : judgeEvidence({ lab: null, folder: "", run: null }, task).requirements.map((each) => {
+          return { ...each, reason: problem };
+        });
+  const requirements = [...ofCluster, requirement];
+  return { ...row, problem: null, points: row.points + points, requirements, remarks };
+}
+
 /** One way to judge a submission: by its files, or by one of its reports. */
 interface Candidate extends Judged {
   /** The path of the report; null for the files. */
@@ -62,7 +113,7 @@ interface Candidate extends Judged {
  * Judges the files, and then each report by itself, because a report may be about another run. The best of
  * them counts. So nobody loses points by handing in both.
  */
-async function markListed(
+async function markCluster(
   handIn: HandIn,
   listing: Listing,
   { task, forms, readsAll }: Standard,

@@ -23,6 +23,25 @@ export interface MarkedRequirement extends Pick<Requirement, "id"> {
   readonly place: SubmissionPlace | null;
   /** Only where entries are missing, and the cause is known. */
   readonly shortfall?: Shortfall;
+  /** Only for the requirement `practice`. */
+  readonly practice?: MarkedPractice;
+}
+
+export interface MarkedPractice {
+  readonly items: readonly MarkedItem[];
+  /** The sentences of which the reason consists, if items are not met. */
+  readonly missing: readonly string[];
+  /** The name in the file with the answers, and then other names under which answers were given. */
+  readonly names: readonly string[];
+}
+
+/** One puzzle, or the questions of one kind. */
+export interface MarkedItem extends Pick<
+  MarkedRequirement,
+  "verdict" | "points" | "most" | "reason"
+> {
+  readonly kind: "puzzle" | "questions";
+  readonly id: string;
 }
 
 /** Why too few entries are on every node. `node` is a name, or an address if the name is unknown. */
@@ -46,7 +65,7 @@ export interface MarkedSubmission {
   readonly uploads: readonly Upload[];
   readonly points: number;
   readonly most: number;
-  /** Empty if the submission could not be read. */
+  /** Empty if the submission could not be read. Of one to be marked by hand, only `practice` may be judged. */
   readonly requirements: readonly MarkedRequirement[];
   /** Why the submission could not be read; null if it could. */
   readonly problem: string | null;
@@ -87,9 +106,14 @@ export function isFull({ requirements, problem }: MarkedSubmission): boolean {
   return problem === null && requirements.every(({ verdict }) => verdict === "met");
 }
 
-/** Explains why most of the missing points are missing, in one sentence; empty for full marks. */
+export function practiceOf({ requirements }: MarkedSubmission): MarkedPractice | undefined {
+  return requirements.find(({ id }) => id === "practice")?.practice;
+}
+
+/** Explains why most of the cluster's missing points are missing, in one sentence; empty if none are. */
 export function mainReason(submission: MarkedSubmission): string {
-  return reasonsOf(submission)[0] ?? "";
+  const requirements = submission.requirements.filter(({ id }) => id !== "practice");
+  return reasonsOf({ ...submission, requirements })[0] ?? "";
 }
 
 /** Explains why points are missing, each time in one sentence. What cost most points stands first. */

@@ -1,7 +1,8 @@
 import type { Node } from "jsonc-parser";
 import { isOwnPuzzle, ownPuzzleId, type PracticeTask } from "../answers/index.ts";
+import { isPuzzleId, puzzleIds } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
-import { membersOf, mostPoints, wholeIn, type TaskComplaint } from "./task-values.ts";
+import { membersOf, mostPoints, quotedIds, wholeIn, type TaskComplaint } from "./task-values.ts";
 
 const mostPuzzles = 50;
 const mostRightAnswers = 20;
@@ -9,7 +10,7 @@ const mostRightAnswers = 20;
 /** Reads the part `practice` of a task file. */
 export function practiceIn(value: Node, wrong: TaskComplaint): PracticeTask {
   let practice: PracticeTask = { puzzles: [], questions: [] };
-  const members = membersOf(value);
+  const members = value.type === "object" ? membersOf(value) : [];
   for (const { name, at, value: part } of members) {
     if (name !== "puzzles" && name !== "questions") {
       wrong(at, `"${name}" is unknown. "practice" may have "puzzles" and "questions".`);
@@ -48,7 +49,10 @@ function puzzlesIn(value: Node, wrong: TaskComplaint): PracticeTask["puzzles"] {
 }
 
 function mistakeInId(id: string): string | undefined {
-  if (!isOwnPuzzle(id)) return undefined;
+  if (!isOwnPuzzle(id)) {
+    if (isPuzzleId(id)) return undefined;
+    return `"${id}" is not a puzzle. The puzzles are ${quotedIds(puzzleIds)}. Name your own by its path, such as "./own.raft".`;
+  }
   // Students get the task and its puzzles as one folder.
   return id.endsWith(".raft") && !id.split("/").includes("..")
     ? undefined
@@ -61,7 +65,7 @@ function questionsIn(value: Node, wrong: TaskComplaint): PracticeTask["questions
     const kind = questionKinds.find((each) => each === name);
     const count = wholeIn(given, 1, mostRightAnswers);
     if (kind === undefined) {
-      wrong(at, `"${name}" is not a kind of question. The kinds are ${listOf(questionKinds)}.`);
+      wrong(at, `"${name}" is not a kind of question. The kinds are ${quotedIds(questionKinds)}.`);
     } else if (questions.some((each) => each.kind === kind)) wrong(at, `"${name}" is named twice.`);
     else if (count === undefined) {
       wrong(
@@ -71,8 +75,4 @@ function questionsIn(value: Node, wrong: TaskComplaint): PracticeTask["questions
     } else questions.push({ kind, count });
   }
   return questions;
-}
-
-function listOf(ids: readonly string[]): string {
-  return ids.map((id) => `"${id}"`).join(", ");
 }

@@ -1,6 +1,21 @@
-import { createScanner, parseTree, type Node, type ParseError } from "jsonc-parser";
+import {
+  createScanner,
+  findNodeAtLocation,
+  parseTree,
+  type Node,
+  type ParseError,
+} from "jsonc-parser";
+import { ownPuzzleId } from "../answers/index.ts";
+import { itemsOf } from "./evidence/practice.ts";
 import { practiceIn } from "./read-practice.ts";
-import { membersOf, mostPoints, textsIn, wholeIn, type TaskComplaint } from "./task-values.ts";
+import {
+  membersOf,
+  mostPoints,
+  quotedIds,
+  textsIn,
+  wholeIn,
+  type TaskComplaint,
+} from "./task-values.ts";
 import { requirementIds, usualTask, type Requirement, type Task } from "./task.ts";
 
 /** A mistake in a task file. */
@@ -15,7 +30,10 @@ export type ReadTask =
   | { readonly kind: "task"; readonly task: Task }
   | { readonly kind: "problems"; readonly problems: readonly TaskProblem[] };
 
-/** Reads a task file, which is JSON with comments. What the file leaves out is taken from the usual task. */
+/**
+ * Reads a task file, which is JSON with comments. What the file leaves out is taken from the usual task. But a
+ * file that has `practice`, and says nothing about a cluster, asks for no cluster.
+ */
 export function readTask(text: string): ReadTask {
   const tooDeep = whereTooDeep(text);
   if (tooDeep !== undefined) {
@@ -39,7 +57,10 @@ export function readTask(text: string): ReadTask {
     return { kind: "problems", problems };
   }
   let task = usualTask;
-  for (const { name, at, value } of membersOf(root)) {
+  const members = membersOf(root);
+  const has = (...names: readonly string[]) => members.some(({ name }) => names.includes(name));
+  if (has("practice") && !has("nodes", "entries")) task = { ...task, requirements: [] };
+  for (const { name, at, value } of members) {
     switch (name) {
       case "nodes":
       case "entries": {
@@ -52,6 +73,9 @@ export function readTask(text: string): ReadTask {
       }
       case "points":
         task = { ...task, requirements: requirementsIn(value, wrong) };
+        if (value.type === "object" && membersOf(value).length === 0 && !has("practice")) {
+          wrong(value.offset, `"points" is empty. It may have ${known}.`);
+        }
         break;
       case "handout": {
         const paths = textsIn(value);
@@ -87,9 +111,22 @@ export function readTask(text: string): ReadTask {
         );
     }
   }
-  return problems.length > 0 ? { kind: "problems", problems } : { kind: "task", task };
+  if (problems.length > 0) return { kind: "problems", problems };
+  if (task.practice === undefined) return { kind: "task", task };
+  const points = itemsOf(task.practice).reduce((sum, { most }) => sum + most, 0);
+  const requirements = [...task.requirements, { id: "practice", points } as const];
+  return { kind: "task", task: { ...task, requirements } };
 }
 
+/** The line in which a task without mistakes names one of the teacher's own puzzles. */
+export function lineOfPuzzle(text: string, id: string): number {
+  const root = parseTree(text.replace(/^\ufeff/, " "));
+  const puzzles = root && findNodeAtLocation(root, ["practice", "puzzles"]);
+  const named = puzzles && membersOf(puzzles).find(({ name }) => ownPuzzleId(name) === id);
+  return lineAt(text, named?.at ?? 0);
+}
+
+const known = quotedIds(requirementIds);
 const ranges = { nodes: [1, 100], entries: [0, 1_000_000] } as const;
 const mostQuestions = 50;
 const longestQuestion = 2_000;
@@ -112,14 +149,12 @@ function whereTooDeep(text: string): number | undefined {
 }
 
 function requirementsIn(value: Node, wrong: TaskComplaint): readonly Requirement[] {
-  const known = requirementIds.map((id) => `"${id}"`).join(", ");
   if (value.type !== "object") {
     wrong(value.offset, `"points" must be an object, such as {"leader": 2}. It may have ${known}.`);
     return [];
   }
   const points = new Map<string, number>();
-  const members = membersOf(value);
-  for (const { name, at, value: given } of members) {
+  for (const { name, at, value: given } of membersOf(value)) {
     const number = wholeIn(given, 0, mostPoints);
     if (!requirementIds.some((id) => id === name)) {
       wrong(at, `"${name}" is not a requirement. The requirements are ${known}.`);
@@ -127,7 +162,6 @@ function requirementsIn(value: Node, wrong: TaskComplaint): readonly Requirement
       wrong(at, `The points for "${name}" must be a whole number from 0 to ${mostPoints}.`);
     } else points.set(name, number);
   }
-  if (members.length === 0) wrong(value.offset, `"points" is empty. It may have ${known}.`);
   return requirementIds.flatMap((id) => {
     const given = points.get(id);
     return given === undefined ? [] : [{ id, points: given }];

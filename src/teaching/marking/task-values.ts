@@ -32,3 +32,7 @@ export function textsIn({ type, children = [] }: Node): readonly string[] | unde
     ? texts.map(String)
     : undefined;
 }
+
+export function quotedIds(ids: readonly string[]): string {
+  return ids.map((id) => `"${id}"`).join(", ");
+}

@@ -1,7 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
 import type { PracticeTask } from "../answers/index.ts";
 
-/** All requirements that a task can have. */
+/** The requirements for a cluster. A task gives their points in `points`. */
 export const requirementIds = [
   "leader",
   "crash",
@@ -11,7 +11,10 @@ export const requirementIds = [
   "rules",
 ] as const;
 
-export type RequirementId = (typeof requirementIds)[number];
+export type ClusterRequirementId = (typeof requirementIds)[number];
+
+/** `practice` stands for all puzzles and questions of a task together. */
+export type RequirementId = ClusterRequirementId | "practice";
 
 /** What every submission of a class must show, and the points for it. */
 export interface Task {
@@ -48,6 +51,11 @@ export const usualTask: Task = {
   questions: [],
 };
 
+/** Whether a task asks for no cluster. */
+export function isPracticeAlone({ requirements }: Task): boolean {
+  return requirements.every(({ id }) => id === "practice");
+}
+
 /** The requirement as a sentence. Autograders know their tests by these sentences, so they must stay. */
 export function requirementText(id: RequirementId, { entries }: Task): string {
   switch (id) {
@@ -63,6 +71,8 @@ export function requirementText(id: RequirementId, { entries }: Task): string {
       return "The files of the nodes agree";
     case "rules":
       return "No rule of Raft was broken";
+    case "practice":
+      return "The puzzles are solved and the questions are answered";
     default:
       return unreachable(id);
   }
@@ -88,6 +98,13 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
     "agree": 2, // the files of the nodes agree
     "rules": 2 // no rule of Raft was broken
   },
+
+  // Puzzles with their points, and kinds of questions with a point for each right answer, up to that number.
+  // A puzzle of your own lies beside this file. For practice alone, write "points": {} above.
+  // "practice": {
+  //   "puzzles": { "two-leaders": 2, "./own.raft": 3 },
+  //   "questions": { "election": 3, "safe": 2 }
+  // },
 
   // Files and folders that you gave to everybody, as paths from this file. They do not count as copies.
   "handout": [],

@@ -6,6 +6,8 @@ export interface Report {
   readonly title: string;
   /** The name of the student; null for an empty line to fill in. */
   readonly name: string | null;
+  /** The name for a report into which the student has typed none. */
+  readonly likelyName?: string;
   /** The date of the run as text; null for an empty line to fill in. */
   readonly date: string | null;
   /** A few short sentences about the run; empty if the source does not tell enough. */
@@ -37,7 +39,9 @@ export interface Section {
 
 export type Block =
   | { readonly kind: "paragraph"; readonly text: string }
-  | { readonly kind: "list"; readonly items: readonly string[] }
+  /** The heading of a part of a section. */
+  | { readonly kind: "heading"; readonly text: string }
+  | { readonly kind: "list"; readonly items: readonly string[]; readonly isNumbered?: boolean }
   | Figure
   | Table
   | AccountExcerpt

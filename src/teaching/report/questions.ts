@@ -16,7 +16,10 @@ import { leadsAlready, successionToTell, wonElections, type Story } from "./stor
 
 const mostQuestions = 6;
 
-export function questionsSection(questions: readonly string[], { say }: Words): Section {
+export function questionsSection(
+  questions: readonly string[],
+  { say }: Pick<Words, "say">,
+): Section {
   const asked = questions.map(asAsked);
   return { heading: say("Questions"), blocks: [{ kind: "questions", questions: asked }] };
 }

@@ -43,6 +43,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     { heading: say("The entries"), blocks: entriesBlocks(lab, figures, words) },
     filesSection(filesIn(view), words),
     { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, words) },
+    ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection(leftOut, words),
     questionsSection(questions.length > 0 ? questions : questionsOf(lab, words), words),
   ];

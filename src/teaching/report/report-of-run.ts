@@ -49,6 +49,8 @@ export interface ReportOptions {
   /** The teacher's questions. If there are any, they replace ours. */
   readonly questions?: readonly string[];
   readonly showsTour?: boolean;
+  /** The section with the student's puzzles and practice questions. */
+  readonly practice?: Section;
   /** Sentences about files that the report should carry, but cannot. */
   readonly leftOut?: readonly string[];
   readonly say: Words["say"];
@@ -78,6 +80,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     entriesSection(telling),
     filesSection(files, words),
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
+    ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
     questionsSection(questions.length > 0 ? questions : questionsOf(story, words), words),
   ] satisfies readonly Section[];

@@ -58,8 +58,12 @@ function blockHtml(block: Block, labels: Labels): string {
   switch (block.kind) {
     case "paragraph":
       return `<p>${prose(block.text)}</p>`;
-    case "list":
-      return `<ul>${block.items.map((item) => `<li>${text(item)}</li>`).join("")}</ul>`;
+    case "heading":
+      return `<h3 class="part">${text(block.text)}</h3>`;
+    case "list": {
+      const items = block.items.map((item) => `<li>${text(item)}</li>`).join("");
+      return block.isNumbered === true ? `<ol>${items}</ol>` : `<ul>${items}</ul>`;
+    }
     case "figure":
       return figureHtml(block, labels);
     case "table":

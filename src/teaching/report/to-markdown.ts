@@ -49,8 +49,12 @@ function blockText(block: Block, folder: string, labels: Labels): readonly strin
   switch (block.kind) {
     case "paragraph":
       return [inline(block.text)];
-    case "list":
-      return [block.items.map((item) => `- ${inline(item)}`).join("\n")];
+    case "heading":
+      return [`### ${inline(block.text)}`];
+    case "list": {
+      const sign = (at: number) => (block.isNumbered === true ? `${at + 1}.` : "-");
+      return [block.items.map((item, at) => `${sign(at)} ${inline(item)}`).join("\n")];
+    }
     case "figure": {
       const { number, caption, alternative } = block;
       const path = [...folder.split("/"), fileOf(number)].map(encodeURIComponent).join("/");

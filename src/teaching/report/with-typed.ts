@@ -24,7 +24,8 @@ export function withTyped(report: Report, fields: readonly Field[], say: Say): R
   const isDateTyped = date !== undefined && !/^\d{4}-\d\d-\d\d$/.test(date);
   return {
     ...report,
-    name: report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? null,
+    name:
+      report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? report.likelyName ?? null,
     date: isDateTyped ? date : (report.date ?? date ?? null),
     sections: left.length === 0 ? sections : [...sections, earlierSection(left, say)],
   };

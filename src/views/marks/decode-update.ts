@@ -11,6 +11,7 @@ const cell = v.object({
   most: count,
   reason: v.string(),
   place: v.nullable(v.object({ file: v.string(), line: v.nullable(count) })),
+  practice: v.optional(v.object({ missing: v.array(v.string()) })),
 });
 
 const row = v.object({

@@ -34,6 +34,7 @@ export const requirementIds = [
   "entries",
   "agree",
   "rules",
+  "practice",
 ] as const;
 
 export type RequirementId = (typeof requirementIds)[number];
@@ -60,6 +61,8 @@ export interface MarkedCell {
   readonly most: number;
   readonly reason: string;
   readonly place: { readonly file: string; readonly line: number | null } | null;
+  /** The reason for the practice, as one sentence for each thing that is missing. */
+  readonly practice?: { readonly missing: readonly string[] } | undefined;
 }
 
 /** A request from the page to the extension host. */

@@ -36,7 +36,7 @@ const update = v.variant("kind", [
     fields: v.array(v.object({ key, text: v.string() })),
     actions: v.array(action),
     isReadOnly: v.boolean(),
-    /** Whether the file carries a run or node files, so that it can be marked alone. */
+    /** Whether the file carries a run, node files or practice, so that it can be marked alone. */
     carries: v.boolean(),
     strings: v.record(v.string(), v.string()),
   }),

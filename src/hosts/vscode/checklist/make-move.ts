@@ -12,6 +12,8 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
   switch (move.kind) {
     case "takeTour":
       return run("raftLab.startTour");
+    case "practise":
+      return commands.executeCommand("raftLab.practise");
     case "start":
       return run("raftLab.startCluster");
     case "startOwnNodes":

@@ -2,7 +2,7 @@ import type { Job, Thread } from "../../../platform/node/index.ts";
 import {
   findTask,
   markClass,
-  readTask,
+  openTask,
   usualTask,
   type MarkedClass,
   type TaskProblem,
@@ -34,7 +34,7 @@ export const markJob: Job<ClassToMark, MarkingProgress, Marking> = async (
 ) => {
   const file = await findTask(folder);
   if (file?.problem) return { kind: "unreadTask", problem: file.problem };
-  const read = file === undefined ? undefined : readTask(file.text);
+  const read = file === undefined ? undefined : await openTask(file);
   if (file !== undefined && read?.kind === "problems") {
     return { kind: "wrongTask", task: file.path, problems: read.problems };
   }

@@ -1,13 +1,16 @@
 import { Uri, workspace } from "vscode";
+import { answersFileName } from "../../../teaching/answers/index.ts";
 import { readSettings } from "../ui/settings.ts";
+import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
+import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import type { Subject } from "./report-source.ts";
 
 /**
- * What the lab's report is about: the user's cluster in this window, else its last run, else its files. A
- * simulation counts only if there is nothing else. Undefined if nothing has run.
+ * What the lab's report is about: the user's cluster in this window, else its last run, else its files, else a
+ * simulation, else the user's practice alone. Undefined if there is none of these.
  */
 export async function labSubject(parts: Parts): Promise<Subject | undefined> {
   const { extension, lab, lastRun } = parts;
@@ -22,7 +25,18 @@ export async function labSubject(parts: Parts): Promise<Subject | undefined> {
   if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
   if (latestStarted !== undefined) return { kind: "run", run: latestStarted.run };
   if (folder !== undefined) return { kind: "file", uri: folder };
-  return lab.front && { kind: "run", run: lab.front.run };
+  if (lab.front !== undefined) return { kind: "run", run: lab.front.run };
+  const answers = ownAnswers();
+  if (answers === undefined || !(await isThere(answers))) return undefined;
+  // The student may have brought a report from another computer. It keeps its run then.
+  const report = labReportOf(extension);
+  return { kind: "file", uri: (await isThere(report)) ? report : answers };
+}
+
+/** Where the user's moves and answers are, if they are in a file. */
+export function ownAnswers(): Uri | undefined {
+  const folder = workspaceOnDisk();
+  return folder && Uri.joinPath(folder, answersFileName);
 }
 
 /** The lab's folder, if it has files of nodes. */

@@ -1,5 +1,5 @@
-import type { Job } from "../../../platform/node/index.ts";
-import { findTask, readTask } from "../../../teaching/marking/index.ts";
+import { pathExists, type Job } from "../../../platform/node/index.ts";
+import { findTask, isPracticeAlone, openTask } from "../../../teaching/marking/index.ts";
 import {
   writeReport,
   type ReportOutcome,
@@ -9,6 +9,8 @@ import {
 export interface ReportTask extends ReportRequest {
   /** The folder in which the teacher's task may lie. */
   readonly taskFolder?: string;
+  /** True if nobody has chosen the source: it is the report that the student hands in. */
+  readonly isOfLab?: boolean;
 }
 
 /** If the task cannot be used, nothing is written, because the teacher's questions are not known. */
@@ -28,9 +30,15 @@ export const reportJob: Job<ReportTask, number, ReportResult> = async (request, 
   const file = request.taskFolder === undefined ? undefined : await findTask(request.taskFolder);
   if (file === undefined) return await writeReport(request, options);
   if (file.problem !== null) return { kind: "unreadTask", problem: file.problem };
-  const read = readTask(file.text);
+  const read = await openTask(file);
   if (read.kind === "task") {
-    return await writeReport({ ...request, questions: read.task.questions }, options);
+    const { questions, practice } = read.task;
+    const { answers } = request;
+    // The student may have played with a cluster, too. But the task does not ask for that.
+    const isAlone = isPracticeAlone(read.task) && request.isOfLab === true;
+    const source =
+      isAlone && answers !== undefined && (await pathExists(answers)) ? answers : request.source;
+    return await writeReport({ ...request, source, questions, practice }, options);
   }
   const [{ line, text } = { line: 1, text: "" }] = read.problems;
   return { kind: "wrongTask", task: file.path, line, text };

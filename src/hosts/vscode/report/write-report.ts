@@ -1,5 +1,5 @@
 import { l10n, Uri, window, workspace } from "vscode";
-import { reportExtensions, type ReportRequest } from "../../../teaching/report/index.ts";
+import { reportExtensions } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { fieldsOf, reportArgument } from "../ui/arguments.ts";
@@ -13,14 +13,17 @@ import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { tellOfCopy } from "./hand-in.ts";
-import { isThere, labSubject } from "./lab-subject.ts";
+import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";
-import type { ReportResult } from "./report-job.ts";
+import type { ReportResult, ReportTask } from "./report-job.ts";
 import { chooseSubject, sourceOf, type Subject } from "./report-source.ts";
 
 /** The report that a user or a program wants. */
-interface Wanted extends Pick<ReportRequest, "replaces" | "title" | "name" | "hasTakenTour"> {
+interface Wanted extends Pick<
+  ReportTask,
+  "replaces" | "title" | "name" | "hasTakenTour" | "answers" | "isOfLab"
+> {
   readonly subject: Subject;
   readonly out: Uri;
 }
@@ -67,7 +70,7 @@ async function writeOfLab(subject: Subject | undefined, parts: Writing): Promise
     return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
-  const wanted = { subject, out, replaces: true, hasTakenTour: hasTakenTour(parts.extension) };
+  const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork(parts) };
   const result = await write(wanted, parts);
   // If the report is open already, it may look just as before.
   if (result?.kind === "written") sayDone(l10n.t("The lab report is up to date."));
@@ -83,7 +86,7 @@ async function writeByHand(parts: Writing): Promise<Answer> {
   const replaces = await isThere(out);
   // Any other subject may be somebody else's work.
   const isOwn = subject.kind === "run" && subject.run === parts.lab.run;
-  const wanted = { subject, out, replaces, hasTakenTour: isOwn && hasTakenTour(parts.extension) };
+  const wanted = { subject, out, replaces, ...(isOwn && ownWork(parts)) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
   let result = await write(wanted, parts);
@@ -94,6 +97,12 @@ async function writeByHand(parts: Writing): Promise<Answer> {
     result = await write({ ...wanted, replaces: true }, parts);
   }
   return await shown(answerOf(result, wanted), out, parts);
+}
+
+/** What a report shows beside its subject, if that is the user's own work. */
+function ownWork({ extension }: Parts): Pick<Wanted, "hasTakenTour" | "answers"> {
+  const answers = ownAnswers();
+  return { hasTakenTour: hasTakenTour(extension), ...(answers && { answers: answers.fsPath }) };
 }
 
 async function shown(answer: Answer, out: Uri, { editors }: Writing): Promise<Answer> {

@@ -1,14 +1,18 @@
 import { stat } from "node:fs/promises";
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
 import { openRun } from "../../../sources/saved/index.ts";
+import { answersFileName, noAnswers } from "../../answers/index.ts";
+import { readAnswersAt } from "../../answers/node/index.ts";
 import {
   findTask,
   judgeEvidence,
+  judgePractice,
   markSubmission,
-  readTask,
+  openTask,
   usualTask,
+  type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
 import { asAsked, mostPageBytes, pageText, readSource, typedIn } from "../../report/index.ts";
@@ -36,9 +40,22 @@ export async function judgeLab(places: LabPlaces): Promise<Progress> {
   const needsRun = lab !== null && task.requirements.some(({ id }) => id === "partition");
   const opened = needsRun || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
-  const { requirements } = judgeEvidence({ lab, folder: "", run }, task);
+  const requirements = [
+    ...judgeEvidence({ lab, folder: "", run }, task).requirements,
+    ...(await practiceIn(places.workspace, task)),
+  ];
   const report = await reportAt(places.report, task);
   return { task, taskFile, hasBegun: lab !== null || run !== null, requirements, report };
+}
+
+async function practiceIn(
+  workspace: string | null,
+  { practice }: Task,
+): Promise<readonly MarkedRequirement[]> {
+  if (workspace === null || practice === undefined) return [];
+  const file = await readAnswersAt(join(workspace, answersFileName));
+  const read = file?.read ?? { kind: "answers", answers: noAnswers, problems: [] };
+  return [judgePractice(read, practice)];
 }
 
 /** Reads the same files that a report would carry; null if there are none. */
@@ -46,7 +63,7 @@ async function labIn(folder: string): Promise<LabFolder | null> {
   if ((await stat(folder).catch(unlessAbsent))?.isDirectory() !== true) return null;
   const found = await readSource(folder, null, {});
   if (found.kind === "unreadable") throw new Error(found.reason);
-  return found.kind === "source" ? found.lab : null;
+  return found.kind === "source" && found.lab.judged.length > 0 ? found.lab : null;
 }
 
 async function taskIn(workspace: string | null): Promise<Pick<Progress, "task" | "taskFile">> {
@@ -56,7 +73,7 @@ async function taskIn(workspace: string | null): Promise<Pick<Progress, "task" |
   const name = basename(path);
   const usual = (problem: string) => ({ task: usualTask, taskFile: { path, name, problem } });
   if (file.problem !== null) return usual(`${file.problem.replace(path, name)}.`);
-  const read = readTask(file.text);
+  const read = await openTask(file);
   if (read.kind === "task") return { task: read.task, taskFile: { path, name, problem: null } };
   const [first] = read.problems;
   return usual(`${name}, line ${first?.line}: ${first?.text}`);
@@ -67,9 +84,11 @@ async function reportAt(path: string, task: Task): Promise<ReportProgress | null
   const typed = bytes ? typedIn(pageText(bytes)) : null;
   if (typed === null) return null;
   const asked = new Set(typed.answers.map(({ question }) => question));
+  // A report without a run is marked by hand and has no total, but its practice earns points.
+  const { requirements } = await markSubmission(path, task);
   return {
     name: basename(path),
-    points: (await markSubmission(path, task)).points,
+    points: requirements.reduce((sum, { points }) => sum + points, 0),
     hasName: typed.name.trim() !== "",
     unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
     hasQuestions: task.questions.every((question) => asked.has(asAsked(question))),

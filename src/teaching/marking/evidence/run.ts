@@ -2,7 +2,7 @@ import { emptyLog, entryAt, lastIndex, type Entry, type NodeId } from "../../../
 import type { BookRuleId } from "../../../rules/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
-import type { RequirementId } from "../task.ts";
+import type { ClusterRequirementId } from "../task.ts";
 import { countFound, type Lacking } from "./count.ts";
 import type { Wanted } from "./entries.ts";
 import { met, missed, partly, untold, type Found } from "./found.ts";
@@ -15,7 +15,7 @@ export function foundInRun(
   run: Run,
   file: string,
   wanted: Wanted,
-): Readonly<Record<RequirementId, Found>> {
+): Readonly<Record<ClusterRequirementId, Found>> {
   const place = { file, line: null };
   const named = (node: NodeId): string => {
     return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");

@@ -4,10 +4,12 @@ import type { Thread } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { LineForm } from "../../../sources/files/index.ts";
 import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
+import { isOwnPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
 import { likenessesIn, type Traits } from "../likeness.ts";
 import { markOne, type MarkedOne, type Standard, type StoredHandIn } from "../mark-one.ts";
 import type { MarkedClass, MarkedSubmission } from "../marked.ts";
+import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
 import type { Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markApart } from "./mark-apart.ts";
@@ -36,7 +38,11 @@ export async function markClass(
 ): Promise<MarkedClass> {
   const { taskFolder, ownFiles = [], progress = () => {} } = options;
   const handout = task.handout.map((path) => resolve(taskFolder ?? folder, path));
-  const own = [...handout, ...ownFiles.map((path) => resolve(path))];
+  const own = [
+    ...handout,
+    ...ownPuzzlesOf(task, taskFolder ?? folder),
+    ...ownFiles.map((path) => resolve(path)),
+  ];
   const { handIns, notes } = await readClassFolder(folder, own);
   const { forms, problems } = await teacherLines(folder, taskFolder);
   const stored = handIns.map((handIn) => ({ ...handIn, root: folder }));
@@ -48,7 +54,7 @@ export async function markClass(
   const traits = new Map(marked.map((each) => [each.submission.folder, each.traits]));
   return {
     task,
-    submissions: marked.map(({ submission }) => submission),
+    submissions: withNameRemarks(marked.map(({ submission }) => submission)),
     likenesses: likenessesIn(traits, given.traits),
     notes: [...problems, ...given.problems, ...notes],
   };
@@ -63,7 +69,15 @@ export async function markSubmission(
   const { forms, problems } = await teacherLines(dirname(resolve(path)), options.taskFolder);
   const [marked] = await markEach([await handInAt(path)], { task, forms }, options);
   invariant(marked !== undefined, "every hand-in gets a result");
-  return { ...marked.submission, remarks: [...marked.submission.remarks, ...problems] };
+  const { submission } = marked;
+  const remarks = [...submission.remarks, ...remarksOnNames(submission, null), ...problems];
+  return { ...submission, remarks };
+}
+
+/** The teacher's puzzles beside the task, and the folders there that hold some. They are no submissions. */
+function ownPuzzlesOf({ practice }: Task, taskFolder: string): readonly string[] {
+  const own = practice?.puzzles.filter(({ id }) => isOwnPuzzle(id)) ?? [];
+  return own.map(({ id }) => resolve(taskFolder, id.split("/")[1] ?? id));
 }
 
 async function markEach(

@@ -1,4 +1,5 @@
 import { exampleNames, nodeOf } from "../../../sources/files/index.ts";
+import { answersFileName } from "../../answers/index.ts";
 import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
 import { nameOf, type HeldFile } from "./held-file.ts";
 import type { Listing } from "./listing.ts";
@@ -9,14 +10,24 @@ export interface WhyNothing {
   readonly remarks: readonly string[];
 }
 
+const wantedTexts = {
+  cluster: { readable: "run or node files", example: `node files, such as ${exampleNames[0]}` },
+  answers: { readable: answersFileName, example: answersFileName },
+};
+
 /** Says why nothing in a submission can be judged. `problems` are about the files that could not be read. */
-export function whyNothing(listing: Listing, problems: readonly string[]): WhyNothing {
+export function whyNothing(
+  listing: Listing,
+  problems: readonly string[],
+  wanted: keyof typeof wantedTexts = "cluster",
+): WhyNothing {
+  const { readable, example } = wantedTexts[wanted];
   const { files, passedOver } = listing;
   const archives = files.filter((file) => isOtherArchive(file.path) && !isGzippedLog(nameOf(file)));
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
   const documents = files.filter(isForPeople).map(({ path }) => path);
   if (documents.length > 0) {
-    const problem = `To be marked by hand: Raft Lab finds no run or node files that it can read, only ${someOf(documents)}.`;
+    const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${someOf(documents)}.`;
     return { problem, byHand: true, remarks: causes };
   }
   const [cause, ...remarks] = causes;
@@ -25,7 +36,7 @@ export function whyNothing(listing: Listing, problems: readonly string[]): WhyNo
   const link = passedOver.find(({ why }) => why === "link");
   const problem =
     paths.length > 0
-      ? `The submission has no node files, such as ${exampleNames[0]}. It holds ${someOf(paths)}.`
+      ? `The submission has no ${example}. It holds ${someOf(paths)}.`
       : link !== undefined
         ? linkText(link.path)
         : passedOver.length > 0

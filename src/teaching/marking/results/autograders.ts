@@ -1,6 +1,8 @@
-import type { MarkedRequirement, MarkedSubmission } from "../marked.ts";
+import { itemsOf } from "../evidence/practice.ts";
+import { practiceOf, type MarkedRequirement, type MarkedSubmission } from "../marked.ts";
 import { requirementText, type Task } from "../task.ts";
 import { jsonOf } from "./json.ts";
+import { itemName } from "./summary.ts";
 
 /**
  * `results.json` for Gradescope, as its Autograder Specifications describe it:
@@ -89,20 +91,25 @@ export function classroom50Text(
 
 interface Test {
   readonly name: string;
-  readonly found: MarkedRequirement;
+  readonly found: Pick<MarkedRequirement, "verdict" | "points" | "most" | "reason">;
 }
 
-/** One test for each requirement. If the submission cannot be read, no test has passed. */
-function testsOf({ requirements, problem }: MarkedSubmission, task: Task): readonly Test[] {
-  return task.requirements.map(({ id, points: most }) => ({
-    name: requirementText(id, task),
-    found: requirements.find((each) => each.id === id) ?? {
-      id,
-      verdict: "notJudged",
-      points: 0,
-      most,
-      reason: problem ?? "",
-      place: null,
-    },
-  }));
+/**
+ * One test for each requirement, and for each puzzle and kind of question. If the submission cannot be read, no
+ * test has passed.
+ */
+function testsOf(submission: MarkedSubmission, task: Task): readonly Test[] {
+  const { requirements, problem } = submission;
+  const unread = (most: number) =>
+    ({ verdict: "notJudged", points: 0, most, reason: problem ?? "" }) as const;
+  return task.requirements.flatMap(({ id, points }): readonly Test[] => {
+    if (id === "practice" && task.practice !== undefined) {
+      return itemsOf(task.practice).map((item, at) => ({
+        name: itemName(item),
+        found: practiceOf(submission)?.items[at] ?? unread(item.most),
+      }));
+    }
+    const found = requirements.find((each) => each.id === id) ?? unread(points);
+    return [{ name: requirementText(id, task), found }];
+  });
 }

@@ -1,12 +1,14 @@
 import { visible } from "../../../cluster/index.ts";
-import { reasonsOf, type MarkedClass } from "../marked.ts";
+import { itemsOf } from "../evidence/practice.ts";
+import { practiceOf, reasonsOf, type MarkedClass } from "../marked.ts";
 
 /**
  * A table for a spreadsheet, with a row for each submission. The byte order mark at the start tells Excel
  * that the text is in UTF-8.
  */
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
-  const heads = task.requirements.map(({ id }) => id);
+  const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
+  const items = task.practice === undefined ? [] : itemsOf(task.practice);
   const rows = submissions.map((submission) => {
     const { name, folder, points, most, requirements, remarks, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
@@ -18,6 +20,7 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
       given(points),
       most,
       ...heads.map((head) => given(requirements.find(({ id }) => id === head)?.points ?? 0)),
+      ...items.map((_, at) => practiceOf(submission)?.items[at]?.points ?? given(0)),
       reasonsOf(submission).join(" "),
       remarks.join(" "),
       alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),
@@ -29,6 +32,7 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
     "points",
     "of",
     ...heads,
+    ...items.map(({ kind, id }) => `${kind} ${id}`),
     "reason",
     "remarks",
     "same run as",

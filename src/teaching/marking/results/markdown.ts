@@ -1,4 +1,4 @@
-import { mainReason, type MarkedClass } from "../marked.ts";
+import { mainReason, practiceOf, type MarkedClass } from "../marked.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
 import { countsText, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
 
@@ -13,12 +13,13 @@ export function markdownText(marked: MarkedClass): string {
       const found = requirements.find((each) => each.id === id);
       return found === undefined ? "" : signOf(found);
     });
+    const missing = practiceOf(submission)?.missing ?? [];
     const name = plain(names.get(folder) ?? folder);
     return [
       name,
       ...cells,
       pointsOf(submission),
-      plain([mainReason(submission), ...remarks].join(" ")),
+      plain([mainReason(submission), ...missing, ...remarks].join(" ")),
     ];
   });
   const between = heads.map((_, at) => (at === 0 || at === heads.length - 1 ? "---" : ":-:"));

@@ -2,16 +2,22 @@ import {
   isFull,
   type Likeness,
   type MarkedClass,
+  type MarkedItem,
   type MarkedRequirement,
   type MarkedSubmission,
 } from "../marked.ts";
 
 /** The sign with which a table shows whether a requirement is met. */
-export function signOf({ verdict, points }: MarkedRequirement): string {
+export function signOf({ verdict, points }: Pick<MarkedRequirement, "verdict" | "points">): string {
   return verdict === "missed" && points > 0 ? "½" : signs[verdict];
 }
 
 const signs = { met: "✓", missed: "✗", notJudged: "–" } as const;
+
+/** A puzzle or a kind of question, as the results name it. Autograders know their tests by these names. */
+export function itemName({ kind, id }: Pick<MarkedItem, "kind" | "id">): string {
+  return `${kind === "puzzle" ? "Puzzle" : "Questions"} ${id}`;
+}
 
 /** `8/10`. A submission that a person must mark has not got 0 points, so it shows none. */
 export function pointsOf({ points, most, byHand }: MarkedSubmission): string {

@@ -1,11 +1,13 @@
 import { visible } from "../../../cluster/index.ts";
 import {
   mainReason,
+  practiceOf,
   type MarkedClass,
+  type MarkedItem,
   type MarkedRequirement,
   type MarkedSubmission,
 } from "../marked.ts";
-import { countsText, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
+import { countsText, itemName, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
 
 const columns = 80;
 const indent = "    ";
@@ -31,8 +33,7 @@ export function tableText(marked: MarkedClass): string {
       ...cells,
       pointsOf(submission).padStart(pointsWidth),
     ];
-    const said = [mainReason(submission), ...submission.remarks].filter(Boolean);
-    return [row.join("  "), ...(said.length === 0 ? [] : reasonLines(submission, said, names))];
+    return [row.join("  "), ...reasonLines(submission, names)];
   });
   const said = [...likenesses.map((likeness) => likenessText(likeness, names)), ...notes];
   const paragraphs = said.flatMap((text) => ["", ...wrapped(visible(text).split(" "), "")]);
@@ -50,7 +51,10 @@ export function singleText({
   remarks,
   uncounted,
 }: MarkedSubmission): string {
-  const lines = requirements.map((each) => `${signOf(each)} ${each.reason}${pointsText(each)}`);
+  const lines = requirements.flatMap((each) => {
+    const items = each.place === null ? undefined : each.practice?.items;
+    return items?.map((item) => lineOf(item, `${itemName(item)}: `)) ?? lineOf(each, "");
+  });
   const all = [
     ...(problem === null ? lines : [problem]),
     ...remarks,
@@ -60,8 +64,8 @@ export function singleText({
   return `${all.flatMap((line) => wrapped(visible(line).split(" "), "")).join("\n")}\n`;
 }
 
-function pointsText({ points, most }: MarkedRequirement): string {
-  return ` (${points} of ${most})`;
+function lineOf(marked: MarkedRequirement | MarkedItem, name: string): string {
+  return `${signOf(marked)} ${name}${marked.reason} (${marked.points} of ${marked.most})`;
 }
 
 /**
@@ -69,12 +73,20 @@ function pointsText({ points, most }: MarkedRequirement): string {
  * folder is never broken at its spaces.
  */
 function reasonLines(
-  { folder }: MarkedSubmission,
-  said: readonly string[],
+  submission: MarkedSubmission,
   names: ReadonlyMap<string, string>,
 ): readonly string[] {
-  const words = visible(said.join(" ")).split(" ");
-  return wrapped(names.get(folder) === folder ? words : [...words, `(${visible(folder)})`]);
+  const { folder, remarks } = submission;
+  const [main, missing] = [mainReason(submission), practiceOf(submission)?.missing];
+  const together = (...said: readonly string[]) => said.filter(Boolean).join(" ");
+  const paragraphs = (
+    missing === undefined ? [together(main, ...remarks)] : [main, ...missing, together(...remarks)]
+  ).filter(Boolean);
+  return paragraphs.flatMap((text, at) => {
+    const words = visible(text).split(" ");
+    const namesFolder = at === paragraphs.length - 1 && names.get(folder) !== folder;
+    return wrapped(namesFolder ? [...words, `(${visible(folder)})`] : words);
+  });
 }
 
 function wrapped(words: readonly string[], start = indent): readonly string[] {

@@ -9,6 +9,7 @@ import {
   type CarriedFile,
 } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
+import { answersFileName, holdsAllOf, readAnswers } from "../../answers/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
 import type { Originals } from "./read-source.ts";
 
@@ -21,16 +22,18 @@ export interface Carried {
 }
 
 /**
- * Packs the node files and the run, as far as they fit. The node files go all or not at all, because a part of
- * them could look like a broken rule.
+ * Packs the answers, the node files and the run, as far as they fit. The node files go all or not at all, because
+ * a part of them could look like a broken rule. The limit for the answers is far below the room.
  */
 export async function carry(
-  { files, run, hasOtherLogs }: Originals,
+  { files, run, hasOtherLogs, answers }: Originals & { readonly answers?: string | undefined },
   say: Say,
   room: number = carryLimits.pageBytes,
 ): Promise<Carried> {
-  const ofNodes = await packed(files, room);
-  const left = room - lengthOf(ofNodes ?? []);
+  const ofAnswers =
+    answers === undefined ? [] : [await carriedHtml(answersFileName, Buffer.from(answers))];
+  const ofNodes = await packed(files, room - lengthOf(ofAnswers));
+  const left = room - lengthOf([...ofAnswers, ...(ofNodes ?? [])]);
   const text = await run?.();
   const ofRun =
     text === undefined
@@ -47,7 +50,7 @@ export async function carry(
       say("The logs of other programs are not packed into this report. Hand them in separately."),
   ];
   return {
-    elements: [...(ofRun ?? []), ...(ofNodes ?? [])],
+    elements: [...(ofRun ?? []), ...(ofNodes ?? []), ...ofAnswers],
     leftOut: leftOut.filter((each) => each !== false),
   };
 }
@@ -85,6 +88,20 @@ export async function continues(html: string, old: string): Promise<boolean> {
     if (!parts.every((part) => later.includes(part))) return false;
   }
   return true;
+}
+
+/** Whether a new report has all the moves and answers that an old one carries. */
+export async function keepsPractice(html: string, old: string): Promise<boolean> {
+  const before = await practiceIn(old);
+  if (before === undefined) return true;
+  const now = await practiceIn(html);
+  return now !== undefined && holdsAllOf(now, before);
+}
+
+async function practiceIn(html: string) {
+  const file = carriedFiles(Buffer.from(html)).find(({ name }) => name === answersFileName);
+  const read = readAnswers((file && (await textOf(file))) ?? "");
+  return read.kind === "answers" ? read.answers : undefined;
 }
 
 function outerEventsOf(trace: string): readonly string[] {

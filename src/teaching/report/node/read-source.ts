@@ -1,5 +1,5 @@
 import { readdir, readFile, stat } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
@@ -20,6 +20,8 @@ import {
   openRunIn,
   type OpenedRun,
 } from "../../../sources/saved/index.ts";
+import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
+import { readAnswersAt, type FoundAnswers } from "../../answers/node/index.ts";
 import { outputWithoutPaths } from "../file-accounts.ts";
 import type { RunToReport } from "../report-of-run.ts";
 
@@ -31,6 +33,8 @@ export type ReportSource =
       /** The node files. With a run, there may be none. */
       readonly lab: LabFolder;
       readonly originals: Originals;
+      /** The moves and answers of the student's practice, if the source has them. */
+      readonly answers?: FoundAnswers;
       /** A line for each file that was not read whole, and for each mistake in `raft-lines.json`. */
       readonly remarks: readonly string[];
     }
@@ -58,8 +62,8 @@ export interface ReadingOptions {
 }
 
 /**
- * Reads a saved run, or the node files in a folder. `folder` is where the nodes of a saved run have their files
- * now. The promise rejects only if `signal` is aborted.
+ * Reads a saved run, a file with answers, or the node files and the answers in a folder. `folder` is where the
+ * nodes of a saved run have their files now. The promise rejects only if `signal` is aborted.
  */
 export function readSource(
   path: string,
@@ -68,6 +72,8 @@ export function readSource(
 ): Promise<ReportSource> {
   return orUnreadable(options, async () => {
     if ((await stat(path)).isDirectory()) return await readFolder(path, options);
+    const answers = isAnswersFile(basename(path)) ? await readAnswersAt(path) : null;
+    if (answers !== null) return sourceOfAnswers(answers);
     const opened = await openRun(path, options);
     const files = folder === null ? new Map<string, string>() : await filesIn(folder);
     return sourceOfRun(opened, files, async () => {
@@ -76,7 +82,7 @@ export function readSource(
   });
 }
 
-/** Reads the run and the node files that an HTML report carries. */
+/** Reads the run, the node files and the answers that an HTML report carries. */
 export function readCarried(html: string, options: ReadingOptions): Promise<ReportSource> {
   return orUnreadable(options, async () => {
     const carried = carriedFiles(Buffer.from(html));
@@ -87,11 +93,16 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
     }
     const files = new Map<string, string>();
     for (const { name, unpack } of carried) files.set(name, textOfBytes(await unpack()));
-    const run = files.get(carriedRun);
+    const [run, text] = [files.get(carriedRun), files.get(answersFileName)];
     files.delete(carriedRun);
-    if (run === undefined) return sourceOfFiles(labOf(files), files);
+    files.delete(answersFileName);
+    const answers = text === undefined ? null : { text, read: readAnswers(text) };
+    if (run === undefined) return withAnswers(sourceOfFiles(labOf(files), files), answers);
     const opened = await openRunIn(Buffer.from(run), options);
-    return sourceOfRun(opened, files, () => Promise.resolve(run));
+    return withAnswers(
+      sourceOfRun(opened, files, () => Promise.resolve(run)),
+      answers,
+    );
   });
 }
 
@@ -131,14 +142,23 @@ function sourceOfFiles(
   return { kind: "source", run: null, lab, originals: originalsOf(files, lab, null), remarks };
 }
 
+function sourceOfAnswers(answers: FoundAnswers): ReportSource {
+  return withAnswers(sourceOfFiles(new LabFolder(), new Map()), answers);
+}
+
+function withAnswers(source: ReportSource, answers: FoundAnswers | null): ReportSource {
+  return source.kind === "source" && answers !== null ? { ...source, answers } : source;
+}
+
 async function readFolder(path: string, options: ReadingOptions): Promise<ReportSource> {
   const found = await findInFolder(path, options);
   const lab = found.toLab();
   const remarks = remarksOn(found);
   for (const remark of remarks) options.remarked?.(remark);
-  if (lab.judged.length > 0) return sourceOfFiles(lab, found.texts, remarks);
+  const answers = await readAnswersAt(join(path, answersFileName));
+  if (lab.judged.length > 0) return withAnswers(sourceOfFiles(lab, found.texts, remarks), answers);
   const runs = (await readdir(path)).filter((name) => name.endsWith(".rafttrace")).toSorted();
-  return { kind: "noFiles", runs };
+  return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);
 }
 
 function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {

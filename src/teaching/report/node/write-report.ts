@@ -4,17 +4,21 @@ import { setImmediate } from "node:timers/promises";
 import { errorName } from "../../../cluster/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
+import type { PracticeTask } from "../../answers/index.ts";
+import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
 import { fieldsIn, isAnswer, type Field } from "../page/fields.ts";
 import { pageText } from "../page/page-text.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
+import { practicePart } from "../practice-section.ts";
 import { reportOfFiles } from "../report-of-files.ts";
+import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
 import { hasTour, toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
-import { carry, continues } from "./carry.ts";
+import { carry, continues, keepsPractice } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
 import { readCarried, readSource } from "./read-source.ts";
@@ -25,7 +29,7 @@ export const reportExtensions = [".html", ".md", ".pdf"] as const;
 
 /** Contains only plain data, so that it can be posted to a worker thread. */
 export interface ReportRequest {
-  /** A saved run, a folder with the files of nodes, or an HTML report. */
+  /** A saved run, a folder with the files of nodes, a file with answers, or an HTML report. */
   readonly source: string;
   /** The folder in which the nodes of the run have their files now; null if there is none. */
   readonly folder: string | null;
@@ -35,6 +39,10 @@ export interface ReportRequest {
   readonly name?: string;
   /** The teacher's questions. If there are any, they replace ours. */
   readonly questions?: readonly string[];
+  /** The puzzles and kinds of questions of the task. Without it, the report shows all that were done. */
+  readonly practice?: PracticeTask | undefined;
+  /** The path of the student's file with answers. If it exists, it replaces any that the source has. */
+  readonly answers?: string;
   /** Whether the student has followed the guided tour to its end. */
   readonly hasTakenTour?: boolean;
   /** Whether an existing report may be replaced. What somebody has typed into it is kept. */
@@ -146,7 +154,11 @@ async function make(
     : readCarried(page, reading));
   if (found.kind !== "source") return found;
   const isHtml = extname(out).toLowerCase() === ".html";
-  const carried = isHtml ? await carry(found.originals, say) : { elements: [], leftOut: [] };
+  const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
+  const answers = own ?? found.answers;
+  const originals = { ...found.originals, answers: answers?.text ?? undefined };
+  const carried = isHtml ? await carry(originals, say) : { elements: [], leftOut: [] };
+  const practice = answers && practicePart(answers.read, request.practice, say);
   const old = isHtml ? await readReportFile(out) : null;
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
@@ -159,15 +171,19 @@ async function make(
     showsTour:
       request.hasTakenTour === true ||
       [page, old && pageText(old)].some((each) => hasTour(each ?? "")),
+    ...(practice && { practice: practice.section }),
     leftOut: [...carried.leftOut, ...found.remarks],
     say,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
   const { run, lab } = found;
-  const report =
-    run === null
-      ? reportOfFiles(lab, options)
-      : reportOfRun({ ...run, files: lab.view() }, options);
+  const made =
+    run !== null
+      ? reportOfRun({ ...run, files: lab.view() }, options)
+      : lab.judged.length === 0 && practice !== undefined
+        ? reportOfPractice(options)
+        : reportOfFiles(lab, options);
+  const report = practice?.name ? { ...made, likelyName: practice.name } : made;
   progress(0.9);
   // Drawing blocks this thread. Waiting here lets a cancellation arrive that was sent meanwhile.
   await setImmediate();
@@ -205,11 +221,11 @@ async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOu
 }
 
 /**
- * Whether an old report holds work that the new one lacks: changes by hand, or the run that its answers are
- * about. Otherwise a student who plays with a new cluster could lose the finished lab with one click.
+ * Whether an old report holds work that the new one lacks: changes by hand, practice, or the run that its answers
+ * are about. Otherwise a student who plays with a new cluster could lose the finished lab with one click.
  */
 async function holdsMore(old: string, html: string): Promise<boolean> {
-  if (!(await isAsWritten(old))) return true;
+  if (!(await isAsWritten(old)) || !(await keepsPractice(html, old))) return true;
   const isAnswered = fieldsIn(old).some((field) => isAnswer(field) && field.text !== "");
   return isAnswered && !(await continues(html, old));
 }

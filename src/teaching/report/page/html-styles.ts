@@ -42,6 +42,7 @@ h2 {
   border-top: 1px solid var(--line);
 }
 h3 { font: 600 1rem/1.4 ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace; margin: 1.5rem 0 0; }
+h3.part { font-family: inherit; }
 p { margin: 0.5rem 0 1rem; }
 ul, ol { margin: 0.5rem 0 1rem; padding-left: 1.4rem; }
 li { margin: 0.25rem 0; }

@@ -106,7 +106,7 @@ function columnHead(
 
 function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): TemplateResult {
   const { folder, points, most, problem, byHand, remarks, uncounted } = row;
-  const missing = row.requirements.filter(({ verdict }) => verdict !== "met");
+  const missing = reasonsIn(row);
   return html`<div class="row submission" role="row">
     <span role="rowheader">
       <button class="name" title=${folder} @click=${() => tools.send({ kind: "look", folder })}>
@@ -126,6 +126,14 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): 
       ${[...remarks, ...uncounted].map((remark) => html`<p class="remark">${remark}</p>`)}
     </div>
   </div>`;
+}
+
+/** One cell for each sentence. If a submission has only practice, all other cells have the same reason. */
+function reasonsIn({ requirements }: MarkedRow): readonly MarkedCell[] {
+  const cells = requirements
+    .filter(({ verdict }) => verdict !== "met")
+    .flatMap((cell) => cell.practice?.missing.map((reason) => ({ ...cell, reason })) ?? cell);
+  return cells.filter(({ reason }, at) => cells.findIndex((each) => each.reason === reason) === at);
 }
 
 /** The person, or the folder if two people have the same name, as with anonymous marking in Moodle. */

@@ -17,6 +17,8 @@ export function headOf(id: RequirementId, say: Say): string {
       return say("Agree");
     case "rules":
       return say("Rules");
+    case "practice":
+      return say("Practice");
     default:
       return unreachable(id);
   }
@@ -37,6 +39,8 @@ export function requirementOf(id: RequirementId, { entries }: Marks, say: Say): 
       return say("The files of the nodes agree");
     case "rules":
       return say("No rule of Raft was broken");
+    case "practice":
+      return say("The puzzles are solved and the questions are answered");
     default:
       return unreachable(id);
   }

@@ -41,7 +41,7 @@ export function barView({ report, saving, answers, press, goToQuestion }: Bar): 
       report.carries && !report.isReadOnly
         ? html`<p class="advice">
             ${say(
-              "Hand in this HTML file: it contains your run, so it can be marked automatically. A PDF is marked by hand.",
+              "Hand in this HTML file: it contains your work, so it can be marked automatically. A PDF is marked by hand.",
             )}
           </p>`
         : nothing

@@ -15,6 +15,8 @@ import {
   withStudentName,
   type PracticeAnswers,
 } from "../../../../src/teaching/answers/index.ts";
+import { longTest } from "../../../support/long-test.ts";
+import { processorMillis } from "../../../support/processor-time.ts";
 
 const stored = await readFile("test/fixtures/practice/raft-practice.json", "utf8");
 
@@ -63,7 +65,7 @@ test("a byte order mark, other line ends, UTF-16 and a formatter change nothing"
   }
 });
 
-test("a file that is cut off anywhere says so, and gives only entries that are whole", () => {
+longTest("a file that is cut off anywhere says so, and gives only entries that are whole", () => {
   const whole = annasAnswers();
   for (let end = 1; end < stored.trimEnd().length; end++) {
     const result = readAnswers(stored.slice(0, end));
@@ -101,6 +103,12 @@ test("one damaged entry does not cost the others", () => {
   assert.deepEqual([...answers.puzzles.keys()], ["./own.raft"]);
 });
 
+longTest("thousands of damaged entries take no more time than a few", () => {
+  const text = stored.replace('"first-election"', `${"\n".repeat(200_000)}${"1,".repeat(5_000)}$&`);
+  const millis = processorMillis(() => assert.deepEqual(read(text).answers, annasAnswers()));
+  assert(millis < 2_000, `${millis} ms`);
+});
+
 test("both sides of a git conflict are read", () => {
   const ours = '      { "number": 1, "picks": [["3"]] }\n';
   const theirs = `${ours.trimEnd()},\n      { "number": 2, "picks": [["4"]] }\n`;
@@ -121,7 +129,7 @@ test("a file that cannot be read gets a sentence with the cause", () => {
       stored.replace('"version": 1', '"version": 2'),
       "has version 2, which only a newer Raft Lab can read",
     ],
-    [" ".repeat(answerLimits.fileBytes + 1), "is larger than 2 MB"],
+    [" ".repeat(answerLimits.fileBytes + 1), "is larger than 1 MB"],
     ["[".repeat(20_000), "has lists that are nested too deep"],
   ] as const) {
     assert.deepEqual(readAnswers(content), {

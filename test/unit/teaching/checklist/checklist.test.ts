@@ -10,6 +10,7 @@ import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
+import { fileOf } from "../../../marking/practice-class.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -224,4 +225,41 @@ test("a student with their own nodes is led by their run, and never to our clust
   assert.equal(await sees({ entries: 0, isSilent: true }, true), "Start My Own Nodes");
   assert.equal(await sees({ entries: 0 }, false), "Restart n0");
   assert.equal(await sees({ entries: 1 }, false), "Write Lab Report");
+});
+
+longTest("practice is one step, which counts what the answers reach", async () => {
+  const one = await student({
+    "lab.jsonc":
+      '{ "practice": { "puzzles": { "two-leaders": 2 }, "questions": { "election": 3 } } }',
+  });
+  const { workspace, report: out } = one.places;
+  const source = join(workspace, "raft-practice.json");
+  const stepsWith = async (text: string) => {
+    await writeFile(source, text);
+    return (await one.sees({ isTourTaken: false })).lines.slice(2);
+  };
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 0 of 5 points for the task in lab.jsonc",
+    "practice: Puzzles solved: 0 of 1. Right answers: 0 of 3. [Practise]!",
+  ]);
+  assert.deepEqual(await stepsWith(""), ["practice: raft-practice.json is empty. [Practise]"]);
+  assert.deepEqual(await stepsWith(fileOf("Anna", { results: "+-" })), [
+    "practice: Puzzles solved: 1 of 1. Right answers: 1 of 3. [Practise]!",
+    "report: [Write Lab Report]",
+  ]);
+  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  assert.deepEqual(await stepsWith(fileOf("Anna", { results: "+-++" })), [
+    "report: The report is out of date: it earns 3 of 5 points. [Update the Report]!",
+  ]);
+  await writeReport({ source, folder: null, out, replaces: true, strings: {} });
+  assert.deepEqual((await one.sees()).lines, [
+    "note: 5 of 5 points for the task in lab.jsonc",
+    "report: 1 question has no answer. [Open the Report]!",
+  ]);
+  const both = '{ "points": { "leader": 2 }, "practice": { "questions": { "election": 3 } } }';
+  await writeFile(join(workspace, "lab.jsonc"), both);
+  assert.deepEqual((await one.sees()).lines.slice(1), [
+    "leader: [Start Raft Cluster]!",
+    "report: 1 question has no answer. So far the report earns 3 of 5 points. [Open the Report]",
+  ]);
 });

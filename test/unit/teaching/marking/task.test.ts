@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { exampleTask, readTask, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { requirementIds } from "../../../../src/teaching/marking/task.ts";
+import { puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
+import { questionKinds } from "../../../../src/teaching/questions/index.ts";
 
 function problemsIn(text: string): readonly string[] {
   const read = readTask(text);
@@ -15,7 +17,7 @@ function problemsIn(text: string): readonly string[] {
 test("the example is the usual task", () => {
   assert.deepEqual(readTask(exampleTask), { kind: "task", task: usualTask });
   // VS Code warns of a comma at the end of a list or an object.
-  assert.doesNotMatch(exampleTask, /,(?:\s|\/\/.*)*[}\]]/);
+  assert.doesNotMatch(exampleTask, /,(?:\s|\/\/.*\n)*[}\]]/);
 });
 
 test("the schema knows what a task may say", async () => {
@@ -28,7 +30,11 @@ test("the schema knows what a task may say", async () => {
     "points",
     "handout",
     "questions",
+    "practice",
   ]);
+  const { puzzles, questions } = properties.practice.properties;
+  assert.deepEqual(Object.keys(puzzles.properties), puzzleIds);
+  assert.deepEqual(Object.keys(questions.properties), questionKinds);
   assert.deepEqual(Object.keys(properties.points.properties), requirementIds);
 });
 
@@ -84,4 +90,47 @@ test("a task that is nested very deep is refused in a sentence", () => {
   // Brackets in a text or a comment nest nothing.
   const brackets = "[".repeat(200);
   assert.deepEqual(problemsIn(`{ "questions": ["${brackets}"] } // ${brackets}`), []);
+});
+
+function requirementsIn(text: string): string {
+  const read = readTask(text);
+  assert(read.kind === "task", JSON.stringify(read));
+  return read.task.requirements.map(({ id, points }) => `${id} ${points}`).join(", ");
+}
+
+test("practice adds its points to those of a cluster, or stands alone", () => {
+  const practice = '"practice": { "puzzles": { "./a.raft": 2 }, "questions": { "safe": 3 } }';
+  assert.equal(requirementsIn(`{ ${practice} }`), "practice 5");
+  assert.equal(requirementsIn(`{ "points": {}, "nodes": 3, ${practice} }`), "practice 5");
+  assert.equal(requirementsIn(`{ ${practice}, "points": { "rules": 1 } }`), "rules 1, practice 5");
+  assert.match(requirementsIn(`{ ${practice}, "nodes": 5 }`), /^leader 2, .*, practice 5$/);
+  const uncommented = exampleTask.replace(/^ {2}\/\/ (?=[ "}])/gm, "");
+  assert.match(requirementsIn(uncommented), /rules 2, practice 10$/);
+});
+
+test("a mistake in the practice is told with its line, and an unknown id with the known ones", () => {
+  const [puzzle, ...others] = problemsIn(`{ "practice": {
+    "puzzles": { "two-leader": 1, "./../a.raft": 1,
+      "./a.raft": 1, ".//a.raft": 1, "figure-8": 0.5 },
+    "questions": { "votes": 1, "safe": 0 },
+    "lessons": {} } }`);
+  assert.match(puzzle ?? "", /^2: "two-leader" is not a puzzle\. The puzzles are .*"two-leaders"/);
+  assert.deepEqual(others, [
+    '2: "./../a.raft" must be a .raft file in the folder of the task, or below it.',
+    '3: ".//a.raft" is named twice.',
+    '3: The points for "figure-8" must be a whole number from 0 to 1000.',
+    '4: "votes" is not a kind of question. The kinds are "election", "reply", "repair", "together", "safe", "lost".',
+    '4: The right answers for "safe" must be a whole number from 1 to 20.',
+    '5: "lessons" is unknown. "practice" may have "puzzles" and "questions".',
+  ]);
+  for (const part of [
+    "{}",
+    "3",
+    "[]",
+    '["safe"]',
+    '{ "puzzles": {} }',
+    '{ "puzzles": ["figure-8"] }',
+  ]) {
+    assert.equal(problemsIn(`{ "practice": ${part} }`).length, 1, part);
+  }
 });

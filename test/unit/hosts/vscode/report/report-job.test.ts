@@ -3,8 +3,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { reportJob } from "../../../../../src/hosts/vscode/report/report-job.ts";
+import { reportJob, type ReportTask } from "../../../../../src/hosts/vscode/report/report-job.ts";
 import { typedIn } from "../../../../../src/teaching/report/index.ts";
+import { folderWith } from "../../../../marking/class-with.ts";
+import { fileOf, practiceTask } from "../../../../marking/practice-class.ts";
+import { longTest } from "../../../../support/long-test.ts";
 
 const kept = join(import.meta.dirname, "../../../../released/225f3d1/1-kept-run");
 const link = {
@@ -33,3 +36,23 @@ test("a report asks the questions of the workspace's task, and a broken task is 
   const { answers } = typedIn(await readFile(out, "utf8")) ?? assert.fail();
   assert.deepEqual(answers, [{ question: "Why Raft?", answer: "" }]);
 });
+
+longTest(
+  "the lab's report has the student's practice, and no run if the task asks for none",
+  async (t) => {
+    const taskFolder = await folderWith(t, {
+      ...practiceTask(),
+      "raft-practice.json": fileOf("Anna"),
+    });
+    const [out, answers] = [join(taskFolder, "r.html"), join(taskFolder, "raft-practice.json")];
+    const request = { source: join(kept, "raft-lab"), folder: null, out, taskFolder, strings: {} };
+    const shown = async (own: Partial<ReportTask>) => {
+      await reportJob({ ...request, replaces: true, ...own }, link);
+      const html = await readFile(out, "utf8");
+      return ["The nodes", "A first leader"].filter((heading) => html.includes(`>${heading}</h`));
+    };
+    assert.deepEqual(await shown({}), ["The nodes"]);
+    assert.deepEqual(await shown({ answers }), ["The nodes", "A first leader"]);
+    assert.deepEqual(await shown({ answers, isOfLab: true }), ["A first leader"]);
+  },
+);

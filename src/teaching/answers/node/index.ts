@@ -1,0 +1,1 @@
+export { readAnswersAt, type FoundAnswers } from "./read-answers-at.ts";

@@ -1,0 +1,24 @@
+import { realpath } from "node:fs/promises";
+import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { isAbsence, readRegular } from "../../../platform/node/index.ts";
+import { answerLimits } from "../answers.ts";
+import { readAnswers, tooLarge, unreadable, type ReadAnswers } from "../read-answers.ts";
+
+/** A file with answers, as it was found. */
+export interface FoundAnswers {
+  readonly read: ReadAnswers;
+  /** Null if not even the bytes can be read. */
+  readonly text: string | null;
+}
+
+/** Null if there is no such file. It never rejects. */
+export async function readAnswersAt(path: string): Promise<FoundAnswers | null> {
+  try {
+    const bytes = await readRegular(await realpath(path), answerLimits.fileBytes);
+    if (bytes === undefined) return { read: tooLarge, text: null };
+    return { read: readAnswers(bytes), text: textOfBytes(bytes) };
+  } catch (error) {
+    if (isAbsence(error)) return null;
+    return { read: unreadable(`cannot be read (${errorName(error)})`), text: null };
+  }
+}

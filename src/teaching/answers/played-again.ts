@@ -1,0 +1,56 @@
+import { visible } from "../../cluster/index.ts";
+import { invariant } from "../../raft/index.ts";
+import { Game } from "../../sources/scenario/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { lastMoveText } from "../board/index.ts";
+import { isPuzzleId, levelOf, readLevel, type Level } from "../puzzles/index.ts";
+import type { AskedPuzzle } from "./practice-task.ts";
+
+export interface PlayedAgain {
+  readonly title: string;
+  readonly goal: string;
+  /** The moves that could be made, in words. */
+  readonly made: readonly string[];
+  readonly isWon: boolean;
+  /** A sentence that says what the moves reach. */
+  readonly result: string;
+}
+
+/**
+ * Plays a student's moves on our puzzle, or on the teacher's text. The moves may be any texts. Those after a win
+ * do not matter, and the limits of a game bound the work.
+ */
+export function playedAgain(puzzle: AskedPuzzle, moves: readonly string[], say: Say): PlayedAgain {
+  const level = levelAsked(puzzle);
+  const game = new Game(level, { isQuick: true });
+  const made: string[] = [];
+  const played = { title: level.title, goal: level.puzzle.goal, made, isWon: false };
+  for (const move of moves) {
+    const obstacle = game.play(move);
+    if (obstacle !== undefined) {
+      const shown = visible(move.length > longestShown ? `${move.slice(0, longestShown)}…` : move);
+      const [number, why] = [made.length + 1, visible(obstacle.text)];
+      return {
+        ...played,
+        result: say("Move {0}, “{1}”, cannot be made: {2}.", number, shown, why),
+      };
+    }
+    made.push(lastMoveText(game, say));
+    if (!game.isWon) continue;
+    const result =
+      made.length === 1
+        ? say("The move reaches the goal.")
+        : say("The {0} moves reach the goal.", made.length);
+    return { ...played, isWon: true, result };
+  }
+  return { ...played, result: say("The moves do not reach the goal.") };
+}
+
+const longestShown = 60;
+
+function levelAsked({ id, text }: AskedPuzzle): Level {
+  if (isPuzzleId(id)) return levelOf(id);
+  const read = text === undefined ? undefined : readLevel(text);
+  invariant(read?.kind === "level", `the puzzle ${id} was read with its task`);
+  return read.level;
+}

@@ -1,0 +1,82 @@
+import {
+  answersFileName,
+  isAnswersFile,
+  readAnswers,
+  type PracticeTask,
+  type ReadAnswers,
+} from "../answers/index.ts";
+import { practiceNotShown, practiceShownBy } from "./evidence/practice.ts";
+import type { MarkedRequirement } from "./marked.ts";
+import { nameOf, Unreadable, type HeldFile } from "./reading/held-file.ts";
+import type { Listing } from "./reading/listing.ts";
+import { filesOfReport, pagesAmong } from "./reading/reports.ts";
+
+export interface PracticeOfSubmission {
+  readonly requirement: MarkedRequirement;
+  /** Whether the submission has a file with answers at all, and whether one could be read. */
+  readonly file: "none" | "unreadable" | "read";
+  /** What is damaged in the file that was judged, and why other files could not be read. */
+  readonly problems: readonly string[];
+}
+
+/** Each file may take seconds to play. docs/marking.md lists this limit, too. */
+const mostFiles = 5;
+
+/** Judges each file with answers by itself, also those that reports carry. The best of them counts. */
+export async function markPractice(
+  listing: Listing,
+  task: PracticeTask,
+): Promise<PracticeOfSubmission> {
+  const unread: string[] = [];
+  let best: Omit<PracticeOfSubmission, "file"> | undefined;
+  let count = 0;
+  for await (const file of answersFilesIn(listing)) {
+    if (++count > mostFiles) {
+      unread.push(`Only ${mostFiles} files with answers were read.`);
+      break;
+    }
+    const read = await file.read().then(readAnswers, (error: unknown) => {
+      if (error instanceof Unreadable)
+        return { kind: "unreadable", problem: error.message } as const;
+      throw error;
+    });
+    if (read.kind === "unreadable") {
+      unread.push(read.problem);
+      continue;
+    }
+    const { problems } = read;
+    const requirement = judgePractice(read, task, file.path);
+    if (requirement.verdict === "met") return { requirement, file: "read", problems };
+    if (requirement.points > (best?.requirement.points ?? -1)) best = { requirement, problems };
+  }
+  if (best !== undefined) return { ...best, file: "read", problems: [...best.problems, ...unread] };
+  const [reason = `The submission has no ${answersFileName}.`, ...problems] = unread;
+  const file = count === 0 ? "none" : "unreadable";
+  return { requirement: practiceNotShown(reason, task), file, problems };
+}
+
+/** Judges one file with answers. `file` is its path inside the submission. */
+export function judgePractice(
+  read: ReadAnswers,
+  task: PracticeTask,
+  file: string = answersFileName,
+): MarkedRequirement {
+  if (read.kind === "unreadable") return practiceNotShown(read.problem, task);
+  const { answers, problems } = read;
+  return practiceShownBy({ file, answers, isDamaged: problems.length > 0 }, task);
+}
+
+/** A report is opened only when its turn comes. Files near the top come first: earlier attempts lie deeper. */
+async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldFile> {
+  const isWanted = (file: HeldFile) => isAnswersFile(nameOf(file));
+  yield* files.filter(isWanted).toSorted((one, other) => one.path.length - other.path.length);
+  for (const page of pagesAmong(files)) {
+    try {
+      yield* (await filesOfReport(page, budget)).filter(isWanted);
+    } catch (error) {
+      if (!(error instanceof Unreadable)) throw error;
+      // The page may carry answers. So it counts as such a file that cannot be read.
+      yield { ...page, read: () => Promise.reject(error) };
+    }
+  }
+}

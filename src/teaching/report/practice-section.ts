@@ -1,0 +1,107 @@
+import { visible } from "../../cluster/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import {
+  playedAgain,
+  questionSeed,
+  type AskedPuzzle,
+  type GivenAnswer,
+  type PracticeAnswers,
+  type PracticeTask,
+  type ReadAnswers,
+} from "../answers/index.ts";
+import { puzzleIds } from "../puzzles/index.ts";
+import {
+  isRightAnswer,
+  outcomeOf,
+  questionKinds,
+  questionOf,
+  titleOf,
+  type Question,
+  type QuestionKind,
+} from "../questions/index.ts";
+import type { Block, Section, Table } from "./model.ts";
+import { paragraph } from "./run-sections.ts";
+
+/** A student's practice, ready for a report. */
+export interface PracticePart {
+  readonly section: Section;
+  /** The name in the file with the answers; empty if it has none. */
+  readonly name: string;
+}
+
+/**
+ * Shows the moves and the answers in words, with what they reach. Without a task, it shows all that the
+ * student has done.
+ */
+export function practicePart(
+  read: ReadAnswers,
+  task: PracticeTask | undefined,
+  say: Say,
+): PracticePart {
+  const heading = say("Puzzles and practice questions");
+  if (read.kind === "unreadable") {
+    return { section: { heading, blocks: [paragraph(read.problem)] }, name: "" };
+  }
+  const { answers, problems } = read;
+  const puzzles =
+    task?.puzzles ?? puzzleIds.filter((id) => answers.puzzles.has(id)).map((id) => ({ id }));
+  const kinds =
+    task?.questions.map(({ kind }) => kind) ??
+    questionKinds.filter((kind) => answers.questions.has(kind));
+  const blocks = [
+    ...problems.map(paragraph),
+    ...puzzles.flatMap((puzzle) => puzzleBlocks(puzzle, answers, say)),
+    ...kinds.flatMap((kind) => questionBlocks(kind, answers, say)),
+  ];
+  return { section: { heading, blocks }, name: answers.name };
+}
+
+function puzzleBlocks(puzzle: AskedPuzzle, answers: PracticeAnswers, say: Say): readonly Block[] {
+  const moves = answers.puzzles.get(puzzle.id);
+  const { title, goal, made, result } = playedAgain(puzzle, moves ?? [], say);
+  const heading = { kind: "heading", text: title } as const;
+  if (moves === undefined) return [heading, paragraph(say("This puzzle is not solved yet."))];
+  const list = { kind: "list", items: made, isNumbered: true } as const;
+  return [
+    heading,
+    paragraph(say("Goal: {0}", goal)),
+    ...(made.length === 0 ? [] : [list]),
+    paragraph(result),
+  ];
+}
+
+const mostShown = 20;
+
+function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say): readonly Block[] {
+  const heading = { kind: "heading", text: titleOf(kind, say) } as const;
+  const given = answers.questions.get(kind) ?? [];
+  if (given.length === 0) return [heading, paragraph(say("No question is answered yet."))];
+  const judged = given.map((answer) => {
+    const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), say);
+    return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, say) };
+  });
+  const right = judged.filter(({ isRight }) => isRight).length;
+  const tally = say("{0} right of {1} answered", right, given.length);
+  const columns = [
+    { title: say("Number"), looks: "number" },
+    { title: say("Question") },
+    { title: say("Answer") },
+    { title: say("Result") },
+  ] as const;
+  const caption = given.length > mostShown ? say("{0}; the last {1}", tally, mostShown) : tally;
+  const rows = judged.slice(-mostShown).flatMap((each) => each.rows);
+  return [heading, { kind: "table", caption, columns, rows }];
+}
+
+/** One row for each part of the question. */
+function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, say: Say): Table["rows"] {
+  return parts.map((part, at) => {
+    const picked = picks[at] ?? [];
+    // An edited file may pick anything, and any number of times.
+    const labels = picked.slice(0, part.options.length).map((id) => {
+      return part.options.find((option) => option.id === id)?.label ?? visible(id.slice(0, 20));
+    });
+    const result = outcomeOf(part, picked).isRight ? say("right") : say("wrong");
+    return [at === 0 ? String(number) : "", part.prompt, labels.join(", "), result];
+  });
+}

@@ -1,0 +1,262 @@
+import assert from "node:assert/strict";
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { run as runHere } from "../../../src/hosts/cli/run.ts";
+import { answersText, withStudentName } from "../../../src/teaching/answers/index.ts";
+import { typedIn } from "../../../src/teaching/report/index.ts";
+import {
+  folderWith,
+  fullMarks,
+  prefixed,
+  reportWith,
+  zipWith,
+  type Contents,
+} from "../../marking/class-with.ts";
+import {
+  answering,
+  answersOf,
+  fileOf,
+  ourMoves,
+  ownMoves,
+  ownPuzzle,
+  practiceTask,
+} from "../../marking/practice-class.ts";
+
+async function run(...words: readonly string[]) {
+  let [out, err] = ["", ""];
+  const code = await runHere(words, {
+    out: (text) => (out += text),
+    err: (text) => (err += text),
+    version: () => Promise.reject(new Error("not asked for")),
+  });
+  return { code, out, err };
+}
+
+const file = "raft-practice.json";
+
+function inFolders(texts: Contents): Contents {
+  return Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${name}/${file}`, text]));
+}
+
+const table = `submission  practice   points
+Anna Berg      ✓          8/8
+Ben Ode        ✓          8/8
+Cem Aydin      ✓          8/8
+Dora Fink      ½          4/8
+    ./puzzles/own.raft: No moves were handed in.
+    election: 2 right of 5 answered; the task asks for 3.
+Emil Haas      ✗          0/8
+    two-leaders: The moves do not reach the goal.
+    ./puzzles/own.raft: No moves were handed in.
+    election: 0 right of 2 answered; the task asks for 3.
+Finn Jung      ½          6/8
+    two-leaders: The moves do not reach the goal.
+Gus Klein      ½          3/8
+    two-leaders: The moves do not reach the goal.
+    ./puzzles/own.raft: Move 1, “submit "x=1" to n1”, cannot be made: the puzzle
+    does not offer this move.
+Hana Lind      ½          5/8
+    ./puzzles/own.raft: Move 2, “crash n3”, cannot be made: the puzzle does not
+    offer this move.
+Ida Moser      ½          5/8
+    election: 0 right of 3 answered; the task asks for 3.
+Jon Novak      ✓          8/8
+    The name in raft-practice.json is "Pia Voss". The same name is in the
+    answers of Pia Voss.
+Kai Oster      ½          6/8
+    election: 1 right of 1 answered; the task asks for 3.
+Lea Pohl       ½          5/8
+    ./puzzles/own.raft: The moves do not reach the goal.
+Mia Roth       ½          7/8
+    election: 2 right of 2 answered; the task asks for 3.
+    raft-practice.json is cut off in line 23.
+Nils Sand                 0/8
+    raft-practice.json has version 2, which only a newer Raft Lab can read.
+Ole Thal                  0/8
+    The submission has no raft-practice.json. It holds notes.txt.
+Pia Voss       ✓          8/8
+    The same name is in the answers of Jon Novak. (Pia Voss.zip)
+Quinn Wolf     ✓          8/8
+Rita Zorn             by hand
+    To be marked by hand: Raft Lab finds no raft-practice.json that it can read,
+    only Rita Zorn.pdf. (Rita Zorn.pdf)
+Sven Adler     ✓          8/8
+    Some answers were given under "Tom Bauer".
+
+19 submissions: 7 with full marks, 1 to be marked by hand, 2 that cannot be judged.
+`;
+
+test("a class with right, wrong, edited and damaged files gets what its moves and answers reach", async (t) => {
+  const cutOff = fileOf("Mia Roth");
+  const renamed = withStudentName(answersOf("Cme Aydin", { results: "++" }), "Cem Aydın");
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    ...inFolders({
+      "Anna Berg": fileOf("Anna Berg"),
+      "Ben Ode": Buffer.from(`\ufeff${fileOf("ODE, ben").replaceAll("\n", "\r\n")}`, "utf16le"),
+      "Cem Aydin": answersText(answering(renamed, "+")),
+      "Dora Fink": fileOf("Dora Fink", { own: [], results: "-+--+" }),
+      "Emil Haas": fileOf("Emil Haas", { ours: [], own: [], results: "--" })
+        .replace('"puzzles": {}', '"won": true, "points": 8, "puzzles": { "two-leaders": [] }')
+        .replaceAll('"picks"', '"right": true, "picks"'),
+      "Finn Jung": fileOf("Finn Jung", { ours: ourMoves.slice(0, -1) }),
+      "Gus Klein": fileOf("Gus Klein", { ours: ownMoves, own: ['submit "x=1" to n1'] }),
+      "Hana Lind": fileOf("Hana Lind", { own: ["wake n1", "crash n3", ...ownMoves.slice(1)] }),
+      "Ida Moser": fileOf("Anna Berg").replace("Anna Berg", "Ida Moser"),
+      "Jon Novak": fileOf("Pia Voss"),
+      "Kai Oster": fileOf("Kai Oster", { results: "+" }).replace(/\{ "number".*/, "$&, $&, $&"),
+      "Lea Pohl": fileOf("Lea Pohl", { own: ["wake n1"] }),
+      "Mia Roth": cutOff.slice(0, cutOff.indexOf('{ "number": 3') + 20),
+      "Sven Adler": answersText(withStudentName(answersOf("Tom Bauer"), "Sven Adler")),
+      "Nils Sand": fileOf("Nils Sand").replace('"version": 1', '"version": 2'),
+    }),
+    "Lea Pohl/puzzles/own.raft": ownPuzzle.replace("role leader", "role candidate"),
+    "Lea Pohl/lab.jsonc": '{ "practice": { "puzzles": { "./puzzles/own.raft": 8 } } }',
+    "Ole Thal/notes.txt": "I forgot.",
+    "Pia Voss.zip": zipWith({ [`lab/${file}`]: fileOf("Pia Voss") }),
+    "Quinn Wolf.html": await reportWith({ [file]: fileOf("Quinn Wolf") }),
+    "Rita Zorn.pdf": "%PDF",
+  });
+  const { code, out } = await run("mark", folder);
+  assert.equal(out, table);
+  assert.equal(code, 1);
+});
+
+test("the cluster and the practice each earn their points without the other, in every form", async (t) => {
+  const folder = await folderWith(t, {
+    ...practiceTask({ leader: 2, rules: 2 }),
+    ...prefixed("Anna/", fullMarks),
+    ...prefixed("Ben/", fullMarks),
+    ...inFolders({ Anna: fileOf("Anna"), Cem: fileOf("Cem", { own: [] }), Dora: fileOf("Dora") }),
+    "Dora/report.pdf": "%PDF",
+  });
+  const written = (name: string) => readFile(join(folder, name), "utf8");
+  const outs = ["m.csv", "m.json", "m.md"].flatMap((name) => ["--out", join(folder, name)]);
+  const { out } = await run("mark", folder, ...outs);
+  assert.equal(
+    out,
+    `submission  leader  rules  practice   points
+Anna          ✓       ✓       ✓        12/12
+Ben           ✓       ✓       –         4/12
+    The submission has no raft-practice.json.
+Cem           –       –       ½         5/12
+    The submission has no node files, such as 127.0.0.1_8000.log. It holds
+    raft-practice.json.
+    ./puzzles/own.raft: No moves were handed in.
+Dora                          ✓      by hand
+    To be marked by hand: Raft Lab finds no run or node files that it can read,
+    only report.pdf.
+    The practice earns 8 of 8 points.
+
+4 submissions: 1 with full marks, 1 to be marked by hand.
+`,
+  );
+  const rows = (await written("m.csv")).split("\r\n").map((row) => row.split(",", 9).join());
+  assert.deepEqual(rows.slice(0, -1), [
+    "\ufeffsubmission,folder,points,of,leader,rules,puzzle two-leaders,puzzle ./puzzles/own.raft,questions election",
+    "Anna,Anna,12,12,2,2,2,3,3",
+    "Ben,Ben,4,12,2,2,0,0,0",
+    "Cem,Cem,5,12,0,0,2,0,3",
+    "Dora,Dora,,12,,,2,3,3",
+  ]);
+  assert.match(
+    await written("m.md"),
+    /^\| Cem \| – \| – \| ½ \| 5\/12 \|.*No moves were handed in/m,
+  );
+  const [, ben, cem] = JSON.parse(await written("m.json")).submissions;
+  assert.equal(ben.requirements[2].verdict, "notJudged");
+  assert.deepEqual(cem.requirements[2].practice.items[1], {
+    kind: "puzzle",
+    id: "./puzzles/own.raft",
+    verdict: "missed",
+    points: 0,
+    most: 3,
+    reason: "No moves were handed in.",
+  });
+
+  const task = ["--task", join(folder, "lab.jsonc"), "--out", join(folder, "results.json")];
+  const single = await run("mark", "--single", join(folder, "Cem"), ...task);
+  assert.match(single.out, /^✓ Questions election: 3 right of 3 answered\. \(3 of 3\)$/m);
+  const { tests, output } = JSON.parse(await written("results.json"));
+  assert.deepEqual(
+    tests.slice(2).map((each: Record<string, unknown>) => [each["name"], each["score"]]),
+    [
+      ["Puzzle two-leaders", 2],
+      ["Puzzle ./puzzles/own.raft", 0],
+      ["Questions election", 3],
+    ],
+  );
+  assert.equal(output, 'The name in raft-practice.json is "Cem".');
+});
+
+test("of several files the best counts, and they do not add up", async (t) => {
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    [`Anna/${file}`]: fileOf("Anna", { ours: [], results: "" }),
+    "Anna/raft-practice (1).json": "",
+    "Anna/lab-report.html": await reportWith({ [file]: fileOf("Anna", { own: [] }) }),
+  });
+  assert.match(
+    (await run("mark", folder)).out,
+    /^Anna +½ +5\/8\n.*\n +raft-practice\.json is empty/m,
+  );
+});
+
+test("a teacher's puzzle that is missing or has a mistake stops the marking with its line", async (t) => {
+  const folder = await folderWith(t, { ...practiceTask(), [`Anna/${file}`]: fileOf("Anna") });
+  const path = join(folder, "puzzles/own.raft");
+  for (const [text, why] of [
+    [ownPuzzle.replace("allow", "alow"), /has a mistake .*in line 4 \(/],
+    [
+      "title A lesson\nshows Nothing.\nnodes 3\nrun 1 s\nexpect role follower on n1\n",
+      /has no goal/,
+    ],
+    [ownPuzzle.replace("role leader", "role follower"), /line 5 \(.*won before the first move/],
+    [null, /is missing/],
+  ] as const) {
+    await (text === null ? rm(path) : writeFile(path, text));
+    const { code, out, err } = await run("mark", folder);
+    assert.deepEqual([code, out], [2, ""]);
+    assert.match(err, /lab\.jsonc:5: The puzzle \.\/puzzles\/own\.raft /);
+    assert.match(err, why);
+  }
+});
+
+test("a report shows the practice in words, and can be marked alone", async (t) => {
+  const text = fileOf("Anna Berg", { ours: [], results: "+-" });
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    [file]: text,
+    ...prefixed("lab/", fullMarks),
+    [`lab/${file}`]: text,
+  });
+  const [out, task] = [join(folder, "r.html"), ["--task", join(folder, "lab.jsonc")]];
+  const points = async () =>
+    /\d of 8 points/.exec((await run("mark", "--single", out, ...task)).out)?.[0];
+  assert.equal((await run("report", join(folder, file), "--out", out, ...task)).code, 0);
+  const html = await readFile(out, "utf8");
+  assert.match(html, /This puzzle is not solved yet\./);
+  assert.match(
+    html,
+    /Goal: Make n1 the leader\.<\/p>\n<ol>(?:<li>[^<]+<\/li>){3}<\/ol>\n<p>The 3 moves reach the goal/,
+  );
+  assert.match(html, /1 right of 2 answered.*<td>right<\/td>.*<td>wrong<\/td>/s);
+  assert.equal(typedIn(html)?.name, "Anna Berg");
+  assert.equal(await points(), "4 of 8 points");
+
+  // Without a task, a report that is written again still carries the file.
+  assert.equal((await run("report", out, "--out", out, "--title", "Lab 4", "--force")).code, 0);
+  assert.equal(await points(), "4 of 8 points");
+  const withNodes = await run("report", join(folder, "lab"), "--out", out, "--force");
+  assert.doesNotMatch(withNodes.out, /is kept as/);
+  assert.match(
+    await readFile(out, "utf8"),
+    /<h2>Node output<.*<h2>Puzzles and practice questions</s,
+  );
+  assert.equal(await points(), "4 of 8 points");
+
+  await writeFile(join(folder, file), fileOf("Anna Berg", { results: "" }));
+  const withLess = await run("report", join(folder, file), "--out", out, "--force");
+  assert.match(withLess.out, /is kept as .*r\.html\.bak/);
+});

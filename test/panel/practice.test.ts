@@ -31,6 +31,7 @@ const large = { width: 1090, height: 810 };
 const crowded = sampleScreen(samplePuzzle(sampleBoard(5, 12)));
 const won = sampleScreen(samplePuzzle(sampleBoard(3, 2), { win: sampleWin }));
 const film = { ...won, film: sampleFilm() };
+const filmAtEnd = { ...won, film: { ...sampleFilm(), frames: sampleFilm().frames.slice(-1) } };
 const mistake = { picked: ["n1", "n2"], right: ["n1", "n4"] };
 
 let server: PreviewServer;
@@ -89,7 +90,7 @@ function flawsOfLayout(mayScroll: boolean): readonly string[] {
     ),
   ];
   const boxes = all(
-    "button:not(.letter *), h1, .task, .node-name, .node-term, .number-disc, .beside p",
+    "button:not(.letter *, .slot *), h1, .task, .node-name, .node-term, .number-text, .beside p, .log-head .slot",
   ).map((element) => ({ element, box: element.getBoundingClientRect() }));
   const isOnTop = (one: DOMRect, other: DOMRect) =>
     Math.min(one.right, other.right) - Math.max(one.left, other.left) > one.width / 3 &&
@@ -106,8 +107,9 @@ function flawsOfLayout(mayScroll: boolean): readonly string[] {
 test("each kind of screen fits both windows, and needs no scrolling sideways at 400 px", async () => {
   const screens = [
     crowded,
+    sampleScreen(samplePuzzle(sampleBoard(3, 4))),
     won,
-    film,
+    filmAtEnd,
     sampleScreen(sampleQuestion()),
     sampleScreen(sampleQuestion(mistake)),
   ];
@@ -141,7 +143,7 @@ test("puzzles, films and questions can be read by all, in every theme", async ()
     }
   }
   const hinted = sampleScreen(samplePuzzle(sampleBoard(3, 2), { hints: ["Wake two nodes."] }));
-  for (const screen of [hinted, film, sampleScreen(sampleQuestion())]) {
+  for (const screen of [hinted, filmAtEnd, sampleScreen(sampleQuestion())]) {
     await begin(screen);
     wrong.push(...(await faultsOf(page, "dark")));
   }
@@ -184,16 +186,41 @@ test("a puzzle is played by keys alone, and a second Enter makes no second move"
   await press("Enter");
   assert.deepEqual([await focused(), await wishes()], ["win", []]);
   assert.match(await textOf("[role=status]"), /Goal reached node1 and node2 are both leaders/);
-  assert.match(await textOf(".ending"), /Your moves: 3\. Our shortest solution: 6\./);
+  assert.match(await textOf(".ending"), /Your moves: 3\. Our shortest: 6\./);
+});
+
+test("the buttons stay put when messages, a client and a longer caption come", async () => {
+  const places = () =>
+    preview.page
+      .locator(".move")
+      .evaluateAll((buttons) =>
+        buttons.map(
+          (button) => `${button.dataset["name"]} ${JSON.stringify(button.getBoundingClientRect())}`,
+        ),
+      );
+  for (const [nodes, size] of [
+    [3, small],
+    [5, small],
+    [5, large],
+  ] as const) {
+    await begin(sampleScreen(samplePuzzle({ ...sampleBoard(nodes, 1), requests: [] })), size);
+    const earlier = await places();
+    const puzzle = samplePuzzle(sampleBoard(nodes, 2), { made: ["one", "two"] });
+    await show(
+      sampleScreen({ ...puzzle, frame: { ...puzzle.frame, move: "A long move. ".repeat(40) } }),
+    );
+    assert.deepEqual((await places()).slice(0, -2), earlier);
+  }
 });
 
 test("each of 20 messages is delivered by one click in the picture, and a double click moves once", async () => {
   const board = sampleBoard(5, 20);
   await begin(sampleScreen(samplePuzzle(board)), large);
   const boxes = await preview.page
-    .locator(".number-disc")
-    .evaluateAll((discs) => discs.map((disc) => disc.getBoundingClientRect()));
-  for (const { x, y, width } of boxes) await preview.page.mouse.click(x + width / 2, y + width / 2);
+    .locator(".number-text")
+    .evaluateAll((texts) => texts.map((text) => text.getBoundingClientRect()));
+  for (const { x, y, width, height } of boxes)
+    await preview.page.mouse.click(x + width / 2, y + height / 2);
   assert.deepEqual(
     await wishes(),
     board.messages.map(({ key }) => move(`deliver ${key}`)),
@@ -208,7 +235,6 @@ test("a film plays by itself, can be stepped, stops at its conclusion, and Escap
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   await begin(won);
-  await press("Tab", "Tab", "Tab");
   await page.locator("[data-name=ruleBack]").press("Enter");
   await show(film);
   await page.clock.runFor(2_000);

@@ -3,7 +3,7 @@ import type { BoardMessage } from "./board.ts";
 /** The number by which the picture and the list name each waiting message. The key is the message's. */
 export type MessageNumbers = ReadonlyMap<string, MessageNumber>;
 
-export interface MessageNumber {
+interface MessageNumber {
   readonly number: number;
   /** The last move has sent this message. */
   readonly isNew: boolean;

@@ -43,10 +43,13 @@ export function pageStateAfter(
     const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise : undefined;
     const hint = hints.length === known?.hints.length ? kept.hint : hints.length;
     const isFirst = known === undefined || made.length === 0;
-    const numbers =
-      !isFirst && made.length === known.made.length
-        ? kept.numbers
-        : numbersAfter(isFirst ? null : kept.numbers, frame.board.messages);
+    const { messages } = frame.board;
+    // A hint or a film is no move, so the same messages stay new.
+    const isUnmoved =
+      made.length === known?.made.length && messages.every(({ key }) => kept.numbers.has(key));
+    const numbers = isUnmoved
+      ? kept.numbers
+      : numbersAfter(isFirst ? null : kept.numbers, messages);
     return { ...kept, ...film, hint, numbers };
   }
   if (earlier !== undefined && answersIn(earlier) === answersIn(screen))

@@ -54,8 +54,8 @@ const order: readonly OfferKind[] = [
   "crash",
   "restart",
   "wake",
-  "submit",
   "read",
+  "submit",
   "sync",
 ];
 

@@ -3,7 +3,7 @@ import { filmPlaceText } from "../announcement.ts";
 import type { Film } from "../board.ts";
 import { numbersInFilm } from "../page-state.ts";
 import type { Screen } from "../protocol.ts";
-import { iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
+import { iconView, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
@@ -75,10 +75,12 @@ function playerView(
   </div>`;
 }
 
-function conclusionView({ conclusion }: Film, screen: Screen, desk: Desk): TemplateResult {
+function conclusionView({ conclusion }: Film, screen: Screen, { say, send }: Desk): TemplateResult {
+  // "Next" alone could be taken for the next move.
+  const next = { name: "next", label: say("Next Exercise"), icon: "arrow-right", isPrimary: true };
   return html`<section class="ending" aria-labelledby="conclusion">
-    <h2 id="conclusion">${iconView("mortar-board")}${desk.say("What this shows")}</h2>
+    <h2 id="conclusion">${iconView("mortar-board")}${say("What this shows")}</h2>
     <div class="ending-words" tabindex="0">${paragraphsView(conclusion)}</div>
-    ${screen.next === null ? nothing : html`<div class="buttons">${nextButton(screen, true, desk)}</div>`}
+    ${screen.next === null ? nothing : html`<div class="buttons">${pageButton({ ...next, tip: screen.next }, () => send({ kind: "next" }))}</div>`}
   </section>`;
 }

@@ -10,9 +10,9 @@ export function glide(message: Spot): void {
   const token = [...document.querySelectorAll<SVGElement>(".token")].find(
     ({ dataset }) => dataset["spot"] === spotKey(message),
   );
-  const copy = token?.querySelector("g")?.cloneNode(true);
+  const copy = token?.cloneNode(true);
   if (token === undefined || !(copy instanceof SVGElement)) return;
-  copy.style.setProperty("--term", token.style.getPropertyValue("--term"));
+  copy.removeAttribute("data-spot");
   document.querySelector(".gliding")?.append(copy);
   const frames = [
     { opacity: 1, offset: 0.8 },

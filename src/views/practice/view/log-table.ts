@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { characterWidth, commandSize, type CellSize } from "../../panel/view/index.ts";
+import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Say } from "../../wording/index.ts";
 import type { Board, BoardNode, Spot } from "../board.ts";
 import { standingWords, votersWords, voteWords } from "../node-words.ts";
@@ -28,7 +28,7 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
   const last = Math.max(1, ...table.indexes, ...board.nodes.map(({ log }) => log.length));
   const first = Math.min(1, ...table.indexes);
   const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const { size, scale } = cellSizeOf(table, indexes.length);
+  const { widthAt, scale } = columnsOf(table, indexes);
   const mark = (spot: Spot) => (hasSpot(marked, spot) ? " is-marked" : "");
   const head = (index: number) => {
     const spot: Spot = { kind: "index", index };
@@ -40,7 +40,7 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
     const spot: Spot = { kind: "entry", node: node.id, index };
     const classes = `slot${mark(spot)}${hasSpot(marked, { kind: "index", index }) ? " is-in-marked" : ""}${node.isUp && node.commitIndex === index ? " is-commit" : ""}`;
     return html`<div class=${classes} role="cell">
-      ${wrap(spot, entryView(node, index, size, say))}
+      ${wrap(spot, entryView(node, index, widthAt(index), say))}
     </div>`;
   };
   const row = (node: BoardNode) => {
@@ -63,7 +63,7 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
       ${moves === undefined ? nothing : html`<div role="cell">${moves(node)}</div>`}
     </div>`;
   };
-  const style = `--columns: ${indexes.length}; --cell: ${size.width * scale}px; --high: ${size.height * scale}px`;
+  const style = `--columns: ${indexes.map((index) => `${widthAt(index) * scale}px`).join(" ")}; --high: ${designed * scale}px`;
   return html`<div
     class=${`logs${moves === undefined ? "" : " has-moves"}`}
     .style=${style}
@@ -97,7 +97,7 @@ export function logKey({ nodes }: Board, say: Say): TemplateResult {
       ? html`<span>${entrySignView({ term, text: "" }, look, size)}${text}</span>`
       : nothing;
   return html`<p class="log-key" aria-hidden="true">
-    ${looks.size === 0 ? nothing : html`<span>${say("An entry shows its term.")}</span>`}
+    <span>${looks.size === 0 ? say("The logs are empty.") : say("An entry shows its term.")}</span>
     ${item(true, say("committed"))}${item(false, say("not known to be committed"))}
   </p>`;
 }
@@ -106,20 +106,22 @@ export function logKey({ nodes }: Board, say: Say): TemplateResult {
 const designed = 20;
 const leastWidth = 26;
 
-/** Entries are magnified as far as they fit. If they do not fit in the panel's size, their commands are cut. */
-function cellSizeOf(
-  { board, width, height }: LogTable,
-  columns: number,
-): { size: CellSize; scale: number } {
-  const letters = Math.max(
-    0,
-    ...board.nodes.flatMap(({ log }) => log.map(({ text }) => text.length)),
-  );
-  const wanted =
-    letters === 0 ? leastWidth : 24 + Math.min(letters, 16) * commandSize * characterWidth;
-  const scale = Math.max(1, Math.min(height / designed, width / columns / wanted));
-  const fitting = Math.max(leastWidth, Math.min(wanted, width / columns / scale));
-  return { size: { width: fitting, height: designed, hasCommand: fitting > 36 }, scale };
+/**
+ * The widths of the columns, before they are magnified as far as they fit. If they do not fit in the panel's
+ * size, the commands are cut.
+ */
+function columnsOf({ board, width, height }: LogTable, indexes: readonly number[]) {
+  const wantedAt = (index: number) => {
+    const letters = Math.max(0, ...board.nodes.map(({ log }) => log[index - 1]?.text.length ?? 0));
+    return letters === 0 ? leastWidth : 24 + Math.min(letters, 16) * commandSize * characterWidth;
+  };
+  const wanted = indexes.reduce((sum, index) => sum + wantedAt(index), 0);
+  const least = indexes.length * leastWidth;
+  const share = wanted <= width ? 1 : Math.max(0, width - least) / Math.max(1, wanted - least);
+  return {
+    widthAt: (index: number) => leastWidth + (wantedAt(index) - leastWidth) * share,
+    scale: Math.max(1, Math.min(height / designed, width / wanted)),
+  };
 }
 
 function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): TemplateResult {
@@ -135,12 +137,13 @@ function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): 
     </span>`;
 }
 
-function entryView(node: BoardNode, index: number, size: CellSize, say: Say): TemplateResult {
+function entryView(node: BoardNode, index: number, width: number, say: Say): TemplateResult {
   const entry = node.log[index - 1];
   if (entry === undefined)
     return html`<span class="no-entry"
       ><span class="visually-hidden">${say("no entry")}</span></span
     >`;
+  const size = { width, height: designed, hasCommand: width > 36 };
   const isCommitted = isCommittedOn(node, index);
   const words = [say("term {0}", entry.term), entry.text, isCommitted ? say("committed") : ""]
     .filter((part) => part !== "")

@@ -17,6 +17,10 @@ export function messageList(play: Play, desk: Desk): TemplateResult {
     (one, other) => numberOf(one) - numberOf(other),
   );
   const canAct = play.offers.length > 0;
+  const advice =
+    messages.length === 0
+      ? say("No message waits. Make a move at a node.")
+      : say("A message that you leave alone is held.");
   return html`<section
     class="network"
     data-group
@@ -28,24 +32,19 @@ export function messageList(play: Play, desk: Desk): TemplateResult {
       ${say("In the network")}
       ${messages.length === 0 ? nothing : html`<span class="count">${messages.length}</span>`}
     </h2>
-    ${
-      canAct
-        ? html`<p class="muted">
-            ${messages.length === 0 ? say("No message waits. Make a move at a node.") : say("A message is held while you leave it alone.")}
-          </p>`
-        : nothing
-    }
     <ul
       class="letters"
       tabindex=${canAct || messages.length === 0 ? nothing : 0}
       aria-labelledby="network"
     >
       ${repeat(messages, numberOf, (message) => letterView(message, numberOf(message), play, desk))}
+      ${canAct ? html`<li class="advice">${advice}</li>` : nothing}
     </ul>
   </section>`;
 }
 
 function letterView(message: BoardMessage, number: number, play: Play, desk: Desk): TemplateResult {
+  const { say } = desk;
   const spot: Spot = { kind: "message", key: message.key };
   const fields = message.fields.map(([name, value]) => `${name}: ${value}`);
   return html`<li
@@ -57,9 +56,9 @@ function letterView(message: BoardMessage, number: number, play: Play, desk: Des
     tabindex="-1"
   >
     <span class="number">${number}</span>
-    ${letterSign(message)} ${routeView(message, play.frame.board, desk.say)}
+    ${letterSign(message)} ${routeView(message, play.frame.board, say)}
     <p class="says" title=${[message.kind, ...fields].join("\n")}>
-      ${message.says}${message.isDelivered ? html` <span class="muted">${desk.say("(has arrived)")}</span>` : nothing}
+      ${message.says}${message.isDelivered ? html` <span class="muted">${say("(has arrived)")}</span>` : nothing}
     </p>
     ${moveButtons(offersAt(play.offers, spot), desk)}
   </li>`;

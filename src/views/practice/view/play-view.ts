@@ -1,6 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Say } from "../../wording/index.ts";
 import type { BoardNode, ClientRequest, Frame } from "../board.ts";
+import type { Offer } from "../protocol.ts";
+import type { Beside } from "../ring-plan.ts";
 import { iconView, moveButtons, offersAt, sentenceView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { logKey, logTable } from "./log-table.ts";
@@ -12,27 +14,35 @@ import { ringPicture } from "./ring-picture.ts";
 export function playView(play: Play, ending: TemplateResult | null, desk: Desk): TemplateResult {
   const { page, say } = desk;
   const { board, marked } = play.frame;
-  const isRoomy = page.width >= 1000 && page.height >= 720 && board.nodes.length <= 5;
-  const hasMoves = !isRoomy && play.offers.length > 0;
-  const moves = ({ id }: BoardNode) =>
-    moveButtons(offersAt(play.offers, { kind: "node", node: id }), desk);
+  const offersOf = ({ id }: BoardNode) => offersAt(play.offers, { kind: "node", node: id });
+  const beside = besideFor(board.nodes.map(offersOf), play.offers.length > 0, desk);
+  const isRoomy = beside === "stateAndMoves";
+  const hasMoves = beside === "nothing" && play.offers.length > 0;
   // These are the widths that the style sheet gives to the rest of a row.
-  const beside = isRoomy ? 634 : page.width < 600 ? 230 : hasMoves ? 462 : 234;
+  const others = isRoomy ? 648 : page.width < 600 ? 36 : hasMoves ? 400 : 234;
   const logs = {
     board,
-    marked,
-    width: page.width - beside,
-    height: board.nodes.length > 3 ? 25 : 29,
+    marked: marked.filter(({ kind }) => kind !== "node"),
+    width: page.width - others,
+    height: board.nodes.length > 3 ? (isRoomy ? 25 : 22) : 27,
     indexes: [],
     tellsState: !isRoomy,
-    ...(hasMoves ? { moves } : {}),
+    ...(hasMoves ? { moves: (node: BoardNode) => moveButtons(offersOf(node), desk) } : {}),
   };
   return html`<div class=${`table ${isRoomy ? "is-roomy" : "is-tight"}`}>
-    ${ringPicture(play, isRoomy, desk)}
+    ${ringPicture(play, beside, desk)}
     <div class="log-room">${logTable(logs, say)}${logKey(board, say)}</div>
-    <div class="side">${ending ?? messageList(play, desk)}</div>
-    <div class="news">${captionView(play.frame, say)}${clientsView(board.requests, say)}</div>
+    <div class="side">${ending ?? messageList(play, desk)}${clientsView(board.requests, say)}</div>
+    ${captionView(play.frame, say)}
   </div>`;
+}
+
+/** As much as the ring has room for, given the moves of each node. */
+function besideFor(moves: readonly (readonly Offer[])[], canAct: boolean, { page }: Desk): Beside {
+  const most = Math.max(0, ...moves.map(({ length }) => length));
+  if (page.width >= 1000 && page.height >= 720 && moves.length <= 5 && most <= 3)
+    return "stateAndMoves";
+  return moves.length <= 3 && canAct && most <= 3 ? "moves" : "nothing";
 }
 
 function captionView({ move, effects }: Frame, say: Say): TemplateResult {
@@ -51,13 +61,13 @@ function clientsView(
   if (requests.length === 0) return nothing;
   const line = ({ asked, told }: ClientRequest) =>
     html`<li>
-      ${iconView(told === null ? "watch" : "comment")}
+      ${iconView("account")}
       <span
-        ><b>${asked}</b> ${told ?? html`<span class="muted">${say("no answer yet")}</span>`}</span
+        >${asked}:
+        ${told === null ? html`<span class="muted">${say("no answer yet")}</span>` : html`<b>${told}</b>`}</span
       >
     </li>`;
-  return html`<section class="clients" tabindex="0" aria-labelledby="clients">
-    <h2 id="clients">${say("Clients")}</h2>
+  return html`<section class="clients" tabindex="0" aria-label=${say("Clients")}>
     <ul>
       ${requests.map(line)}
     </ul>

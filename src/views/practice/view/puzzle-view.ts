@@ -6,30 +6,29 @@ import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
 export function puzzleView(puzzle: PuzzleScreen, screen: Screen, desk: Desk): TemplateResult {
-  const { title, goal, without, frame, offers, win } = puzzle;
-  const { say, state } = desk;
+  const { title, frame, offers, win } = puzzle;
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
       ${toolsView(puzzle, desk)}
     </div>
-    <div class="brief">
-      ${storyView(puzzle, desk)}
-      <div class="task">
-        <p class="goal">
-          ${iconView(win === null ? "target" : "pass-filled")}<span>${say("Goal: {0}", goal)}</span>
-        </p>
-        <p class="rule">
-          ${
-            without === null
-              ? say("The nodes keep every rule.")
-              : html`<b>${say("Rule left out:")}</b> ${sentenceView(without)}`
-          }
-        </p>
-      </div>
-    </div>
-    ${playView({ frame, offers, numbers: state.numbers }, win === null ? null : winView(win, puzzle, screen, desk), desk)}
+    ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
+    ${playView({ frame, offers, numbers: desk.state.numbers }, null, desk)}
   `;
+}
+
+function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
+  const { goal, without } = puzzle;
+  const { say } = desk;
+  return html`<div class="brief">
+    ${storyView(puzzle, desk)}
+    <div class="task">
+      <p class="goal">${say("Goal: {0}", goal)}</p>
+      <p class="rule">
+        ${without === null ? say("The nodes keep every rule.") : html`<b>${say("Rule left out:")}</b> ${sentenceView(without)}`}
+      </p>
+    </div>
+  </div>`;
 }
 
 function toolsView(
@@ -49,6 +48,7 @@ function toolsView(
   const hint = {
     name: "hint",
     label: say("Hint"),
+    tip: say("Hints left: {0}", hintsLeft),
     icon: "lightbulb",
     isOff: hintsLeft === 0 || win !== null,
   };
@@ -63,10 +63,7 @@ function toolsView(
 }
 
 /** The story and the hints share one place, so that the board keeps its room. */
-function storyView(
-  { story, hints, hintsLeft }: PuzzleScreen,
-  { say, state, change }: Desk,
-): TemplateResult {
+function storyView({ story, hints }: PuzzleScreen, { say, state, change }: Desk): TemplateResult {
   const texts = [story, ...hints];
   const tab = (at: number) =>
     html`<button
@@ -76,7 +73,7 @@ function storyView(
       aria-pressed=${String(at === state.hint)}
       @click=${() => change({ hint: at })}
     >
-      ${at === 0 ? say("Story") : say("Hint {0} of {1}", at, hints.length + hintsLeft)}
+      ${at === 0 ? say("Story") : say("Hint {0}", at)}
     </button>`;
   return html`<div class="story">
     ${hints.length === 0 ? nothing : html`<div class="tabs" data-group>${texts.map((_, at) => tab(at))}</div>`}
@@ -102,15 +99,11 @@ function winView(
   const solution = { name: "solution", label: say("Our Solution"), icon: "play" };
   return html`<section class="ending is-win" aria-labelledby="win">
     <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${say("Goal reached")}</h2>
-    <div class="ending-words" tabindex="0">
-      ${paragraphsView(win)}
-      <p class="muted">
-        ${say("Your moves: {0}. Our shortest solution: {1}.", made.length, shortest)}
-      </p>
-    </div>
+    <div class="ending-words">${paragraphsView(win)}</div>
     <div class="buttons">
+      ${shortest === 0 ? nothing : html`<p class="score">${say("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
-      ${pageButton(solution, () => send({ kind: "play", film: "solution" }))}
+      ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}
       ${nextButton(screen, without === null, desk)}
     </div>
   </section>`;

@@ -57,8 +57,8 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
     board,
     marked,
     wrap,
-    width: page.width - (isLarge ? 400 : page.width < 600 ? 260 : 310),
-    height: Math.min(isLarge ? 44 : 32, (page.height * 0.3) / board.nodes.length),
+    width: page.width - (isLarge ? 400 : page.width < 600 ? 36 : 310),
+    height: Math.min(isLarge ? 52 : 36, (page.height * 0.3) / board.nodes.length),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
     tellsState: true,
   };
@@ -87,7 +87,7 @@ function fieldsView(message: BoardMessage, board: Board, say: Say): TemplateResu
 function earlierPartView({ prompt, options, outcome }: ShownPart): TemplateResult {
   const right = options.filter(({ id }) => outcome?.right.includes(id));
   return html`<details class="earlier">
-    <summary>${prompt} <b>${right.map(({ label }) => label).join(", ")}</b></summary>
+    <summary>${prompt} <b>→ ${right.map(({ label }) => label).join(", ")}</b></summary>
     <div class="why">${paragraphsView(outcome?.why ?? [])}</div>
   </details>`;
 }
@@ -109,7 +109,7 @@ function partView(part: ShownPart, desk: Desk): TemplateResult {
 }
 
 function howToPick({ picks, options }: ShownPart, say: Say): string {
-  if (options.every(({ at }) => at === null)) return say("Pick one.");
+  if (options.every(({ at }) => at === null)) return "";
   return picks === "one"
     ? say("Pick one in the picture.")
     : say("Pick all that apply in the picture.");
@@ -119,9 +119,9 @@ function outcomeView(part: ShownPart, { isRight, why }: PartOutcome, desk: Desk)
   const chip = (option: Option) => {
     const state = optionState(part, [], option.id);
     if (state === "left") return nothing;
-    const words = isRight
-      ? nothing
-      : html`<span class="muted">${stateWords(state, desk.say)}</span>`;
+    const words = html`<span class=${state === "right" ? "visually-hidden" : "muted"}
+      >${stateWords(state, part, desk.say)}</span
+    >`;
     return html`<li class=${`chip is-${state}`}>
       ${badgeView(state)}<span>${option.label} ${words}</span>
     </li>`;
@@ -148,7 +148,7 @@ function optionView(
   if (part.outcome !== null) {
     return html`<span class=${classes}
       >${badgeView(state)}${content}<span class="visually-hidden"
-        >${stateWords(state, desk.say)}</span
+        >${stateWords(state, part, desk.say)}</span
       ></span
     >`;
   }
@@ -174,14 +174,14 @@ function badgeView(state: OptionState): TemplateResult {
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
-function stateWords(state: OptionState, say: Say): string {
+function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string {
   switch (state) {
     case "right":
       return say("(right)");
     case "wrong":
       return say("(wrong)");
     case "missed":
-      return say("(missed)");
+      return picks === "one" ? say("(the right answer)") : say("(missed)");
     case "open":
     case "picked":
     case "left":

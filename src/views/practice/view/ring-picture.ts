@@ -8,8 +8,15 @@ import {
   textWidth,
 } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
-import { roleWord, votersWords, voteWords } from "../node-words.ts";
-import { numberRadius, ringPlan, tokenRadius, type RingPlan, type Xy } from "../ring-plan.ts";
+import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
+import {
+  ringPlan,
+  tokenLength,
+  tokenRadius,
+  type Beside,
+  type RingPlan,
+  type Xy,
+} from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { isDelivery, makeMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
@@ -20,9 +27,10 @@ import { lookOfNode, messageSignView, termStyle } from "./signs.ts";
  * The nodes in a ring, with the waiting messages on their links. The rows of the logs and the list of
  * messages say the same in words, so screen readers skip the picture.
  */
-export function ringPicture(play: Play, isRoomy: boolean, desk: Desk): TemplateResult {
+export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateResult {
+  const { say } = desk;
   const { board } = play.frame;
-  const plan = ringPlan(board, { ...desk.ring, isRoomy });
+  const plan = ringPlan(board, { ...desk.ring, beside });
   const places = [...plan.nodes.values()];
   const links = places.flatMap((from, at) =>
     places.slice(at + 1).map((to) => `M${from.x} ${from.y}L${to.x} ${to.y}`),
@@ -30,7 +38,11 @@ export function ringPicture(play: Play, isRoomy: boolean, desk: Desk): TemplateR
   return html`<div class="ring-room">
     <svg aria-hidden="true">
       <path class="links" d=${links.join("")} />
-      ${board.messages.map((message) => wayView(message, play, plan))}
+      ${repeat(
+        board.messages,
+        ({ key }) => key,
+        (message) => wayView(message, play, plan),
+      )}
       ${board.nodes.map((node) => nodeView(node, play, plan))}
       ${repeat(
         board.messages,
@@ -40,9 +52,9 @@ export function ringPicture(play: Play, isRoomy: boolean, desk: Desk): TemplateR
       <g class="gliding"></g>
     </svg>
     ${
-      isRoomy
-        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${desk.say("Nodes")}>
-            ${board.nodes.map((node) => besideView(node, play, plan, desk))}
+      beside !== "nothing"
+        ? html`<ul data-group data-name="nodes" tabindex="-1" aria-label=${say("Nodes")}>
+            ${board.nodes.map((node) => besideView(node, play, plan, beside, desk))}
           </ul>`
         : nothing
     }
@@ -72,25 +84,27 @@ function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateRes
     </g>`;
 }
 
-/** The state and the moves of a node, on its outer side. */
+/** What a node has on its outer side. */
 function besideView(
   node: BoardNode,
   { frame, offers }: Play,
   plan: RingPlan,
+  beside: Beside,
   desk: Desk,
 ): TemplateResult {
-  const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
-  const { say, ring } = desk;
-  const away = plan.radius * 1.3 + 6;
-  const side =
-    x < plan.centre.x - 1 ? "left" : x > plan.centre.x + 1 || y > plan.centre.y ? "right" : "top";
-  const style = {
-    top: `left: ${x + away}px; right: 0; top: 0`,
-    left: `left: 0; right: ${ring.width - x + away}px; top: ${y - 40}px`,
-    right: `left: ${x + away}px; right: 0; top: ${y - 40}px`,
-  }[side];
+  const { say } = desk;
   const spot: Spot = { kind: "node", node: node.id };
+  const { side, style } = placeBeside(
+    plan.nodes.get(node.id) ?? plan.centre,
+    plan,
+    beside,
+    desk.ring.width,
+  );
   const voters = votersWords(node, frame.board, say);
+  const state = html`<p class="standing" aria-hidden="true">${roleWord(node, say)}</p>
+    <p class="vote" title=${voters}>
+      ${voteWords(node, frame.board, say)} <span class="visually-hidden">${voters}</span>
+    </p>`;
   return html`<li
     class=${`beside is-${side}`}
     .style=${style}
@@ -99,14 +113,27 @@ function besideView(
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <p class="standing">
-      <span class="visually-hidden">${node.name}: </span>${roleWord(node, say)}
-    </p>
-    <p class="vote" title=${voters}>
-      ${voteWords(node, frame.board, say)} <span class="visually-hidden">${voters}</span>
-    </p>
-    ${moveButtons(offersAt(offers, spot), desk)}
+    <span class="visually-hidden">${node.name}: ${standingWords(node, say)}</span>
+    ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(offersAt(offers, spot), desk)}
   </li>`;
+}
+
+/** The buttons begin at a fixed corner, so that the first ones stay put when others come and go. */
+function placeBeside({ x, y }: Xy, { centre, radius }: RingPlan, beside: Beside, width: number) {
+  const away = radius * 1.3 + 6;
+  const isLeft = x < centre.x - 1;
+  const isTop = !isLeft && x < centre.x + 1 && y <= centre.y;
+  if (beside === "moves") {
+    if (isTop) return { side: "middle", style: "left: 0; right: 0; top: 0" };
+    const top = `top: ${y + radius * 1.16 + 3}px`;
+    return isLeft
+      ? { side: "right", style: `left: 0; right: 51%; ${top}` }
+      : { side: "left", style: `left: 51%; right: 0; ${top}` };
+  }
+  if (isTop) return { side: "top", style: `left: ${x + away}px; right: 0; top: 0` };
+  return isLeft
+    ? { side: "left", style: `left: 0; right: ${width - x + away}px; top: ${y - 40}px` }
+    : { side: "right", style: `left: ${x + away}px; right: 0; top: ${y - 40}px` };
 }
 
 function wayView(
@@ -139,26 +166,21 @@ function tokenView(
   const spot: Spot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
-  const halo = (radius: number) => svg`<circle class="halo" r=${radius} />`;
-  const sign =
-    shape === null
-      ? nothing
-      : svg`<g .style=${`transform: ${placed(shape)}`}>
-          ${halo(tokenRadius + 4)}${messageSignView(message, degrees)}
-        </g>`;
+  const length = shape === null ? 0 : tokenLength;
+  const angle = (degrees * Math.PI) / 180;
+  const ahead = `translate(${length * Math.cos(angle)} ${length * Math.sin(angle)}) scale(0.8)`;
+  const capsule = (name: string, radius: number) =>
+    svg`<rect class=${name} x=${-radius} y=${-radius} width=${length + 2 * radius} height=${2 * radius} rx=${radius} transform=${`rotate(${degrees})`} />`;
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}
     data-goal=${placed(to)}
-    .style=${termStyle(message.term)}
+    .style=${`${termStyle(message.term)}; transform: ${placed(number)}`}
     @click=${delivery === undefined ? nothing : () => makeMove(delivery, desk)}
   >
     <title>${delivery?.description ?? message.says}</title>
-    ${sign}
-    <g .style=${`transform: ${placed(number)}`}>
-      ${shape === null ? halo(numberRadius + 3) : nothing}
-      <circle class="number-disc" r=${numberRadius} />
-      <text class="number-text" y="4">${play.numbers.get(message.key)?.number}</text>
-    </g>
+    ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}
+    <text class="number-text" y="4.3">${play.numbers.get(message.key)?.number}</text>
+    ${shape === null ? nothing : svg`<g transform=${ahead}>${messageSignView(message, degrees)}</g>`}
   </g>`;
 }

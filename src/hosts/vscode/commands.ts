@@ -4,6 +4,7 @@ import { markClass } from "./marking/mark-class.ts";
 import { followAccounts } from "./node-output/follow-accounts.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
 import { goToOwnCode } from "./own-nodes/go-to-own-code.ts";
+import type { Practice } from "./practice/practice.ts";
 import { recordingCommands } from "./recording/commands.ts";
 import type { Recordings } from "./recording/recordings.ts";
 import type { ReportEditors } from "./report/report-editors.ts";
@@ -27,6 +28,7 @@ export type AllCommands = Readonly<Record<CommandId, Command>>;
 export interface FeatureState extends LogState {
   readonly failedLines: FailedLines;
   readonly reports: ReportEditors;
+  readonly practice: Practice;
   readonly guide: TourGuide;
   readonly recordings: () => Recordings;
 }
@@ -38,7 +40,10 @@ export function allCommands(state: FeatureState): AllCommands {
     ...timelineCommands,
     ...simulationCommands,
     ...savedCommands,
-    ...scenarioCommands(state.failedLines),
+    ...scenarioCommands({
+      failedLines: state.failedLines,
+      openPuzzle: (...file) => state.practice.openFile(...file),
+    }),
     ...tourCommands(state.guide),
     ...logCommands(state),
     ...ownNodesCommands,
@@ -49,6 +54,7 @@ export function allCommands(state: FeatureState): AllCommands {
         : ofRecordings["raftLab.goToCode"](raw),
     "raftLab.followAccounts": followAccounts,
     "raftLab.writeReport": (raw, parts) => writeReport(raw, { ...parts, editors: state.reports }),
+    "raftLab.practise": (raw) => state.practice.practise(raw),
     "raftLab.markClass": markClass,
     "raftLab.showOutput": (_raw, { channel }) => channel.show(true),
   };

@@ -8,12 +8,20 @@ import type { Features } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
 import { LogDetection } from "./logs/log-detection.ts";
 import { NodeDecorations } from "./logs/node-decorations.ts";
+import { CourseTree } from "./practice/course-tree.ts";
 import { watchStudentLabs } from "./recording/student-labs.ts";
 import { registerRunEditor } from "./saved/run-editor.ts";
 import { showWhereToBegin } from "./tour/first-start.ts";
 import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
-import { accountsView, checklistView, commandIds, panelView, reportEditor } from "./ui/manifest.ts";
+import {
+  accountsView,
+  checklistView,
+  commandIds,
+  panelView,
+  practiceView,
+  reportEditor,
+} from "./ui/manifest.ts";
 import { refuseFailed } from "./ui/notifications.ts";
 import { Contexts } from "./window/contexts.ts";
 import { Lab } from "./window/lab.ts";
@@ -40,12 +48,25 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const lab = new Lab();
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);
+  const course = new CourseTree(extension.workspaceState, async () =>
+    (await features()).practice.outline(),
+  );
   const contexts = new Contexts(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
   const walkthrough = new WalkthroughContexts(lab);
   const language = new LanguageClient(extension, channel);
   const detection = new LogDetection(extension);
-  const activated = { extension, lab, channel, nodes, contexts, walkthrough, language, detection };
+  const activated = {
+    extension,
+    lab,
+    channel,
+    nodes,
+    course,
+    contexts,
+    walkthrough,
+    language,
+    detection,
+  };
   const events = new EventEmitter<TraceEvent>();
   // Other extensions get the events of the cluster that the user started, not those of a simulation.
   lab.onDidHappen(({ running, what }) => {
@@ -55,6 +76,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     lab,
     channel,
     nodes,
+    course,
     contexts,
     inWorkspace,
     walkthrough,
@@ -70,6 +92,9 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     }),
     window.registerWebviewPanelSerializer(panelView, {
       deserializeWebviewPanel: async (page) => (await features()).panel.adopt(page),
+    }),
+    window.registerWebviewPanelSerializer(practiceView, {
+      deserializeWebviewPanel: async (page) => (await features()).practice.adopt(page),
     }),
     window.registerCustomEditorProvider(
       reportEditor,

@@ -2,6 +2,8 @@
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { FollowView } from "./node-output/follow-view.ts";
+import type { CourseTree } from "./practice/course-tree.ts";
+import { Practice } from "./practice/practice.ts";
 import { Recordings } from "./recording/recordings.ts";
 import { ReportEditors } from "./report/report-editors.ts";
 import { FailedLines } from "./scenarios/failed-lines.ts";
@@ -20,6 +22,7 @@ import { rememberTour } from "./window/tour-taken.ts";
 export interface Activated
   extends Omit<Parts, "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
   readonly contexts: Contexts;
+  readonly course: CourseTree;
   readonly walkthrough: WalkthroughContexts;
 }
 
@@ -29,11 +32,12 @@ export class Features {
   readonly nodeOutput: FollowView;
   readonly checklist: ChecklistView;
   readonly reports: ReportEditors;
+  readonly practice: Practice;
   readonly #parts: Parts;
   readonly #commands: AllCommands;
   #recordings: Recordings | undefined;
 
-  constructor({ contexts, walkthrough, language, detection, ...window }: Activated) {
+  constructor({ contexts, course, walkthrough, language, detection, ...window }: Activated) {
     const { extension, lab, channel } = window;
     const panel = new ClusterPanel(extension, lab, channel);
     const failedLines = new FailedLines();
@@ -42,15 +46,18 @@ export class Features {
     this.#parts = { ...window, panel, lastRun: new LastRun(window) };
     this.checklist = new ChecklistView(this.#parts);
     this.reports = new ReportEditors(this.#parts);
+    this.practice = new Practice(this.#parts, course);
     this.#commands = allCommands({
       language,
       detection,
       failedLines,
       reports: this.reports,
+      practice: this.practice,
       guide: new TourGuide(panel, () => {
         rememberTour(extension);
         walkthrough.tourEnded();
         this.checklist.refresh();
+        this.practice.refresh();
       }),
       recordings: () => this.#openRecordings(),
     });
@@ -60,6 +67,7 @@ export class Features {
       panel,
       this.nodeOutput,
       this.checklist,
+      this.practice,
       failedLines,
       announce(lab),
     );
@@ -76,7 +84,12 @@ export class Features {
   /** Stops the tests that run. The last run is complete only when its cluster has been closed. */
   async close(clusterClosed: Promise<unknown>): Promise<void> {
     this.checklist.dispose();
-    await Promise.all([clusterClosed, this.#recordings?.close(), this.reports.close()]);
+    await Promise.all([
+      clusterClosed,
+      this.#recordings?.close(),
+      this.reports.close(),
+      this.practice.settled(),
+    ]);
     await this.#parts.lastRun.close();
   }
 

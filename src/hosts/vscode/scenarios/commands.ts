@@ -1,11 +1,10 @@
 import type { Commands } from "../window/command.ts";
 import { guestOf } from "../window/guest.ts";
-import type { FailedLines } from "./failed-lines.ts";
-import { playScenario } from "./play-scenario.ts";
+import { playScenario, type ScenarioState } from "./play-scenario.ts";
 
-export function scenarioCommands(failedLines: FailedLines) {
+export function scenarioCommands(state: ScenarioState) {
   return {
-    "raftLab.playScenario": (raw, parts) => playScenario(raw, parts, failedLines),
+    "raftLab.playScenario": (raw, parts) => playScenario(raw, parts, state),
     "raftLab.closeScenario": (_raw, { panel }) => {
       if (guestOf(panel) === "scenario") panel.explore(undefined);
     },

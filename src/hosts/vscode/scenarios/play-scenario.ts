@@ -1,22 +1,31 @@
 import { l10n, Range, window, workspace, type TextDocument, type Uri } from "vscode";
-import type { Problem } from "../../../sources/scenario/index.ts";
+import type { Failure, Problem } from "../../../sources/scenario/index.ts";
+import { readLevel, type Level } from "../../../teaching/puzzles/index.ts";
 import type { Played } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { chooseScenario } from "./choose-scenario.ts";
 import { scenarioLanguage } from "../ui/manifest.ts";
 import type { FailedLines } from "./failed-lines.ts";
 import { openScenario, play } from "./open-scenario.ts";
-import { refuse, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 
-/** Runs the scenario of a file and plays it on the panel, up to where something first goes wrong. */
+export interface ScenarioState {
+  readonly failedLines: FailedLines;
+  readonly openPuzzle: (name: string, text: string, level: Level) => Promise<void>;
+}
+
+/**
+ * Runs the scenario of a file and plays it on the panel, up to where something first goes wrong. A file with a
+ * goal opens as a puzzle instead: the run of its solution would give the answer away.
+ */
 export async function playScenario(
   raw: unknown,
   { extension, panel }: Parts,
-  failedLines: FailedLines,
+  { failedLines, openPuzzle }: ScenarioState,
 ): Promise<Played | Refused | undefined> {
   const document = await documentOf(raw, extension.extensionUri);
   if (document === undefined) return undefined;
@@ -35,11 +44,18 @@ export async function playScenario(
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
   const { run, scenario, outcome } = opened;
-  panel.exploreScenario(run, document.uri);
-  if (panel.session !== undefined) play(scenario, panel.session);
-  panel.refresh();
   // If the text was changed meanwhile, the numbers of the lines may be wrong.
   if (document.getText() === text) failedLines.show(document, outcome.failures);
+  const read = scenario.puzzle && readLevel(text);
+  if (read?.kind === "problems") return refuseUnread(document, name, read.problems);
+  if (read?.kind === "level") {
+    await openPuzzle(name, text, read.level);
+    tellOfSolution(name, outcome.failures);
+  } else {
+    panel.exploreScenario(run, document.uri);
+    if (panel.session !== undefined) play(scenario, panel.session);
+    panel.refresh();
+  }
   return {
     title: scenario.title,
     events: outcome.events,
@@ -48,6 +64,18 @@ export async function playScenario(
       return { check: code, text: what };
     }),
   };
+}
+
+/** The puzzle covers the editor, so its author would not see the underlined line. */
+function tellOfSolution(name: string, [first]: readonly Failure[]): void {
+  if (first === undefined) return;
+  const text = l10n.t(
+    "The solution in {0} does not win. Line {1}: {2}.",
+    name,
+    first.line,
+    first.text,
+  );
+  notify("warning", text, []);
 }
 
 async function refuseUnread(

@@ -194,7 +194,16 @@ export interface Checked {
   readonly events: number;
 }
 
-/** `raftLab.playScenario`, called with the URI or the path of a file. */
+/** `raftLab.practise`, called with the id of a puzzle or of a kind of question, or with `{ lesson }`. */
+export interface Practised {
+  readonly kind: "puzzle" | "questions" | "lesson";
+  readonly id: string;
+}
+
+/**
+ * `raftLab.playScenario`, called with the URI or the path of a file. A file with a goal opens as a puzzle, and
+ * the answer is about its solution.
+ */
 export interface Played {
   readonly title: string;
   /** The number of events in the run. The panel may show only some of them. */

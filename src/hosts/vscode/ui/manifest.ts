@@ -66,6 +66,7 @@ export const commandIds = [
   "raftLab.holdMessage",
   "raftLab.timeOutNode",
   "raftLab.crashMidWrite",
+  "raftLab.practise",
   "raftLab.playScenario",
   "raftLab.closeScenario",
   "raftLab.saveRun",
@@ -94,11 +95,20 @@ export const checklistView = "raftLab.checklist";
 /** The view of the nodes. */
 export const nodesView = "raftLab.nodes";
 
+/** The view of the lessons, questions and puzzles. */
+export const courseView = "raftLab.course";
+
+/** This context shows that view. Until then, a newcomer sees only the lab and the nodes. */
+export const practisedKey = "raftLab.hasPractised";
+
 /** The view that follows the output of all nodes. */
 export const accountsView = "raftLab.accounts";
 
 /** The webview of the cluster. */
 export const panelView = "raftLab.panel";
+
+/** The webview of puzzles and questions. */
+export const practiceView = "raftLab.practice";
 
 /** The editor of saved runs, which hands them to the panel. */
 export const runEditor = "raftLab.run";

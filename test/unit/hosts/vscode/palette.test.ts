@@ -116,6 +116,7 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
   assert(shown({}).length <= 15, shown({}).join());
   assertShown({}, ["startCluster", "startSimulation", "startTour", "playScenario", "openRun"]);
   assertShown({}, ["openWalkthrough", "checkLogs", "writeReport", "markClass", "startOwnNodes"]);
+  assertShown({}, ["practise"]);
 });
 
 test("an open file that is no log adds no command", () => {

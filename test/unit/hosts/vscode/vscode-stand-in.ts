@@ -28,6 +28,7 @@ const vscode = `
   export class Location {}
   export class MarkdownString {}
   export class Position {}
+  export class RelativePattern {}
   export class TestMessage {
     constructor(message) {
       this.message = message;

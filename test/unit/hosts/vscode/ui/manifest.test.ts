@@ -7,11 +7,14 @@ import {
   checklistView,
   commandIds,
   contextKeys,
+  courseView,
   detections,
   goLabFiles,
   nodeStates,
   nodesView,
   panelView,
+  practiceView,
+  practisedKey,
   settingDefaults,
   startFile,
   timingNames,
@@ -129,6 +132,7 @@ test("what is asked by name is always enabled, and other commands when they make
       "raftLab.showOutput",
       "raftLab.showPanel",
       "raftLab.startTour",
+      "raftLab.practise",
       "raftLab.playScenario",
       "raftLab.openWalkthrough",
       "raftLab.breakFile",
@@ -146,7 +150,13 @@ test("what is asked by name is always enabled, and other commands when they make
 });
 
 test("conditions name only contexts, views and nodes that the source knows", () => {
-  const known = new Set<string>([...contextKeys, ...workspaceKeys, nodesView, panelView]);
+  const known = new Set<string>([
+    ...contextKeys,
+    ...workspaceKeys,
+    practisedKey,
+    nodesView,
+    panelView,
+  ]);
   const conditions = [
     ...contributes.commands.map(({ enablement }) => enablement ?? ""),
     ...menuItems.map(({ when }) => when),
@@ -212,12 +222,16 @@ test("no two commands share a key while both make sense", () => {
   }
 });
 
-test("the side bar has the lab as a list, and below it the nodes", () => {
+test("the side bar has the lab as a list, below it the nodes, and the course once the user has practised", () => {
   const [container] = contributes.viewsContainers.activitybar;
   assert(container);
   assert.deepEqual(
-    contributes.views[container.id]?.map(({ id }) => id),
-    [checklistView, nodesView],
+    contributes.views[container.id]?.map(({ id, when }) => [id, when]),
+    [
+      [checklistView, undefined],
+      [nodesView, undefined],
+      [courseView, practisedKey],
+    ],
   );
   assert(contributes.viewsWelcome.every(({ view }) => view === nodesView));
 });
@@ -251,6 +265,7 @@ test("VS Code starts the extension only for a log, Go file or saved run, a panel
     "onLanguage:log",
     "onLanguage:raft-run",
     `onWebviewPanel:${panelView}`,
+    `onWebviewPanel:${practiceView}`,
     `workspaceContains:${startFile}`,
     // Whole paths, because a pattern would make VS Code search every workspace that anybody opens.
     `workspaceContains:${settingDefaults["raftLab.folder"]}/cluster.json`,

@@ -156,6 +156,7 @@ function extension(shows: Shows, isVisible = true) {
   const state = {
     language: { restart: nothing },
     guide: { start: nothing, go: nothing, end: nothing },
+    practice: { practise: nothing },
     recordings: () => recordings,
   };
   const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
@@ -250,6 +251,7 @@ const meanings: Readonly<Record<CommandId, Meaning>> = {
   "raftLab.holdMessage": asks,
   "raftLab.timeOutNode": again("timeOut", follower),
   "raftLab.crashMidWrite": again("crash"),
+  "raftLab.practise": apart,
   "raftLab.playScenario": apart,
   "raftLab.closeScenario": apart,
   "raftLab.saveRun": apart,

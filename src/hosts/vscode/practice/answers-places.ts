@@ -1,0 +1,64 @@
+import { l10n, Uri, workspace, type ExtensionContext, type Memento } from "vscode";
+import { errorName } from "../../../cluster/index.ts";
+import { answerLimits, answersFileName } from "../../../teaching/answers/index.ts";
+import { AnswerKeeper, type SparePlace } from "../../../teaching/practice/index.ts";
+import { whyNotWritten } from "../../../teaching/report/index.ts";
+import { say } from "../ui/say.ts";
+import { putAnswers } from "./node/put-answers.ts";
+import { readSmallFile } from "./small-file.ts";
+
+/** Keeps the answers in VS Code, for all windows that have no file for them. */
+export function keeperInEditor({ globalState }: ExtensionContext): AnswerKeeper {
+  const key = "raftLab.practice.answers";
+  const place = {
+    read: () => Promise.resolve(textIn(globalState, key) ?? null),
+    write: async (text: string) => await globalState.update(key, text),
+    async keepCopy() {
+      await globalState.update(`${key}.bak`, globalState.get(key));
+      return `${key}.bak`;
+    },
+  };
+  return new AnswerKeeper(place, spareIn(globalState, `${key}.unsaved`), say);
+}
+
+/** Keeps the answers in the file `raft-practice.json` of a folder. */
+export function keeperInFolder(folder: Uri, { workspaceState }: ExtensionContext): AnswerKeeper {
+  const file = Uri.joinPath(folder, answersFileName);
+  const place = {
+    read: () => readSmallFile(file, answerLimits.fileBytes),
+    write: (text: string) => write(file, text).catch(inPlainWords),
+    keepCopy: () => keepCopy(folder).catch(inPlainWords),
+  };
+  const key = `raftLab.practice.unsaved ${file.toString()}`;
+  return new AnswerKeeper(place, spareIn(workspaceState, key), say);
+}
+
+function spareIn(state: Memento, key: string): SparePlace {
+  return { read: () => textIn(state, key), write: (text) => state.update(key, text) };
+}
+
+function textIn(state: Memento, key: string): string | undefined {
+  const value: unknown = state.get(key);
+  return typeof value === "string" ? value : undefined;
+}
+
+async function write(file: Uri, text: string): Promise<void> {
+  if (file.scheme === "file") await putAnswers(file.fsPath, text);
+  else await workspace.fs.writeFile(file, new TextEncoder().encode(text));
+}
+
+async function keepCopy(folder: Uri): Promise<string> {
+  const taken = new Set((await workspace.fs.readDirectory(folder)).map(([name]) => name));
+  let copy = `${answersFileName}.bak`;
+  for (let number = 2; taken.has(copy); number++) copy = `${answersFileName}.${number}.bak`;
+  await workspace.fs.copy(Uri.joinPath(folder, answersFileName), Uri.joinPath(folder, copy));
+  return copy;
+}
+
+function inPlainWords(error: unknown): never {
+  const isRefused = errorName(error) === "NoPermissions";
+  const reason = isRefused
+    ? l10n.t("you have no permission to write there")
+    : whyNotWritten(error, say);
+  throw new Error(reason, { cause: error });
+}

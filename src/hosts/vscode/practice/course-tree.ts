@@ -1,0 +1,96 @@
+import {
+  commands,
+  EventEmitter,
+  ThemeColor,
+  ThemeIcon,
+  TreeItem,
+  TreeItemCollapsibleState,
+  window,
+  type Disposable,
+  type Memento,
+  type TreeDataProvider,
+  type TreeView,
+} from "vscode";
+import type { OutlineRow } from "../../../teaching/practice/index.ts";
+import { courseView, practisedKey, type CommandId } from "../ui/manifest.ts";
+import { plainText } from "../ui/plain-text.ts";
+
+/**
+ * The lessons, questions and puzzles in the side bar. The section appears when the user first practises in a
+ * workspace: one that began closed would open with room for five rows. It asks for its rows when it is seen.
+ */
+export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
+  readonly #outline: () => Promise<readonly OutlineRow[]>;
+  readonly #workspaceState: Memento;
+  readonly #changed = new EventEmitter<undefined>();
+  readonly #view: TreeView<OutlineRow>;
+  #rows: readonly OutlineRow[] = [];
+
+  readonly onDidChangeTreeData = this.#changed.event;
+
+  constructor(workspaceState: Memento, outline: () => Promise<readonly OutlineRow[]>) {
+    this.#workspaceState = workspaceState;
+    this.#outline = outline;
+    this.#view = window.createTreeView(courseView, { treeDataProvider: this });
+    if (workspaceState.get(practisedKey) === true) void showSection();
+  }
+
+  async getChildren(parent?: OutlineRow): Promise<OutlineRow[]> {
+    if (parent !== undefined) return [...parent.children];
+    // From then on, `show` brings each change.
+    if (this.#rows.length === 0) this.#rows = await this.#outline();
+    return [...this.#rows];
+  }
+
+  getParent(row: OutlineRow): OutlineRow | undefined {
+    return this.#rows.find(({ children }) => children.some(({ key }) => key === row.key));
+  }
+
+  getTreeItem(row: OutlineRow): TreeItem {
+    const { Collapsed, Expanded, None } = TreeItemCollapsibleState;
+    const folding = row.isOpen ? Expanded : Collapsed;
+    const item = new TreeItem(plainText(row.label), row.children.length === 0 ? None : folding);
+    item.id = row.key;
+    item.description = plainText(row.description);
+    item.tooltip = plainText(row.tooltip);
+    item.accessibilityInformation = { label: row.accessibleLabel };
+    if (row.icon !== null) {
+      const { id, colour } = row.icon;
+      item.iconPath = new ThemeIcon(id, colour === null ? undefined : new ThemeColor(colour));
+    }
+    if (row.argument !== null) {
+      const command: CommandId = "raftLab.practise";
+      item.command = { command, title: row.label, arguments: [row.argument] };
+    }
+    return item;
+  }
+
+  show(rows: readonly OutlineRow[]): void {
+    if (JSON.stringify(rows) === JSON.stringify(this.#rows)) return;
+    this.#rows = rows;
+    this.#changed.fire(undefined);
+  }
+
+  /** Selects a row, and leaves the focus where it is. Unless `opens`, a side bar that shows something else stays. */
+  async reveal(row: OutlineRow, opens: boolean): Promise<void> {
+    if (this.#workspaceState.get(practisedKey) !== true) {
+      void this.#workspaceState.update(practisedKey, true);
+      await showSection();
+    }
+    if (!opens && !this.#view.visible) return;
+    try {
+      await this.#view.reveal(row, { select: true, focus: false });
+    } catch {
+      // The rows have changed meanwhile, or the user has removed the section. Only the selection is lost.
+    }
+  }
+
+  dispose(): void {
+    this.#view.dispose();
+    this.#changed.dispose();
+  }
+}
+
+function showSection(): Thenable<unknown> {
+  return commands.executeCommand("setContext", practisedKey, true);
+}

@@ -1,0 +1,41 @@
+import { InputBoxValidationSeverity, l10n, type ExtensionContext } from "vscode";
+import { answerLimits, nameKey } from "../../../teaching/answers/index.ts";
+import { mostPageBytes, pageText, typedIn } from "../../../teaching/report/index.ts";
+import { askText, type Judgement } from "../ui/ask.ts";
+import { labReportOf } from "../window/lab-report.ts";
+import { readSmallFile } from "./small-file.ts";
+
+/** The name that the student has typed into the lab's report; undefined if there is none. */
+export async function nameInReport(extension: ExtensionContext): Promise<string | undefined> {
+  const bytes = await readSmallFile(labReportOf(extension), mostPageBytes).catch(() => null);
+  const name = (bytes && typedIn(pageText(bytes)))?.name ?? "";
+  return nameKey(name) === "" ? undefined : name;
+}
+
+/** Asks for the name. `known` is the one that the student wants to correct, or empty. */
+export async function askStudentName(known: string): Promise<string | undefined> {
+  const answer = await askText({
+    title: l10n.t("Your Name"),
+    prompt:
+      known === ""
+        ? l10n.t("Your questions are made from your name. Write it as in your lab report.")
+        : l10n.t("Write your name as in your lab report. Your answers so far are kept."),
+    placeholder: l10n.t("First name and last name"),
+    value: known,
+    judge: judgeName,
+    button: null,
+  });
+  return answer?.text;
+}
+
+function judgeName(name: string): Judgement {
+  if (name.length > answerLimits.name) {
+    const message = l10n.t("A name can have at most {0} characters.", answerLimits.name);
+    return {
+      isAcceptable: false,
+      message: { message, severity: InputBoxValidationSeverity.Error },
+    };
+  }
+  const refusal = l10n.t("Type your name.");
+  return { isAcceptable: nameKey(name) !== "", message: undefined, refusal };
+}

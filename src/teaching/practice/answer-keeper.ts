@@ -1,0 +1,147 @@
+import type { Say } from "../../views/wording/index.ts";
+import {
+  answersFileName,
+  answersText,
+  noAnswers,
+  readAnswers,
+  type PracticeAnswers,
+  type ReadAnswers,
+} from "../answers/index.ts";
+import { mergedAnswers } from "./merged-answers.ts";
+
+/** Where answers are stored. Each function rejects with an error whose message can end a sentence. */
+export interface AnswersPlace {
+  /** Null if nothing is stored yet. */
+  read(): Promise<Uint8Array | string | null>;
+  write(text: string): Promise<void>;
+  /** Copies what is stored, and answers the name of the copy. */
+  keepCopy(): Promise<string>;
+}
+
+/** Holds the answers that could not be written to their place, also while the window is closed. */
+export interface SparePlace {
+  read(): string | undefined;
+  write(text: string | undefined): PromiseLike<void>;
+}
+
+export type AnswersChange = (answers: PracticeAnswers) => PracticeAnswers;
+
+/**
+ * A student's answers. Each change is made to what is stored at that moment, so it never undoes what an
+ * editor, git or another window has written. Await each call before the next one.
+ */
+export class AnswerKeeper {
+  readonly #place: AnswersPlace;
+  readonly #spare: SparePlace;
+  readonly #say: Say;
+  #answers = noAnswers;
+  #isNew = true;
+  #problem: string | null = null;
+  /** Says where the damaged file went, until the next change. */
+  #copyNote: string | null = null;
+
+  constructor(place: AnswersPlace, spare: SparePlace, say: Say) {
+    this.#place = place;
+    this.#spare = spare;
+    this.#say = say;
+  }
+
+  get answers(): PracticeAnswers {
+    return this.#answers;
+  }
+
+  /** True if nothing was stored when the place was last read. */
+  get isNew(): boolean {
+    return this.#isNew;
+  }
+
+  /** What is wrong with the place, and what the student can do about it. */
+  get warning(): string | null {
+    return this.#problem ?? this.#copyNote;
+  }
+
+  /** Reads the answers again, and writes those that could not be written before. */
+  refresh(): Promise<void> {
+    return this.#store(null);
+  }
+
+  change(change: AnswersChange): Promise<void> {
+    this.#copyNote = null;
+    return this.#store(change);
+  }
+
+  async #store(change: AnswersChange | null): Promise<void> {
+    const say = this.#say;
+    const found = await this.#read();
+    const unsaved = this.#unsaved();
+    const stored = found.kind === "answers" ? found.answers : this.#answers;
+    const before = unsaved === undefined ? stored : mergedAnswers(stored, unsaved);
+    this.#answers = change?.(before) ?? before;
+    const mustWrite = unsaved !== undefined || this.#answers !== before;
+    if (found.kind === "unreadable") {
+      this.#problem = say(
+        "{0} VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be read, or when you move it away.",
+        found.problem,
+      );
+      if (mustWrite) await this.#spare.write(answersText(this.#answers));
+      return;
+    }
+    const [damage] = found.problems;
+    if (mustWrite) return await this.#write(damage !== undefined);
+    this.#problem =
+      damage === undefined
+        ? null
+        : say("{0} With your next answer, Raft Lab keeps a copy and writes the file anew.", damage);
+  }
+
+  async #read(): Promise<ReadAnswers> {
+    try {
+      const content = await this.#place.read();
+      this.#isNew = content === null;
+      return content === null
+        ? { kind: "answers", answers: noAnswers, problems: [] }
+        : readAnswers(content);
+    } catch (error) {
+      this.#isNew = false;
+      const say = this.#say;
+      const problem = say("{0} cannot be read: {1}.", answersFileName, reasonOf(error));
+      return { kind: "unreadable", problem };
+    }
+  }
+
+  #unsaved(): PracticeAnswers | undefined {
+    const text = this.#spare.read();
+    const read = text === undefined ? undefined : readAnswers(text);
+    return read?.kind === "answers" ? read.answers : undefined;
+  }
+
+  async #write(isDamaged: boolean): Promise<void> {
+    const say = this.#say;
+    const text = answersText(this.#answers);
+    try {
+      if (isDamaged && this.#copyNote === null) {
+        const copy = await this.#place.keepCopy();
+        this.#copyNote = say(
+          "{0} was damaged. The old file is kept as {1}.",
+          answersFileName,
+          copy,
+        );
+      }
+      await this.#place.write(text);
+    } catch (error) {
+      this.#problem = say(
+        "{0} cannot be written: {1}. VS Code keeps your new answers, but they cannot be marked yet. They go into the file as soon as it can be written.",
+        answersFileName,
+        reasonOf(error),
+      );
+      return await this.#spare.write(text);
+    }
+    this.#isNew = false;
+    this.#problem = null;
+    if (this.#spare.read() !== undefined) await this.#spare.write(undefined);
+  }
+}
+
+function reasonOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

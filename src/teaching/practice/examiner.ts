@@ -1,0 +1,63 @@
+import { Pace } from "../../platform/index.ts";
+import { isAnsweredRight, type PracticeAnswers, type PracticeTask } from "../answers/index.ts";
+import { isPuzzleId, isWonBy, levelOf, readLevel, type Level } from "../puzzles/index.ts";
+import { questionKinds, type QuestionKind } from "../questions/index.ts";
+import { rightAnswersNeeded, Standing, type PracticeSetting } from "./standing.ts";
+
+/**
+ * Finds out what answers reach, as marking does. It remembers its last results, so after a click it judges only
+ * what is new.
+ */
+export class Examiner {
+  #verdicts: ReadonlyMap<string, boolean> = new Map();
+  /** By their texts. */
+  #levels: ReadonlyMap<string, Level> = new Map();
+
+  async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<Standing> {
+    const pace = new Pace();
+    const verdicts = new Map<string, boolean>();
+    const holds = async (claim: unknown, judge: () => boolean): Promise<boolean> => {
+      if (pace.isOver) await pace.rest();
+      const key = JSON.stringify(claim);
+      const verdict = this.#verdicts.get(key) ?? judge();
+      verdicts.set(key, verdict);
+      return verdict;
+    };
+    const ownLevels = await this.#ownLevels(setting.task, pace);
+    const won = new Set<string>();
+    for (const [id, moves] of answers.puzzles) {
+      const level = isPuzzleId(id) ? levelOf(id) : ownLevels.get(id);
+      const text = setting.task?.puzzles.find((each) => each.id === id)?.text;
+      if (level && (await holds([id, text, moves], () => isWonBy(level, moves)))) won.add(id);
+    }
+    const right = new Map<QuestionKind, number>();
+    for (const kind of questionKinds) {
+      let count = 0;
+      for (const answer of answers.questions.get(kind) ?? []) {
+        if (count === rightAnswersNeeded(kind, setting.task)) break;
+        if (await holds([kind, answer], () => isAnsweredRight(kind, answer))) count++;
+      }
+      right.set(kind, count);
+    }
+    this.#verdicts = verdicts;
+    return new Standing(setting, answers, { ownLevels, won, right });
+  }
+
+  async #ownLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {
+    const [byId, byText] = [new Map<string, Level>(), new Map<string, Level>()];
+    for (const { id, text } of task?.puzzles ?? []) {
+      if (pace.isOver) await pace.rest();
+      const level = text === undefined ? undefined : (this.#levels.get(text) ?? levelIn(text));
+      if (text === undefined || level === undefined) continue;
+      byId.set(id, level);
+      byText.set(text, level);
+    }
+    this.#levels = byText;
+    return byId;
+  }
+}
+
+function levelIn(text: string): Level | undefined {
+  const read = readLevel(text);
+  return read.kind === "level" ? read.level : undefined;
+}

@@ -1,0 +1,181 @@
+import { unreachable } from "../../raft/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { titleOf } from "../questions/index.ts";
+import { chapters, isSameItem, type CourseItem } from "./course.ts";
+import { lessonTitle, type LessonId } from "./lessons.ts";
+import type { Standing } from "./standing.ts";
+
+/** A row of the tree in the side bar. */
+export interface OutlineRow {
+  /** No other row has it, and it stays while the row changes. */
+  readonly key: string;
+  readonly label: string;
+  readonly description: string;
+  readonly tooltip: string;
+  readonly accessibleLabel: string;
+  /** A codicon, and the id of a colour of the theme. */
+  readonly icon: { readonly id: string; readonly colour: string | null } | null;
+  /** What a click passes to the command Practise; null for a chapter. */
+  readonly argument: PractiseArgument | null;
+  /** Whether the row shows its children at first. */
+  readonly isOpen: boolean;
+  readonly children: readonly OutlineRow[];
+}
+
+/** The id of a puzzle or of a kind of question, or what else a row can stand for. */
+export type PractiseArgument =
+  | string
+  | { readonly lesson: LessonId }
+  | { readonly changesName: true }
+  | { readonly showsMistake: true };
+
+/** The teacher's task, if there is one, and then the chapters. */
+export function outlineOf(standing: Standing, say: Say): readonly OutlineRow[] {
+  const { asked, firstOpen } = standing;
+  const ofChapters = chapters.map(({ id, title, items }) => {
+    const done = items.filter((item) => standing.isDone(item)).length;
+    const isOpen = asked.length === 0 && items.some((item) => isSameItem(item, firstOpen));
+    const children = items.map((item) => itemRow(id, item, standing, say));
+    return {
+      ...groupRow(id, title(say), done === items.length, children),
+      description: say("{0} of {1}", done, items.length),
+      ...told(say("{0}: {1} of {2} done", title(say), done, items.length)),
+      isOpen,
+    };
+  });
+  return [...mistakeRows(standing, say), ...taskRows(standing, say), ...ofChapters];
+}
+
+/** The first row that opens an item. */
+export function rowOfItem(rows: readonly OutlineRow[], item: CourseItem): OutlineRow | undefined {
+  return rows.flatMap(({ key, children }) =>
+    children.filter((child) => child.key === keyOf(key, item)),
+  )[0];
+}
+
+export function itemTitle(item: CourseItem, standing: Standing, say: Say): string {
+  switch (item.kind) {
+    case "lesson":
+      return lessonTitle(item.id, say);
+    case "puzzle":
+      return standing.level(item.id)?.title ?? item.id;
+    case "questions":
+      return titleOf(item.id, say);
+    default:
+      return unreachable(item);
+  }
+}
+
+const taskKey = "task";
+const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
+const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
+const leaf = { isOpen: false, children: [] };
+
+function mistakeRows({ setting: { mistake } }: Standing, say: Say): readonly OutlineRow[] {
+  if (mistake === null) return [];
+  return [
+    {
+      ...leaf,
+      key: "mistake",
+      label: say("The task has a mistake"),
+      description: mistake,
+      ...told(mistake),
+      icon: { id: "warning", colour: "list.warningForeground" },
+      argument: { showsMistake: true },
+    },
+  ];
+}
+
+function taskRows(standing: Standing, say: Say): readonly OutlineRow[] {
+  const { asked, answers } = standing;
+  if (asked.length === 0) return [];
+  const points = asked.reduce((sum, item) => sum + standing.pointsFor(item), 0);
+  const most = asked.reduce((sum, item) => sum + standing.mostPointsFor(item), 0);
+  const children = [
+    ...asked.map((item) => itemRow(taskKey, item, standing, say)),
+    ...(answers.name === "" ? [] : [nameRow(answers.name, say)]),
+  ];
+  const isDone = asked.every((item) => standing.isDone(item));
+  const description =
+    most === 1 ? say("{0} of 1 point", points) : say("{0} of {1} points", points, most);
+  const title = say("Your Task");
+  return [
+    {
+      ...groupRow(taskKey, title, isDone, children),
+      description,
+      ...told(`${title}: ${description}`),
+      isOpen: true,
+    },
+  ];
+}
+
+function nameRow(name: string, say: Say): OutlineRow {
+  return {
+    ...leaf,
+    key: "name",
+    label: name,
+    description: say("Change…"),
+    ...told(say("Your questions are made from the name {0}. Click to correct it.", name)),
+    icon: { id: "account", colour: null },
+    argument: { changesName: true },
+  };
+}
+
+function groupRow(key: string, label: string, isDone: boolean, children: readonly OutlineRow[]) {
+  const icon = isDone ? doneIcon : { id: "circle-large-outline", colour: null };
+  return { key, label, icon, argument: null, children };
+}
+
+function itemRow(parent: string, item: CourseItem, standing: Standing, say: Say): OutlineRow {
+  const label = itemTitle(item, standing, say);
+  const isDone = standing.isDone(item);
+  const { kind, state, about } = wordsFor(item, standing, say);
+  const points = parent === taskKey ? pointsText(item, standing, say) : null;
+  const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
+  return {
+    ...leaf,
+    key: keyOf(parent, item),
+    label,
+    description: points ?? (item.kind === "questions" && !isDone ? state : kind),
+    tooltip: `${label} (${summary})\n${about}`,
+    accessibleLabel: `${label}, ${summary}`,
+    icon: isDone ? doneIcon : { id: kindIcons[item.kind], colour: null },
+    argument: item.kind === "lesson" ? { lesson: item.id } : item.id,
+  };
+}
+
+function wordsFor(item: CourseItem, standing: Standing, say: Say) {
+  const isDone = standing.isDone(item);
+  switch (item.kind) {
+    case "lesson": {
+      const about = say(
+        "It plays on the cluster panel, and is done when it has played to its end.",
+      );
+      return { kind: say("lesson"), state: isDone ? say("watched") : say("not watched"), about };
+    }
+    case "puzzle": {
+      const about = standing.level(item.id)?.puzzle.goal ?? "";
+      return { kind: say("puzzle"), state: isDone ? say("solved") : say("not solved"), about };
+    }
+    case "questions": {
+      const about = say("A wrong answer costs nothing, and brings a new question.");
+      return { kind: say("questions"), state: standing.tally(item.id, say), about };
+    }
+    default:
+      return unreachable(item);
+  }
+}
+
+function pointsText(item: CourseItem, standing: Standing, say: Say): string {
+  const [points, most] = [standing.pointsFor(item), standing.mostPointsFor(item)];
+  if (points > 0 && points < most) return say("{0} of {1} points", points, most);
+  return most === 1 ? say("1 point") : say("{0} points", most);
+}
+
+function told(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {
+  return { tooltip: text, accessibleLabel: text };
+}
+
+function keyOf(parent: string, { kind, id }: CourseItem): string {
+  return `${parent} ${kind} ${id}`;
+}

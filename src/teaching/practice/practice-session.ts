@@ -1,0 +1,342 @@
+import { invariant, unreachable } from "../../raft/index.ts";
+import type { Film, Screen, Wish } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { noAnswers, withSolution } from "../answers/index.ts";
+import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
+import type { AnswerKeeper, AnswersChange } from "./answer-keeper.ts";
+import { chapterOf, lessonFor, type CourseItem, type Exercise } from "./course.ts";
+import { Examiner } from "./examiner.ts";
+import { lessonTitle } from "./lessons.ts";
+import { mergedAnswers } from "./merged-answers.ts";
+import { itemTitle } from "./outline.ts";
+import { QuestionAtHand } from "./question-at-hand.ts";
+import type { PracticeSetting, Standing } from "./standing.ts";
+
+export interface PracticeOptions {
+  readonly say: Say;
+  /** The answers of a user who follows no course. */
+  readonly ownKeeper: AnswerKeeper;
+  /** Looks at the workspace. `keeper` is null unless the answers belong there. */
+  readonly look: () => Promise<PracticeSetting & { readonly keeper: AnswerKeeper | null }>;
+  /** Called after each step. The screen is the same object as before unless the page needs it. */
+  readonly changed: (standing: Standing, screen: Screen | null) => void;
+}
+
+/** What the page shows, in a form that outlasts a reload of the window. */
+export interface PracticePlace {
+  readonly exercise: Exercise;
+  readonly moves: readonly string[];
+}
+
+interface Play {
+  readonly level: Level;
+  readonly attempt: Attempt;
+}
+
+type Shown =
+  | ({ readonly kind: "puzzle"; readonly id: string } & Play)
+  /** A puzzle that no task names, such as one that a teacher is writing. Its wins are not stored. */
+  | ({ readonly kind: "file"; readonly name: string } & Play)
+  | { readonly kind: "questions"; readonly asked: QuestionAtHand };
+
+/** Takes the wishes of the practice page, stores what they achieve, and makes its screens. One step runs at a time. */
+export class PracticeSession {
+  readonly #options: PracticeOptions;
+  readonly #examiner = new Examiner();
+  /** The attempts in progress, by the id of the puzzle. */
+  readonly #plays = new Map<string, Play>();
+  #keeper: AnswerKeeper;
+  #latest: Standing | undefined;
+  #shown: Shown | undefined;
+  /** The exercise that the user has left for its lesson. */
+  #left: Exercise | undefined;
+  #film: Film | null = null;
+  #screen: Screen | null = null;
+  #turn = 0;
+  #steps: Promise<unknown> = Promise.resolve();
+
+  constructor(options: PracticeOptions) {
+    this.#options = options;
+    this.#keeper = options.ownKeeper;
+  }
+
+  /** Null while nothing is shown, or only a file that no task names. */
+  get place(): PracticePlace | null {
+    const shown = this.#shown;
+    if (shown === undefined || shown.kind === "file") return null;
+    const moves = shown.kind === "puzzle" ? shown.attempt.lines : [];
+    return { exercise: exerciseOf(shown), moves };
+  }
+
+  /** The first exercise that is not done. But from a lesson, the user returns to the one that led there. */
+  get upNext(): Exercise {
+    const left = this.#left;
+    return left === undefined || this.#standing.isDone(left) ? this.#standing.firstOpen : left;
+  }
+
+  /** Reads the task and the answers again. Looking writes no new file. */
+  refresh(): Promise<Standing> {
+    return this.#inTurn(async () => {
+      await this.#look();
+      return await this.#tell();
+    });
+  }
+
+  /** As `refresh`, for a user who sets out to practise: earlier wins now go into the file of a course. */
+  begin(): Promise<Standing> {
+    return this.#inTurn(async () => {
+      await this.#look();
+      await this.#carryOver();
+      return await this.#tell();
+    });
+  }
+
+  /** Stores something that did not happen on the page, such as a name or a lesson that was watched. */
+  store(change: AnswersChange): Promise<Standing> {
+    return this.#inTurn(async () => {
+      await this.#look();
+      await this.#carryOver();
+      await this.#keeper.change(change);
+      return await this.#tell();
+    });
+  }
+
+  /** Shows an exercise, and makes these moves in it. Answers false if there is no such puzzle. */
+  open(exercise: Exercise, moves: readonly string[] = []): Promise<boolean> {
+    return this.#inTurn(async () => {
+      if (this.#latest === undefined) await this.#look();
+      const shown = this.#shownFor(exercise);
+      if (shown === undefined) return false;
+      if (shown.kind === "puzzle" && moves.length > 0) await shown.attempt.replay(moves);
+      await this.#show(shown);
+      return true;
+    });
+  }
+
+  /** Shows the puzzle of a file. If the task asks for exactly this text, a win counts. */
+  openFile(name: string, text: string, level: Level): Promise<void> {
+    return this.#inTurn(async () => {
+      await this.#look();
+      const asked = this.#standing.setting.task?.puzzles.find((each) => each.text === text);
+      const shown = asked && this.#shownFor({ kind: "puzzle", id: asked.id });
+      await this.#show(shown ?? { kind: "file", name, ...this.#newPlay(level) });
+    });
+  }
+
+  /** Does what the user wishes on the screen of this turn. Answers the item to which they want to go, if any. */
+  grant(wish: Wish, turn: number): Promise<CourseItem | undefined> {
+    return this.#inTurn(async () => {
+      const shown = this.#shown;
+      if (shown === undefined || turn !== this.#turn) return undefined;
+      const onward = this.#onward(wish, shown);
+      this.#left = onward?.kind === "lesson" ? this.place?.exercise : undefined;
+      if (onward !== undefined) return onward;
+      if (wish.kind === "closeFilm") this.#film = null;
+      else if (shown.kind === "questions") await this.#answer(wish, shown.asked);
+      else await this.#move(wish, shown);
+      await this.#tell();
+      return undefined;
+    });
+  }
+
+  /** Settles when all that was wished so far is stored. */
+  async settled(): Promise<void> {
+    await this.#steps;
+  }
+
+  get #standing(): Standing {
+    invariant(this.#latest !== undefined, "each first step looks at the workspace");
+    return this.#latest;
+  }
+
+  #inTurn<Result>(step: () => Promise<Result>): Promise<Result> {
+    const done = this.#steps.then(step);
+    this.#steps = done.catch(() => {});
+    return done;
+  }
+
+  async #look(): Promise<void> {
+    const { look, ownKeeper } = this.#options;
+    const { keeper, ...setting } = await look();
+    const hasMoved = this.#keeper !== (keeper ?? ownKeeper);
+    this.#keeper = keeper ?? ownKeeper;
+    await this.#keeper.refresh();
+    await this.#examine(setting);
+    // A task has arrived while the user was practising.
+    if (hasMoved && this.#shown !== undefined) await this.#carryOver();
+  }
+
+  /**
+   * A new file begins with the puzzles and lessons that were done before the course. An existing one gets
+   * nothing: it may be a student's, which a teacher has opened. Questions count only under a name.
+   */
+  async #carryOver(): Promise<void> {
+    const { ownKeeper } = this.#options;
+    if (this.#keeper === ownKeeper || !this.#keeper.isNew || this.#standing.asked.length === 0)
+      return;
+    await ownKeeper.refresh();
+    const { puzzles, lessons } = ownKeeper.answers;
+    if (puzzles.size + lessons.length === 0) return;
+    await this.#keeper.change((answers) =>
+      mergedAnswers({ ...noAnswers, puzzles, lessons }, answers),
+    );
+  }
+
+  #shownFor(exercise: Exercise): Shown | undefined {
+    if (exercise.kind === "questions") {
+      const asked = QuestionAtHand.of(exercise.id, this.#keeper.answers, this.#options.say);
+      return { kind: "questions", asked };
+    }
+    const { id } = exercise;
+    const level = this.#standing.level(id);
+    if (level === undefined) return undefined;
+    const known = this.#plays.get(id);
+    const play = known?.level === level ? known : this.#newPlay(level);
+    this.#plays.set(id, play);
+    return { kind: "puzzle", id, ...play };
+  }
+
+  #newPlay(level: Level): Play {
+    return { level, attempt: new Attempt(level, this.#options.say) };
+  }
+
+  async #show(shown: Shown): Promise<void> {
+    this.#shown = shown;
+    this.#left = undefined;
+    this.#film = null;
+    await this.#tell();
+  }
+
+  #onward({ kind }: Wish, shown: Shown): CourseItem | undefined {
+    if (shown.kind === "file") return undefined;
+    const exercise = exerciseOf(shown);
+    if (kind === "next") return this.#standing.after(exercise);
+    if (kind === "another") return exercise;
+    const id = lessonFor(exercise);
+    return kind === "lesson" && id !== undefined ? { kind, id } : undefined;
+  }
+
+  async #answer(wish: Wish, asked: QuestionAtHand): Promise<void> {
+    const shown = this.#standing.answers;
+    if (wish.kind === "answer") {
+      await this.#keeper.change((answers) => asked.withPicked(answers, shown, wish.picked));
+    } else if (wish.kind === "play" && wish.film === "proof" && asked.isAnsweredIn(shown)) {
+      this.#film = asked.question.proof();
+    }
+  }
+
+  async #move(wish: Wish, shown: Exclude<Shown, { kind: "questions" }>): Promise<void> {
+    const { attempt } = shown;
+    switch (wish.kind) {
+      case "move":
+        if (attempt.move(wish.line) && attempt.isWon && shown.kind === "puzzle") {
+          await this.#storeWin(shown.id, attempt.lines);
+        }
+        return;
+      case "undo":
+        return await attempt.undo();
+      case "startOver":
+        return attempt.startOver();
+      case "hint":
+        return attempt.hint();
+      case "play":
+        if (wish.film === "ruleBack") this.#film = await attempt.ruleBackFilm();
+        if (wish.film === "solution" && attempt.isWon) this.#film = await attempt.solutionFilm();
+        return;
+      case "answer":
+      case "another":
+      case "closeFilm":
+      case "next":
+      case "lesson":
+        return;
+      default:
+        return unreachable(wish);
+    }
+  }
+
+  /** Stored moves stay only if they still win, and are no longer than the new ones. */
+  async #storeWin(id: string, moves: readonly string[]): Promise<void> {
+    await this.#carryOver();
+    await this.#keeper.refresh();
+    const standing = await this.#examine();
+    const stored = standing.isDone({ kind: "puzzle", id })
+      ? standing.answers.puzzles.get(id)
+      : undefined;
+    if (stored !== undefined && stored.length <= moves.length) return;
+    await this.#keeper.change((answers) => withSolution(answers, id, moves));
+  }
+
+  async #examine(setting = this.#standing.setting): Promise<Standing> {
+    this.#latest = await this.#examiner.examine(setting, this.#keeper.answers);
+    return this.#latest;
+  }
+
+  async #tell(): Promise<Standing> {
+    const standing = await this.#examine();
+    this.#followFiles();
+    const screen = this.#shown && this.#screenOf(this.#shown);
+    if (screen !== undefined && !isSameScreen(screen, this.#screen)) {
+      this.#screen = { ...screen, turn: ++this.#turn };
+    }
+    this.#options.changed(standing, this.#screen);
+    return standing;
+  }
+
+  /** The teacher may have changed the puzzle, and the answers may now lead to another question. */
+  #followFiles(): void {
+    const shown = this.#shown;
+    if (shown === undefined || shown.kind === "file") return;
+    const { answers } = this.#standing;
+    if (shown.kind === "questions" && shown.asked.fits(answers)) return;
+    if (shown.kind === "puzzle" && shown.level === this.#standing.level(shown.id)) return;
+    // A puzzle that is gone can still be played. It may come back when its file is corrected.
+    const renewed = this.#shownFor(exerciseOf(shown));
+    if (renewed === undefined) return;
+    this.#shown = renewed;
+    this.#film = null;
+  }
+
+  #screenOf(shown: Shown): Screen {
+    const { say } = this.#options;
+    const standing = this.#standing;
+    const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
+    const lesson = exercise && lessonFor(exercise);
+    const next = exercise && standing.after(exercise);
+    return {
+      turn: this.#turn,
+      place: shown.kind === "file" ? shown.name : placeText(exerciseOf(shown), say),
+      lesson: lesson === undefined ? null : lessonTitle(lesson, say),
+      next: next === undefined ? null : itemTitle(next, standing, say),
+      warning: this.#keeper.warning ?? standing.setting.mistake,
+      exercise:
+        shown.kind === "questions"
+          ? shown.asked.screen(standing.answers, standing.tally(shown.asked.kind, say), say)
+          : shown.attempt.screen,
+      film: this.#film,
+    };
+  }
+}
+
+function exerciseOf(shown: Exclude<Shown, { kind: "file" }>): Exercise {
+  return shown.kind === "puzzle"
+    ? { kind: "puzzle", id: shown.id }
+    : { kind: "questions", id: shown.asked.kind };
+}
+
+/** A film can be long, and never changes. */
+function isSameScreen(one: Screen, other: Screen | null): boolean {
+  const textOf = (screen: Screen) => JSON.stringify({ ...screen, film: null });
+  return other !== null && one.film === other.film && textOf(one) === textOf(other);
+}
+
+function placeText(exercise: Exercise, say: Say): string {
+  const chapter = chapterOf(exercise)?.title(say) ?? say("Your Task");
+  if (exercise.kind === "questions") return say("{0} · Questions", chapter);
+  if (!isPuzzleId(exercise.id)) return say("{0} · Puzzle", chapter);
+  return say(
+    "{0} · Puzzle {1} of {2}",
+    chapter,
+    puzzleIds.indexOf(exercise.id) + 1,
+    puzzleIds.length,
+  );
+}

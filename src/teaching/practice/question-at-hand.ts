@@ -1,0 +1,97 @@
+import type { QuestionScreen, ShownPart } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import {
+  nameKey,
+  nextQuestionNumber,
+  noAnswers,
+  questionSeed,
+  withAnswer,
+  type GivenAnswer,
+  type PracticeAnswers,
+} from "../answers/index.ts";
+import {
+  isRightAnswer,
+  outcomeOf,
+  questionOf,
+  titleOf,
+  type Question,
+  type QuestionKind,
+} from "../questions/index.ts";
+import { mergedAnswers } from "./merged-answers.ts";
+
+/** One numbered question. Its picks are only in the stored answers, so the page explains nothing that is not stored. */
+export class QuestionAtHand {
+  readonly kind: QuestionKind;
+  readonly question: Question;
+  readonly #number: number;
+  readonly #name: string;
+
+  /** The question that the student has left half answered, or else the next one. */
+  static of(kind: QuestionKind, answers: PracticeAnswers, say: Say): QuestionAtHand {
+    const last = answers.questions.get(kind)?.at(-1);
+    const begun = last && new QuestionAtHand(kind, last, say);
+    if (begun !== undefined && !begun.isAnsweredIn(answers)) return begun;
+    const number = nextQuestionNumber(answers, kind);
+    return new QuestionAtHand(kind, { number, name: answers.name }, say);
+  }
+
+  private constructor(kind: QuestionKind, { number, name }: Omit<GivenAnswer, "picks">, say: Say) {
+    this.kind = kind;
+    this.question = questionOf(kind, questionSeed(name, kind, number), say);
+    this.#number = number;
+    this.#name = name;
+  }
+
+  isAnsweredIn(answers: PracticeAnswers): boolean {
+    return this.#picksIn(answers).length >= this.question.parts.length;
+  }
+
+  /** False if these answers lead to another question, for example because the name was corrected. */
+  fits(answers: PracticeAnswers): boolean {
+    const given = this.#givenIn(answers);
+    if (given !== undefined) return nameKey(given.name) === nameKey(this.#name);
+    const isNext = nextQuestionNumber(answers, this.kind) === this.#number;
+    return isNext && nameKey(answers.name) === nameKey(this.#name);
+  }
+
+  /**
+   * Adds the answer to the part that is open in `shown`. If another window has answered that part
+   * meanwhile, its answer stays.
+   */
+  withPicked(
+    answers: PracticeAnswers,
+    shown: PracticeAnswers,
+    picked: readonly string[],
+  ): PracticeAnswers {
+    const before = this.#picksIn(shown);
+    const part = this.question.parts[before.length];
+    const ids = part?.options.map(({ id }) => id).filter((id) => picked.includes(id)) ?? [];
+    if (ids.length === 0) return answers;
+    const answer = { number: this.#number, name: this.#name, picks: [...before, ids] };
+    if (this.#givenIn(answers) === undefined) return withAnswer(answers, this.kind, answer);
+    return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
+  }
+
+  screen(answers: PracticeAnswers, tally: string, say: Say): QuestionScreen {
+    const { situation, board, parts } = this.question;
+    const picks = this.#picksIn(answers);
+    // Only these fields go to the page. The others would give away the answer.
+    const shown = parts.slice(0, picks.length + 1).map((part, at): ShownPart => {
+      const { prompt, picks: howMany, options, marked } = part;
+      const picked = picks[at];
+      const outcome = picked === undefined ? null : outcomeOf(part, picked);
+      return { prompt, picks: howMany, options, marked, outcome };
+    });
+    const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
+    const title = titleOf(this.kind, say);
+    return { kind: "question", title, tally, situation, board, parts: shown, isRight };
+  }
+
+  #givenIn({ questions }: PracticeAnswers): GivenAnswer | undefined {
+    return questions.get(this.kind)?.find(({ number }) => number === this.#number);
+  }
+
+  #picksIn(answers: PracticeAnswers): GivenAnswer["picks"] {
+    return this.#givenIn(answers)?.picks ?? [];
+  }
+}

@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  answersText,
+  noAnswers,
+  withAnswer,
+  withLesson,
+  withSolution,
+  type PracticeAnswers,
+} from "../../../../src/teaching/answers/index.ts";
+import { mergedAnswers } from "../../../../src/teaching/practice/merged-answers.ts";
+import { Shelf } from "./shelf.ts";
+
+const watching = (lesson: string) => (answers: PracticeAnswers) => withLesson(answers, lesson);
+
+function shelfWith(text: string): Shelf {
+  return Object.assign(new Shelf(), { text });
+}
+
+test("looking at the answers writes no file", async () => {
+  const shelf = new Shelf();
+  await shelf.keeper().refresh();
+  assert.equal(shelf.text, null);
+});
+
+test("a change keeps what another window has written meanwhile", async () => {
+  const shelf = new Shelf();
+  const [one, other] = [shelf.keeper(), shelf.keeper()];
+  await one.change(watching("commit"));
+  await other.change(watching("reads"));
+  await one.change(watching("terms"));
+  assert.deepEqual(shelf.answers.lessons, ["commit", "reads", "terms"]);
+});
+
+test("answers that cannot be written outlast a reload, and go into the file when they can", async () => {
+  const shelf = shelfWith(answersText(withLesson(noAnswers, "commit")));
+  shelf.isReadOnly = true;
+  await shelf.keeper().change(watching("reads"));
+  const keeper = shelf.keeper();
+  await keeper.refresh();
+  assert.deepEqual(keeper.answers.lessons, ["commit", "reads"]);
+  assert.match(keeper.warning ?? "", /^raft-practice\.json cannot be written: it is read-only\. /);
+  shelf.isReadOnly = false;
+  await keeper.refresh();
+  assert.deepEqual(shelf.answers.lessons, ["commit", "reads"]);
+  assert.deepEqual([keeper.warning, shelf.unsaved], [null, undefined]);
+});
+
+test("the file of a newer version is left alone, and new answers wait until it is gone", async () => {
+  const newer = '{ "version": 2 }';
+  const shelf = shelfWith(newer);
+  const keeper = shelf.keeper();
+  await keeper.change(watching("reads"));
+  assert.equal(shelf.text, newer);
+  assert.match(keeper.warning ?? "", /only a newer Raft Lab can read\. .* move it away\.$/);
+  shelf.text = null;
+  await shelf.keeper().refresh();
+  assert.deepEqual(shelf.answers.lessons, ["reads"]);
+});
+
+test("a damaged file is copied before it is written anew, and what could be read stays", async () => {
+  const whole = answersText(withSolution(noAnswers, "two-leaders", ["wake n1"]));
+  const torn = whole.slice(0, whole.indexOf('"questions"'));
+  const shelf = shelfWith(torn);
+  const keeper = shelf.keeper();
+  await keeper.refresh();
+  assert.equal(shelf.text, torn);
+  assert.match(keeper.warning ?? "", /is cut off .* keeps a copy/);
+  await keeper.change(watching("reads"));
+  assert.deepEqual(shelf.copies, [torn]);
+  assert.deepEqual([...shelf.answers.puzzles], [["two-leaders", ["wake n1"]]]);
+  assert.match(keeper.warning ?? "", /The old file is kept as copy 1\.$/);
+  await keeper.change(watching("terms"));
+  assert.deepEqual([keeper.warning, shelf.copies.length], [null, 1]);
+});
+
+test("newer picks may continue stored ones, but never replace them", () => {
+  const given = (...picks: readonly string[]) =>
+    withAnswer(noAnswers, "safe", { number: 1, name: "", picks: picks.map((id) => [id]) });
+  assert.deepEqual(mergedAnswers(given("a"), given("a", "b")), given("a", "b"));
+  assert.deepEqual(mergedAnswers(given("a"), given("c", "b")), given("a"));
+  assert.deepEqual(mergedAnswers(given("a", "b"), given("a")), given("a", "b"));
+});

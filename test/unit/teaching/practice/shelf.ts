@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { readAnswers, type PracticeAnswers } from "../../../../src/teaching/answers/index.ts";
+import { AnswerKeeper } from "../../../../src/teaching/practice/index.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
+
+/** A file with answers in memory, and what VS Code keeps beside it. */
+export class Shelf {
+  text: string | null = null;
+  unsaved: string | undefined;
+  isReadOnly = false;
+  readonly copies: (string | null)[] = [];
+
+  /** What the file holds. */
+  get answers(): PracticeAnswers {
+    const read = readAnswers(this.text ?? "");
+    assert(read.kind === "answers" && read.problems.length === 0, this.text ?? "there is no file");
+    return read.answers;
+  }
+
+  /** A keeper that knows nothing, as after a reload of the window. */
+  keeper(): AnswerKeeper {
+    const writing = <Result>(write: () => Result) =>
+      this.isReadOnly ? Promise.reject(new Error("it is read-only")) : Promise.resolve(write());
+    const place = {
+      read: () => Promise.resolve(this.text),
+      write: (text: string) => writing(() => void (this.text = text)),
+      keepCopy: () => writing(() => `copy ${this.copies.push(this.text)}`),
+    };
+    const spare = {
+      read: () => this.unsaved,
+      write: (text: string | undefined) => Promise.resolve(void (this.unsaved = text)),
+    };
+    return new AnswerKeeper(place, spare, sayIn({}));
+  }
+}

@@ -37,7 +37,7 @@ async function asked() {
   await showSample(preview, sample);
   const { page } = preview;
   const head = async () => (await page.locator(".status-line").innerText()).replace(/\s+/g, " ");
-  return { page, head, act: (act: () => Promise<void>) => answering(preview, sample, act) };
+  return { ...preview, head, act: (act: () => Promise<void>) => answering(preview, sample, act) };
 }
 
 test("the head asks and tells nothing else; a click on a node answers, and selects nothing", async () => {
@@ -56,12 +56,15 @@ test("the head asks and tells nothing else; a click on a node answers, and selec
   await page.close();
 });
 
-test("the focus is on Skip, and the choices are next to it for the keyboard", async () => {
-  const { page, head, act } = await asked();
+test("the keyboard reaches the choices from Skip, and the end offers a way on to practise", async () => {
+  const { page, head, act, requests } = await asked();
+  assert.doesNotMatch(await head(), /Practise/);
   assert.equal(await page.locator(":focus").innerText(), "Skip");
   await page.keyboard.press("Shift+Tab");
   await act(() => page.keyboard.press("Enter"));
   assert.match(await head(), /You were right: “node2”\./);
   assert.equal(await page.locator("[aria-live] .prediction.is-right").count(), 1);
+  await page.locator(".scenario-practise").click();
+  assert.deepEqual((await requests()).at(-1), { kind: "run", command: "practise" });
   await page.close();
 });

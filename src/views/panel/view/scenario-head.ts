@@ -3,11 +3,11 @@ import type { LessonPicture, Picture, Why } from "../protocol.ts";
 import type { Say } from "../../wording/index.ts";
 import { sectionMark } from "./inspector-parts.ts";
 import { predictionBox } from "./prediction-box.ts";
-import type { Surroundings } from "./view.ts";
+import type { Send, Surroundings } from "./view.ts";
 
 /** The name of the scenario that is played, and what the user can learn from it. */
 export function scenarioHead(
-  { source: { about, without }, prediction }: Picture,
+  { source: { about, without }, prediction, clock, findings }: Picture,
   { shows, total }: LessonPicture,
   say: Say,
   { send }: Surroundings,
@@ -15,6 +15,8 @@ export function scenarioHead(
   const close = say("Close the Scenario");
   // What a lesson shows is also the answer to its question.
   const isWithheld = prediction !== null && prediction.kind !== "shown";
+  // If a line has failed, the user is writing the scenario, and wants to mend it.
+  const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   return html`<section class="scenario" aria-label=${say("Scenario")}>
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
@@ -33,6 +35,7 @@ export function scenarioHead(
       <div class="scenario-prediction" aria-live="polite">
         ${predictionBox(prediction, { say, send, hasSkip: true })}
       </div>
+      ${isOver ? practiseButton(say, send) : null}
     </div>
     <button
       class="tool"
@@ -43,6 +46,16 @@ export function scenarioHead(
       <i class="codicon codicon-close" aria-hidden="true"></i>
     </button>
   </section>`;
+}
+
+function practiseButton(say: Say, send: Send): TemplateResult {
+  return html`<button
+    class="link-button scenario-practise"
+    @click=${() => send({ kind: "run", command: "practise" })}
+  >
+    ${say("Practise with Questions and Puzzles")}
+    <i class="codicon codicon-arrow-right" aria-hidden="true"></i>
+  </button>`;
 }
 
 /** The rules of the paper that the nodes ignore. */

@@ -13,7 +13,7 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
     case "takeTour":
       return run("raftLab.startTour");
     case "practise":
-      return commands.executeCommand("raftLab.practise");
+      return run("raftLab.practise");
     case "start":
       return run("raftLab.startCluster");
     case "startOwnNodes":

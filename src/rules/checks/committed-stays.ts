@@ -11,7 +11,7 @@ import { hasLost, lastAgreement } from "./agreement.ts";
  */
 export const committedStays: Check = {
   id: "committed-stays",
-  needs: [...logKinds, "committed", "saving", "saved"],
+  needs: [...logKinds, "termChanged", "committed", "saving", "saved"],
   needsBeginning: true,
   watch(seen) {
     return {

@@ -110,6 +110,10 @@ function expectationText(
     case "applied": {
       const { commands } = expectation;
       if (commands.length === 0) return say("No command is applied on {0}.", names);
+      if (commands.length === 1 && nodes.length === 1) {
+        const command = commands.map(commandWords).join();
+        return say("{0} has committed and applied {1}, and no other command.", names, command);
+      }
       return say(
         "Applied on {0}, in this order: {1}.",
         names,

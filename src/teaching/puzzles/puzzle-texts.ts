@@ -101,7 +101,7 @@ deliver n2 to n1 number 4
   "seat-sold-twice": `title   One seat, sold twice
 story   node1 and node2 have sold the last seat to Alice, while node3 was cut off and heard nothing.
 story   Now Bob wants the seat, and a candidate here does not wait for the votes of others.
-goal    Sell the seat twice: make node3 commit Bob's booking without Alice's.
+goal    Make node3 commit Bob's booking without Alice's.
 shows   Nodes know an entry only by its index and its term. That is enough only because each term has at most one leader, which a majority has elected.
 hint    node3 can become leader whenever you like. In which term will it lead?
 hint    node3 still needs a second node to commit. A follower takes two entries with the same index and term for the same entry.
@@ -206,13 +206,13 @@ lose all to all
 win when applied "alice=100" on n1
 
 solution
+# node2 steps down, and wins a new term. So its first request begins at index 3, and has commit index 2.
 wake n3
 deliver n3 to n2
-deliver n2 to n3
-deliver n3 to n1 number 4
-deliver n1 to n3
-wake n3
-deliver n3 to n1 number 5
+wake n2
+deliver n2 to n3 number 4
+deliver n3 to n2
+deliver n2 to n1 number 6
 `,
   "late-request": `title   An echo from the past
 story   A network can deliver a request twice, and the copy may come much later.
@@ -313,9 +313,9 @@ story   This is Figure 8 (a) of the paper: node1 leads term 2, and its entry 2 h
 story   Each request carries one entry, and a leader commits any entry that it has counted on a majority, however old.
 goal    Get an entry committed, and elect a leader of a later term that does not have it.
 shows   Copies of an old entry do not stop a candidate whose log ends in a newer term. Only an entry of the leader's own term on a majority does.
-hint    In the last puzzle, an entry on a majority was overwritten. Here a leader would have committed it. First you need a rival entry at index 2.
+hint    Entry 2 must be committed in a later term than its own. Before that, another node needs a rival entry at index 2.
 hint    Let node5 win term 3, and keep its entry to itself. Let node1 win term 4, and count entry 2 on three nodes, while node3 and node4 get no entry of term 4. Then node5 can win again.
-hint    Elect node5 with node3 and node4. Deliver its vote request to node1, and elect node1 with node2 and node3. Deliver between node1 and node2, and between node1 and node3, only until node1 commits entry 2. Deliver the vote request of node1 to node5, and elect node5 with node3 and node4.
+hint    Elect node5 with node3 and node4. Elect node1 with node2 and node3, and deliver only until it commits entry 2. Elect node5 again. A vote request makes an old leader step down.
 
 nodes   5
 messages of 1 entry

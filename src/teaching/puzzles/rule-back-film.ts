@@ -77,7 +77,9 @@ function* partingOf(
   ignoring: readonly RuleId[],
   say: Say,
 ): Generator<void, Parting | undefined> {
+  yield;
   const without = new Game(level, { isQuick: true });
+  yield;
   const kept = new Game(level, { ignoring, isQuick: true });
   let before = boardOf(without, say);
   for (let moves = 0; ; moves++) {

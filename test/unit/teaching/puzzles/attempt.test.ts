@@ -70,6 +70,14 @@ test("the win of a puzzle without a line shows does not repeat the goal", () => 
   );
 });
 
+test("a win names the node that has committed the command of the goal", () => {
+  const level = levelOf("wrong-history");
+  assert.equal(
+    attemptAfter(level, solutionOf(level)).screen.win?.[0]?.text,
+    "node1 has committed and applied alice=100, and no other command.",
+  );
+});
+
 test("the film of the solution has a frame for each move, and leaves the attempt as it is", async () => {
   const attempt = attemptAfter(first, "wake n3");
   const { screen } = attempt;

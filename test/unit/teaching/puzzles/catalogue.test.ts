@@ -40,9 +40,9 @@ const stops: Record<PuzzleId, readonly [moves: number, marked: string, instead: 
     "node2 keeps its entry 2. node2 replies to node1: “Rejected; I am in term 2”.",
   ],
   "wrong-history": [
-    4,
-    "node n1, message n1 n3 4",
-    "node1 does not append entry 3. node1 replies to node3: “Rejected; I am in term 3”.",
+    6,
+    "node n1, message n1 n2 5",
+    "node1 does not append entry 3. node1 replies to node2: “Rejected; I am in term 4”. The client gets no answer yet.",
   ],
   "late-request": [4, "entry n2 2", "node2 keeps its entry 2."],
   "stale-read": [
@@ -117,6 +117,12 @@ for (const id of puzzleIds) {
     assert.equal(film?.conclusion[1]?.section, rule?.section);
   });
 }
+
+test("the way of the last hint wins the wrong history, too", () => {
+  const moves =
+    "wake n3; deliver n3 to n2; deliver n2 to n3; deliver n3 to n1 number 4; deliver n1 to n3; wake n3; deliver n3 to n1 number 5";
+  assert(attemptAfter(levelOf("wrong-history"), moves).isWon);
+});
 
 test("Figure 8 can be won with crashes, as the paper tells it", () => {
   const moves = [

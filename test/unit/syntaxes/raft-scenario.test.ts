@@ -53,7 +53,8 @@ test("a quote that is not closed ends with its line", () => {
 
 test("the first word of every line of our scenarios is coloured", () => {
   const folder = join(import.meta.dirname, "../../../scenarios");
-  for (const file of readdirSync(folder)) {
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  for (const file of names.filter((name) => name.endsWith(".raft"))) {
     const text = readFileSync(join(folder, file), "utf8");
     for (const [at, tokens] of grammar.lines(text).entries()) {
       const first = tokens.find((token) => token.text.trim() !== "");

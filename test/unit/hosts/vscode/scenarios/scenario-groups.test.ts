@@ -14,7 +14,8 @@ import {
 } from "../../../../../src/sources/scenario/index.ts";
 
 const folder = join(import.meta.dirname, "../../../../../scenarios");
-const all = readdirSync(folder).map((file) => {
+const files = readdirSync(folder).filter((name) => name.endsWith(".raft"));
+const all = files.map((file) => {
   const parsed = parseScenario(readFileSync(join(folder, file), "utf8"));
   assert(parsed.kind === "scenario", file);
   const { scenario } = parsed;

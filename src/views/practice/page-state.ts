@@ -94,5 +94,5 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
 /** How long a film shows a frame: long enough to read its caption, and to look at the board. */
 export function readingMillis({ move, effects }: Frame): number {
   const letters = effects.reduce((sum, { text }) => sum + text.length, move.length);
-  return Math.min(1_500 + 30 * letters, 6_000);
+  return Math.min(1_200 + 45 * letters, 10_000);
 }

@@ -1,9 +1,9 @@
-import { html, nothing, type TemplateResult } from "lit";
+import { html, type TemplateResult } from "lit";
 import { filmPlaceText } from "../announcement.ts";
 import type { Film } from "../board.ts";
 import { numbersInFilm } from "../page-state.ts";
 import type { Screen } from "../protocol.ts";
-import { iconView, pageButton, paragraphsView } from "./controls.ts";
+import { nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
@@ -22,7 +22,7 @@ export function filmView(film: Film, screen: Screen, desk: Desk): TemplateResult
       ${pageButton(back, () => send({ kind: "closeFilm" }))}
     </div>
     ${playerView(film, isOver, desk)}
-    ${frame === undefined ? ending : playView({ frame, numbers, offers: [] }, ending, desk)}
+    ${frame === undefined ? ending : playView({ frame, numbers, offers: [], isFilm: true }, ending, desk)}
   `;
 }
 
@@ -75,12 +75,13 @@ function playerView(
   </div>`;
 }
 
-function conclusionView({ conclusion }: Film, screen: Screen, { say, send }: Desk): TemplateResult {
-  // "Next" alone could be taken for the next move.
-  const next = { name: "next", label: say("Next Exercise"), icon: "arrow-right", isPrimary: true };
+function conclusionView({ conclusion }: Film, screen: Screen, desk: Desk): TemplateResult {
+  const { say } = desk;
   return html`<section class="ending" aria-labelledby="conclusion">
-    <h2 id="conclusion">${iconView("mortar-board")}${say("What this shows")}</h2>
+    <div class="ending-head">
+      <h2 id="conclusion">${say("What this shows")}</h2>
+      ${nextButton(screen, true, desk)}
+    </div>
     <div class="ending-words" tabindex="0">${paragraphsView(conclusion)}</div>
-    ${screen.next === null ? nothing : html`<div class="buttons">${pageButton({ ...next, tip: screen.next }, () => send({ kind: "next" }))}</div>`}
   </section>`;
 }

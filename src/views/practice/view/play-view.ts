@@ -24,7 +24,7 @@ export function playView(play: Play, ending: TemplateResult | null, desk: Desk):
     board,
     marked: marked.filter(({ kind }) => kind !== "node"),
     width: page.width - others,
-    height: board.nodes.length > 3 ? (isRoomy ? 25 : 22) : 27,
+    height: entryHeight(board.nodes.length, isRoomy, play.isFilm),
     indexes: [],
     tellsState: !isRoomy,
     ...(hasMoves ? { moves: (node: BoardNode) => moveButtons(offersOf(node), desk) } : {}),
@@ -35,6 +35,12 @@ export function playView(play: Play, ending: TemplateResult | null, desk: Desk):
     <div class="side">${ending ?? messageList(play, desk)}${clientsView(board.requests, say)}</div>
     ${captionView(play.frame, say)}
   </div>`;
+}
+
+/** A film has no story above it, and gives that room to the logs. */
+function entryHeight(nodes: number, isRoomy: boolean, isFilm: boolean): number {
+  if (nodes > 3) return isRoomy ? (isFilm ? 31 : 25) : 22;
+  return isFilm ? (isRoomy ? 42 : 32) : 27;
 }
 
 /** As much as the ring has room for, given the moves of each node. */

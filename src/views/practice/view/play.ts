@@ -8,6 +8,7 @@ export interface Play {
   readonly frame: Frame;
   readonly numbers: MessageNumbers;
   readonly offers: readonly Offer[];
+  readonly isFilm: boolean;
 }
 
 /** The classes that a message has both in the picture and in the list. */

@@ -13,7 +13,7 @@ export function puzzleView(puzzle: PuzzleScreen, screen: Screen, desk: Desk): Te
       ${toolsView(puzzle, desk)}
     </div>
     ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
-    ${playView({ frame, offers, numbers: desk.state.numbers }, null, desk)}
+    ${playView({ frame, offers, numbers: desk.state.numbers, isFilm: false }, null, desk)}
   `;
 }
 

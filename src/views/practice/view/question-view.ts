@@ -58,7 +58,10 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
     marked,
     wrap,
     width: page.width - (isLarge ? 400 : page.width < 600 ? 36 : 310),
-    height: Math.min(isLarge ? 52 : 36, (page.height * 0.3) / board.nodes.length),
+    height: Math.min(
+      isLarge ? 52 : 36,
+      (page.height * (isLarge ? 0.24 : 0.21)) / board.nodes.length,
+    ),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
     tellsState: true,
   };

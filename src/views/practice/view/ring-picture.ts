@@ -71,7 +71,6 @@ function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateRes
   const spot: Spot = { kind: "node", node: node.id };
   const room = roomForName(designed);
   const size = Math.max(10, Math.min(15, (15 * room) / textWidth(node.name, "600 15px")));
-
   return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
     <g transform=${`scale(${plan.radius / designed})`}>
       <circle class="halo" r=${designed * 1.3} />
@@ -81,7 +80,7 @@ function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateRes
       <text class="node-name" y=${mark === null ? 2 : 5} .style=${`font-size: ${size}px`}>${cutToFit(node.name, room + 1, `600 ${size}px`)}</text>
       <text class="node-term mono" y=${mark === null ? 16 : 19}>${node.currentTerm === null ? "" : `t${node.currentTerm}`}</text>
     </g>
-    </g>`;
+  </g>`;
 }
 
 /** What a node has on its outer side. */

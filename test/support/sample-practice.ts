@@ -209,6 +209,7 @@ export function sampleQuestion(
     kind: "question",
     title: "Who Can Be Elected?",
     tally: "1 of 3 right",
+    isDone: false,
     situation: "Five nodes have these logs. No message is lost from now on.",
     board,
     parts,

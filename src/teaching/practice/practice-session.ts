@@ -172,8 +172,7 @@ export class PracticeSession {
    */
   async #carryOver(): Promise<void> {
     const { ownKeeper } = this.#options;
-    if (this.#keeper === ownKeeper || !this.#keeper.isNew || this.#standing.asked.length === 0)
-      return;
+    if (this.#keeper === ownKeeper || !this.#keeper.isNew) return;
     await ownKeeper.refresh();
     const { puzzles, lessons } = ownKeeper.answers;
     if (puzzles.size + lessons.length === 0) return;
@@ -309,9 +308,7 @@ export class PracticeSession {
       next: next === undefined ? null : itemTitle(next, standing, say),
       warning: this.#keeper.warning ?? standing.setting.mistake,
       exercise:
-        shown.kind === "questions"
-          ? shown.asked.screen(standing.answers, standing.tally(shown.asked.kind, say), say)
-          : shown.attempt.screen,
+        shown.kind === "questions" ? shown.asked.screen(standing, say) : shown.attempt.screen,
       film: this.#film,
     };
   }

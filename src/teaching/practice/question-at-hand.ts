@@ -18,6 +18,7 @@ import {
   type QuestionKind,
 } from "../questions/index.ts";
 import { mergedAnswers } from "./merged-answers.ts";
+import type { Standing } from "./standing.ts";
 
 /** One numbered question. Its picks are only in the stored answers, so the page explains nothing that is not stored. */
 export class QuestionAtHand {
@@ -72,7 +73,8 @@ export class QuestionAtHand {
     return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
   }
 
-  screen(answers: PracticeAnswers, tally: string, say: Say): QuestionScreen {
+  screen(standing: Standing, say: Say): QuestionScreen {
+    const { answers } = standing;
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
     // Only these fields go to the page. The others would give away the answer.
@@ -84,7 +86,9 @@ export class QuestionAtHand {
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
     const title = titleOf(this.kind, say);
-    return { kind: "question", title, tally, situation, board, parts: shown, isRight };
+    const tally = standing.tally(this.kind, say);
+    const isDone = standing.isDone({ kind: "questions", id: this.kind });
+    return { kind: "question", title, tally, isDone, situation, board, parts: shown, isRight };
   }
 
   #givenIn({ questions }: PracticeAnswers): GivenAnswer | undefined {

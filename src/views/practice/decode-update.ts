@@ -107,6 +107,7 @@ const question = v.object({
   kind: v.literal("question"),
   title: text,
   tally: text,
+  isDone: v.boolean(),
   situation: text,
   board,
   parts: v.array(part),

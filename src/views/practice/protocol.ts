@@ -73,6 +73,8 @@ export interface QuestionScreen {
   readonly title: string;
   /** How far the student is with this kind of question, such as "2 of 3 right". */
   readonly tally: string;
+  /** Whether the student has enough right answers of this kind. */
+  readonly isDone: boolean;
   readonly situation: string;
   readonly board: Board;
   /** The parts that are answered, and then the open one, if there is one. */

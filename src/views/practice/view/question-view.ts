@@ -195,7 +195,7 @@ function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string 
 }
 
 function onwardButtons(
-  { parts, isRight }: QuestionScreen,
+  { parts, isRight, isDone }: QuestionScreen,
   screen: Screen,
   desk: Desk,
 ): TemplateResult {
@@ -217,7 +217,13 @@ function onwardButtons(
     return pageButton(check, () => send({ kind: "answer", picked }));
   }
   const proof = { name: "proof", label: say("Show Me"), icon: "play", isPrimary: !isRight };
-  const another = { name: "another", label: say("Another Question"), icon: "refresh" };
+  const another = {
+    name: "another",
+    label: say("Another Question"),
+    icon: "refresh",
+    isPrimary: isRight && !isDone,
+  };
   return html`${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
-  ${pageButton(another, () => send({ kind: "another" }))} ${nextButton(screen, isRight, desk)}`;
+  ${pageButton(another, () => send({ kind: "another" }))}
+  ${nextButton(screen, isRight && isDone, desk)}`;
 }

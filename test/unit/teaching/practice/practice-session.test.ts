@@ -218,7 +218,7 @@ test("three right answers finish a kind, or as many as the task asks for", async
     for (const number of [1, 2, 3]) {
       await student.session.open(elections);
       await student.answer("", number, "right");
-      done.push((await student.session.refresh()).isDone(elections));
+      done.push(student.question.isDone);
     }
     assert.deepEqual(done, expected);
   }

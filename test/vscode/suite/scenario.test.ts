@@ -63,6 +63,29 @@ suite("scenarios", () => {
     );
   });
 
+  test("a file with a goal opens as a puzzle, anew after each change, and a program gets the result of its solution", async function () {
+    if (!hasWindow) this.skip();
+    this.timeout(60_000);
+    const heading = "story Nobody leads.\ngoal Elect node1.\nnodes 3\nallow wake deliver";
+    const content = `title First\n${heading}\nwin when role leader on n1\nsolution\nwake n1\n`;
+    // Outside the workspace, so that no later list of scenarios has it.
+    const file = join(folder, "..", "..", "puzzle.raft");
+    await writeFile(file, content);
+    const document = await vscode.workspace.openTextDocument(file);
+    const play = () => vscode.commands.executeCommand<Played>("raftLab.playScenario", file);
+    const shows = (wanted: string) =>
+      until(wanted, async () => (await texts("main h1")).find((text) => text === wanted));
+    const { failures } = await play();
+    assert.deepEqual(failures, [{ line: 6, text: "this is not true after the solution" }]);
+    await shows("First");
+    const edit = new vscode.WorkspaceEdit();
+    edit.replace(document.uri, document.lineAt(0).range, "title Second");
+    await vscode.workspace.applyEdit(edit);
+    assert.equal((await play()).title, "Second");
+    await shows("Second");
+    await document.save();
+  });
+
   test("a lesson waits for a guess, and then plays on to the answer", async function () {
     if (!hasWindow) this.skip();
     this.timeout(60_000);

@@ -77,7 +77,9 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
       void this.#workspaceState.update(practisedKey, true);
       await showSection();
     }
-    if (!opens && !this.#view.visible) return;
+    // An exercise of the task also stands in its chapter. The user may have clicked it there.
+    const isSelected = this.#view.selection[0]?.argument === row.argument;
+    if (!opens && (isSelected || !this.#view.visible)) return;
     try {
       await this.#view.reveal(row, { select: true, focus: false });
     } catch {

@@ -143,7 +143,9 @@ export class Practice implements Disposable {
       const again = { label: l10n.t("Enter My Name"), command: "raftLab.practise" } as const;
       return refuse(text, { ...again, argument: item.id });
     }
-    if (!(await this.#session.open(item))) {
+    // After a reload, VS Code brings back the page only if its tab is in front.
+    const last = this.#page.hasScreen ? undefined : lastPlace(this.#parts.extension);
+    if (!(await this.#session.open(item, last?.exercise.id === item.id ? last.moves : []))) {
       return refuse(l10n.t("There is no puzzle and no kind of question “{0}”.", item.id));
     }
     this.#page.reveal();

@@ -47,8 +47,13 @@ export async function taskInFolder(folder: Uri): Promise<FolderTask> {
     return { ...(await withOwnPuzzles(practice, folder, { name, text })), keepsAnswers: true };
   }
   const [first] = read.problems;
-  if (first === undefined || !/^[ \t{]*"practice"/m.test(text)) return without;
+  if (first === undefined || !mentionsPractice(text)) return without;
   return { task: null, mistake: mistakeAt(folder, name, first), keepsAnswers: true };
+}
+
+/** For a task that cannot be read. The example task has `practice` in a comment. */
+function mentionsPractice(text: string): boolean {
+  return text.split("\n").some((line) => line.split("//", 1)[0]?.includes('"practice"'));
 }
 
 /** A puzzle that cannot be played is left out. The student can still do the rest of the task. */

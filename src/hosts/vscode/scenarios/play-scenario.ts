@@ -44,8 +44,7 @@ export async function playScenario(
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
   const { run, scenario, outcome } = opened;
-  // If the text was changed meanwhile, the numbers of the lines may be wrong.
-  if (document.getText() === text) failedLines.show(document, outcome.failures);
+  // The language server underlines the lines of a puzzle that fail.
   const read = scenario.puzzle && readLevel(text);
   if (read?.kind === "problems") return refuseUnread(document, name, read.problems);
   if (read?.kind === "level") {
@@ -55,6 +54,8 @@ export async function playScenario(
     panel.exploreScenario(run, document.uri);
     if (panel.session !== undefined) play(scenario, panel.session);
     panel.refresh();
+    // If the text was changed meanwhile, the numbers of the lines may be wrong.
+    if (document.getText() === text) failedLines.show(document, outcome.failures);
   }
   return {
     title: scenario.title,

@@ -234,6 +234,11 @@ export class Workbench {
     return await this.#frameWith(".report-bar .tools", "report");
   }
 
+  /** Waits for the page of puzzles and questions. */
+  async practice(): Promise<Frame> {
+    return await this.#frameWith("main .place", "practice");
+  }
+
   /** Takes a picture: out/pictures/VERSION/NAME.png. */
   async picture(name: string, part?: Locator): Promise<void> {
     const path = join(root, "out/pictures", this.#version, `${name}.png`);

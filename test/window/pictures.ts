@@ -4,13 +4,18 @@
  *
  * The pictures are written to out/pictures/look/SCENE-THEME-WIDTH.png.
  */
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Frame } from "playwright-core";
+import { questionSeed } from "../../src/teaching/answers/index.ts";
+import { levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
+import { questionKinds, questionOf, titleOf } from "../../src/teaching/questions/index.ts";
+import { sayIn } from "../../src/views/wording/index.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
+import { PracticeMouse } from "./practice-page.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const folder = join(root, "out/pictures/look");
@@ -26,6 +31,10 @@ const accountsSizes = [
   [1000, 800],
   [1440, 900],
   [1600, 1000],
+] as const;
+const practiceSizes = [
+  [1024, 768],
+  [1440, 900],
 ] as const;
 const names: readonly ThemeName[] = ["dark", "light", "hc-dark", "hc-light"];
 
@@ -56,6 +65,7 @@ await mkdir(folder, { recursive: true });
 const size = { width: 1600, height: 1000 };
 const workbench = await Workbench.open({ version: "newest", settings, files, ...size });
 try {
+  await practiceScenes();
   await scenarioScenes();
   await runScenes();
   await accountsScene();
@@ -70,6 +80,54 @@ try {
   await playedScenes();
 } finally {
   await workbench.close();
+}
+
+/** Puzzles, a film, and each kind of question, beside the tree. A teacher's task arrives after the first win. */
+async function practiceScenes(): Promise<void> {
+  if (!isWanted("practice") && only?.some((start) => start.startsWith("practice")) !== true) return;
+  const say = sayIn({});
+  await workbench.palette("Raft Lab: Practise");
+  const page = await workbench.practice();
+  // Each series of pictures changes the size of the window.
+  const mouse = () => PracticeMouse.on(page);
+  const goOnTo = async (title: string) => {
+    await workbench.page.locator(".sidebar .monaco-list-row", { hasText: title }).first().click();
+    await page.locator("h1", { hasText: title }).waitFor();
+  };
+  await take("practice-first", practiceSizes);
+  await (await mouse()).makeMoves("second-vote");
+  await take("practice-win", practiceSizes);
+  await page.getByText("Replay with the Rule Back In").click();
+  await page.getByText("What this shows").waitFor();
+  await take("practice-rule-back", practiceSizes);
+  const puzzles = { "second-vote": 1, "late-request": 2, "figure-8": 3 };
+  const questions = Object.fromEntries(questionKinds.map((kind) => [kind, 2]));
+  const task = join(workbench.workspace, "lab.jsonc");
+  await writeFile(task, JSON.stringify({ practice: { puzzles, questions } }));
+  await workbench.page.locator(".sidebar .monaco-list-row", { hasText: "Your Task" }).waitFor();
+  for (const [id, moves] of [
+    ["late-request", 4],
+    ["figure-8", 12],
+  ] satisfies [PuzzleId, number][]) {
+    await goOnTo(levelOf(id).title);
+    await (await mouse()).makeMoves(id, moves);
+    await page.getByRole("button", { name: "Hint", exact: true }).click();
+    await take(`practice-${id}`, practiceSizes);
+  }
+  for (const kind of questionKinds) {
+    const opened = goOnTo(titleOf(kind, say));
+    if (kind === questionKinds[0]) await workbench.answer("Ada Example");
+    await opened;
+    await take(`practice-${kind}`, practiceSizes);
+    if (kind !== "safe") continue;
+    const { parts } = questionOf(kind, questionSeed("Ada Example", kind, 1), say);
+    await (
+      await mouse()
+    ).answer(parts.map(({ options }) => ({ right: options.slice(-1).map(({ id }) => id) })));
+    await take("practice-answered", practiceSizes);
+  }
+  await rm(task);
+  await workbench.palette("View: Close Editor");
 }
 
 /** A simulation, and a branch of it in which the leader was crashed. */

@@ -9,7 +9,7 @@ export {
   visible,
   type CommandText,
 } from "./command.ts";
-export { isDeeperThan, isJson, membersOf, objectText, reformat } from "./python-json.ts";
+export { isDeeperThan, isJson, memberTextsOf, objectText, reformat } from "./python-json.ts";
 export { membersOfState, readingMembers } from "./members-of-state.ts";
 export { Sessions, sessionMillis, type Session } from "./sessions.ts";
 export { StateMachine, valuesIn } from "./state-machine.ts";

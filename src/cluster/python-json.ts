@@ -36,7 +36,7 @@ export function reformat(text: string): string | undefined {
  * a key appears twice, it keeps its first place and gets its last value, as in a Python dict. `undefined` for
  * text that `reformat` refuses, and for JSON that is no object.
  */
-export function membersOf(text: string): ReadonlyMap<string, string> | undefined {
+export function memberTextsOf(text: string): ReadonlyMap<string, string> | undefined {
   const usual = usualMembersOf(text);
   if (usual !== undefined) return usual;
   const reader = readerOf(text);

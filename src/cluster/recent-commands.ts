@@ -1,4 +1,4 @@
-import { membersOf } from "./python-json.ts";
+import { memberTextsOf } from "./python-json.ts";
 
 type Members = ReadonlyMap<string, string>;
 
@@ -20,7 +20,7 @@ export class RecentCommands {
   membersOf(command: string): Members | undefined {
     const known = this.#newer.get(command) ?? this.#older.get(command);
     if (known !== undefined) return known;
-    const members = membersOf(command);
+    const members = memberTextsOf(command);
     if (members !== undefined) this.#remember(command, members);
     return members;
   }

@@ -1,9 +1,9 @@
-import { membersOf } from "./python-json.ts";
+import { memberTextsOf } from "./python-json.ts";
 import { shortened, valueText } from "./value-text.ts";
 
 /** A command as a user types it: `x=1`. A long command is cut to `most` characters. */
 export function typedCommand(command: string, most: number): string {
-  const members = membersOf(command);
+  const members = memberTextsOf(command);
   if (members === undefined || members.size === 0) return withoutControls(shortened(command, most));
   const parts: string[] = [];
   let length = 0;

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { decodePracticeRequest, type Screen } from "../../src/views/practice/index.ts";
+import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
 import {
   sampleBoard,
   sampleFilm,
@@ -43,7 +43,7 @@ before(async () => {
 after(() => server.stop());
 
 /** Shows a screen. The page has drawn it when this returns. */
-function show(screen: Screen): Promise<unknown> {
+function show(screen: PracticeScreen): Promise<unknown> {
   return preview.page.evaluate((data) => dispatchEvent(new MessageEvent("message", { data })), {
     screen,
     strings: {},
@@ -51,7 +51,7 @@ function show(screen: Screen): Promise<unknown> {
 }
 
 /** Shows a screen as a new exercise, and forgets the requests so far. */
-async function begin(screen: Screen, size = small): Promise<void> {
+async function begin(screen: PracticeScreen, size = small): Promise<void> {
   await preview.page.setViewportSize(size);
   await show(sampleScreen(samplePuzzle(sampleBoard(1, 0), { title: "Another one" })));
   await show(screen);

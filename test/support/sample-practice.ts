@@ -4,12 +4,12 @@ import type {
   BoardMessage,
   BoardNode,
   Film,
-  Frame,
-  Offer,
+  BoardFrame,
+  MoveOffer,
   PartOutcome,
   PuzzleScreen,
   QuestionScreen,
-  Screen,
+  PracticeScreen,
   ShownPart,
 } from "../../src/views/practice/index.ts";
 
@@ -76,7 +76,7 @@ export function sampleBoard(nodes: number, messages: number): Board {
   };
 }
 
-function sampleFrame(board: Board, move: string): Frame {
+function sampleFrame(board: Board, move: string): BoardFrame {
   const effects = [
     { text: "node2 is a candidate in term 3.", section: "§5.2" },
     { text: "node2 asks the others for their votes.", section: "" },
@@ -84,9 +84,9 @@ function sampleFrame(board: Board, move: string): Frame {
   return { board, move, effects, marked: [] };
 }
 
-function offersOn({ nodes, messages }: Board): readonly Offer[] {
+function offersOn({ nodes, messages }: Board): readonly MoveOffer[] {
   const ofNodes = nodes.flatMap(({ id, name, isUp, role }) => {
-    const offer = (kind: Offer["kind"], label: string): Offer => {
+    const offer = (kind: MoveOffer["kind"], label: string): MoveOffer => {
       return {
         line: `${kind} ${id}`,
         kind,
@@ -103,7 +103,7 @@ function offersOn({ nodes, messages }: Board): readonly Offer[] {
     ];
   });
   const ofMessages = messages.flatMap(({ key, from, to }) => {
-    const offer = (kind: Offer["kind"], label: string): Offer => {
+    const offer = (kind: MoveOffer["kind"], label: string): MoveOffer => {
       const description = `${label} from ${nameOf(from)} to ${nameOf(to)}`;
       return { line: `${kind} ${key}`, kind, at: { kind: "message", key }, label, description };
     };
@@ -217,7 +217,10 @@ export function sampleQuestion(
   };
 }
 
-export function sampleScreen(exercise: Screen["exercise"], film: Film | null = null): Screen {
+export function sampleScreen(
+  exercise: PracticeScreen["exercise"],
+  film: Film | null = null,
+): PracticeScreen {
   return {
     turn: 7,
     place: "Elections · Puzzle 2 of 12",

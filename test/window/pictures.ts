@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
 import { levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import { questionKinds, questionOf, titleOf } from "../../src/teaching/questions/index.ts";
+import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
@@ -115,7 +115,7 @@ async function practiceScenes(): Promise<void> {
     await take(`practice-${id}`, practiceSizes);
   }
   for (const kind of questionKinds) {
-    const opened = goOnTo(titleOf(kind, say));
+    const opened = goOnTo(questionTitleOf(kind, say));
     if (kind === questionKinds[0]) await workbench.answer("Ada Example");
     await opened;
     await take(`practice-${kind}`, practiceSizes);

@@ -11,7 +11,7 @@ import { promisify } from "node:util";
 import type { Frame } from "playwright-core";
 import { questionSeed } from "../../src/teaching/answers/index.ts";
 import { levelOf, puzzleIds, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
-import { questionKinds, questionOf, titleOf } from "../../src/teaching/questions/index.ts";
+import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { Workbench } from "../support/workbench.ts";
@@ -96,7 +96,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     for (const kind of questionKinds) {
       await click("Next");
       if (kind === questionKinds[0]) await workbench.answer(name);
-      await shows(titleOf(kind, say));
+      await shows(questionTitleOf(kind, say));
       await mouse.answer(questionOf(kind, questionSeed(name, kind, 1), say).parts);
       await page.getByText("1 of 1 right", { exact: true }).waitFor();
     }

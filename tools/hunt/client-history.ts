@@ -1,4 +1,4 @@
-import { membersOf, membersOfState, StateMachine } from "../../src/cluster/index.ts";
+import { memberTextsOf, membersOfState, StateMachine } from "../../src/cluster/index.ts";
 import { slice, type NodeId, type Persistent } from "../../src/raft/index.ts";
 import type { ActionId, Answer, ClientRequest, TraceEvent } from "../../src/trace/index.ts";
 import {
@@ -105,7 +105,7 @@ export class ClientHistory {
     const known = name && this.#bySession.get(name);
     if (known !== undefined && known !== "") return known;
     // Text that is not a command changes nothing.
-    const write = this.#write(name ?? id, membersOf(command) ?? new Map(), time);
+    const write = this.#write(name ?? id, memberTextsOf(command) ?? new Map(), time);
     if (name !== undefined) this.#bySession.set(name, write);
     return write;
   }
@@ -149,7 +149,7 @@ export class ClientHistory {
       const place = `${log.start + 1 + offset} ${entry.term}`;
       if (entry.kind !== "command" || this.#inherited.has(place)) continue;
       this.#inherited.add(place);
-      this.#write(earlierRun, membersOf(entry.command) ?? new Map(), time).attempts++;
+      this.#write(earlierRun, memberTextsOf(entry.command) ?? new Map(), time).attempts++;
     }
   }
 }

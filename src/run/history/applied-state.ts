@@ -1,4 +1,4 @@
-import { membersOf, StateMachine } from "../../cluster/index.ts";
+import { memberTextsOf, StateMachine } from "../../cluster/index.ts";
 import {
   emptyLog,
   entryAt,
@@ -128,7 +128,7 @@ export class AppliedState {
       if (entry.kind !== "command") continue;
       const index = this.#read + 1 + at;
       this.#characters += entry.command.length;
-      for (const [name, value] of membersOf(entry.command) ?? []) this.#set(name, index, value);
+      for (const [name, value] of memberTextsOf(entry.command) ?? []) this.#set(name, index, value);
     }
     this.#log = log;
     this.#read = applied;

@@ -2,7 +2,7 @@ import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import type { Line } from "./line.ts";
 import { readMessageNumber } from "./read-hand-step.ts";
-import type { Allowance, Client, Errand, GameMove } from "./scenario.ts";
+import type { OfferedMove, Client, Errand, GameMove } from "./scenario.ts";
 
 // A move is one line of the scenario language that names single nodes, so that it is one click.
 
@@ -103,7 +103,11 @@ export function lineOfMove(move: GameMove): string {
 }
 
 /** Whether a puzzle offers the move. `isCopy` is true if the move delivers a message for the second time. */
-export function isAllowed(move: GameMove, allowed: readonly Allowance[], isCopy = false): boolean {
+export function isAllowed(
+  move: GameMove,
+  allowed: readonly OfferedMove[],
+  isCopy = false,
+): boolean {
   const node = "node" in move ? move.node : move.to;
   const kind = isCopy ? "repeat" : move.kind;
   return allowed.some((each) => {

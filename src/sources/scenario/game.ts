@@ -20,7 +20,7 @@ import { Line } from "./line.ts";
 import { sceneSteps } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
 import { ScenarioRun, type Failure } from "./run.ts";
-import type { Allowance, Errand, GameMove, Puzzle, Scenario, Step } from "./scenario.ts";
+import type { OfferedMove, Errand, GameMove, Puzzle, Scenario, Step } from "./scenario.ts";
 import { Stage } from "./stage.ts";
 
 export const gameLimits = {
@@ -90,7 +90,7 @@ export class Game {
   readonly #stage: Stage;
   readonly #chronicle: GameChronicle;
   readonly #ids: readonly NodeId[];
-  readonly #allowed: readonly Allowance[];
+  readonly #allowed: readonly OfferedMove[];
   readonly #conditions: Puzzle["conditions"];
   readonly #made: GameMove[] = [];
   /** For each node whose disk is writing, the inputs since the write began. Their replies wait for it. */
@@ -405,7 +405,7 @@ export class Game {
 
 type MessageMove = Extract<GameMove, { readonly to: NodeId }>;
 
-const everyMove: readonly Allowance[] = (
+const everyMove: readonly OfferedMove[] = (
   ["wake", "deliver", "lose", "crash", "restart"] as const
 ).map((kind) => ({ kind, nodes: null }));
 

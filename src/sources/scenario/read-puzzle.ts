@@ -8,7 +8,7 @@ import type { Names } from "./read-nodes.ts";
 import {
   plainMoves,
   winExpectations,
-  type Allowance,
+  type OfferedMove,
   type Commands,
   type Expectation,
   type Problem,
@@ -70,7 +70,7 @@ export class PuzzleReader {
   #goal: { readonly text: string; readonly line: number } | undefined;
   readonly #story: string[] = [];
   readonly #hints: string[] = [];
-  readonly #allowed: Allowance[] = [];
+  readonly #allowed: OfferedMove[] = [];
   readonly #conditions: Puzzle["conditions"][number][] = [];
   readonly #solution: SolutionMove[] = [];
   /** Wrong lines count, too. Otherwise one mistake would be reported again as a missing line. */
@@ -222,7 +222,7 @@ function idsOf(place: Place): readonly NodeId[] {
   return firstMembers(place).map(({ id }) => id);
 }
 
-function readAllowance(line: Line, all: readonly NodeId[]): Allowance | undefined {
+function readAllowance(line: Line, all: readonly NodeId[]): OfferedMove | undefined {
   const kind = line.oneOf([...plainMoves, "submit", "read"]);
   if (kind === undefined) return undefined;
   if (kind === "submit") {

@@ -49,7 +49,7 @@ export interface Puzzle {
   /** The task, as a sentence for the player. */
   readonly goal: string;
   readonly hints: readonly string[];
-  readonly allowed: readonly Allowance[];
+  readonly allowed: readonly OfferedMove[];
   /** The player wins when all of these hold at once. There is at least one. */
   readonly conditions: readonly (WinCondition & { readonly line: number })[];
   /** The shortest solution that the author knows. Empty if the file has none. */
@@ -99,7 +99,7 @@ export const plainMoves = [
 export type PlainMove = (typeof plainMoves)[number];
 
 /** A kind of move that a puzzle offers. For a message, `nodes` are its receivers. Null means all nodes. */
-export type Allowance = ({ readonly kind: PlainMove } | Errand) & {
+export type OfferedMove = ({ readonly kind: PlainMove } | Errand) & {
   readonly nodes: readonly NodeId[] | null;
 };
 

@@ -1,6 +1,6 @@
 import { slice } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest } from "../../sources/scenario/index.ts";
-import type { Board, BoardNode, ClientRequest } from "../../views/practice/index.ts";
+import type { Board, BoardNode, BoardRequest } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardMessageOf } from "./message-words.ts";
 import { commandWords, entryWords, nodeName, readWords } from "./phrases.ts";
@@ -47,7 +47,7 @@ function noteOf({ state, disk, isWriting }: GameNode, say: Say): string {
   return isNewTerm && isLogSaved ? say("term not on disk yet") : say("log not on disk yet");
 }
 
-function clientRequestOf(request: GameRequest, say: Say): ClientRequest {
+function clientRequestOf(request: GameRequest, say: Say): BoardRequest {
   const { errand } = request;
   const node = nodeName(request.node);
   const told = toldOf(request, say);

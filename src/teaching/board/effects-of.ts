@@ -1,7 +1,7 @@
 import { ignores, lastIndex, RaftNode, type Message } from "../../raft/index.ts";
 import type { Game, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { followerRemarks } from "./follower-remarks.ts";
 import {
@@ -18,7 +18,7 @@ import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./vote-remar
 const mostSentences = 3;
 
 /** The weightiest remarks, in the order in which things happened. Of equal ones, the later are kept. */
-export function effectsOf(remarks: readonly Remark[]): readonly Sentence[] {
+export function effectsOf(remarks: readonly Remark[]): readonly CitedSentence[] {
   const distinct = remarks.filter(
     ({ text }, at) => remarks.findIndex((each) => each.text === text) === at,
   );

@@ -1,10 +1,10 @@
 import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
-import type { Film, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
-import { frameOf, lastMoveText, markedOf } from "./frame-of.ts";
+import { boardFrameOf, lastMoveText, markedOf } from "./frame-of.ts";
 import type { Remark } from "./remark.ts";
 
 /**
@@ -17,7 +17,7 @@ export type Shot =
       readonly lines: readonly string[];
       readonly caption: string;
       /** If missing, the most important things that the lines have caused. */
-      readonly effects?: readonly Sentence[];
+      readonly effects?: readonly CitedSentence[];
       /** If missing, the nodes that have acted, and their new entries. */
       readonly marked?: readonly Spot[];
     };
@@ -28,13 +28,18 @@ export interface FilmScript extends BoardOptions, Omit<Film, "frames"> {
 
 /** Plays the shots in the game. The first frame shows the game as it was before them. */
 export function filmOf(game: Game, script: FilmScript, say: Say): Film {
-  const first = { ...frameOf(game, say, script), move: "", effects: [], marked: [] };
+  const first = { ...boardFrameOf(game, say, script), move: "", effects: [], marked: [] };
   const frames = script.shots.map((shot) => frameOfShot(game, shot, say, script));
   return { title: script.title, frames: [first, ...frames], conclusion: script.conclusion };
 }
 
 /** Plays the shot in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
-export function frameOfShot(game: Game, shot: Shot, say: Say, options: BoardOptions = {}): Frame {
+export function frameOfShot(
+  game: Game,
+  shot: Shot,
+  say: Say,
+  options: BoardOptions = {},
+): BoardFrame {
   const turns: GameTurn[] = [];
   const remarks: Remark[] = [];
   for (const line of typeof shot === "string" ? [shot] : shot.lines) {

@@ -1,12 +1,12 @@
 import { gameLimits, type Game, type GameTurn } from "../../sources/scenario/index.ts";
-import type { Board, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Board, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";
 
 /** The board, with the game's last move and what it has caused. */
-export function frameOf(game: Game, say: Say, options: BoardOptions = {}): Frame {
+export function boardFrameOf(game: Game, say: Say, options: BoardOptions = {}): BoardFrame {
   const board = boardOf(game, say, options);
   return {
     board,
@@ -28,7 +28,7 @@ export function lastMoveText({ last, requests }: Game, say: Say): string {
 }
 
 /** Says why the player has fewer moves than before. */
-function limitSentences(game: Game, say: Say): readonly Sentence[] {
+function limitSentences(game: Game, say: Say): readonly CitedSentence[] {
   if (game.isWon || game.scenario.puzzle === undefined) return [];
   if (game.made.length >= gameLimits.moves) {
     const text = say(

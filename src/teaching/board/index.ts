@@ -1,6 +1,6 @@
 export { boardOf, type BoardOptions } from "./board-of.ts";
 export { filmOf, frameOfShot, type FilmScript, type Shot } from "./film-of.ts";
-export { frameOf, lastMoveText } from "./frame-of.ts";
+export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";
 export { nodeName } from "./phrases.ts";

@@ -1,14 +1,14 @@
 import { unreachable } from "../../raft/index.ts";
 import { lineOfMove, type Game, type GameMove, type Letter } from "../../sources/scenario/index.ts";
-import type { Offer } from "../../views/practice/index.ts";
+import type { MoveOffer } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { letterKey, messageWords } from "./message-words.ts";
 import { commandWords, nodeName } from "./phrases.ts";
 
 /** The moves that are possible now, as buttons. */
-export function offersOf(game: Game, say: Say): readonly Offer[] {
+export function offersOf(game: Game, say: Say): readonly MoveOffer[] {
   const { letters, nodes, requests } = game;
-  return game.moves().flatMap((move): readonly Offer[] => {
+  return game.moves().flatMap((move): readonly MoveOffer[] => {
     const line = lineOfMove(move);
     if ("node" in move) {
       const isLeader = nodes.find(({ id }) => id === move.node)?.state?.role.kind === "leader";
@@ -42,7 +42,7 @@ export function nodeMoveWords(
   move: NodeMove,
   { isLeader, isRetry }: { readonly isLeader: boolean; readonly isRetry: boolean },
   say: Say,
-): Pick<Offer, "label" | "description"> {
+): Pick<MoveOffer, "label" | "description"> {
   const node = nodeName(move.node);
   switch (move.kind) {
     case "wake":
@@ -78,7 +78,7 @@ export function messageMoveWords(
   kind: "deliver" | "lose",
   { message, fate }: Letter,
   say: Say,
-): Pick<Offer, "kind" | "label" | "description"> {
+): Pick<MoveOffer, "kind" | "label" | "description"> {
   const [what, to] = [messageWords(message, say), nodeName(message.to)];
   if (kind === "lose") {
     return { kind, label: say("Drop"), description: say("Drop {0} on its way to {1}", what, to) };

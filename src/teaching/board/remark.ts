@@ -1,6 +1,6 @@
 import { rules, type Effect, type RaftState, type RuleId } from "../../raft/index.ts";
 import type { NodeInput } from "../../sources/scenario/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 
 /** One step of a node, and what came of it. */
@@ -10,7 +10,7 @@ export interface TakenStep extends NodeInput {
 }
 
 /** A sentence about a move. If there are too many, those with the lowest weight are left out. */
-export interface Remark extends Sentence {
+export interface Remark extends CitedSentence {
   readonly weight: number;
 }
 

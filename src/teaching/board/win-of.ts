@@ -1,16 +1,16 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import { inNames } from "../../views/presenter/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
 import { commandWords, entryWords, nodeName, readWords } from "./phrases.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
-export function winOf({ feats }: Game, say: Say): readonly Sentence[] | null {
+export function winOf({ feats }: Game, say: Say): readonly CitedSentence[] | null {
   return feats?.map((feat) => featSentence(feat, say)) ?? null;
 }
 
-function featSentence(feat: Feat, say: Say): Sentence {
+function featSentence(feat: Feat, say: Say): CitedSentence {
   switch (feat.kind) {
     case "breaks": {
       const { text, section } = feat.finding;

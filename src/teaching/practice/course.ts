@@ -4,13 +4,13 @@ import type { QuestionKind } from "../questions/index.ts";
 import type { LessonId } from "./lessons.ts";
 
 /** Something that the practice page shows. The id of a puzzle may also be that of a teacher's own. */
-export type Exercise =
+export type CourseExercise =
   | { readonly kind: "puzzle"; readonly id: string }
   | { readonly kind: "questions"; readonly id: QuestionKind };
 
-export type CourseItem = Exercise | { readonly kind: "lesson"; readonly id: LessonId };
+export type CourseItem = CourseExercise | { readonly kind: "lesson"; readonly id: LessonId };
 
-export interface Chapter {
+export interface CourseChapter {
   readonly id: string;
   readonly title: (say: Say) => string;
   /** `lesson` explains an exercise. */
@@ -18,7 +18,7 @@ export interface Chapter {
 }
 
 /** Each exercise comes after the lesson that explains it. The puzzles go from the easiest to the hardest. */
-export const chapters: readonly Chapter[] = [
+export const courseChapters: readonly CourseChapter[] = [
   {
     id: "elections",
     title: (say) => say("Elections"),
@@ -87,7 +87,7 @@ export const chapters: readonly Chapter[] = [
   },
 ];
 
-export const courseExercises: readonly Exercise[] = chapters
+export const courseExercises: readonly CourseExercise[] = courseChapters
   .flatMap(({ items }) => items)
   .flatMap((item) => (item.kind === "lesson" ? [] : [item]));
 
@@ -96,11 +96,11 @@ export function isSameItem(one: CourseItem, other: CourseItem): boolean {
 }
 
 /** Undefined for a teacher's own puzzle. */
-export function chapterOf(item: CourseItem): Chapter | undefined {
-  return chapters.find(({ items }) => items.some((each) => isSameItem(each, item)));
+export function chapterOf(item: CourseItem): CourseChapter | undefined {
+  return courseChapters.find(({ items }) => items.some((each) => isSameItem(each, item)));
 }
 
-export function lessonFor(exercise: Exercise): LessonId | undefined {
+export function lessonFor(exercise: CourseExercise): LessonId | undefined {
   return chapterOf(exercise)?.items.find((each) => isSameItem(each, exercise))?.lesson;
 }
 

@@ -2,7 +2,7 @@ import { Pace } from "../../platform/index.ts";
 import { isAnsweredRight, type PracticeAnswers, type PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, isWonBy, levelOf, readLevel, type Level } from "../puzzles/index.ts";
 import { questionKinds, type QuestionKind } from "../questions/index.ts";
-import { rightAnswersNeeded, Standing, type PracticeSetting } from "./standing.ts";
+import { rightAnswersNeeded, CourseStanding, type PracticeSetting } from "./standing.ts";
 
 /**
  * Finds out what answers reach, as marking does. It remembers its last results, so after a click it judges only
@@ -13,7 +13,7 @@ export class Examiner {
   /** By their texts. */
   #levels: ReadonlyMap<string, Level> = new Map();
 
-  async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<Standing> {
+  async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<CourseStanding> {
     const pace = new Pace();
     const verdicts = new Map<string, boolean>();
     const holds = async (claim: unknown, judge: () => boolean): Promise<boolean> => {
@@ -40,7 +40,7 @@ export class Examiner {
       right.set(kind, count);
     }
     this.#verdicts = verdicts;
-    return new Standing(setting, answers, { ownLevels, won, right });
+    return new CourseStanding(setting, answers, { ownLevels, won, right });
   }
 
   async #ownLevels(task: PracticeTask | null, pace: Pace): Promise<ReadonlyMap<string, Level>> {

@@ -1,6 +1,6 @@
 export { AnswerKeeper, type SparePlace } from "./answer-keeper.ts";
-export type { CourseItem, Exercise } from "./course.ts";
+export type { CourseItem, CourseExercise } from "./course.ts";
 export { isLessonId, type LessonId } from "./lessons.ts";
-export { outlineOf, rowOfItem, type OutlineRow } from "./outline.ts";
+export { courseOutlineOf, rowOfItem, type OutlineRow } from "./outline.ts";
 export { PracticeSession, type PracticePlace } from "./practice-session.ts";
-export type { Standing } from "./standing.ts";
+export type { CourseStanding } from "./standing.ts";

@@ -1,9 +1,9 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { titleOf } from "../questions/index.ts";
-import { chapters, isSameItem, type CourseItem } from "./course.ts";
+import { questionTitleOf } from "../questions/index.ts";
+import { courseChapters, isSameItem, type CourseItem } from "./course.ts";
 import { lessonTitle, type LessonId } from "./lessons.ts";
-import type { Standing } from "./standing.ts";
+import type { CourseStanding } from "./standing.ts";
 
 /** A row of the tree in the side bar. */
 export interface OutlineRow {
@@ -30,9 +30,9 @@ export type PractiseArgument =
   | { readonly showsMistake: true };
 
 /** The teacher's task, if there is one, and then the chapters. */
-export function outlineOf(standing: Standing, say: Say): readonly OutlineRow[] {
+export function courseOutlineOf(standing: CourseStanding, say: Say): readonly OutlineRow[] {
   const { asked, firstOpen } = standing;
-  const ofChapters = chapters.map(({ id, title, items }) => {
+  const ofChapters = courseChapters.map(({ id, title, items }) => {
     const done = items.filter((item) => standing.isDone(item)).length;
     const isOpen = asked.length === 0 && items.some((item) => isSameItem(item, firstOpen));
     const children = items.map((item) => itemRow(id, item, standing, say));
@@ -53,14 +53,14 @@ export function rowOfItem(rows: readonly OutlineRow[], item: CourseItem): Outlin
   )[0];
 }
 
-export function itemTitle(item: CourseItem, standing: Standing, say: Say): string {
+export function itemTitle(item: CourseItem, standing: CourseStanding, say: Say): string {
   switch (item.kind) {
     case "lesson":
       return lessonTitle(item.id, say);
     case "puzzle":
       return standing.level(item.id)?.title ?? item.id;
     case "questions":
-      return titleOf(item.id, say);
+      return questionTitleOf(item.id, say);
     default:
       return unreachable(item);
   }
@@ -71,7 +71,7 @@ const doneIcon = { id: "pass-filled", colour: "testing.iconPassed" };
 const kindIcons = { lesson: "play-circle", puzzle: "extensions", questions: "question" };
 const leaf = { isOpen: false, children: [] };
 
-function mistakeRows({ setting: { mistake } }: Standing, say: Say): readonly OutlineRow[] {
+function mistakeRows({ setting: { mistake } }: CourseStanding, say: Say): readonly OutlineRow[] {
   if (mistake === null) return [];
   return [
     {
@@ -86,7 +86,7 @@ function mistakeRows({ setting: { mistake } }: Standing, say: Say): readonly Out
   ];
 }
 
-function taskRows(standing: Standing, say: Say): readonly OutlineRow[] {
+function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
   const { asked, answers } = standing;
   if (asked.length === 0) return [];
   const points = asked.reduce((sum, item) => sum + standing.pointsFor(item), 0);
@@ -126,7 +126,7 @@ function groupRow(key: string, label: string, isDone: boolean, children: readonl
   return { key, label, icon, argument: null, children };
 }
 
-function itemRow(parent: string, item: CourseItem, standing: Standing, say: Say): OutlineRow {
+function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say: Say): OutlineRow {
   const label = itemTitle(item, standing, say);
   const isDone = standing.isDone(item);
   const { kind, state, about } = wordsFor(item, standing, say);
@@ -144,7 +144,7 @@ function itemRow(parent: string, item: CourseItem, standing: Standing, say: Say)
   };
 }
 
-function wordsFor(item: CourseItem, standing: Standing, say: Say) {
+function wordsFor(item: CourseItem, standing: CourseStanding, say: Say) {
   const isDone = standing.isDone(item);
   switch (item.kind) {
     case "lesson": {
@@ -166,7 +166,7 @@ function wordsFor(item: CourseItem, standing: Standing, say: Say) {
   }
 }
 
-function pointsText(item: CourseItem, standing: Standing, say: Say): string {
+function pointsText(item: CourseItem, standing: CourseStanding, say: Say): string {
   const [points, most] = [standing.pointsFor(item), standing.mostPointsFor(item)];
   if (points > 0 && points < most) return say("{0} of {1} points", points, most);
   return most === 1 ? say("1 point") : say("{0} points", most);

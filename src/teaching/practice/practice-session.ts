@@ -1,16 +1,16 @@
 import { invariant, unreachable } from "../../raft/index.ts";
-import type { Film, Screen, Wish } from "../../views/practice/index.ts";
+import type { Film, PracticeScreen, Wish } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
 import type { AnswerKeeper, AnswersChange } from "./answer-keeper.ts";
-import { chapterOf, lessonFor, type CourseItem, type Exercise } from "./course.ts";
+import { chapterOf, lessonFor, type CourseItem, type CourseExercise } from "./course.ts";
 import { Examiner } from "./examiner.ts";
 import { lessonTitle } from "./lessons.ts";
 import { mergedAnswers } from "./merged-answers.ts";
 import { itemTitle } from "./outline.ts";
 import { QuestionAtHand } from "./question-at-hand.ts";
-import type { PracticeSetting, Standing } from "./standing.ts";
+import type { PracticeSetting, CourseStanding } from "./standing.ts";
 
 export interface PracticeOptions {
   readonly say: Say;
@@ -19,12 +19,12 @@ export interface PracticeOptions {
   /** Looks at the workspace. `keeper` is null unless the answers belong there. */
   readonly look: () => Promise<PracticeSetting & { readonly keeper: AnswerKeeper | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
-  readonly changed: (standing: Standing, screen: Screen | null) => void;
+  readonly changed: (standing: CourseStanding, screen: PracticeScreen | null) => void;
 }
 
 /** What the page shows, in a form that outlasts a reload of the window. */
 export interface PracticePlace {
-  readonly exercise: Exercise;
+  readonly exercise: CourseExercise;
   readonly moves: readonly string[];
 }
 
@@ -46,12 +46,12 @@ export class PracticeSession {
   /** The attempts in progress, by the id of the puzzle. */
   readonly #plays = new Map<string, Play>();
   #keeper: AnswerKeeper;
-  #latest: Standing | undefined;
+  #latest: CourseStanding | undefined;
   #shown: Shown | undefined;
   /** The exercise that the user has left for its lesson. */
-  #left: Exercise | undefined;
+  #left: CourseExercise | undefined;
   #film: Film | null = null;
-  #screen: Screen | null = null;
+  #screen: PracticeScreen | null = null;
   #turn = 0;
   #steps: Promise<unknown> = Promise.resolve();
 
@@ -69,13 +69,13 @@ export class PracticeSession {
   }
 
   /** The first exercise that is not done. But from a lesson, the user returns to the one that led there. */
-  get upNext(): Exercise {
+  get upNext(): CourseExercise {
     const left = this.#left;
     return left === undefined || this.#standing.isDone(left) ? this.#standing.firstOpen : left;
   }
 
   /** Reads the task and the answers again. Looking writes no new file. */
-  refresh(): Promise<Standing> {
+  refresh(): Promise<CourseStanding> {
     return this.#inTurn(async () => {
       await this.#look();
       return await this.#tell();
@@ -83,7 +83,7 @@ export class PracticeSession {
   }
 
   /** As `refresh`, for a user who sets out to practise: earlier wins now go into the file of a course. */
-  begin(): Promise<Standing> {
+  begin(): Promise<CourseStanding> {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
@@ -92,7 +92,7 @@ export class PracticeSession {
   }
 
   /** Stores something that did not happen on the page, such as a name or a lesson that was watched. */
-  store(change: AnswersChange): Promise<Standing> {
+  store(change: AnswersChange): Promise<CourseStanding> {
     return this.#inTurn(async () => {
       await this.#look();
       await this.#carryOver();
@@ -102,7 +102,7 @@ export class PracticeSession {
   }
 
   /** Shows an exercise, and makes these moves in it. Answers false if there is no such puzzle. */
-  open(exercise: Exercise, moves: readonly string[] = []): Promise<boolean> {
+  open(exercise: CourseExercise, moves: readonly string[] = []): Promise<boolean> {
     return this.#inTurn(async () => {
       if (this.#latest === undefined) await this.#look();
       const shown = this.#shownFor(exercise);
@@ -144,7 +144,7 @@ export class PracticeSession {
     await this.#steps;
   }
 
-  get #standing(): Standing {
+  get #standing(): CourseStanding {
     invariant(this.#latest !== undefined, "each first step looks at the workspace");
     return this.#latest;
   }
@@ -181,7 +181,7 @@ export class PracticeSession {
     );
   }
 
-  #shownFor(exercise: Exercise): Shown | undefined {
+  #shownFor(exercise: CourseExercise): Shown | undefined {
     if (exercise.kind === "questions") {
       const asked = QuestionAtHand.of(exercise.id, this.#keeper.answers, this.#options.say);
       return { kind: "questions", asked };
@@ -265,12 +265,12 @@ export class PracticeSession {
     await this.#keeper.change((answers) => withSolution(answers, id, moves));
   }
 
-  async #examine(setting = this.#standing.setting): Promise<Standing> {
+  async #examine(setting = this.#standing.setting): Promise<CourseStanding> {
     this.#latest = await this.#examiner.examine(setting, this.#keeper.answers);
     return this.#latest;
   }
 
-  async #tell(): Promise<Standing> {
+  async #tell(): Promise<CourseStanding> {
     const standing = await this.#examine();
     this.#followFiles();
     const screen = this.#shown && this.#screenOf(this.#shown);
@@ -295,7 +295,7 @@ export class PracticeSession {
     this.#film = null;
   }
 
-  #screenOf(shown: Shown): Screen {
+  #screenOf(shown: Shown): PracticeScreen {
     const { say } = this.#options;
     const standing = this.#standing;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
@@ -314,19 +314,19 @@ export class PracticeSession {
   }
 }
 
-function exerciseOf(shown: Exclude<Shown, { kind: "file" }>): Exercise {
+function exerciseOf(shown: Exclude<Shown, { kind: "file" }>): CourseExercise {
   return shown.kind === "puzzle"
     ? { kind: "puzzle", id: shown.id }
     : { kind: "questions", id: shown.asked.kind };
 }
 
 /** A film can be long, and never changes. */
-function isSameScreen(one: Screen, other: Screen | null): boolean {
-  const textOf = (screen: Screen) => JSON.stringify({ ...screen, film: null });
+function isSameScreen(one: PracticeScreen, other: PracticeScreen | null): boolean {
+  const textOf = (screen: PracticeScreen) => JSON.stringify({ ...screen, film: null });
   return other !== null && one.film === other.film && textOf(one) === textOf(other);
 }
 
-function placeText(exercise: Exercise, say: Say): string {
+function placeText(exercise: CourseExercise, say: Say): string {
   const chapter = chapterOf(exercise)?.title(say) ?? say("Your Task");
   if (exercise.kind === "questions") return say("{0} · Questions", chapter);
   if (!isPuzzleId(exercise.id)) return say("{0} · Puzzle", chapter);

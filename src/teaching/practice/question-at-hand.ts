@@ -13,12 +13,12 @@ import {
   isRightAnswer,
   outcomeOf,
   questionOf,
-  titleOf,
+  questionTitleOf,
   type Question,
   type QuestionKind,
 } from "../questions/index.ts";
 import { mergedAnswers } from "./merged-answers.ts";
-import type { Standing } from "./standing.ts";
+import type { CourseStanding } from "./standing.ts";
 
 /** One numbered question. Its picks are only in the stored answers, so the page explains nothing that is not stored. */
 export class QuestionAtHand {
@@ -73,7 +73,7 @@ export class QuestionAtHand {
     return mergedAnswers(answers, withAnswer(noAnswers, this.kind, answer));
   }
 
-  screen(standing: Standing, say: Say): QuestionScreen {
+  screen(standing: CourseStanding, say: Say): QuestionScreen {
     const { answers } = standing;
     const { situation, board, parts } = this.question;
     const picks = this.#picksIn(answers);
@@ -85,7 +85,7 @@ export class QuestionAtHand {
       return { prompt, picks: howMany, options, marked, outcome };
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
-    const title = titleOf(this.kind, say);
+    const title = questionTitleOf(this.kind, say);
     const tally = standing.tally(this.kind, say);
     const isDone = standing.isDone({ kind: "questions", id: this.kind });
     return { kind: "question", title, tally, isDone, situation, board, parts: shown, isRight };

@@ -3,7 +3,7 @@ import type { Say } from "../../views/wording/index.ts";
 import type { PracticeAnswers, PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, levelOf, type Level } from "../puzzles/index.ts";
 import type { QuestionKind } from "../questions/index.ts";
-import { courseExercises, isSameItem, type CourseItem, type Exercise } from "./course.ts";
+import { courseExercises, isSameItem, type CourseItem, type CourseExercise } from "./course.ts";
 
 /** What the workspace and the editor say, apart from the answers. */
 export interface PracticeSetting {
@@ -15,7 +15,7 @@ export interface PracticeSetting {
 }
 
 /** What the answers reach. */
-export interface Reached {
+export interface AnswersReach {
   /** The teacher's own puzzles, by their ids. */
   readonly ownLevels: ReadonlyMap<string, Level>;
   /** The puzzles whose stored moves win. */
@@ -30,14 +30,14 @@ export function rightAnswersNeeded(kind: QuestionKind, task: PracticeTask | null
 }
 
 /** How far a student is at one moment. */
-export class Standing {
+export class CourseStanding {
   readonly setting: PracticeSetting;
   readonly answers: PracticeAnswers;
   /** What the task asks for, in its order. */
-  readonly asked: readonly Exercise[];
-  readonly #reached: Reached;
+  readonly asked: readonly CourseExercise[];
+  readonly #reached: AnswersReach;
 
-  constructor(setting: PracticeSetting, answers: PracticeAnswers, reached: Reached) {
+  constructor(setting: PracticeSetting, answers: PracticeAnswers, reached: AnswersReach) {
     const { puzzles = [], questions = [] } = setting.task ?? {};
     this.setting = setting;
     this.answers = answers;
@@ -49,12 +49,12 @@ export class Standing {
   }
 
   /** All exercises, each once: those of the task, and then the rest of the course. */
-  get exercises(): readonly Exercise[] {
+  get exercises(): readonly CourseExercise[] {
     return [...this.asked, ...courseExercises.filter((each) => !this.isAsked(each))];
   }
 
   /** The first exercise that is not done, or else the very first one. */
-  get firstOpen(): Exercise {
+  get firstOpen(): CourseExercise {
     const { exercises } = this;
     const first = exercises.find((each) => !this.isDone(each)) ?? exercises[0];
     invariant(first !== undefined, "the course has an exercise");
@@ -65,7 +65,7 @@ export class Standing {
    * Where Next leads: to the following exercise that is not done, and from the end back to one that was
    * skipped. The task is finished before the rest of the course.
    */
-  after(exercise: Exercise): Exercise | undefined {
+  after(exercise: CourseExercise): CourseExercise | undefined {
     const lists = this.isAsked(exercise) ? [this.asked, this.exercises] : [this.exercises];
     const open = lists.flatMap((list) => {
       const at = list.findIndex((each) => isSameItem(each, exercise));

@@ -1,8 +1,8 @@
 import { paced } from "../../platform/index.ts";
 import { Game, lineOfMove } from "../../sources/scenario/index.ts";
-import type { Film, PuzzleScreen, Sentence } from "../../views/practice/index.ts";
+import type { Film, PuzzleScreen, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { frameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
+import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
 import { leftOutOf } from "./left-out.ts";
 import type { Level } from "./level.ts";
 import { ruleBackFilm } from "./rule-back-film.ts";
@@ -36,12 +36,13 @@ export class Attempt {
     const [game, say] = [this.#game, this.#say];
     const { title, shows, ignoring, puzzle } = this.#level;
     const offers = offersOf(game, say);
-    const frame = frameOf(game, say);
+    const frame = boardFrameOf(game, say);
     const win = winOf(game, say);
     const stuck = { text: say("No move is left. Undo some moves, or start over."), section: "" };
     const isStuck = offers.length === 0 && win === null;
     // A file without a line `shows` has its goal in that place.
-    const lesson: readonly Sentence[] = shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
+    const lesson: readonly CitedSentence[] =
+      shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
     return {
       kind: "puzzle",
       title,

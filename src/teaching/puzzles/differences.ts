@@ -9,14 +9,14 @@ import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 
 /** One move, as it ends without a rule and with the rule kept. */
-export interface Outcomes<T> {
+export interface RuleOutcomes<T> {
   readonly before: T;
   readonly without: T;
   readonly kept: T;
 }
 
 /** Something that a node does differently if it keeps the rule. */
-export interface Difference {
+export interface RuleDifference {
   readonly text: string;
   /** Where the board with the rule shows it. */
   readonly spots: readonly Spot[];
@@ -26,7 +26,7 @@ export interface Difference {
  * What a move changes differently with the rule: in the nodes, in what they send, and in what the clients are
  * told. Of each it names only the first difference, because the others follow from that one.
  */
-export function differencesOf(boards: Outcomes<Board>, say: Say): readonly Difference[] {
+export function differencesOf(boards: RuleOutcomes<Board>, say: Say): readonly RuleDifference[] {
   const ofNodes = boards.kept.nodes.flatMap((kept, at) => {
     const [before = kept, without = kept] = [boards.before.nodes[at], boards.without.nodes[at]];
     return nodeDifference({ before, without, kept }, say) ?? [];
@@ -40,13 +40,13 @@ export function differencesOf(boards: Outcomes<Board>, say: Say): readonly Diffe
   return [...ofNodes, ofMessages ?? [], answerDifference(boards, say) ?? []].flat();
 }
 
-function nodeDifference(nodes: Outcomes<BoardNode>, say: Say): Difference | undefined {
+function nodeDifference(nodes: RuleOutcomes<BoardNode>, say: Say): RuleDifference | undefined {
   const text = roleText(nodes, say);
   if (text !== undefined) return { text, spots: [{ kind: "node", node: nodes.kept.id }] };
   return logDifference(nodes, say) ?? commitDifference(nodes, say);
 }
 
-function roleText({ without, kept }: Outcomes<BoardNode>, say: Say): string | undefined {
+function roleText({ without, kept }: RuleOutcomes<BoardNode>, say: Say): string | undefined {
   const { name, currentTerm, votedFor, role } = kept;
   if (kept.isUp !== without.isUp) {
     return kept.isUp ? say("{0} goes on running.", name) : say("{0} stops.", name);
@@ -70,9 +70,9 @@ function roleText({ without, kept }: Outcomes<BoardNode>, say: Say): string | un
 }
 
 function logDifference(
-  { before, without, kept }: Outcomes<BoardNode>,
+  { before, without, kept }: RuleOutcomes<BoardNode>,
   say: Say,
-): Difference | undefined {
+): RuleDifference | undefined {
   const { id: node, name, log } = kept;
   const longer = log.length > without.log.length ? log : without.log;
   const at = longer.findIndex((_, place) => !isSameEntry(log[place], without.log[place]));
@@ -92,9 +92,9 @@ function logDifference(
 }
 
 function commitDifference(
-  { without, kept }: Outcomes<BoardNode>,
+  { without, kept }: RuleOutcomes<BoardNode>,
   say: Say,
-): Difference | undefined {
+): RuleDifference | undefined {
   const [own, other] = [kept.commitIndex ?? 0, without.commitIndex ?? 0];
   if (own === other) return undefined;
   const { id: node, name } = kept;
@@ -108,10 +108,10 @@ function commitDifference(
 
 /** A message that is sent only with the rule, or says something else with it. */
 function changedMessage(
-  { without, kept }: Outcomes<Board>,
+  { without, kept }: RuleOutcomes<Board>,
   kind: "request" | "reply",
   say: Say,
-): Difference | undefined {
+): RuleDifference | undefined {
   const message = kept.messages
     .filter(({ success }) => (success === null) === (kind === "request"))
     .find((each) => !isAmong(each, without.messages));
@@ -128,7 +128,10 @@ function changedMessage(
   return { text, spots };
 }
 
-function missingMessage({ without, kept }: Outcomes<Board>, say: Say): Difference | undefined {
+function missingMessage(
+  { without, kept }: RuleOutcomes<Board>,
+  say: Say,
+): RuleDifference | undefined {
   const message = without.messages.find((each) => !isAmong(each, kept.messages));
   if (message === undefined) return undefined;
   const [from, to] = [nodeName(message.from), nodeName(message.to)];
@@ -136,7 +139,10 @@ function missingMessage({ without, kept }: Outcomes<Board>, say: Say): Differenc
   return { text, spots: [{ kind: "node", node: message.from }] };
 }
 
-function answerDifference({ without, kept }: Outcomes<Board>, say: Say): Difference | undefined {
+function answerDifference(
+  { without, kept }: RuleOutcomes<Board>,
+  say: Say,
+): RuleDifference | undefined {
   const request = kept.requests.find(({ told }, at) => told !== without.requests[at]?.told);
   if (request === undefined) return undefined;
   const text =

@@ -1,9 +1,9 @@
 import type { RuleId } from "../../raft/index.ts";
 import { Game } from "../../sources/scenario/index.ts";
-import type { Film, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { boardOf, frameOf } from "../board/index.ts";
-import { differencesOf, type Difference } from "./differences.ts";
+import { boardOf, boardFrameOf } from "../board/index.ts";
+import { differencesOf, type RuleDifference } from "./differences.ts";
 import { leftOutOf } from "./left-out.ts";
 import type { Level } from "./level.ts";
 
@@ -22,7 +22,7 @@ export function* ruleBackFilm(
     const text = say(
       "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.",
     );
-    const frames = [frameOf(new Game(level, { isQuick: true }), say)];
+    const frames = [boardFrameOf(new Game(level, { isQuick: true }), say)];
     return { title, frames, conclusion: [plain(text), quoted(level.ignoring, say)] };
   }
   const frames = yield* framesOfPossible(game, lines, say);
@@ -55,11 +55,11 @@ function* framesOfPossible(
   game: Game,
   lines: readonly string[],
   say: Say,
-): Generator<void, readonly Frame[]> {
-  const frames = [frameOf(game, say)];
+): Generator<void, readonly BoardFrame[]> {
+  const frames = [boardFrameOf(game, say)];
   for (const line of lines) {
     yield;
-    if (game.play(line) === undefined) frames.push(frameOf(game, say));
+    if (game.play(line) === undefined) frames.push(boardFrameOf(game, say));
   }
   return frames;
 }
@@ -67,7 +67,7 @@ function* framesOfPossible(
 /** The place where two games with the same moves part. 0 moves means that their scenes differ. */
 interface Parting {
   readonly moves: number;
-  readonly differences: readonly Difference[];
+  readonly differences: readonly RuleDifference[];
 }
 
 /** Plays the puzzle as it is, beside one that leaves out only the rules in `ignoring`. */
@@ -118,7 +118,7 @@ function wonEvenSo(
   { made }: Game,
   lines: readonly string[],
   say: Say,
-): readonly Sentence[] {
+): readonly CitedSentence[] {
   const text =
     made.length === lines.length
       ? say("Your moves reach the goal even with the rule.")
@@ -130,11 +130,11 @@ function distinct(spots: readonly Spot[]): readonly Spot[] {
   return [...new Map(spots.map((spot) => [JSON.stringify(spot), spot])).values()];
 }
 
-function quoted(ids: readonly RuleId[], say: Say): Sentence {
+function quoted(ids: readonly RuleId[], say: Say): CitedSentence {
   const { text, section } = leftOutOf(ids);
   return { text: say("The rule: {0}", text), section };
 }
 
-function plain(text: string): Sentence {
+function plain(text: string): CitedSentence {
   return { text, section: "" };
 }

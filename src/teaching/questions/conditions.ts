@@ -1,5 +1,5 @@
 import type { Message, NodeId } from "../../raft/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
@@ -22,7 +22,7 @@ export interface ReceiverCondition {
   readonly label: string;
   readonly holds: boolean;
   /** The condition, applied to this request. Empty if another condition says it all. */
-  readonly why: readonly Sentence[];
+  readonly why: readonly CitedSentence[];
 }
 
 /** The conditions in the order of Figure 2. They only explain the reply, which a real node gives. */

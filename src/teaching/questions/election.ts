@@ -1,6 +1,6 @@
 import type { Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Frame, Sentence } from "../../views/practice/index.ts";
+import type { Film, BoardFrame, CitedSentence } from "../../views/practice/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { isSamePick } from "./outcome.ts";
@@ -216,7 +216,7 @@ function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart
   };
 }
 
-function whyVotes({ running }: Cluster, candidate: DrawnNode, say: Say): readonly Sentence[] {
+function whyVotes({ running }: Cluster, candidate: DrawnNode, say: Say): readonly CitedSentence[] {
   const others = running.filter((disk) => disk !== candidate);
   return [whyEnd(candidate, say), ...others.map((voter) => whyVote(candidate, voter, say))];
 }
@@ -257,7 +257,7 @@ function electionFrames(
   rehearsal: Rehearsal,
   { cluster, candidate, term }: { cluster: Cluster; candidate: DrawnNode; term: Term },
   say: Say,
-): readonly Frame[] {
+): readonly BoardFrame[] {
   const { id } = candidate;
   const name = nodeName(id);
   const isBehind = () => rehearsal.diskOf(id).currentTerm < term - 1;

@@ -1,5 +1,5 @@
 import { unreachable, type LogIndex, type Term } from "../../raft/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
@@ -23,7 +23,10 @@ export interface Flaw {
 export function flawsOf(nodes: readonly DrawnLog[]): readonly Flaw[] {
   return [
     ...nodes.map(fallingFlaw),
-    ...pairsOf(nodes).flatMap(([one, other]) => [matchingFlaw(one, other), startFlaw(one, other)]),
+    ...nodePairsOf(nodes).flatMap(([one, other]) => [
+      matchingFlaw(one, other),
+      startFlaw(one, other),
+    ]),
   ].filter((flaw) => flaw !== undefined);
 }
 
@@ -51,14 +54,16 @@ function startFlaw(one: DrawnLog, other: DrawnLog): Flaw | undefined {
   return { rule: "start", node, index: node.log.indexOf(term) + 1, term, witness };
 }
 
-export function pairsOf(nodes: readonly DrawnLog[]): readonly (readonly [DrawnLog, DrawnLog])[] {
+export function nodePairsOf(
+  nodes: readonly DrawnLog[],
+): readonly (readonly [DrawnLog, DrawnLog])[] {
   return nodes.flatMap((one, at) => nodes.slice(at + 1).map((other) => [one, other] as const));
 }
 
 export function whyImpossible(
   { rule, node, index, term, witness }: Flaw,
   say: Say,
-): readonly Sentence[] {
+): readonly CitedSentence[] {
   const [name, other] = [nodeName(node.id), nodeName(witness.id)];
   switch (rule) {
     case "falling": {

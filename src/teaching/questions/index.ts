@@ -1,3 +1,3 @@
-export { questionOf, titleOf } from "./kinds.ts";
+export { questionOf, questionTitleOf } from "./kinds.ts";
 export { isRightAnswer, outcomeOf } from "./outcome.ts";
 export { questionKinds, type AskedPart, type Question, type QuestionKind } from "./question.ts";

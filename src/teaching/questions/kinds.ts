@@ -21,7 +21,7 @@ export function questionOf(kind: QuestionKind, seed: number, say: Say): Question
   return makers[kind](seed, say);
 }
 
-export function titleOf(kind: QuestionKind, say: Say): string {
+export function questionTitleOf(kind: QuestionKind, say: Say): string {
   const titles: Record<QuestionKind, string> = {
     election: say("Who can be elected?"),
     reply: say("What does the node reply?"),

@@ -1,5 +1,6 @@
+import { majorityOf } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Film, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeOption, noneOption, orNone } from "./parts.ts";
@@ -10,15 +11,14 @@ import { Retelling } from "./retelling.ts";
 import {
   canWin,
   guardOf,
-  holds,
+  holdsEntry,
   isOnMajority,
-  majorityOf,
-  namesOf,
+  nodeNamesOf,
   prefixesOf,
   rivalsOf,
   whyGuarded,
   whyRivalWins,
-  type Prefix,
+  type LogPrefix,
 } from "./survival.ts";
 
 /**
@@ -42,7 +42,7 @@ export function lostQuestion(seed: number, say: Say): Question {
 
 interface Case {
   readonly nodes: readonly DrawnLog[];
-  readonly entry: Prefix;
+  readonly entry: LogPrefix;
 }
 
 /** Figure 8 (c). */
@@ -85,7 +85,7 @@ function drawCase(chance: Chance): Case {
   for (;;) {
     const nodes = drawReigns(chance, size, 4 + chance.below(2)).at(-1)?.after ?? [];
     const entries = nodes.flatMap(({ log }, at) =>
-      prefixesOf(log).filter((entry) => nodes.findIndex((node) => holds(node, entry)) === at),
+      prefixesOf(log).filter((entry) => nodes.findIndex((node) => holdsEntry(node, entry)) === at),
     );
     const cases = entries.map((entry) => ({ nodes, entry })).filter(teaches);
     if (cases.length > 0) return oneOf(chance, cases);
@@ -93,7 +93,7 @@ function drawCase(chance: Chance): Case {
 }
 
 function lackersOf({ entry, nodes }: Case): readonly DrawnLog[] {
-  return nodes.filter((node) => !holds(node, entry));
+  return nodes.filter((node) => !holdsEntry(node, entry));
 }
 
 /** The nodes that lack the entry, and whose logs end in a later term. */
@@ -103,7 +103,7 @@ function newerLackersOf(asked: Case): readonly DrawnLog[] {
 
 function spotsOf({ entry, nodes }: Case): readonly Spot[] {
   return nodes
-    .filter((node) => holds(node, entry))
+    .filter((node) => holdsEntry(node, entry))
     .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));
 }
 
@@ -129,14 +129,14 @@ function rivalsPart(asked: Case, say: Say): AskedPart {
   };
 }
 
-function whyOf(asked: Case, say: Say): readonly Sentence[] {
+function whyOf(asked: Case, say: Say): readonly CitedSentence[] {
   const { entry, nodes } = asked;
   const guard = guardOf(entry, nodes);
   if (guard !== undefined) return whyGuarded(guard, nodes, say);
   const losers = lackersOf(asked).filter((node) => !canWin(node, nodes));
   const tooOld = say(
     "{0} cannot win: a majority of the logs is more up-to-date.",
-    namesOf(losers, say),
+    nodeNamesOf(losers, say),
   );
   return [
     ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, asked, say)),
@@ -152,7 +152,7 @@ function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: DrawnLog): boolean =>
-    nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes);
+    nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes.length);
   const onMajority = {
     picked: pickOf([]),
     text: say(

@@ -1,4 +1,4 @@
-import type { Board, Film, Part, Sentence } from "../../views/practice/index.ts";
+import type { Board, Film, Part, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 
 /** The kinds of questions. `lab.jsonc` and files with answers store these ids. */
@@ -21,7 +21,7 @@ export interface AskedPart extends Part {
   /** The ids of exactly the options that are right. */
   readonly right: readonly string[];
   /** The rule, applied to this board. */
-  readonly why: readonly Sentence[];
+  readonly why: readonly CitedSentence[];
   /** The wrong answers to which known mistakes lead. */
   readonly mistakes: readonly { readonly picked: readonly string[]; readonly text: string }[];
 }

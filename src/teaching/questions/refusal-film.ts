@@ -1,5 +1,5 @@
 import { invariant, type NodeId, type Term } from "../../raft/index.ts";
-import type { Film, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Film, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { whyImpossible, type Flaw } from "./flaws.ts";
@@ -97,7 +97,7 @@ function showStart({ retelling, flaw: { node, index, term } }: Cast, say: Say): 
   retelling.show("", [{ text, section: "" }], [{ kind: "node", node: node.id }]);
 }
 
-function showRefusal({ retelling, flaw, leader, voter }: Cast, why: Sentence, say: Say): void {
+function showRefusal({ retelling, flaw, leader, voter }: Cast, why: CitedSentence, say: Say): void {
   const { id } = flaw.node;
   const underWay = (): readonly Spot[] =>
     retelling.board.messages.map(({ key }) => ({ kind: "message", key }));

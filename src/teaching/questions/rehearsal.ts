@@ -1,6 +1,6 @@
 import { invariant, slice, type NodeId } from "../../raft/index.ts";
 import type { Game, Letter } from "../../sources/scenario/index.ts";
-import type { Board, BoardMessage, Frame, Spot } from "../../views/practice/index.ts";
+import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, frameOfShot, type Shot } from "../board/index.ts";
 import { gameFrom } from "./game-from.ts";
@@ -64,11 +64,11 @@ export class Rehearsal {
     return { id, currentTerm, votedFor, log: slice(log, 1).map(({ term }) => term) };
   }
 
-  firstFrame(marked: readonly Spot[] = []): Frame {
+  firstFrame(marked: readonly Spot[] = []): BoardFrame {
     return { board: this.board, move: "", effects: [], marked };
   }
 
-  frameAfter(shot: Shot): Frame {
+  frameAfter(shot: Shot): BoardFrame {
     this.#held = null;
     const frame = frameOfShot(this.#game, shot, this.#say, { isTermsOnly: true });
     return { ...frame, board: this.#shown(frame.board) };

@@ -1,10 +1,10 @@
-import type { NodeId, Term } from "../../raft/index.ts";
+import { majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
-import { canWin, holds, majorityOf, votersFor } from "./survival.ts";
+import { canWin, holdsEntry, votersFor } from "./survival.ts";
 
 /** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
-export interface Reign {
+export interface DrawnReign {
   readonly term: Term;
   readonly leader: NodeId;
   /** The other nodes that have voted for the leader. */
@@ -24,11 +24,11 @@ const longestLog = 5;
  *
  * Any change to the order of the draws changes the question of every seed.
  */
-export function drawReigns(chance: Chance, size: number, count: number): readonly Reign[] {
+export function drawReigns(chance: Chance, size: number, count: number): readonly DrawnReign[] {
   let nodes: readonly DrawnLog[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, log: [] };
   });
-  const reigns: Reign[] = [];
+  const reigns: DrawnReign[] = [];
   while (reigns.length < count) {
     const previous = reigns.at(-1);
     const leader = drawLeader(chance, nodes, previous?.log ?? []);
@@ -44,7 +44,7 @@ export function drawReigns(chance: Chance, size: number, count: number): readonl
 
 function drawLeader(chance: Chance, nodes: readonly DrawnLog[], newest: readonly Term[]): DrawnLog {
   const able = nodes.filter((node) => canWin(node, nodes));
-  const behind = able.filter((node) => !holds(node, newest));
+  const behind = able.filter((node) => !holdsEntry(node, newest));
   return oneOf(chance, behind.length > 0 && chance.happens(0.85) ? behind : able);
 }
 
@@ -52,9 +52,9 @@ function drawReign(
   chance: Chance,
   before: readonly DrawnLog[],
   { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },
-): Reign {
+): DrawnReign {
   const others = before.filter((node) => node !== leader);
-  const needed = majorityOf(before) - 1;
+  const needed = majorityOf(before.length) - 1;
   const voters = shuffled(chance, votersFor(leader, others)).slice(0, needed);
   const added = chance.happens(0.6) ? [term] : [term, term];
   const log = [...leader.log, ...added].slice(0, longestLog);

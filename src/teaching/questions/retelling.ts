@@ -1,12 +1,19 @@
-import { invariant, slice, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
+import {
+  invariant,
+  majorityOf,
+  slice,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../raft/index.ts";
 import type { Game } from "../../sources/scenario/index.ts";
-import type { Board, Film, Frame, Sentence, Spot } from "../../views/practice/index.ts";
+import type { Board, Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardOf, nodeName } from "../board/index.ts";
 import { gameFrom } from "./game-from.ts";
 import { agreedLength, isAsUpToDate, type DrawnLog } from "./reachable.ts";
-import type { Reign } from "./reigns.ts";
-import { holds, majorityOf, namesOf, votersFor, type Prefix } from "./survival.ts";
+import type { DrawnReign } from "./reigns.ts";
+import { holdsEntry, nodeNamesOf, votersFor, type LogPrefix } from "./survival.ts";
 import { whyEnd, whyVote } from "./why-vote.ts";
 
 /** A leader needs a few messages for each entry; with so many, something has gone wrong. */
@@ -19,7 +26,7 @@ const mostMessages = 30;
 export class Retelling {
   readonly #game: Game;
   readonly #say: Say;
-  readonly #frames: Frame[] = [];
+  readonly #frames: BoardFrame[] = [];
   #commands = 0;
 
   /** With `isStepwise` a request carries one entry, so that a follower can get just a part of a log. */
@@ -40,11 +47,11 @@ export class Retelling {
     }
   }
 
-  show(move: string, effects: readonly Sentence[] = [], marked: readonly Spot[] = []): void {
+  show(move: string, effects: readonly CitedSentence[] = [], marked: readonly Spot[] = []): void {
     this.#frames.push({ board: this.board, move, effects, marked });
   }
 
-  film(title: string, conclusion: readonly Sentence[]): Film {
+  film(title: string, conclusion: readonly CitedSentence[]): Film {
     return { title, frames: this.#frames, conclusion };
   }
 
@@ -70,7 +77,7 @@ export class Retelling {
   }
 
   /** One frame for the election, and one for all that the leader does. Needs `isStepwise`. */
-  showReign({ term, leader, voters, log, before, after }: Reign): void {
+  showReign({ term, leader, voters, log, before, after }: DrawnReign): void {
     const say = this.#say;
     this.showElection(leader, term, voters);
     const name = nodeName(leader);
@@ -78,7 +85,7 @@ export class Retelling {
     this.fill(leader, log.length);
     const reached = after.filter((node) => {
       const old = before.find(({ id }) => id === node.id);
-      return node.id !== leader && old !== undefined && !holds(old, node.log);
+      return node.id !== leader && old !== undefined && !holdsEntry(old, node.log);
     });
     for (const node of reached) this.#copy(leader, node);
     this.play("lose all to all");
@@ -86,7 +93,12 @@ export class Retelling {
       ...(log.length > first ? [say("{0} appends a client's command.", name)] : []),
       ...[...new Set(reached.map((node) => node.log.length))].map((last) => {
         const nodes = reached.filter((node) => node.log.length === last);
-        return say("The log of {0} reaches {1} up to index {2}.", name, namesOf(nodes, say), last);
+        return say(
+          "The log of {0} reaches {1} up to index {2}.",
+          name,
+          nodeNamesOf(nodes, say),
+          last,
+        );
       }),
       ...(reached.length === 0 ? [say("The new entries of {0} reach nobody.", name)] : []),
     ];
@@ -95,9 +107,9 @@ export class Retelling {
   }
 
   /** Of the nodes that lack the entry, the most up-to-date one asks for votes. No frame if all have it. */
-  showBestRefused(entry: Prefix): void {
+  showBestRefused(entry: LogPrefix): void {
     const nodes = this.#nodes;
-    const lackers = nodes.filter((node) => !holds(node, entry));
+    const lackers = nodes.filter((node) => !holdsEntry(node, entry));
     const best = lackers.find(({ log }) => lackers.every((other) => isAsUpToDate(log, other.log)));
     if (best === undefined) return;
     const say = this.#say;
@@ -112,7 +124,7 @@ export class Retelling {
       entry.at(-1) ?? 0,
       nodeName(id),
       votes.length,
-      majorityOf(nodes),
+      majorityOf(nodes.length),
     );
     const refusers = nodes.filter((voter) => !isAsUpToDate(best.log, voter.log));
     const effects = [whyEnd(best, say), ...refusers.map((voter) => whyVote(best, voter, say))];
@@ -150,7 +162,7 @@ export class Retelling {
       "{0} wins term {1} with the votes of {2}, and appends the first entry of its term.",
       nodeName(id),
       term,
-      namesOf([candidate, ...granters], say),
+      nodeNamesOf([candidate, ...granters], say),
     );
     const votes = [
       whyEnd(candidate, say),

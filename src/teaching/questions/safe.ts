@@ -1,24 +1,24 @@
 import { invariant, type LogIndex } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Option, Sentence } from "../../views/practice/index.ts";
+import type { Film, Option, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns, type Reign } from "./reigns.ts";
+import { drawReigns, type DrawnReign } from "./reigns.ts";
 import { Retelling } from "./retelling.ts";
 import {
   guardOf,
-  holds,
+  holdsEntry,
   isOnMajority,
-  namesOf,
+  nodeNamesOf,
   prefixesOf,
   rivalsOf,
   whyGuarded,
   whyRivalWins,
-  type Prefix,
+  type LogPrefix,
 } from "./survival.ts";
 
 /**
@@ -48,7 +48,7 @@ export function safeQuestion(seed: number, say: Say): Question {
 
 /** A leader, and up to which index its entries have each property. */
 interface Case {
-  readonly reign: Reign;
+  readonly reign: DrawnReign;
   readonly onAll: LogIndex;
   readonly onMajority: LogIndex;
   readonly committed: LogIndex;
@@ -92,7 +92,7 @@ function drawCase(chance: Chance): Case {
 }
 
 /** Undefined if some entry has neither a proof that it is safe nor a proof that it can be lost. */
-function caseOf(reign: Reign): Case | undefined {
+function caseOf(reign: DrawnReign): Case | undefined {
   const { log, term, after } = reign;
   const entries = prefixesOf(log);
   const onAll = Math.min(...after.map((node) => agreedLength(log, node.log)));
@@ -103,7 +103,7 @@ function caseOf(reign: Reign): Case | undefined {
   return isProven ? { reign, onAll, onMajority, committed, safe } : undefined;
 }
 
-function optionsOf({ leader, log }: Reign, say: Say): readonly Option[] {
+function optionsOf({ leader, log }: DrawnReign, say: Say): readonly Option[] {
   const entries = log.map((term, at): Option => {
     const index = at + 1;
     const label = say("Entry {0} of term {1}", index, term);
@@ -113,7 +113,7 @@ function optionsOf({ leader, log }: Reign, say: Say): readonly Option[] {
 }
 
 /** The ids of the leader's entries up to `last`, without the first `skipped`. */
-function upTo({ leader, log }: Reign, last: LogIndex, skipped = 0): readonly string[] {
+function upTo({ leader, log }: DrawnReign, last: LogIndex, skipped = 0): readonly string[] {
   return orNone(log.map((_, at) => `${leader}:${at + 1}`).slice(skipped, last));
 }
 
@@ -163,15 +163,15 @@ function committedPart(asked: Case, say: Say): AskedPart {
   };
 }
 
-function whyCommitted({ reign, onMajority, committed }: Case, say: Say): readonly Sentence[] {
+function whyCommitted({ reign, onMajority, committed }: Case, say: Say): readonly CitedSentence[] {
   const { log, term, after } = reign;
   const entry = log.slice(0, onMajority);
-  const holders = after.filter((node) => holds(node, entry));
+  const holders = after.filter((node) => holdsEntry(node, entry));
   const counted = say(
     "The leader's last entry on a majority is entry {0} of term {1}. It is on {2}.",
     onMajority,
     entry.at(-1) ?? 0,
-    namesOf(holders, say),
+    nodeNamesOf(holders, say),
   );
   const judged =
     committed > 0
@@ -218,13 +218,13 @@ function safePart(asked: Case, say: Say): AskedPart {
 }
 
 /** The first entry that can be lost, and a node that would overwrite it. Undefined if all are safe. */
-function firstLoss({ reign, safe }: Case): { entry: Prefix; rival: DrawnLog } | undefined {
+function firstLoss({ reign, safe }: Case): { entry: LogPrefix; rival: DrawnLog } | undefined {
   const entry = reign.log.slice(0, safe + 1);
   const [rival] = rivalsOf(entry, reign.after);
   return rival && { entry, rival };
 }
 
-function whySafe(asked: Case, say: Say): readonly Sentence[] {
+function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
   const { log, after: nodes } = asked.reign;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");

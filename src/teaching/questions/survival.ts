@@ -1,5 +1,5 @@
-import type { Term } from "../../raft/index.ts";
-import type { Sentence } from "../../views/practice/index.ts";
+import { majorityOf, type Term } from "../../raft/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { agreedLength, isAsUpToDate, type DrawnLog } from "./reachable.ts";
@@ -8,18 +8,14 @@ import { agreedLength, isAsUpToDate, type DrawnLog } from "./reachable.ts";
 // have neither, because only a chain of several leaders loses the entry; no question asks about these.
 
 /** An entry, given as the terms of a log that ends with it. By Log Matching (§5.3) these belong together. */
-export type Prefix = readonly Term[];
+export type LogPrefix = readonly Term[];
 
-export function holds({ log }: DrawnLog, entry: Prefix): boolean {
+export function holdsEntry({ log }: DrawnLog, entry: LogPrefix): boolean {
   return agreedLength(entry, log) === entry.length;
 }
 
-export function majorityOf(nodes: readonly DrawnLog[]): number {
-  return Math.floor(nodes.length / 2) + 1;
-}
-
-export function isOnMajority(entry: Prefix, nodes: readonly DrawnLog[]): boolean {
-  return nodes.filter((node) => holds(node, entry)).length >= majorityOf(nodes);
+export function isOnMajority(entry: LogPrefix, nodes: readonly DrawnLog[]): boolean {
+  return nodes.filter((node) => holdsEntry(node, entry)).length >= majorityOf(nodes.length);
 }
 
 /** §5.4.1: the nodes that would vote for the candidate in a new term. */
@@ -29,12 +25,12 @@ export function votersFor(candidate: DrawnLog, nodes: readonly DrawnLog[]): read
 
 /** Current terms do not matter: a node can start elections until its term is the newest. */
 export function canWin(candidate: DrawnLog, nodes: readonly DrawnLog[]): boolean {
-  return votersFor(candidate, nodes).length >= majorityOf(nodes);
+  return votersFor(candidate, nodes).length >= majorityOf(nodes.length);
 }
 
 /** The nodes that lack the entry and can be the next leader. Each of them proves that it can be lost. */
-export function rivalsOf(entry: Prefix, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
-  return nodes.filter((node) => !holds(node, entry) && canWin(node, nodes));
+export function rivalsOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+  return nodes.filter((node) => !holdsEntry(node, entry) && canWin(node, nodes));
 }
 
 /**
@@ -44,28 +40,28 @@ export function rivalsOf(entry: Prefix, nodes: readonly DrawnLog[]): readonly Dr
  * Both stay true for ever. Every winner needs a vote from a node with the guard, so it has the guard itself.
  * It then removes the guard from no log, and a part of its log that lacks the guard is less up-to-date.
  */
-export function guardOf(entry: Prefix, nodes: readonly DrawnLog[]): Prefix | undefined {
+export function guardOf(entry: LogPrefix, nodes: readonly DrawnLog[]): LogPrefix | undefined {
   return nodes
-    .filter((node) => holds(node, entry))
+    .filter((node) => holdsEntry(node, entry))
     .flatMap(({ log }) => prefixesOf(log).slice(entry.length - 1))
     .find(
       (guard) =>
         isOnMajority(guard, nodes) &&
-        nodes.every((node) => holds(node, guard) || !isAsUpToDate(node.log, guard)),
+        nodes.every((node) => holdsEntry(node, guard) || !isAsUpToDate(node.log, guard)),
     );
 }
 
 /** The entries of a log, first to last. */
-export function prefixesOf(log: readonly Term[]): readonly Prefix[] {
+export function prefixesOf(log: readonly Term[]): readonly LogPrefix[] {
   return log.map((_, at) => log.slice(0, at + 1));
 }
 
 export function whyGuarded(
-  guard: Prefix,
+  guard: LogPrefix,
   nodes: readonly DrawnLog[],
   say: Say,
-): readonly Sentence[] {
-  const holders = nodes.filter((node) => holds(node, guard));
+): readonly CitedSentence[] {
+  const holders = nodes.filter((node) => holdsEntry(node, guard));
   const [index, term] = [guard.length, guard.at(-1) ?? 0];
   if (holders.length === nodes.length) {
     const text = say(
@@ -80,7 +76,7 @@ export function whyGuarded(
         "Entry {0} of term {1} is on a majority ({2}), and no log without it ends in a later term. So these nodes refuse every candidate that lacks it.",
         index,
         term,
-        namesOf(holders, say),
+        nodeNamesOf(holders, say),
       ),
       section: "§5.4.1",
     },
@@ -96,9 +92,9 @@ export function whyGuarded(
 
 export function whyRivalWins(
   rival: DrawnLog,
-  { entry, nodes }: { readonly entry: Prefix; readonly nodes: readonly DrawnLog[] },
+  { entry, nodes }: { readonly entry: LogPrefix; readonly nodes: readonly DrawnLog[] },
   say: Say,
-): Sentence {
+): CitedSentence {
   const voters = votersFor(rival, nodes).filter((node) => node !== rival);
   const text = say(
     "{0} lacks entry {1} of term {2}, and can still win: its log ends at index {3} in term {4}, which is up-to-date enough for {5}.",
@@ -107,12 +103,12 @@ export function whyRivalWins(
     entry.at(-1) ?? 0,
     rival.log.length,
     rival.log.at(-1) ?? 0,
-    namesOf(voters, say),
+    nodeNamesOf(voters, say),
   );
   return { text, section: "§5.4.1" };
 }
 
-export function namesOf(nodes: readonly DrawnLog[], say: Say): string {
+export function nodeNamesOf(nodes: readonly DrawnLog[], say: Say): string {
   const ids = nodes.map(({ id }) => nodeName(id));
   return joined(ids, say);
 }

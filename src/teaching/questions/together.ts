@@ -1,14 +1,14 @@
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Sentence } from "../../views/practice/index.ts";
+import type { Film, CitedSentence } from "../../views/practice/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
-import { flawsOf, logRules, pairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
+import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
 import { mistakesBeside, nodeOption } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
-import { drawReigns, type Reign } from "./reigns.ts";
+import { drawReigns, type DrawnReign } from "./reigns.ts";
 import { Retelling } from "./retelling.ts";
 
 /**
@@ -53,7 +53,10 @@ export function togetherQuestion(seed: number, say: Say): Question {
 
 const newestTerm = 5;
 
-function drawPossible(chance: Chance): { reigns: readonly Reign[]; nodes: readonly DrawnLog[] } {
+function drawPossible(chance: Chance): {
+  reigns: readonly DrawnReign[];
+  nodes: readonly DrawnLog[];
+} {
   for (;;) {
     const reigns = drawReigns(chance, 3, 3 + chance.below(2));
     const { term, after: nodes } = reigns.at(-1) ?? { term: 0, after: [] };
@@ -95,10 +98,10 @@ function isInConflict([one, other]: readonly [DrawnLog, DrawnLog]): boolean {
 
 /** Both answers need logs that contradict each other; otherwise the looks would tell the answer. */
 function looksSuspicious(nodes: readonly DrawnLog[]): boolean {
-  return nodes.every(({ log }) => log.length > 1) && pairsOf(nodes).some(isInConflict);
+  return nodes.every(({ log }) => log.length > 1) && nodePairsOf(nodes).some(isInConflict);
 }
 
-function possiblePart(answer: "yes" | "no", why: readonly Sentence[], say: Say): AskedPart {
+function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: Say): AskedPart {
   return {
     prompt: say("Can these logs occur at the same moment?"),
     picks: "one",
@@ -128,7 +131,7 @@ function placePart(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): AskedPart 
   const right = nodes
     .filter((node) => node === flaw.node || node === flaw.witness)
     .map(({ id }) => id);
-  const harmless = pairsOf(nodes).filter(
+  const harmless = nodePairsOf(nodes).filter(
     (pair) => isInConflict(pair) && flawsOf(pair).length === 0,
   );
   return {
@@ -166,7 +169,7 @@ function rulePart(order: readonly LogRule[], flaw: Flaw, say: Say): AskedPart {
   };
 }
 
-function whyPossible(reigns: readonly Reign[], say: Say): readonly Sentence[] {
+function whyPossible(reigns: readonly DrawnReign[], say: Say): readonly CitedSentence[] {
   const leaders = reigns.map(({ leader, term }) => say("{0} in term {1}", nodeName(leader), term));
   return [
     {
@@ -185,7 +188,7 @@ function whyPossible(reigns: readonly Reign[], say: Say): readonly Sentence[] {
   ];
 }
 
-function historyFilm(reigns: readonly Reign[], say: Say): Film {
+function historyFilm(reigns: readonly DrawnReign[], say: Say): Film {
   const retelling = new Retelling(reigns[0]?.before ?? [], say, { isStepwise: true });
   retelling.show("");
   for (const reign of reigns) retelling.showReign(reign);

@@ -1,10 +1,10 @@
-import type { Sentence } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import type { DrawnLog } from "./reachable.ts";
 
 /** Names the last entry of the candidate, with which each voter compares its own. */
-export function whyEnd({ id, log }: DrawnLog, say: Say): Sentence {
+export function whyEnd({ id, log }: DrawnLog, say: Say): CitedSentence {
   return {
     text: say(
       "The log of {0} ends at index {1} with term {2}.",
@@ -17,7 +17,7 @@ export function whyEnd({ id, log }: DrawnLog, say: Say): Sentence {
 }
 
 /** What a node does that is free to vote, and why. It follows the sentence of `whyEnd`. */
-export function whyVote(candidate: DrawnLog, voter: DrawnLog, say: Say): Sentence {
+export function whyVote(candidate: DrawnLog, voter: DrawnLog, say: Say): CitedSentence {
   return { text: comparisonOf(candidate, voter, say), section: "§5.4.1" };
 }
 

@@ -15,7 +15,7 @@ import {
   outcomeOf,
   questionKinds,
   questionOf,
-  titleOf,
+  questionTitleOf,
   type Question,
   type QuestionKind,
 } from "../questions/index.ts";
@@ -73,7 +73,7 @@ function puzzleBlocks(puzzle: AskedPuzzle, answers: PracticeAnswers, say: Say): 
 const mostShown = 20;
 
 function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say): readonly Block[] {
-  const heading = { kind: "heading", text: titleOf(kind, say) } as const;
+  const heading = { kind: "heading", text: questionTitleOf(kind, say) } as const;
   const given = answers.questions.get(kind) ?? [];
   if (given.length === 0) return [heading, paragraph(say("No question is answered yet."))];
   const judged = given.map((answer) => {

@@ -1,10 +1,14 @@
 import type { Say } from "../wording/index.ts";
-import type { Film, Frame, Sentence } from "./board.ts";
+import type { Film, BoardFrame, CitedSentence } from "./board.ts";
 import { answersIn, isSameExercise } from "./page-state.ts";
-import type { PuzzleScreen, Screen } from "./protocol.ts";
+import type { PuzzleScreen, PracticeScreen } from "./protocol.ts";
 
 /** What a screen reader says when a screen follows another one; empty if there is nothing new. */
-export function announcementOf(before: Screen | undefined, screen: Screen, say: Say): string {
+export function announcementOf(
+  before: PracticeScreen | undefined,
+  screen: PracticeScreen,
+  say: Say,
+): string {
   const { exercise, film } = screen;
   if (film !== null)
     return before?.film?.title === film.title
@@ -57,10 +61,10 @@ export function verdictText(isRight: boolean, say: Say): string {
   return isRight ? say("Right") : say("Not right");
 }
 
-function captionOf({ move, effects }: Frame): readonly string[] {
+function captionOf({ move, effects }: BoardFrame): readonly string[] {
   return [move, ...textsOf(effects)];
 }
 
-function textsOf(sentences: readonly Sentence[]): readonly string[] {
+function textsOf(sentences: readonly CitedSentence[]): readonly string[] {
   return sentences.map(({ text }) => text);
 }

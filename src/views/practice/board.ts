@@ -6,7 +6,7 @@ export interface Board {
   /** The messages that wait for the player, oldest first. */
   readonly messages: readonly BoardMessage[];
   /** What the clients have asked and were told, oldest first. */
-  readonly requests: readonly ClientRequest[];
+  readonly requests: readonly BoardRequest[];
 }
 
 /** A node. A question sets to null what it does not tell, and the page then shows nothing for it. */
@@ -51,7 +51,7 @@ export interface BoardMessage {
   readonly isDelivered: boolean;
 }
 
-export interface ClientRequest {
+export interface BoardRequest {
   readonly asked: string;
   /** Null while the client waits. */
   readonly told: string | null;
@@ -66,18 +66,18 @@ export type Spot =
   | { readonly kind: "message"; readonly key: string };
 
 /** A sentence with its section of the paper, which may be empty. */
-export interface Sentence {
+export interface CitedSentence {
   readonly text: string;
   readonly section: string;
 }
 
 /** The board after one move. */
-export interface Frame {
+export interface BoardFrame {
   readonly board: Board;
   /** The move in words; empty in the first frame. */
   readonly move: string;
   /** What the move caused, and by which rule. */
-  readonly effects: readonly Sentence[];
+  readonly effects: readonly CitedSentence[];
   /** Where to look. */
   readonly marked: readonly Spot[];
 }
@@ -85,6 +85,6 @@ export interface Frame {
 /** Moves that the page plays by itself. It stops at the last frame, and shows the conclusion there. */
 export interface Film {
   readonly title: string;
-  readonly frames: readonly Frame[];
-  readonly conclusion: readonly Sentence[];
+  readonly frames: readonly BoardFrame[];
+  readonly conclusion: readonly CitedSentence[];
 }

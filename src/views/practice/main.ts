@@ -11,7 +11,7 @@ import {
   readingMillis,
   type PageState,
 } from "./page-state.ts";
-import type { PracticeRequest, PracticeUpdate, Screen, Wish } from "./protocol.ts";
+import type { PracticeRequest, PracticeUpdate, PracticeScreen, Wish } from "./protocol.ts";
 import { keepingFocus } from "./view/focus.ts";
 import { listenToInput } from "./view/input.ts";
 import { showNewMessages } from "./view/message-list.ts";
@@ -71,7 +71,7 @@ class Page {
   }
 
   /** The name of the element that gets the focus; undefined if the focus stays where it is. */
-  #focusAfter(before: Screen | undefined, screen: Screen): string | undefined {
+  #focusAfter(before: PracticeScreen | undefined, screen: PracticeScreen): string | undefined {
     if (before === undefined || !isSameExercise(before, screen)) return "title";
     if (screen.film !== null) return before.film === null ? "play" : undefined;
     if (before.film !== null) return this.#opener;
@@ -142,7 +142,7 @@ class Page {
   }
 }
 
-function isWon({ exercise }: Screen): boolean {
+function isWon({ exercise }: PracticeScreen): boolean {
   return exercise.kind === "puzzle" && exercise.win !== null;
 }
 

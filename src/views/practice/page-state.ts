@@ -1,6 +1,6 @@
-import type { Film, Frame } from "./board.ts";
+import type { Film, BoardFrame } from "./board.ts";
 import { numbersAfter, type MessageNumbers } from "./message-numbers.ts";
-import type { Screen } from "./protocol.ts";
+import type { PracticeScreen } from "./protocol.ts";
 
 /** The little that the page knows and the host does not. */
 export interface PageState {
@@ -28,8 +28,8 @@ export const firstPageState: PageState = {
 /** The state when a new screen follows an earlier one. */
 export function pageStateAfter(
   state: PageState,
-  before: Screen | undefined,
-  screen: Screen,
+  before: PracticeScreen | undefined,
+  screen: PracticeScreen,
 ): PageState {
   const earlier = isSameExercise(before, screen) ? before : undefined;
   const kept = earlier === undefined ? firstPageState : state;
@@ -58,7 +58,10 @@ export function pageStateAfter(
   return { ...kept, ...film, picked: [], part };
 }
 
-export function isSameExercise(before: Screen | undefined, screen: Screen): boolean {
+export function isSameExercise(
+  before: PracticeScreen | undefined,
+  screen: PracticeScreen,
+): boolean {
   return (
     before !== undefined &&
     identityOf(before) === identityOf(screen) &&
@@ -66,7 +69,7 @@ export function isSameExercise(before: Screen | undefined, screen: Screen): bool
   );
 }
 
-function identityOf({ exercise }: Screen): string {
+function identityOf({ exercise }: PracticeScreen): string {
   return JSON.stringify(
     exercise.kind === "puzzle"
       ? [exercise.title, exercise.goal]
@@ -75,7 +78,7 @@ function identityOf({ exercise }: Screen): string {
 }
 
 /** How many parts of a question are answered. */
-export function answersIn({ exercise }: Screen): number {
+export function answersIn({ exercise }: PracticeScreen): number {
   return exercise.kind === "puzzle"
     ? 0
     : exercise.parts.filter(({ outcome }) => outcome !== null).length;
@@ -92,7 +95,7 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
 }
 
 /** How long a film shows a frame: long enough to read its caption, and to look at the board. */
-export function readingMillis({ move, effects }: Frame): number {
+export function readingMillis({ move, effects }: BoardFrame): number {
   const letters = effects.reduce((sum, { text }) => sum + text.length, move.length);
   return Math.min(1_200 + 45 * letters, 10_000);
 }

@@ -1,15 +1,15 @@
 import type { Strings } from "../wording/index.ts";
-import type { Board, Film, Frame, Sentence, Spot } from "./board.ts";
+import type { Board, Film, BoardFrame, CitedSentence, Spot } from "./board.ts";
 
 // The messages between the practice page and the extension host. The host decides everything; the page
 // keeps only the focus, the picks that are not sent yet, and its place in a film.
 
 export interface PracticeUpdate {
-  readonly screen: Screen;
+  readonly screen: PracticeScreen;
   readonly strings: Strings;
 }
 
-export interface Screen {
+export interface PracticeScreen {
   /** Counts the screens. A request about an earlier screen does nothing, so a double click moves once. */
   readonly turn: number;
   /** The place in the course, such as "Elections · Puzzle 2 of 12". */
@@ -31,21 +31,21 @@ export interface PuzzleScreen {
   readonly story: string;
   readonly goal: string;
   /** The rule that the nodes leave out; null if they keep every rule. */
-  readonly without: Sentence | null;
-  readonly frame: Frame;
+  readonly without: CitedSentence | null;
+  readonly frame: BoardFrame;
   /** The moves so far, in words. */
   readonly made: readonly string[];
   /** The moves that are possible now. Empty after a win. */
-  readonly offers: readonly Offer[];
+  readonly offers: readonly MoveOffer[];
   readonly hints: readonly string[];
   readonly hintsLeft: number;
   /** The number of moves of the shortest solution that we know. */
   readonly shortest: number;
   /** What the player has brought about; null until the goal is reached. */
-  readonly win: readonly Sentence[] | null;
+  readonly win: readonly CitedSentence[] | null;
 }
 
-export interface Offer {
+export interface MoveOffer {
   /** The move as a line of a scenario. */
   readonly line: string;
   readonly kind: OfferKind;
@@ -110,7 +110,7 @@ export interface PartOutcome {
   readonly right: readonly string[];
   readonly isRight: boolean;
   /** The known mistake that leads to the picked answer, if there is one. Then the rule. */
-  readonly why: readonly Sentence[];
+  readonly why: readonly CitedSentence[];
 }
 
 export type PracticeRequest = { readonly kind: "ready" } | (Wish & { readonly turn: number });

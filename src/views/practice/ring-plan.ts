@@ -23,11 +23,11 @@ export interface RingPlan {
   readonly centre: Xy;
   readonly nodes: ReadonlyMap<NodeId, Xy>;
   /** By the key of the message. */
-  readonly tokens: ReadonlyMap<string, Token>;
+  readonly tokens: ReadonlyMap<string, MessageToken>;
 }
 
 /** A waiting message in the picture: its shape, and behind the shape its number. */
-export interface Token {
+export interface MessageToken {
   /** Null if so many messages wait that there is room only for their numbers. */
   readonly shape: Xy | null;
   readonly number: Xy;
@@ -80,7 +80,7 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
     mostOnOneLink(messages) <= (count > 3 ? 2 : 4) + (isRoomy ? 1 : 0) &&
     messages.length <= (isRoomy ? 12 : 8);
   const taken = [...places.values()].map((at) => ({ at, radius: reach }));
-  const tokens = new Map<string, Token>();
+  const tokens = new Map<string, MessageToken>();
   for (const { key, from, to } of messages) {
     const [start, end] = [places.get(from), places.get(to)];
     if (start === undefined || end === undefined || from === to) continue;
@@ -116,7 +116,7 @@ const lane = 11.5;
 const lanes = [1, 3, -1, 5, -3, 7, -5];
 
 /** The free place on a link that is nearest to the sender; if there is none, the least crowded place. */
-function freeToken(start: Xy, end: Xy, ground: Ground): Token {
+function freeToken(start: Xy, end: Xy, ground: Ground): MessageToken {
   const { width, height, reach, scale, hasShapes, taken } = ground;
   const length = Math.max(1, distance(start, end));
   const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
@@ -137,7 +137,7 @@ function freeToken(start: Xy, end: Xy, ground: Ground): Token {
   };
   const nearest = reach + tokenRadius * scale + (hasShapes ? length / 10 : 0);
   const first = Math.min(nearest, length / 2);
-  let best: Token = { ...way, number: start, shape: null };
+  let best: MessageToken = { ...way, number: start, shape: null };
   let widestGap = Number.NEGATIVE_INFINITY;
   for (const aside of lanes) {
     for (let ahead = first; ahead <= Math.max(first, length - reach - 2 * lane); ahead += 3) {

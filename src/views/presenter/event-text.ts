@@ -25,9 +25,9 @@ export function eventText(event: TraceEvent, words: Words): string {
 }
 
 /** How much an event matters to a reader of the output. */
-export type Level = "trace" | "debug" | "info" | "warning" | "error";
+export type EventLevel = "trace" | "debug" | "info" | "warning" | "error";
 
-export function levelOf(event: TraceEvent): Level {
+export function eventLevelOf(event: TraceEvent): EventLevel {
   switch (event.kind) {
     case "failed":
       return "error";

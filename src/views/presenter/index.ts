@@ -1,5 +1,5 @@
 export { explanationLimit, explanationOf } from "./explanation.ts";
-export { eventText, levelOf, type Level } from "./event-text.ts";
+export { eventText, eventLevelOf, type EventLevel } from "./event-text.ts";
 export { findingLines } from "./finding-lines.ts";
 export { FollowLines } from "./follow-lines.ts";
 export { FollowPump, type Followed } from "./follow-pump.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { membersOf, reformat } from "../../../src/cluster/python-json.ts";
+import { memberTextsOf, reformat } from "../../../src/cluster/python-json.ts";
 import { codePoint } from "../../support/code-point.ts";
 import { longTest } from "../../support/long-test.ts";
 
@@ -52,7 +52,7 @@ longTest("no text at all makes it throw, and it reads exactly what JSON.parse re
       } else {
         assert.equal(meaning(answer), meaning(text));
       }
-      assert.equal(membersOf(text) !== undefined, answer?.startsWith("{") ?? false);
+      assert.equal(memberTextsOf(text) !== undefined, answer?.startsWith("{") ?? false);
     }),
     { numRuns: 3_000 },
   );
@@ -87,7 +87,7 @@ longTest("white space after a command changes nothing, whatever form the command
 });
 
 function listOfMembers(text: string): readonly (readonly [string, string])[] | undefined {
-  const members = membersOf(text);
+  const members = memberTextsOf(text);
   return members && Array.from(members);
 }
 

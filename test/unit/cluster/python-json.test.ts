@@ -4,7 +4,7 @@ import {
   depthLimit,
   isDeeperThan,
   lengthLimit,
-  membersOf,
+  memberTextsOf,
   objectText,
   reformat,
   stringText,
@@ -189,7 +189,7 @@ test("a float that Python would read as infinity is refused, wherever it stands"
     `${"9".repeat(400)}.0`,
   ]) {
     assert.equal(reformat(text), undefined, text);
-    assert.equal(membersOf(`{"a": ${text}}`), undefined, text);
+    assert.equal(memberTextsOf(`{"a": ${text}}`), undefined, text);
   }
 });
 
@@ -227,7 +227,7 @@ longTest("millions of brackets and quotes are refused without running out of sta
       "\\".repeat(many),
     ]) {
       assert.equal(reformat(text), undefined);
-      assert.equal(membersOf(text), undefined);
+      assert.equal(memberTextsOf(text), undefined);
     }
   }
 });
@@ -239,7 +239,7 @@ longTest("text past the length limit is refused, and up to it is read", () => {
 });
 
 test("the members of an object are its values by key, in order of first appearance", () => {
-  const members = membersOf('{"b":1E2,"a":{"x":[1,2]},"b":"\\u00E9","__proto__":-0}') ?? [];
+  const members = memberTextsOf('{"b":1E2,"a":{"x":[1,2]},"b":"\\u00E9","__proto__":-0}') ?? [];
   assert.deepEqual(
     [...members],
     [
@@ -252,9 +252,9 @@ test("the members of an object are its values by key, in order of first appearan
 
 test("only an object has members", () => {
   for (const text of ["[]", "1", '"{}"', "null", "", "{", '{"a"}', '[{"a": 1}]']) {
-    assert.equal(membersOf(text), undefined, text);
+    assert.equal(memberTextsOf(text), undefined, text);
   }
-  assert.deepEqual(membersOf(" {} "), new Map());
+  assert.deepEqual(memberTextsOf(" {} "), new Map());
 });
 
 test("an object is written from the texts of its values", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { membersOf } from "../../../src/cluster/python-json.ts";
+import { memberTextsOf } from "../../../src/cluster/python-json.ts";
 import { generationLimit, RecentCommands } from "../../../src/cluster/recent-commands.ts";
 
 const command = '{"x": 1, "y": [2]}';
@@ -11,7 +11,7 @@ function isReadOnce(count: number, length = 0): boolean {
   const first = recent.membersOf(command);
   for (let i = 0; i < count; i++) recent.membersOf(`{"z": "${String(i).padEnd(length)}"}`);
   const second = recent.membersOf(command);
-  assert.deepEqual(second, membersOf(command));
+  assert.deepEqual(second, memberTextsOf(command));
   return first === second;
 }
 

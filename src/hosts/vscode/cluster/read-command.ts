@@ -1,5 +1,5 @@
 import { l10n, type QuickPickItem } from "vscode";
-import { membersOf, valueText } from "../../../cluster/index.ts";
+import { memberTextsOf, valueText } from "../../../cluster/index.ts";
 import { lastIndex, slice, type NodeId } from "../../../raft/index.ts";
 import { leaderIn } from "../../../trace/index.ts";
 import type { Confirmed, ValueRead } from "../ui/api.ts";
@@ -91,7 +91,7 @@ function namesIn({ watch }: RunningCluster): readonly NameItem[] {
   const last = Math.min(teller.commitIndex, lastIndex(teller.log));
   const entries = slice(teller.log, Math.max(1, last - entriesWithNames + 1), last);
   const names = entries.flatMap((entry) =>
-    entry.kind === "command" ? [...(membersOf(entry.command)?.keys() ?? [])] : [],
+    entry.kind === "command" ? [...(memberTextsOf(entry.command)?.keys() ?? [])] : [],
   );
   return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
 }

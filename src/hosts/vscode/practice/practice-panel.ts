@@ -2,7 +2,7 @@ import { l10n, ViewColumn, window, type Disposable, type Uri, type WebviewPanel 
 import {
   decodePracticeRequest,
   type PracticeUpdate,
-  type Screen,
+  type PracticeScreen,
   type Wish,
 } from "../../../views/practice/index.ts";
 import { practiceView } from "../ui/manifest.ts";
@@ -13,7 +13,7 @@ export class PracticePanel implements Disposable {
   readonly #extensionUri: Uri;
   readonly #hear: (wish: Wish, turn: number) => void;
   #panel: WebviewPanel | undefined;
-  #screen: Screen | null = null;
+  #screen: PracticeScreen | null = null;
 
   constructor(extensionUri: Uri, hear: (wish: Wish, turn: number) => void) {
     this.#extensionUri = extensionUri;
@@ -47,7 +47,7 @@ export class PracticePanel implements Disposable {
     showPage(panel.webview, this.#extensionUri, page);
   }
 
-  show(screen: Screen): void {
+  show(screen: PracticeScreen): void {
     if (screen === this.#screen) return;
     this.#screen = screen;
     this.#post();

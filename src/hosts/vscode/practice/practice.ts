@@ -12,18 +12,18 @@ import {
 import { answersFileName, withLesson, withStudentName } from "../../../teaching/answers/index.ts";
 import {
   isLessonId,
-  outlineOf,
+  courseOutlineOf,
   PracticeSession,
   rowOfItem,
   type AnswerKeeper,
   type CourseItem,
-  type Exercise,
+  type CourseExercise,
   type LessonId,
   type OutlineRow,
-  type Standing,
+  type CourseStanding,
 } from "../../../teaching/practice/index.ts";
 import type { Level } from "../../../teaching/puzzles/index.ts";
-import type { Screen, Wish } from "../../../views/practice/index.ts";
+import type { PracticeScreen, Wish } from "../../../views/practice/index.ts";
 import type { Practised } from "../ui/api.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { refuse, refuseFailed, type Refused } from "../ui/notifications.ts";
@@ -96,7 +96,7 @@ export class Practice implements Disposable {
   }
 
   async outline(): Promise<readonly OutlineRow[]> {
-    return outlineOf(await this.#session.refresh(), say);
+    return courseOutlineOf(await this.#session.refresh(), say);
   }
 
   /** Shows the last exercise again in the webview that VS Code has brought back, or closes it. */
@@ -134,9 +134,13 @@ export class Practice implements Disposable {
   }
 
   /** The tree follows the page while the user sees it. `opensTree` also brings it to the front. */
-  async #go(item: CourseItem, standing: Standing, opensTree = false): Promise<Practised | Refused> {
+  async #go(
+    item: CourseItem,
+    standing: CourseStanding,
+    opensTree = false,
+  ): Promise<Practised | Refused> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
-    const row = rowOfItem(outlineOf(standing, say), item);
+    const row = rowOfItem(courseOutlineOf(standing, say), item);
     if (row !== undefined) void this.#tree.reveal(row, opensTree);
     if (!(await this.#hasName(item, standing))) {
       const text = l10n.t("These questions count for your task, so they need your name.");
@@ -153,7 +157,7 @@ export class Practice implements Disposable {
   }
 
   /** Only the questions of a task need a name. Answers false if the student does not give it. */
-  async #hasName(exercise: Exercise, standing: Standing): Promise<boolean> {
+  async #hasName(exercise: CourseExercise, standing: CourseStanding): Promise<boolean> {
     const isNeeded = exercise.kind === "questions" && standing.isAsked(exercise);
     if (!isNeeded || standing.answers.name !== "") return true;
     return await this.#storeName(
@@ -217,8 +221,8 @@ export class Practice implements Disposable {
     return this.#folder;
   }
 
-  #show(standing: Standing, screen: Screen | null): void {
-    this.#tree.show(outlineOf(standing, say));
+  #show(standing: CourseStanding, screen: PracticeScreen | null): void {
+    this.#tree.show(courseOutlineOf(standing, say));
     if (screen === null) return;
     this.#page.show(screen);
     rememberPlace(this.#parts.extension, this.#session.place);

@@ -1,4 +1,4 @@
-import type { Exercise } from "../../../teaching/practice/index.ts";
+import type { CourseExercise } from "../../../teaching/practice/index.ts";
 import { questionKinds } from "../../../teaching/questions/index.ts";
 import { fieldsOf } from "../ui/arguments.ts";
 
@@ -16,7 +16,7 @@ export function practiseArgument(raw: unknown): PractiseWanted {
 }
 
 /** Whatever is no kind of question is taken for a puzzle. */
-export function exerciseNamed(id: string): Exercise {
+export function exerciseNamed(id: string): CourseExercise {
   const kind = questionKinds.find((each) => each === id);
   return kind === undefined ? { kind: "puzzle", id } : { kind: "questions", id: kind };
 }

@@ -1,5 +1,5 @@
 import { l10n, type Disposable } from "vscode";
-import { eventText, inNames, levelOf } from "../../../views/presenter/index.ts";
+import { eventText, inNames, eventLevelOf } from "../../../views/presenter/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import { Announcer } from "./announcer.ts";
 import type { Lab } from "./lab.ts";
@@ -14,7 +14,7 @@ export function announce(lab: Lab): Disposable {
     if (what.kind !== "noticed" && what.kind !== "failed") return;
     // If an action made the node fail, the command for this action tells the user.
     if (what.kind === "failed" && what.action !== null) return;
-    const level = levelOf(what);
+    const level = eventLevelOf(what);
     if (level === "warning" || level === "error") {
       announcer.tell(level, eventText(what, running.words));
     }

@@ -1,6 +1,6 @@
 import { l10n, LogLevel, type LogOutputChannel } from "vscode";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { eventText, levelOf, type Level } from "../../../views/presenter/index.ts";
+import { eventText, eventLevelOf, type EventLevel } from "../../../views/presenter/index.ts";
 import type { Lab } from "./lab.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 import { writeFinding } from "./write-finding.ts";
@@ -10,7 +10,7 @@ export function writeOutput(channel: Output, lab: Lab): void {
   lab.onDidHappen(({ running, what }) => {
     // The output tells only of the cluster that the user started.
     if (running.isSimulated) return;
-    const level = levelOf(what);
+    const level = eventLevelOf(what);
     // There may be thousands of events a second, and most are not shown. No texts are made for those.
     if (logLevels[level] < channel.logLevel || channel.logLevel === LogLevel.Off) return;
     write(channel, level, eventText(what, running.words));
@@ -28,7 +28,7 @@ function filesText(node: NodeId, { files, words }: RunningCluster): string {
   return l10n.t("{0}'s files stay in the folder: {1}", words.nameOf(node), names.join(", "));
 }
 
-function write(channel: Output, level: Level, text: string): void {
+function write(channel: Output, level: EventLevel, text: string): void {
   switch (level) {
     case "trace":
       return channel.trace(text);
@@ -45,7 +45,7 @@ function write(channel: Output, level: Level, text: string): void {
   }
 }
 
-const logLevels: Readonly<Record<Level, LogLevel>> = {
+const logLevels: Readonly<Record<EventLevel, LogLevel>> = {
   trace: LogLevel.Trace,
   debug: LogLevel.Debug,
   info: LogLevel.Info,

@@ -1,4 +1,4 @@
-import { isJson, commandLimit, membersOf } from "../../../cluster/index.ts";
+import { isJson, commandLimit, memberTextsOf } from "../../../cluster/index.ts";
 import type { Entry } from "../../../raft/index.ts";
 import type { Storage } from "./raftos-format.ts";
 
@@ -49,7 +49,7 @@ export function decodeStorage(text: string): Decoded<Storage> {
 }
 
 function readMembers(text: string): Decoded<ReadonlyMap<string, string>> {
-  const members = membersOf(text);
+  const members = memberTextsOf(text);
   if (members !== undefined) return { kind: "good", value: members };
   if (!isJson(text)) {
     // Python writes NaN, Infinity and -Infinity, but JSON has no such numbers.

@@ -1,7 +1,7 @@
 import type { Request } from "../../../rules/observed/index.ts";
 import type { MethodCorrection } from "../../observed/index.ts";
 import { fieldsOfMessage, type MessageFields } from "./message-fields.ts";
-import { byName, wordsOfName } from "./payload.ts";
+import { byName, wordsOfIdentifier } from "./payload.ts";
 
 export type RequestKind = Request["kind"];
 
@@ -20,7 +20,7 @@ const clientWords =
 
 /** What the name of a message says. Only the last part of a path counts: a service may be named `Voting`. */
 export const hintsOfName = byName((name) => {
-  const text = wordsOfName(name.slice(name.lastIndexOf("/") + 1) || name).join(" ");
+  const text = wordsOfIdentifier(name.slice(name.lastIndexOf("/") + 1) || name).join(" ");
   const isNo = /reject|den[iy]|refus|fail|\b(?:nack|no|not)\b/.test(text);
   return {
     subject: subjectOf(text),

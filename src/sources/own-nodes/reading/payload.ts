@@ -58,7 +58,7 @@ export function integerOf(value: unknown): number | undefined {
 }
 
 /** The words of a name in small letters: `/raft/requestVote` has raft, request and vote. */
-export function wordsOfName(name: string): readonly string[] {
+export function wordsOfIdentifier(name: string): readonly string[] {
   const spaced = name.slice(-200).replace(/([a-z])([A-Z])/g, "$1 $2");
   return spaced.toLowerCase().match(/[a-z]+/g) ?? [];
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Clue, SourcePlace } from "../../../rules/index.ts";
 import { holdsPackages } from "../setup/index.ts";
 import { hintsOfName, isNamedAfter } from "./message-kind.ts";
-import { wordsOfName } from "./payload.ts";
+import { wordsOfIdentifier } from "./payload.ts";
 import { functionsIn, type SourceFunction } from "./source-functions.ts";
 
 const limits = { folders: 200, files: 200, fileBytes: 200_000, depth: 8 };
@@ -161,7 +161,7 @@ function lastPartOf(message: string): string {
 }
 
 function squeezed(name: string): string {
-  return wordsOfName(name).join("") || name;
+  return wordsOfIdentifier(name).join("") || name;
 }
 
 /** How the name of a message ends a text in the source. */

@@ -1,4 +1,4 @@
-import { wordsOfName } from "./payload.ts";
+import { wordsOfIdentifier } from "./payload.ts";
 
 /** A function in a student's source, in any language. It ends where the next one begins. */
 export interface SourceFunction {
@@ -35,7 +35,7 @@ export function functionsIn(file: string, text: string): readonly SourceFunction
       file,
       line: at + 1,
       name,
-      words: wordsOfName(name).join(" "),
+      words: wordsOfIdentifier(name).join(" "),
       head: `${above.startsWith("@") ? above : ""} ${lines[at]}`,
       lines: lines.slice(at, starts[each + 1]?.at).filter((line) => !line.startsWith("@")),
     };

@@ -1,10 +1,10 @@
 import { objectText, reformat } from "../../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { Answer, NodeHappening } from "../../../trace/index.ts";
-import type { Question, Sighting } from "./sighting.ts";
+import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 /** The event in which a node gets a client's question. */
-export function askedHappening({ action: id, operation }: Question): NodeHappening {
+export function askedHappening({ action: id, operation }: SightedQuestion): NodeHappening {
   if (operation.kind === "read")
     return { kind: "readRequested", reads: [{ id, name: operation.key }] };
   const command = objectText(new Map([[operation.key, jsonOf(operation.value)]]));

@@ -1,14 +1,14 @@
 import { membersOfCommand, type Action } from "../../../cluster/index.ts";
 import type { ClientOperation, ClientOutcome, WireClient } from "../wire.ts";
 import type { Backlog } from "./backlog.ts";
-import type { Question } from "./sighting.ts";
+import type { SightedQuestion } from "./sighting.ts";
 
 /** Asks the nodes through the wire's client, and follows their redirects. */
 export class Clients {
   readonly #client: WireClient;
   readonly #backlog: Backlog;
   readonly #isUp: (node: number) => boolean;
-  readonly #open = new Map<Question, AbortController>();
+  readonly #open = new Map<SightedQuestion, AbortController>();
 
   constructor(client: WireClient, backlog: Backlog, isUp: (node: number) => boolean) {
     this.#client = client;
@@ -17,7 +17,7 @@ export class Clients {
   }
 
   /** The first node must be up. No node is asked twice, because two nodes may each name the other. */
-  async ask(first: Question, signal: AbortSignal): Promise<ClientOutcome> {
+  async ask(first: SightedQuestion, signal: AbortSignal): Promise<ClientOutcome> {
     const asked = new Set<number>();
     for (let question = first; ;) {
       asked.add(question.node);
@@ -37,7 +37,7 @@ export class Clients {
     for (const [question, waiting] of this.#open) if (question.node === node) waiting.abort();
   }
 
-  async #askOnce(question: Question, signal: AbortSignal): Promise<ClientOutcome> {
+  async #askOnce(question: SightedQuestion, signal: AbortSignal): Promise<ClientOutcome> {
     const waiting = new AbortController();
     const giveUp = () => waiting.abort();
     if (signal.aborted) return { kind: "refused" };

@@ -9,7 +9,7 @@ import type {
 } from "../../../trace/index.ts";
 import type { MessageReader, ReadRun } from "../reading/index.ts";
 import { askedHappening, toldHappening } from "./client-events.ts";
-import type { Question, Sighting } from "./sighting.ts";
+import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 export interface RunOutput {
   take(event: TraceEvent): void;
@@ -23,7 +23,7 @@ export class RunWriter {
   readonly #output: RunOutput;
   readonly #judge: ClientJudge;
   readonly #clientFindings: Finding[] = [];
-  readonly #answers = new Map<Question, ReturnType<ClientJudge["asked"]>>();
+  readonly #answers = new Map<SightedQuestion, ReturnType<ClientJudge["asked"]>>();
   /** The messages under way that the trace has. It has none that is no message of Raft. */
   readonly #shown = new Set<MessageId>();
   /** The nodes that believe that they lead, with their terms. */

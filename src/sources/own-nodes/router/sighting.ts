@@ -28,11 +28,11 @@ export type Sighting =
     }
   /** A user has changed the links, or an action was refused. */
   | { readonly kind: "acted"; readonly happening: ClusterHappening }
-  | { readonly kind: "asked"; readonly question: Question }
+  | { readonly kind: "asked"; readonly question: SightedQuestion }
   /** With `isFollowed`, the client now asks the leader that the outcome names. */
   | {
       readonly kind: "told";
-      readonly question: Question;
+      readonly question: SightedQuestion;
       readonly outcome: ClientOutcome;
       readonly isFollowed: boolean;
     }
@@ -40,7 +40,7 @@ export type Sighting =
   | { readonly kind: "overflowed" };
 
 /** A client asks one node once. The questions after a redirect have the same `action`. */
-export interface Question {
+export interface SightedQuestion {
   readonly node: number;
   readonly action: ActionId;
   readonly operation: ClientOperation;

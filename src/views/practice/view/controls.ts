@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Sentence, Spot } from "../board.ts";
-import type { Offer, OfferKind, Screen } from "../protocol.ts";
+import type { CitedSentence, Spot } from "../board.ts";
+import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
 import type { Desk } from "./desk.ts";
 import { glide } from "./glide.ts";
@@ -37,7 +37,7 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
 }
 
 export function nextButton(
-  { next }: Screen,
+  { next }: PracticeScreen,
   isPrimary: boolean,
   { say, send }: Desk,
 ): TemplateResult | typeof nothing {
@@ -59,20 +59,20 @@ const order: readonly OfferKind[] = [
   "sync",
 ];
 
-export function offersAt(offers: readonly Offer[], spot: Spot): readonly Offer[] {
+export function offersAt(offers: readonly MoveOffer[], spot: Spot): readonly MoveOffer[] {
   return offers
     .filter(({ at }) => spotKey(at) === spotKey(spot))
     .toSorted((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind));
 }
 
-export function moveButtons(offers: readonly Offer[], desk: Desk): TemplateResult {
-  const button = (offer: Offer) =>
+export function moveButtons(offers: readonly MoveOffer[], desk: Desk): TemplateResult {
+  const button = (offer: MoveOffer) =>
     html`<button
       class=${`button move is-${offer.kind}`}
       data-name=${`${offer.kind} ${offer.line}`}
       title=${offer.description}
       aria-label=${`${offer.label}: ${offer.description}`}
-      @click=${() => makeMove(offer, desk)}
+      @click=${() => sendMove(offer, desk)}
     >
       <span>${offer.label}</span>
     </button>`;
@@ -81,11 +81,11 @@ export function moveButtons(offers: readonly Offer[], desk: Desk): TemplateResul
   </div>`;
 }
 
-export function isDelivery({ kind }: Offer): boolean {
+export function isDelivery({ kind }: MoveOffer): boolean {
   return kind === "deliver" || kind === "repeat";
 }
 
-export function makeMove(offer: Offer, { send }: Desk): void {
+export function sendMove(offer: MoveOffer, { send }: Desk): void {
   if (isDelivery(offer)) glide(offer.at);
   send({ kind: "move", line: offer.line });
 }
@@ -94,10 +94,10 @@ export function iconView(name: string): TemplateResult {
   return html`<i class=${`codicon codicon-${name}`} aria-hidden="true"></i>`;
 }
 
-export function sentenceView({ text, section }: Sentence): TemplateResult {
+export function sentenceView({ text, section }: CitedSentence): TemplateResult {
   return html`${text}${section === "" ? nothing : html` <span class="section">${section}</span>`}`;
 }
 
-export function paragraphsView(sentences: readonly Sentence[]): readonly TemplateResult[] {
+export function paragraphsView(sentences: readonly CitedSentence[]): readonly TemplateResult[] {
   return sentences.map((sentence) => html`<p>${sentenceView(sentence)}</p>`);
 }

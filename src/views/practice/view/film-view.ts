@@ -2,12 +2,12 @@ import { html, type TemplateResult } from "lit";
 import { filmPlaceText } from "../announcement.ts";
 import type { Film } from "../board.ts";
 import { numbersInFilm } from "../page-state.ts";
-import type { Screen } from "../protocol.ts";
+import type { PracticeScreen } from "../protocol.ts";
 import { nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
-export function filmView(film: Film, screen: Screen, desk: Desk): TemplateResult {
+export function filmView(film: Film, screen: PracticeScreen, desk: Desk): TemplateResult {
   const { say, send, state } = desk;
   const frame = film.frames[state.frame];
   const isOver = state.frame >= film.frames.length - 1;
@@ -75,7 +75,7 @@ function playerView(
   </div>`;
 }
 
-function conclusionView({ conclusion }: Film, screen: Screen, desk: Desk): TemplateResult {
+function conclusionView({ conclusion }: Film, screen: PracticeScreen, desk: Desk): TemplateResult {
   const { say } = desk;
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">

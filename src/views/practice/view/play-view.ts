@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Say } from "../../wording/index.ts";
-import type { BoardNode, ClientRequest, Frame } from "../board.ts";
-import type { Offer } from "../protocol.ts";
+import type { BoardNode, BoardRequest, BoardFrame } from "../board.ts";
+import type { MoveOffer } from "../protocol.ts";
 import type { Beside } from "../ring-plan.ts";
 import { iconView, moveButtons, offersAt, sentenceView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
@@ -44,14 +44,18 @@ function entryHeight(nodes: number, isRoomy: boolean, isFilm: boolean): number {
 }
 
 /** As much as the ring has room for, given the moves of each node. */
-function besideFor(moves: readonly (readonly Offer[])[], canAct: boolean, { page }: Desk): Beside {
+function besideFor(
+  moves: readonly (readonly MoveOffer[])[],
+  canAct: boolean,
+  { page }: Desk,
+): Beside {
   const most = Math.max(0, ...moves.map(({ length }) => length));
   if (page.width >= 1000 && page.height >= 720 && moves.length <= 5 && most <= 3)
     return "stateAndMoves";
   return moves.length <= 3 && canAct && most <= 3 ? "moves" : "nothing";
 }
 
-function captionView({ move, effects }: Frame, say: Say): TemplateResult {
+function captionView({ move, effects }: BoardFrame, say: Say): TemplateResult {
   return html`<section class="last-move" tabindex="0" aria-label=${say("The last move")}>
     <p>
       ${move === "" ? html`<span class="muted">${say("Time stands still between moves.")}</span>` : html`<b>${move}</b>`}
@@ -60,12 +64,9 @@ function captionView({ move, effects }: Frame, say: Say): TemplateResult {
   </section>`;
 }
 
-function clientsView(
-  requests: readonly ClientRequest[],
-  say: Say,
-): TemplateResult | typeof nothing {
+function clientsView(requests: readonly BoardRequest[], say: Say): TemplateResult | typeof nothing {
   if (requests.length === 0) return nothing;
-  const line = ({ asked, told }: ClientRequest) =>
+  const line = ({ asked, told }: BoardRequest) =>
     html`<li>
       ${iconView("account")}
       <span

@@ -1,13 +1,13 @@
-import type { BoardMessage, Frame } from "../board.ts";
+import type { BoardMessage, BoardFrame } from "../board.ts";
 import type { MessageNumbers } from "../message-numbers.ts";
-import type { Offer } from "../protocol.ts";
+import type { MoveOffer } from "../protocol.ts";
 import { hasSpot } from "../spots.ts";
 
 /** A moment of a puzzle or of a film. A film offers no moves. */
 export interface Play {
-  readonly frame: Frame;
+  readonly frame: BoardFrame;
   readonly numbers: MessageNumbers;
-  readonly offers: readonly Offer[];
+  readonly offers: readonly MoveOffer[];
   readonly isFilm: boolean;
 }
 

@@ -1,11 +1,15 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Sentence } from "../board.ts";
-import type { PuzzleScreen, Screen } from "../protocol.ts";
+import type { CitedSentence } from "../board.ts";
+import type { PuzzleScreen, PracticeScreen } from "../protocol.ts";
 import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
-export function puzzleView(puzzle: PuzzleScreen, screen: Screen, desk: Desk): TemplateResult {
+export function puzzleView(
+  puzzle: PuzzleScreen,
+  screen: PracticeScreen,
+  desk: Desk,
+): TemplateResult {
   const { title, frame, offers, win } = puzzle;
   return html`
     <div class="title">
@@ -84,9 +88,9 @@ function storyView({ story, hints }: PuzzleScreen, { say, state, change }: Desk)
 }
 
 function winView(
-  win: readonly Sentence[],
+  win: readonly CitedSentence[],
   { made, shortest, without }: PuzzleScreen,
-  screen: Screen,
+  screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
   const { say, send } = desk;

@@ -4,14 +4,24 @@ import type { Say } from "../../wording/index.ts";
 import { verdictText } from "../announcement.ts";
 import type { Board, BoardMessage, Spot } from "../board.ts";
 import { optionState, picksAfter, type OptionState } from "../picks.ts";
-import type { Option, PartOutcome, QuestionScreen, Screen, ShownPart } from "../protocol.ts";
+import type {
+  Option,
+  PartOutcome,
+  QuestionScreen,
+  PracticeScreen,
+  ShownPart,
+} from "../protocol.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { logKey, logTable } from "./log-table.ts";
 import { letterSign, routeView } from "./message-list.ts";
 
-export function questionView(question: QuestionScreen, screen: Screen, desk: Desk): TemplateResult {
+export function questionView(
+  question: QuestionScreen,
+  screen: PracticeScreen,
+  desk: Desk,
+): TemplateResult {
   const { title, tally, situation, board, parts } = question;
   const shown = parts.slice(0, desk.state.part + 1);
   const current = shown.at(-1);
@@ -196,7 +206,7 @@ function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string 
 
 function onwardButtons(
   { parts, isRight, isDone }: QuestionScreen,
-  screen: Screen,
+  screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
   const { say, send, change, state } = desk;

@@ -18,7 +18,7 @@ import {
   type Xy,
 } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { isDelivery, makeMove, moveButtons, offersAt } from "./controls.ts";
+import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
 import { lookOfNode, messageSignView, termStyle } from "./signs.ts";
@@ -175,7 +175,7 @@ function tokenView(
     data-spot=${spotKey(spot)}
     data-goal=${placed(to)}
     .style=${`${termStyle(message.term)}; transform: ${placed(number)}`}
-    @click=${delivery === undefined ? nothing : () => makeMove(delivery, desk)}
+    @click=${delivery === undefined ? nothing : () => sendMove(delivery, desk)}
   >
     <title>${delivery?.description ?? message.says}</title>
     ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}

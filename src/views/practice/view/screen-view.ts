@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { Screen } from "../protocol.ts";
+import type { PracticeScreen } from "../protocol.ts";
 import { iconView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { filmView } from "./film-view.ts";
 import { puzzleView } from "./puzzle-view.ts";
 import { questionView } from "./question-view.ts";
 
-export function screenView(screen: Screen, desk: Desk): TemplateResult {
+export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
   const { place, lesson, warning, exercise, film } = screen;
   const { say, send } = desk;
   return html`

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
-import { filmOf, frameOf, offersOf, winOf } from "../../../../src/teaching/board/index.ts";
+import { filmOf, boardFrameOf, offersOf, winOf } from "../../../../src/teaching/board/index.ts";
 import { inEnglish as say } from "../../../../src/views/presenter/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
@@ -23,7 +23,7 @@ function effectsAfter(scene: string, moves: string): readonly string[] {
   const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
     isQuick: true,
   });
-  return frameOf(game, say).effects.map((each) => `${each.text} ${each.section}`.trim());
+  return boardFrameOf(game, say).effects.map((each) => `${each.text} ${each.section}`.trim());
 }
 
 const submit = 'submit "x=1" to n1 as alice 1';
@@ -181,7 +181,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
     `${all} sync n3; node n1 log 1; elect n1 by n2; talk n1 n2; ${never}`,
     `${submit}; crash n1; deliver n1 to n3 number 1`,
   );
-  const { nodes, messages, requests } = frameOf(game, say).board;
+  const { nodes, messages, requests } = boardFrameOf(game, say).board;
   const log = [
     { term: 1, text: "" },
     { term: 2, text: "no-op" },
@@ -212,7 +212,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
 test("a frame says why timers have stopped when the network is full", () => {
   const game = gameAfter(`allow wake lose; ${never}`);
   while (game.play("wake n1") === undefined);
-  assert.match(frameOf(game, say).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
+  assert.match(boardFrameOf(game, say).effects.at(-1)?.text ?? "", /fewer than 40 messages/);
 });
 
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
@@ -251,7 +251,7 @@ longTest(
       const game = new Game(scenario, { ignoring, isQuick: true });
       for (let count = 0; count < 50; count++) {
         const offers = offersOf(game, say);
-        const keys = frameOf(game, say).board.messages.map(({ key }) => key);
+        const keys = boardFrameOf(game, say).board.messages.map(({ key }) => key);
         assert(
           offers.every(
             ({ at }) => at.kind === "node" || (at.kind === "message" && keys.includes(at.key)),
@@ -260,7 +260,7 @@ longTest(
         const newest = offers.filter(({ kind }) => kind === "deliver").slice(-3);
         const offer = chance.pick(newest.length > 0 && chance.happens(0.7) ? newest : offers);
         assert.equal(game.play(offer?.line ?? ""), undefined);
-        const frame = frameOf(game, say);
+        const frame = boardFrameOf(game, say);
         const said = frame.effects.map((each) => each.text).join(" ");
         assert.equal(frame.move, offer?.description);
         assert(said !== "" && !/\{\d\}|\bn\d|undefined/.test(said), `${offer?.line}: ${said}`);

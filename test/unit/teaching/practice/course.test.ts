@@ -3,13 +3,17 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { lessons } from "../../../../src/hosts/vscode/scenarios/scenario-groups.ts";
-import { chapters, courseExercises, lessonFor } from "../../../../src/teaching/practice/course.ts";
+import {
+  courseChapters,
+  courseExercises,
+  lessonFor,
+} from "../../../../src/teaching/practice/course.ts";
 import { lessonTitle } from "../../../../src/teaching/practice/lessons.ts";
 import { levelOf, puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
 import { questionKinds } from "../../../../src/teaching/questions/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 
-const items = chapters.flatMap((chapter) => chapter.items);
+const items = courseChapters.flatMap((chapter) => chapter.items);
 const idsOf = (kind: string) => items.filter((item) => item.kind === kind).map(({ id }) => id);
 
 test("the course has the tour, every lesson, every puzzle and every kind of question, each once", () => {

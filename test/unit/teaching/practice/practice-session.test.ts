@@ -10,20 +10,20 @@ import {
   type PracticeTask,
 } from "../../../../src/teaching/answers/index.ts";
 import {
-  outlineOf,
+  courseOutlineOf,
   PracticeSession,
-  type Exercise,
+  type CourseExercise,
 } from "../../../../src/teaching/practice/index.ts";
 import { readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { questionOf } from "../../../../src/teaching/questions/index.ts";
-import type { Screen, Wish } from "../../../../src/views/practice/index.ts";
+import type { PracticeScreen, Wish } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { Shelf } from "./shelf.ts";
 
 const say = sayIn({});
-const first: Exercise = { kind: "puzzle", id: "second-vote" };
-const second: Exercise = { kind: "puzzle", id: "two-leaders" };
-const elections: Exercise = { kind: "questions", id: "election" };
+const first: CourseExercise = { kind: "puzzle", id: "second-vote" };
+const second: CourseExercise = { kind: "puzzle", id: "two-leaders" };
+const elections: CourseExercise = { kind: "questions", id: "election" };
 const shortWin = ["wake n3", "deliver n3 to n2", "deliver n2 to n3"];
 const longWin = ["wake n3", "deliver n3 to n1", ...shortWin.slice(1)];
 
@@ -53,7 +53,7 @@ class Student {
   mistake: string | null = null;
   /** What the file held when each screen was made. */
   readonly textsAtScreens: (string | null)[] = [];
-  #screen: Screen | null = null;
+  #screen: PracticeScreen | null = null;
 
   constructor(task: PracticeTask | null = null, own = new Shelf(), file = new Shelf()) {
     [this.task, this.own, this.file] = [task, own, file];
@@ -72,7 +72,7 @@ class Student {
     });
   }
 
-  get screen(): Screen {
+  get screen(): PracticeScreen {
     assert(this.#screen !== null);
     return this.#screen;
   }
@@ -95,7 +95,7 @@ class Student {
     return this.session.grant(wish, this.screen.turn);
   }
 
-  async play(exercise: Exercise, lines: readonly string[]): Promise<void> {
+  async play(exercise: CourseExercise, lines: readonly string[]): Promise<void> {
     assert(await this.session.open(exercise));
     await this.wish({ kind: "startOver" });
     for (const line of lines) await this.wish({ kind: "move", line });
@@ -113,7 +113,9 @@ class Student {
 
   /** The rows of the tree whose first row has this label, each as a line. */
   async rows(label: string): Promise<readonly string[]> {
-    const group = outlineOf(await this.session.refresh(), say).find((row) => row.label === label);
+    const group = courseOutlineOf(await this.session.refresh(), say).find(
+      (row) => row.label === label,
+    );
     assert(group !== undefined, label);
     return [group, ...group.children].map(
       (row) => `${row.icon?.id === "pass-filled" ? "✓ " : ""}${row.label}: ${row.description}`,
@@ -240,7 +242,7 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   await student.session.store((answers) => withStudentName(answers, "Ann"));
   await student.play(student.session.upNext, ownWin);
   assert.equal(student.screen.place, "Your Task · Puzzle");
-  assert.equal(outlineOf(await student.session.refresh(), say)[0]?.label, "Your Task");
+  assert.equal(courseOutlineOf(await student.session.refresh(), say)[0]?.label, "Your Task");
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",
     "✓ Elect n1: 3 points",
@@ -272,7 +274,7 @@ test("wins and lessons from before a course begin its file, but enter no file th
 
 test("when the teacher changes a puzzle, the page shows the new one, and the old win is judged again", async () => {
   const student = new Student(taskWith());
-  const own: Exercise = { kind: "puzzle", id: "./own.raft" };
+  const own: CourseExercise = { kind: "puzzle", id: "./own.raft" };
   await student.play(own, ownWin);
   student.task = taskWith(ownText.replaceAll("n1", "n2"));
   assert.equal((await student.session.refresh()).isDone(own), false);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { questionOf, type Question } from "../../../../src/teaching/questions/index.ts";
-import type { Board, Frame } from "../../../../src/views/practice/index.ts";
+import type { Board, BoardFrame } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -16,7 +16,7 @@ function logsOf({ nodes }: Board): readonly string[] {
   return nodes.map(({ log }) => log.map(({ term }) => term).join(""));
 }
 
-function filmOf(question: Question): { frames: readonly Frame[]; end: Board } {
+function filmOf(question: Question): { frames: readonly BoardFrame[]; end: Board } {
   const { frames } = question.proof();
   const end = frames.at(-1)?.board;
   assert.ok(end !== undefined && frames.length <= 10, `${frames.length} frames`);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { PuzzleScreen, Screen } from "../../../../src/views/practice/index.ts";
+import type { PuzzleScreen, PracticeScreen } from "../../../../src/views/practice/index.ts";
 import {
   firstPageState,
   pageStateAfter,
@@ -13,7 +13,7 @@ import {
   sampleScreen,
 } from "../../../support/sample-practice.ts";
 
-function stateAfter(...screens: readonly Screen[]): PageState {
+function stateAfter(...screens: readonly PracticeScreen[]): PageState {
   return screens.reduce(
     (state, screen, at) => pageStateAfter(state, screens[at - 1], screen),
     firstPageState,
@@ -21,14 +21,14 @@ function stateAfter(...screens: readonly Screen[]): PageState {
 }
 
 /** A puzzle after some moves, with these of six messages waiting. */
-function waiting(moves: number, keys: string, change: Partial<PuzzleScreen> = {}): Screen {
+function waiting(moves: number, keys: string, change: Partial<PuzzleScreen> = {}): PracticeScreen {
   const board = sampleBoard(3, 6);
   const messages = board.messages.filter(({ key }) => keys.includes(key));
   const made = Array.from({ length: moves }, () => "a move");
   return sampleScreen(samplePuzzle({ ...board, messages }, { made, ...change }));
 }
 
-function numbersAfter(...screens: readonly Screen[]): string {
+function numbersAfter(...screens: readonly PracticeScreen[]): string {
   const { numbers } = stateAfter(...screens);
   return [...numbers]
     .map(([key, { number, isNew }]) => `${key}=${number}${isNew ? " new" : ""}`)

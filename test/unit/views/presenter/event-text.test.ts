@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { eventText, levelOf } from "../../../../src/views/presenter/event-text.ts";
+import { eventText, eventLevelOf } from "../../../../src/views/presenter/event-text.ts";
 import { events, words } from "./stormy-cluster.ts";
 
 test("every event of a stormy cluster is a sentence that names its node", () => {
@@ -20,7 +20,9 @@ test("a cluster whose logs are played is not called a test", () => {
 
 test("what a reader of the output sees at the usual level is what changes a cluster", () => {
   const shown = new Set(
-    events.flatMap((event) => (["trace", "debug"].includes(levelOf(event)) ? [] : [event.kind])),
+    events.flatMap((event) =>
+      ["trace", "debug"].includes(eventLevelOf(event)) ? [] : [event.kind],
+    ),
   );
   for (const kind of ["roleChanged", "started", "crashed", "paused", "answered"] as const) {
     assert(shown.has(kind), kind);

@@ -1,6 +1,7 @@
-import { entryAt, termAt, type Log, type LogIndex } from "../../raft/index.ts";
+import { entryAt, termAt, type Log, type LogIndex, type Term } from "../../raft/index.ts";
 import { logKinds, type Check } from "./check.ts";
 import { hasLost, lastAgreement } from "./agreement.ts";
+import type { SeenNode } from "./seen-node.ts";
 
 /**
  * §5.4: a committed entry never leaves a log that holds it, no matter which node committed it. A leader does
@@ -19,15 +20,17 @@ export const committedStays: Check = {
         const { before } = seen;
         const { node, from } = event;
         if (before === undefined) return;
-        if (from <= seen.forgotten && from <= before.log.start) {
+        // The term of a forgotten commit is not known, but it is no later than that of the next commit.
+        const isSure =
+          from <= before.commitIndex || before.currentTerm >= (seen.commits[0]?.term ?? 0);
+        if (from <= seen.forgotten && from <= before.log.start && isSure) {
           const text = `${node} removed entry ${from}, which was committed long ago.`;
           found({ about: `${node} ${from}`, text, because: [] });
         }
         if (!holdsCommitted(before.log, from)) return;
         const commit = seen.commitOf(from);
         if (commit === undefined) return;
-        const { currentTerm } = before;
-        if ((termAt(before.log, from) ?? 0) < currentTerm && currentTerm < commit.term) return;
+        if (isBetween(before.currentTerm, termAt(before.log, from), commit.term)) return;
         found({
           about: `${node} ${from}`,
           text: `${node} removed entry ${from}, which ${commit.node} had committed.`,
@@ -49,6 +52,10 @@ export const committedStays: Check = {
         const lost = lastAgreement(saved.log, log) + 1;
         const commit = seen.commitOf(lost);
         if (commit === undefined) return;
+        const entryTerm = termAt(log, lost);
+        if (termsOfRemovals(before, lost).some((term) => isBetween(term, entryTerm, commit.term))) {
+          return;
+        }
         found({
           about: `${node} ${lost}`,
           text: `${node} restarted without entry ${lost}, which it had saved and ${commit.node} had committed.`,
@@ -63,6 +70,22 @@ export const committedStays: Check = {
     }
   },
 };
+
+/** Whether the leader of `term` may lack an entry of `entryTerm` that was committed in `commitTerm`. */
+function isBetween(term: Term, entryTerm: Term | undefined, commitTerm: Term): boolean {
+  return (entryTerm ?? 0) < term && term < commitTerm;
+}
+
+/** The terms in which a node has asked its disk to replace an entry, without a confirmation so far. */
+function termsOfRemovals({ durable, unsaved }: SeenNode, index: LogIndex): readonly Term[] {
+  let term = durable.currentTerm;
+  const terms: Term[] = [];
+  for (const { vote, log } of unsaved.flatMap(({ changes }) => changes)) {
+    term = vote?.currentTerm ?? term;
+    if (log !== null && log.from <= index) terms.push(term);
+  }
+  return terms;
+}
 
 /** Whether the log holds the last forgotten entry. Then it also holds all entries before it (§5.3). */
 function agreesAt(log: Log, { start, startTerm }: Log): boolean {

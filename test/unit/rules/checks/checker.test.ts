@@ -173,6 +173,17 @@ test("a check holds until it finds something, and is then broken by the first th
   assert.equal(finding?.at, events[2]);
 });
 
+test("a node may obey an earlier leader even if the commit of the entry is forgotten", () => {
+  const stays = checks.filter(({ id }) => id === "committed-stays");
+  const checker = new Checker(stays, undefined, "everything", undefined, 2);
+  const starts = [
+    n1.starts({ term: 3, log: "1 1 1 1 3 3" }),
+    n2.starts({ term: 2, log: "1 1 1 1" }),
+  ];
+  for (const event of trace(...starts, n1.commits(6), n2.truncates(2))) checker.take(event);
+  assert.deepEqual(checker.findings, []);
+});
+
 test("in a long run a fault is found in new entries, and in those that are forgotten", () => {
   const log = "1:a 1:b 1:c 1:d 1:e 1:f";
   const checker = new Checker(checks, undefined, "everything", undefined, 2);

@@ -32,6 +32,21 @@ test("a node may still obey a leader from the terms between an entry and its com
   assert.deepEqual([2, 3, 4].map(textsIn), [found, [], found]);
 });
 
+test("a node that obeys such a leader may crash before its disk confirms the change", () => {
+  const textsIn = (term: number) =>
+    findings(
+      n1.starts({ log: "1 2:x 4", term: 4 }),
+      n2.starts({ log: "1 2:x", term: 2 }),
+      n2.savingVote(term, null),
+      n2.saving(2, `${term}`),
+      n1.commits(3),
+      n2.crashes(),
+      n2.starts({ log: "1", term }),
+    ).map(({ text }) => text);
+  const found = ["n2 restarted without entry 2, which it had saved and n1 had committed."];
+  assert.deepEqual([2, 3, 4].map(textsIn), [found, [], found]);
+});
+
 test("a committed entry that was saved and is gone after a restart is found", () => {
   assert.deepEqual(
     findings(

@@ -61,17 +61,18 @@ export class FollowLines {
     return this.#end;
   }
 
-  /** Reads events until all are read or `isLate` answers true. Answers true if all are read. */
-  read(isLate: () => boolean): boolean {
+  /** Reads the events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  read(isLate: () => boolean, horizon = Infinity): boolean {
     const history = this.#history;
-    while (this.#read < history.count) {
+    const end = Math.min(history.count, horizon);
+    while (this.#read < end) {
       if (history.start.seq > this.#read) this.#skipTo(history.start.seq);
-      const events = history.events(this.#read, this.#read + pieceSize);
+      const events = history.events(this.#read, Math.min(this.#read + pieceSize, end));
       for (const event of events) this.#take(event);
       this.#read += events.length;
       if (isLate()) break;
     }
-    return this.#read === history.count;
+    return this.#read >= end;
   }
 
   /** The lines with the numbers from `from` to `to - 1`. Lines that are no longer kept are left out. */

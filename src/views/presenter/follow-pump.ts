@@ -13,6 +13,8 @@ export interface Followed {
   readonly moment: PanelMoment;
   /** True while the panel plays the past, so that its moment changes without a request. */
   readonly isPlaying: boolean;
+  /** The page gets no line from after this moment, because it would answer a question of the lesson. */
+  readonly horizon?: number | undefined;
 }
 
 export interface FollowPumpOptions extends Omit<
@@ -28,9 +30,10 @@ export interface FollowPumpOptions extends Omit<
  */
 export class FollowPump extends Pump<FollowUpdate> {
   constructor({ followed: followedNow, ...page }: FollowPumpOptions) {
-    const next = ({ session, moment }: Followed) => {
+    const next = ({ session, moment, horizon }: Followed) => {
       const late = page.now() + sliceMillis;
-      return session.read(() => page.now() >= late) ? session.nextUpdate(moment) : "later";
+      const isRead = session.read(() => page.now() >= late, horizon);
+      return isRead ? session.nextUpdate(moment) : "later";
     };
     const subject = () => {
       const followed = followedNow();

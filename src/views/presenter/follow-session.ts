@@ -50,9 +50,9 @@ export class FollowSession {
     this.#lines = new FollowLines(options.history, options.members, options);
   }
 
-  /** Reads new events until all are read or `isLate` answers true. Answers true if all are read. */
-  read(isLate: () => boolean): boolean {
-    return this.#lines.read(isLate);
+  /** Reads new events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  read(isLate: () => boolean, horizon?: number): boolean {
+    return this.#lines.read(isLate, horizon);
   }
 
   /** Handles the requests that concern only this page. */

@@ -157,6 +157,11 @@ export class PanelSession {
     return this.#predictions.asked() !== undefined;
   }
 
+  /** The moment of the next question. No view may show what happens after it. */
+  get horizon(): number | undefined {
+    return this.#predictions.next()?.seq;
+  }
+
   /** True while time goes on by itself, so there is news even if nothing happens. */
   get runs(): boolean {
     return this.#playhead.runs;
@@ -302,7 +307,7 @@ export class PanelSession {
    */
   playOrPause(): boolean {
     this.#predictions.guess(null);
-    return this.#playhead.playOrPause(this.#predictions.next()?.seq);
+    return this.#playhead.playOrPause(this.horizon);
   }
 
   /** How fast a past is played, compared to real time. */
@@ -464,11 +469,16 @@ export class PanelSession {
     const { history } = this.#options;
     const members = this.#members(moment);
     const shown = this.#selection ?? this.#inspected;
-    return detailOf(shown, moment, {
+    const detail = detailOf(shown, moment, {
       history,
       members,
       words: this.#words,
       variable: this.#variable,
     });
+    if (detail?.kind !== "entry" || !this.isAsking) return detail;
+    const text = this.#words.say(
+      "Answer or skip the question first. The reason would give it away.",
+    );
+    return { ...detail, why: [{ text, section: "" }] };
   }
 }

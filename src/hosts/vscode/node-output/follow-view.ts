@@ -103,8 +103,8 @@ export class FollowView implements Disposable {
     }
     const look = this.#panel.session;
     if (this.#session === undefined || look === undefined) return undefined;
-    const { seq, isPast, isPlaying } = look;
-    return { session: this.#session, moment: { seq, isPast }, isPlaying };
+    const { seq, isPast, isPlaying, horizon } = look;
+    return { session: this.#session, moment: { seq, isPast }, isPlaying, horizon };
   }
 
   async #hear(raw: unknown, pump: FollowPump): Promise<void> {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
+import { FollowSession } from "../../../../src/views/presenter/index.ts";
 import { lessonRun, lessonText } from "../../../support/lesson-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -115,6 +116,29 @@ test("until the guess, the page knows nothing of what follows the question; then
   predict(0);
   assert(!later().includes(false));
   assert(page().outlook.lines.length > 0);
+});
+
+test("until the guess, the node output ends at the question, and no entry is explained", async () => {
+  const { run, session, arrive, page, predict, seq } = await begun(
+    lesson.replace("crash n2", "run 100 ms\ncrash n2"),
+  );
+  const output = new FollowSession({ history: run.history, members: run.members, hasFiles: false });
+  const hasLaterLines = () => {
+    assert(output.read(() => false, session.horizon));
+    const update = output.nextUpdate(session) ?? assert.fail();
+    return "lines" in update && update.lines.some((line) => line.seq >= seq);
+  };
+  const why = () => {
+    const { detail } = page();
+    return detail?.kind === "entry" ? detail.why.map(({ text }) => text).join(" ") : assert.fail();
+  };
+  arrive();
+  session.request({ kind: "select", selection: { kind: "entry", index: 1 } });
+  assert.equal(hasLaterLines(), false);
+  assert.match(why(), /^Answer or skip the question/);
+  predict(0);
+  assert.equal(hasLaterLines(), true);
+  assert.match(why(), /committed/);
 });
 
 test("an exported picture has the whole run, and does not skip the question", async () => {

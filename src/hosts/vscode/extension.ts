@@ -48,9 +48,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const lab = new Lab();
   const channel = window.createOutputChannel(displayName, { log: true });
   const nodes = new NodesView(lab);
-  const course = new CourseTree(extension.workspaceState, async () =>
-    (await features()).practice.outline(),
-  );
+  const course = new CourseTree(async () => (await features()).practice.outline());
   const contexts = new Contexts(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
   const walkthrough = new WalkthroughContexts(lab);

@@ -7,32 +7,31 @@ import {
   TreeItemCollapsibleState,
   window,
   type Disposable,
-  type Memento,
   type TreeDataProvider,
   type TreeView,
 } from "vscode";
 import type { OutlineRow } from "../../../teaching/practice/index.ts";
-import { courseView, practisedKey, type CommandId } from "../ui/manifest.ts";
+import { courseView, practisingKey, type CommandId } from "../ui/manifest.ts";
 import { plainText } from "../ui/plain-text.ts";
 
 /**
- * The lessons, questions and puzzles in the side bar. The section appears when the user first practises in a
- * workspace: one that began closed would open with room for five rows. It asks for its rows when it is seen.
+ * The lessons, questions and puzzles in the side bar. The section begins closed, and asks for its rows when it
+ * is opened. VS Code would open it with room for five rows, so it takes the room of an idle view of the nodes.
  */
 export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
   readonly #outline: () => Promise<readonly OutlineRow[]>;
-  readonly #workspaceState: Memento;
   readonly #changed = new EventEmitter<undefined>();
   readonly #view: TreeView<OutlineRow>;
   #rows: readonly OutlineRow[] = [];
 
   readonly onDidChangeTreeData = this.#changed.event;
 
-  constructor(workspaceState: Memento, outline: () => Promise<readonly OutlineRow[]>) {
-    this.#workspaceState = workspaceState;
+  constructor(outline: () => Promise<readonly OutlineRow[]>) {
     this.#outline = outline;
     this.#view = window.createTreeView(courseView, { treeDataProvider: this });
-    if (workspaceState.get(practisedKey) === true) void showSection();
+    this.#view.onDidChangeVisibility(({ visible }) =>
+      commands.executeCommand("setContext", practisingKey, visible),
+    );
   }
 
   async getChildren(parent?: OutlineRow): Promise<OutlineRow[]> {
@@ -73,10 +72,6 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
 
   /** Selects a row, and leaves the focus where it is. Unless `opens`, a side bar that shows something else stays. */
   async reveal(row: OutlineRow, opens: boolean): Promise<void> {
-    if (this.#workspaceState.get(practisedKey) !== true) {
-      void this.#workspaceState.update(practisedKey, true);
-      await showSection();
-    }
     // An exercise of the task also stands in its chapter. The user may have clicked it there.
     const isSelected = this.#view.selection[0]?.argument === row.argument;
     if (!opens && (isSelected || !this.#view.visible)) return;
@@ -91,8 +86,4 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
     this.#view.dispose();
     this.#changed.dispose();
   }
-}
-
-function showSection(): Thenable<unknown> {
-  return commands.executeCommand("setContext", practisedKey, true);
 }

@@ -98,8 +98,8 @@ export const nodesView = "raftLab.nodes";
 /** The view of the lessons, questions and puzzles. */
 export const courseView = "raftLab.course";
 
-/** This context shows that view. Until then, a newcomer sees only the lab and the nodes. */
-export const practisedKey = "raftLab.hasPractised";
+/** This context is true while that view is open. The view of the nodes then hides, unless a cluster runs. */
+export const practisingKey = "raftLab.practising";
 
 /** The view that follows the output of all nodes. */
 export const accountsView = "raftLab.accounts";

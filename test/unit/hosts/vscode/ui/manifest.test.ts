@@ -14,7 +14,7 @@ import {
   nodesView,
   panelView,
   practiceView,
-  practisedKey,
+  practisingKey,
   settingDefaults,
   startFile,
   timingNames,
@@ -153,7 +153,7 @@ test("conditions name only contexts, views and nodes that the source knows", () 
   const known = new Set<string>([
     ...contextKeys,
     ...workspaceKeys,
-    practisedKey,
+    practisingKey,
     nodesView,
     panelView,
   ]);
@@ -222,15 +222,15 @@ test("no two commands share a key while both make sense", () => {
   }
 });
 
-test("the side bar has the lab as a list, below it the nodes, and the course once the user has practised", () => {
+test("the side bar has the lab as a list, below it the nodes, and then the course, which takes the room of idle nodes", () => {
   const [container] = contributes.viewsContainers.activitybar;
   assert(container);
   assert.deepEqual(
     contributes.views[container.id]?.map(({ id, when }) => [id, when]),
     [
       [checklistView, undefined],
-      [nodesView, undefined],
-      [courseView, practisedKey],
+      [nodesView, `!${practisingKey} || raftLab.running || raftLab.busy`],
+      [courseView, undefined],
     ],
   );
   assert(contributes.viewsWelcome.every(({ view }) => view === nodesView));

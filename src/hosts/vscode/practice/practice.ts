@@ -51,6 +51,8 @@ export class Practice implements Disposable {
   /** Until the user opens the tree or the page, no file is read. */
   #isInUse = false;
   #isRefreshWaiting = false;
+  /** A second question for the name, as after a double click, would cancel the first one. */
+  #naming: Promise<boolean> | undefined;
 
   constructor(parts: Parts, tree: CourseTree) {
     const { extension, panel } = parts;
@@ -160,6 +162,11 @@ export class Practice implements Disposable {
   async #hasName(exercise: CourseExercise, standing: CourseStanding): Promise<boolean> {
     const isNeeded = exercise.kind === "questions" && standing.isAsked(exercise);
     if (!isNeeded || standing.answers.name !== "") return true;
+    this.#naming ??= this.#findName().finally(() => (this.#naming = undefined));
+    return await this.#naming;
+  }
+
+  async #findName(): Promise<boolean> {
     return await this.#storeName(
       (await nameInReport(this.#parts.extension)) ?? (await askStudentName("")),
     );

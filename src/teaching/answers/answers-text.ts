@@ -7,7 +7,8 @@ export const answersVersion = 1;
 export function answersText({ name, puzzles, questions, lessons }: PracticeAnswers): string {
   const answerText = ({ number, picks, name: then }: GivenAnswer) => {
     const parts = picks.map((part) => `[${part.map(quoted).join(", ")}]`).join(", ");
-    const earlier = nameKey(then) === nameKey(name) ? "" : `, "name": ${quoted(then)}`;
+    const earlier =
+      then === name || nameKey(then) === nameKey(name) ? "" : `, "name": ${quoted(then)}`;
     return `{ "number": ${number}, "picks": [${parts}]${earlier} }`;
   };
   const members = [

@@ -207,7 +207,8 @@ function membersOf(node: Node | undefined): readonly (readonly [string, Node])[]
 }
 
 function memberOf(node: Node | undefined, name: string): Node | undefined {
-  return membersOf(node).find(([key]) => key === name)?.[1];
+  if (node?.type !== "object") return undefined;
+  return node.children?.find(({ children }) => children?.[0]?.value === name)?.children?.[1];
 }
 
 const highestNumber = 1_000_000_000;

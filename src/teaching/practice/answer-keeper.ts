@@ -1,3 +1,4 @@
+import { textOfBytes } from "../../cluster/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import {
   answersFileName,
@@ -39,6 +40,8 @@ export class AnswerKeeper {
   #problem: string | null = null;
   /** Says where the damaged file went, until the next change. */
   #copyNote: string | null = null;
+  /** The text that was last read or written, what it holds, and the name of its copy once there is one. */
+  #last: { readonly text: string; readonly read: ReadAnswers; copy?: string } | undefined;
 
   constructor(place: AnswersPlace, spare: SparePlace, say: Say) {
     this.#place = place;
@@ -98,9 +101,10 @@ export class AnswerKeeper {
     try {
       const content = await this.#place.read();
       this.#isNew = content === null;
-      return content === null
-        ? { kind: "answers", answers: noAnswers, problems: [] }
-        : readAnswers(content);
+      if (content === null) return { kind: "answers", answers: noAnswers, problems: [] };
+      const text = typeof content === "string" ? content : textOfBytes(content);
+      if (this.#last?.text !== text) this.#last = { text, read: readAnswers(text) };
+      return this.#last.read;
     } catch (error) {
       this.#isNew = false;
       const say = this.#say;
@@ -119,8 +123,8 @@ export class AnswerKeeper {
     const say = this.#say;
     const text = answersText(this.#answers);
     try {
-      if (isDamaged && this.#copyNote === null) {
-        const copy = await this.#place.keepCopy();
+      if (isDamaged && this.#last !== undefined) {
+        const copy = (this.#last.copy ??= await this.#place.keepCopy());
         this.#copyNote = say(
           "{0} was damaged. The old file is kept as {1}.",
           answersFileName,
@@ -136,6 +140,7 @@ export class AnswerKeeper {
       );
       return await this.#spare.write(text);
     }
+    this.#last = { text, read: { kind: "answers", answers: this.#answers, problems: [] } };
     this.#isNew = false;
     this.#problem = null;
     if (this.#spare.read() !== undefined) await this.#spare.write(undefined);

@@ -16,10 +16,13 @@ export class Examiner {
   async examine(setting: PracticeSetting, answers: PracticeAnswers): Promise<CourseStanding> {
     const pace = new Pace();
     const verdicts = new Map<string, boolean>();
-    const holds = async (claim: unknown, judge: () => boolean): Promise<boolean> => {
+    const holds = async (
+      claim: unknown,
+      judge: () => boolean | Promise<boolean>,
+    ): Promise<boolean> => {
       if (pace.isOver) await pace.rest();
       const key = JSON.stringify(claim);
-      const verdict = this.#verdicts.get(key) ?? judge();
+      const verdict = this.#verdicts.get(key) ?? (await judge());
       verdicts.set(key, verdict);
       return verdict;
     };
@@ -28,7 +31,7 @@ export class Examiner {
     for (const [id, moves] of answers.puzzles) {
       const level = isPuzzleId(id) ? levelOf(id) : ownLevels.get(id);
       const text = setting.task?.puzzles.find((each) => each.id === id)?.text;
-      if (level && (await holds([id, text, moves], () => isWonBy(level, moves)))) won.add(id);
+      if (level && (await holds([id, text, moves], () => isWonBy(level, moves, pace)))) won.add(id);
     }
     const right = new Map<QuestionKind, number>();
     for (const kind of questionKinds) {

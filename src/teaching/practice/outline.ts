@@ -135,8 +135,12 @@ function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say
   return {
     ...leaf,
     key: keyOf(parent, item),
-    label,
-    description: points ?? (item.kind === "questions" && !isDone ? state : kind),
+    // A narrow side bar cuts off the end of a row, so the points come first.
+    label:
+      points === null
+        ? label
+        : `${standing.pointsFor(item)}/${standing.mostPointsFor(item)} · ${label}`,
+    description: item.kind === "questions" && !isDone && points === null ? state : kind,
     tooltip: `${label} (${summary})\n${about}`,
     accessibleLabel: `${label}, ${summary}`,
     icon: isDone ? doneIcon : { id: kindIcons[item.kind], colour: null },

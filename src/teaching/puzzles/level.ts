@@ -1,3 +1,4 @@
+import { Pace } from "../../platform/index.ts";
 import {
   Game,
   parseScenario,
@@ -30,8 +31,16 @@ export function readLevel(text: string): ReadLevel {
   return { kind: "problems", problems };
 }
 
-/** Whether every line is a possible move, and the last one reaches the goal. The lines may be any texts. */
-export function isWonBy(level: Level, lines: readonly string[]): boolean {
+/** Whether the moves reach the goal. As in marking, the lines may be any texts, and those after a win do not matter. */
+export async function isWonBy(
+  level: Level,
+  lines: readonly string[],
+  pace = new Pace(),
+): Promise<boolean> {
   const game = new Game(level, { isQuick: true });
-  return lines.every((line) => game.play(line) === undefined) && game.isWon;
+  for (const line of lines) {
+    if (pace.isOver) await pace.rest();
+    if (game.play(line) !== undefined) break;
+  }
+  return game.isWon;
 }

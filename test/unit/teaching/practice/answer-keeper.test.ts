@@ -74,6 +74,18 @@ test("a damaged file is copied before it is written anew, and what could be read
   assert.deepEqual([keeper.warning, shelf.copies.length], [null, 1]);
 });
 
+test("while a damaged file cannot be written, each of its texts is copied once", async () => {
+  const torn = ['{ "version": 1, "name": "Ann", "puz', '{ "version": 1, "name": "Ann", "ques'];
+  const shelf = Object.assign(new Shelf(), { text: torn[0], isFileLocked: true });
+  const keeper = shelf.keeper();
+  for (const lesson of ["reads", "terms", "commit"]) await keeper.change(watching(lesson));
+  Object.assign(shelf, { text: torn[1], isFileLocked: false });
+  await keeper.refresh();
+  assert.deepEqual(shelf.copies, torn);
+  assert.deepEqual(shelf.answers.lessons, ["commit", "reads", "terms"]);
+  assert.match(keeper.warning ?? "", /The old file is kept as copy 2\.$/);
+});
+
 test("newer picks may continue stored ones, but never replace them", () => {
   const given = (...picks: readonly string[]) =>
     withAnswer(noAnswers, "safe", { number: 1, name: "", picks: picks.map((id) => [id]) });

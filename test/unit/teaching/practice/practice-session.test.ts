@@ -152,6 +152,12 @@ test("a shorter win replaces a longer one, and a longer one replaces only moves 
   assert.deepEqual(lengths, [4, 3, 3]);
 });
 
+test("moves that go on after the win count as in marking", async () => {
+  const student = new Student();
+  student.own.text = answersText(withSolution(noAnswers, first.id, [...shortWin, "wake n1"]));
+  assert((await student.session.refresh()).isDone(first));
+});
+
 test("an attempt outlasts another exercise, a lesson and a reload", async () => {
   const student = new Student();
   await student.play(second, ["wake n1"]);
@@ -245,9 +251,9 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   assert.equal(courseOutlineOf(await student.session.refresh(), say)[0]?.label, "Your Task");
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",
-    "✓ Elect n1: 3 points",
-    "The second vote: 1 point",
-    "Who can be elected?: 2 points",
+    "✓ 3/3 · Elect n1: puzzle",
+    "0/1 · The second vote: puzzle",
+    "0/2 · Who can be elected?: questions",
     "Ann: Change…",
   ]);
 });

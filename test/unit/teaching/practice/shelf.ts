@@ -8,6 +8,8 @@ export class Shelf {
   text: string | null = null;
   unsaved: string | undefined;
   isReadOnly = false;
+  /** The file cannot be written, but its folder can. */
+  isFileLocked = false;
   readonly copies: (string | null)[] = [];
 
   /** What the file holds. */
@@ -23,7 +25,10 @@ export class Shelf {
       this.isReadOnly ? Promise.reject(new Error("it is read-only")) : Promise.resolve(write());
     const place = {
       read: () => Promise.resolve(this.text),
-      write: (text: string) => writing(() => void (this.text = text)),
+      write: (text: string) =>
+        this.isFileLocked
+          ? Promise.reject(new Error("it is locked"))
+          : writing(() => void (this.text = text)),
       keepCopy: () => writing(() => `copy ${this.copies.push(this.text)}`),
     };
     const spare = {

@@ -77,8 +77,8 @@ for (const id of puzzleIds) {
     assert.doesNotMatch([story, goal, level.shows, ...hints].join(" "), /\bn\d/);
   });
 
-  test(`${id} is won by offered moves, only with the last one, and not by doing nothing`, () => {
-    assert(!isWonBy(level, []));
+  test(`${id} is won by offered moves, only with the last one, and not by doing nothing`, async () => {
+    assert(!(await isWonBy(level, [])));
     const attempt = attemptAfter(level);
     for (const line of solution) {
       const { win, offers } = attempt.screen;
@@ -90,7 +90,7 @@ for (const id of puzzleIds) {
       );
     }
     assert.equal(attempt.screen.win?.at(-1)?.text, level.shows);
-    assert(isWonBy(level, attempt.lines));
+    assert(await isWonBy(level, attempt.lines));
   });
 
   if (stop === null) {

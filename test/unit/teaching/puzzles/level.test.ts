@@ -20,10 +20,10 @@ test("a wrong line and a scene that fails are problems with their lines", () => 
   assert.equal(linesOfProblems(`allow wake; ${never}`), "level");
 });
 
-test("edited moves win only if each of them is possible and the last one wins", () => {
+test("edited moves win only if each of them is possible and the last one wins", async () => {
   const level = levelOf("second-vote");
   const solution = solutionOf(level);
-  assert(isWonBy(level, solution));
+  assert(await isWonBy(level, solution));
   for (const edited of [
     solution.slice(1),
     solution.toReversed(),
@@ -31,6 +31,6 @@ test("edited moves win only if each of them is possible and the last one wins", 
     ["elect n3 by n2"],
     [solution.join("\n")],
   ]) {
-    assert(!isWonBy(level, edited), edited.join("; "));
+    assert(!(await isWonBy(level, edited)), edited.join("; "));
   }
 });

@@ -1,3 +1,4 @@
+import { paced } from "../../platform/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import type { Film, PracticeScreen, Wish } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
@@ -220,7 +221,7 @@ export class PracticeSession {
     if (wish.kind === "answer") {
       await this.#keeper.change((answers) => asked.withPicked(answers, shown, wish.picked));
     } else if (wish.kind === "play" && wish.film === "proof" && asked.isAnsweredIn(shown)) {
-      this.#film = asked.question.proof();
+      this.#film = await paced(asked.question.proof());
     }
   }
 

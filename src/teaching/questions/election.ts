@@ -1,4 +1,4 @@
-import type { Term } from "../../raft/index.ts";
+import { majorityOf, type Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, BoardFrame, CitedSentence } from "../../views/practice/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
@@ -87,13 +87,9 @@ function votersOf({ running }: Cluster, candidate: DrawnNode, votes: Voting): re
 function winnersOf(
   cluster: Cluster,
   votes: Voting,
-  needed = majorityIn(cluster.disks),
+  needed = majorityOf(cluster.disks.length),
 ): readonly DrawnNode[] {
   return cluster.running.filter((disk) => 1 + votersOf(cluster, disk, votes).length >= needed);
-}
-
-function majorityIn(disks: readonly DrawnNode[]): number {
-  return Math.floor(disks.length / 2) + 1;
 }
 
 function idsOf(disks: readonly DrawnNode[]): readonly string[] {
@@ -167,7 +163,7 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
       {
         text: say(
           "A candidate needs the votes of {0} of the {1} nodes, its own included. {2}. So {3} can win.",
-          majorityIn(disks),
+          majorityOf(disks.length),
           disks.length,
           joined(counts, say),
           namesOf(winners, say),
@@ -183,7 +179,7 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
         ),
       },
       {
-        picked: idsOf(winnersOf(cluster, byRule, majorityIn(running))),
+        picked: idsOf(winnersOf(cluster, byRule, majorityOf(running.length))),
         text: say("A candidate needs a majority of all nodes, not only of those that are running."),
       },
       // A mistake can count a majority as well, or pick only the nodes that it takes for the best.
@@ -231,7 +227,7 @@ function rehearsalOf(cluster: Cluster, say: Say): Rehearsal {
  * A loser and then a winner stand, and the asked candidate is one of them. The other is the one that comes
  * closest to the line between them. A lost election changes no log, so the second one has the same votes.
  */
-function proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Film {
+function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void, Film> {
   const winners = winnersOf(cluster, byRule);
   const votesFor = (disk: DrawnNode) => votersOf(cluster, disk, byRule).length;
   const ranked = cluster.running.toSorted((one, other) => votesFor(one) - votesFor(other));
@@ -239,16 +235,15 @@ function proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Film {
     ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
     : [asked, ranked.find((disk) => winners.includes(disk))];
   const rehearsal = rehearsalOf(cluster, say);
-  const start = rehearsal.firstFrame();
+  const frames = [rehearsal.firstFrame()];
   const newest = Math.max(...cluster.disks.map(({ currentTerm }) => currentTerm));
-  const elections = candidates
-    .filter((disk) => disk !== undefined)
-    .flatMap((candidate, at) =>
-      electionFrames(rehearsal, { cluster, candidate, term: newest + 1 + at }, say),
-    );
+  for (const [at, candidate] of candidates.filter((disk) => disk !== undefined).entries()) {
+    yield;
+    frames.push(...electionFrames(rehearsal, { cluster, candidate, term: newest + 1 + at }, say));
+  }
   return {
     title: say("One candidate loses, and another wins"),
-    frames: [start, ...elections],
+    frames,
     conclusion: winnersPart(cluster, say).why,
   };
 }
@@ -266,7 +261,7 @@ function electionFrames(
     : say("{0} times out", name);
   const [votes, needed] = [
     1 + votersOf(cluster, candidate, byRule).length,
-    majorityIn(cluster.disks),
+    majorityOf(cluster.disks.length),
   ];
   const result =
     votes < needed

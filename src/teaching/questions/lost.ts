@@ -182,7 +182,7 @@ function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
   ];
 }
 
-function proofOf(asked: Case, say: Say): Film {
+function* proofOf(asked: Case, say: Say): Generator<void, Film> {
   const { entry, nodes } = asked;
   // The board shows no current terms. With equal ones, no election fails because of its term.
   const currentTerm = Math.max(...nodes.map((node) => node.currentTerm));
@@ -191,6 +191,7 @@ function proofOf(asked: Case, say: Say): Film {
     say,
   );
   retelling.show("", [], spotsOf(asked));
+  yield;
   const [rival] = rivalsOf(entry, nodes);
   if (rival === undefined) {
     retelling.showBestRefused(entry);

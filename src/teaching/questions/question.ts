@@ -13,8 +13,8 @@ export interface Question {
   readonly board: Board;
   /** They are asked in order. A part may give away the answer to the parts before it. */
   readonly parts: readonly AskedPart[];
-  /** Plays a run that shows the answer. It is computed only on request, because marking does not need it. */
-  readonly proof: () => Film;
+  /** Plays a run that shows the answer. It is played in small steps, and only on request. */
+  readonly proof: () => Generator<void, Film>;
 }
 
 export interface AskedPart extends Part {

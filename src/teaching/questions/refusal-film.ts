@@ -10,7 +10,11 @@ import { Retelling } from "./retelling.ts";
  * Starts from three logs that can occur, in which the node has all entries before the flaw. The leader of
  * the flaw's term then sends its entries, and the node refuses them.
  */
-export function refusalFilm(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): Film {
+export function* refusalFilm(
+  nodes: readonly DrawnLog[],
+  flaw: Flaw,
+  say: Say,
+): Generator<void, Film> {
   const { node, index, term, witness } = flaw;
   const others = nodes.filter((each) => each !== node);
   const leader = others.find((each) => each === witness) ?? others[0];
@@ -28,6 +32,7 @@ export function refusalFilm(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): F
     return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
   });
   const retelling = new Retelling(start, say);
+  yield;
   const cast = { retelling, flaw, leader: leader.id, voter: voter.id };
   if (flaw.rule === "falling") showStaleLeader(cast, Math.max(...kept), say);
   else showMismatch(cast, say);

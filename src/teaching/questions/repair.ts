@@ -190,7 +190,7 @@ function termOf({ log }: DrawnNode, index: LogIndex): Term {
   return log[index - 1] ?? 0;
 }
 
-function proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Film {
+function* proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Generator<void, Film> {
   const { leader, follower } = repair;
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
   const [there, back] = [
@@ -215,6 +215,7 @@ function proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Film {
     caption: say("{0} gets the refusal, and tries again", from),
   };
   while (rehearsal.diskOf(follower.id).log.at(-1) !== leader.currentTerm) {
+    yield;
     frames.push(rehearsal.frameAfter(retry));
   }
   return {

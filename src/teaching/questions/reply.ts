@@ -236,9 +236,15 @@ function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say):
       );
 }
 
-function proofOf(plot: Plot, exchange: Exchange, parts: readonly AskedPart[], say: Say): Film {
+function* proofOf(
+  plot: Plot,
+  exchange: Exchange,
+  parts: readonly AskedPart[],
+  say: Say,
+): Generator<void, Film> {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const { rehearsal, letter } = staged(plot, say);
+  yield;
   const name = nodeName(receiver.id);
   const arrival = { lines: [deliveryOf(letter)], caption: say("The request arrives at {0}", name) };
   const reply = say("{0} replies: “{1}”.", name, replyText(request, isYes, replyTerm, say));

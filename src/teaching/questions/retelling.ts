@@ -77,8 +77,9 @@ export class Retelling {
   }
 
   /** One frame for the election, and one for all that the leader does. Needs `isStepwise`. */
-  showReign({ term, leader, voters, log, before, after }: DrawnReign): void {
+  *showReign({ term, leader, voters, log, before, after }: DrawnReign): Generator<void, void> {
     const say = this.#say;
+    yield;
     this.showElection(leader, term, voters);
     const name = nodeName(leader);
     const first = this.#node(leader).log.length;
@@ -87,7 +88,10 @@ export class Retelling {
       const old = before.find(({ id }) => id === node.id);
       return node.id !== leader && old !== undefined && !holdsEntry(old, node.log);
     });
-    for (const node of reached) this.#copy(leader, node);
+    for (const node of reached) {
+      yield;
+      this.#copy(leader, node);
+    }
     this.play("lose all to all");
     const moves = [
       ...(log.length > first ? [say("{0} appends a client's command.", name)] : []),

@@ -242,11 +242,11 @@ function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
   ];
 }
 
-function proofOf(asked: Case, say: Say): Film {
+function* proofOf(asked: Case, say: Say): Generator<void, Film> {
   const { reign, safe } = asked;
   const retelling = new Retelling(reign.before, say, { isStepwise: true });
   retelling.show("");
-  retelling.showReign(reign);
+  yield* retelling.showReign(reign);
   const commitIndex = retelling.board.nodes.find(({ id }) => id === reign.leader)?.commitIndex ?? 0;
   retelling.show(
     say(
@@ -257,7 +257,9 @@ function proofOf(asked: Case, say: Say): Film {
     whyCommitted(asked, say),
     [{ kind: "node", node: reign.leader }],
   );
+  yield;
   retelling.showBestRefused(reign.log.slice(0, safe));
+  yield;
   const loss = firstLoss(asked);
   if (loss !== undefined) retelling.showTakeover(loss.rival.id, loss.entry.length);
   const text = say("One run cannot prove that an entry is never lost. The rule proves it.");

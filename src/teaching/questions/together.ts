@@ -188,10 +188,10 @@ function whyPossible(reigns: readonly DrawnReign[], say: Say): readonly CitedSen
   ];
 }
 
-function historyFilm(reigns: readonly DrawnReign[], say: Say): Film {
+function* historyFilm(reigns: readonly DrawnReign[], say: Say): Generator<void, Film> {
   const retelling = new Retelling(reigns[0]?.before ?? [], say, { isStepwise: true });
   retelling.show("");
-  for (const reign of reigns) retelling.showReign(reign);
+  for (const reign of reigns) yield* retelling.showReign(reign);
   const text = say("These are the logs of the question, and every node has followed every rule.");
   return retelling.film(say("How these logs come about"), [{ text, section: "" }]);
 }

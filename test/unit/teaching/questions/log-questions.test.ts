@@ -4,6 +4,7 @@ import { questionOf, type Question } from "../../../../src/teaching/questions/in
 import type { Board, BoardFrame } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { wholeProof } from "./whole-proof.ts";
 
 const kinds = ["together", "safe", "lost"] as const;
 
@@ -17,7 +18,7 @@ function logsOf({ nodes }: Board): readonly string[] {
 }
 
 function filmOf(question: Question): { frames: readonly BoardFrame[]; end: Board } {
-  const { frames } = question.proof();
+  const { frames } = wholeProof(question);
   const end = frames.at(-1)?.board;
   assert.ok(end !== undefined && frames.length <= 10, `${frames.length} frames`);
   return { frames, end };

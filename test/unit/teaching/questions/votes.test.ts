@@ -10,6 +10,7 @@ import type { Board, BoardNode, Option, Spot } from "../../../../src/views/pract
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { wholeProof } from "./whole-proof.ts";
 
 // The questions about votes and requests: election, reply and repair.
 
@@ -163,7 +164,7 @@ for (const kind of kinds) {
 /** The frames of the first proofs, each of which starts from its question's board and is short. */
 function proofs(kind: Kind): readonly (Question & { boards: readonly Board[]; last: Board })[] {
   return questions(kind, drawn(48)).map((question) => {
-    const boards = question.proof().frames.map(({ board }) => board);
+    const boards = wholeProof(question).frames.map(({ board }) => board);
     assert.deepEqual(boards[0], question.board);
     assert(boards.length <= 8, `${boards.length} frames`);
     return { ...question, boards, last: boards.at(-1) ?? assert.fail() };

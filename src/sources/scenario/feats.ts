@@ -28,6 +28,7 @@ export type Feat =
       readonly missed: ConfirmedCommand;
     }
   | ({ readonly kind: "appliedTwice" } & SecondApplication)
+  | { readonly kind: "voted"; readonly voter: RaftState; readonly candidate: NodeId }
   /** `nodes` are those that the expectation names; empty if it names none. */
   | {
       readonly kind: "holds";
@@ -58,6 +59,11 @@ export function featOf(
       return staleRead(chronicle);
     case "appliedTwice":
       return chronicle.appliedTwice && { kind: condition.kind, ...chronicle.appliedTwice };
+    case "voted": {
+      const { node, candidate } = condition;
+      const voter = stage.stateOf(node);
+      return voter?.votedFor === candidate ? { kind: "voted", voter, candidate } : undefined;
+    }
     case "holds": {
       const { expectation } = condition;
       if (!claimOf(expectation, stage).holds()) return undefined;

@@ -4,6 +4,7 @@ import {
   paperOnly,
   paperTiming,
   unreachable,
+  type Message,
   type NodeId,
   type Persistent,
   type RaftState,
@@ -16,7 +17,7 @@ import { GameChronicle, type GameRequest, type Letter, type NodeInput } from "./
 import { featOf, type Feat } from "./feats.ts";
 import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
-import { Line } from "./line.ts";
+import { Line, listed } from "./line.ts";
 import { sceneSteps } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
 import { ScenarioRun, type Failure } from "./run.ts";
@@ -311,10 +312,13 @@ export class Game {
   }
 
   #whyNotMessage({ kind, from, to }: MessageMove, meant: readonly Letter[]): string | undefined {
-    if (meant.length === 0) return "no such message is on its way";
+    if (meant.length === 0) {
+      const others = lettersMeant({ kind, from, to, number: null }, this.letters);
+      const only = others.length === 0 ? "" : `, only ${numbersOf(others)}`;
+      return `no such message is on its way${only}`;
+    }
     if (meant.length > 1) {
-      const numbers = meant.map(({ number }) => number).join(", ");
-      return `several messages from ${from} to ${to} are waiting: add number and one of ${numbers}`;
+      return `several messages from ${from} to ${to} are waiting: add ${numbersOf(meant)}`;
     }
     return kind === "deliver" && !this.#stage.isUp(to) ? `${to} is down` : undefined;
   }
@@ -439,6 +443,22 @@ function lettersMeant(move: MessageMove, letters: readonly Letter[]): readonly L
     if (move.number === null) return fate === "waiting";
     return number === move.number && (fate === "waiting" || move.kind === "deliver");
   });
+}
+
+/** An author cannot see the numbers anywhere else, so each comes with its message. */
+function numbersOf(letters: readonly Letter[]): string {
+  return listed(
+    letters.map(({ number, message }) => {
+      const entries = message.kind === "AppendEntries" ? entriesOf(message) : "";
+      return `number ${number} (${message.kind} of term ${message.term}${entries})`;
+    }),
+  );
+}
+
+function entriesOf({ prevLogIndex, entries }: Extract<Message, { kind: "AppendEntries" }>): string {
+  if (entries.length === 0) return " without entries";
+  const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
+  return first === last ? ` with entry ${first}` : ` with entries ${first} to ${last}`;
 }
 
 function isCrowded(letters: readonly Letter[]): boolean {

@@ -127,7 +127,10 @@ export class PuzzleReader {
   noteStep(step: StepBody, line: Line, column: number): void {
     if (!this.hasGoal) return;
     if (!sceneSteps.includes(step.kind)) {
-      line.wrong(`the scene of a puzzle is set with ${listed(sceneSteps)}`, column);
+      const instead = ["partition", "isolate", "cut"].includes(step.kind)
+        ? "; to cut nodes off, lose their messages, and allow deliver only to the others"
+        : "";
+      line.wrong(`the scene of a puzzle is set with ${listed(sceneSteps)}${instead}`, column);
     }
     if (step.kind === "submit" && !isShort(step.commands)) {
       line.wrong(`a line of a scene submits at most ${mostCommands} short commands`, column);
@@ -179,11 +182,11 @@ export class PuzzleReader {
     } while (!line.isAtEnd);
   }
 
-  #readWin(line: Line, { names }: Place, column: number): void {
+  #readWin(line: Line, place: Place, column: number): void {
     this.#count("win", line, column);
     if (this.#solutionLine !== undefined)
       return line.wrong("win must come before solution", column);
-    const condition = line.oneOf(["when"]) && readCondition(line, names);
+    const condition = line.oneOf(["when"]) && readCondition(line, place);
     if (condition !== undefined) this.#conditions.push({ ...condition, line: line.number });
   }
 
@@ -270,7 +273,8 @@ const phrases: readonly (readonly [words: readonly string[], WinCondition])[] = 
   ] as const
 ).map(([text, condition]) => [text.split(" "), condition]);
 
-function readCondition(line: Line, names: Names): WinCondition | undefined {
+function readCondition(line: Line, place: Place): WinCondition | undefined {
+  if (looksLikeNode(line)) return readVote(line, idsOf(place));
   const first = line.peek() ?? "";
   if (checks.some(({ id }) => id === first)) {
     line.has(first);
@@ -279,13 +283,23 @@ function readCondition(line: Line, names: Names): WinCondition | undefined {
   if (phrases.some(([words]) => words[0] === first)) return readPhrase(line);
   if (!winExpectations.some((word) => word === first)) {
     const all = phrases.map(([words]) => `"${words.join(" ")}"`);
-    return line.expected(listed([...all, "the name of a check", ...winExpectations]));
+    return line.expected(
+      listed([...all, '"n2 voted n1"', "the name of a check", ...winExpectations]),
+    );
   }
   const { column } = line;
-  const expectation = readExpectation(line, names);
+  const expectation = readExpectation(line, place.names);
   if (expectation === undefined || !isForWinning(expectation)) return undefined;
   if (isDrawn(expectation)) return line.wrong("a condition cannot choose nodes with any", column);
   return { kind: "holds", expectation };
+}
+
+/** `n2 voted n1` */
+function readVote(line: Line, all: readonly NodeId[]): WinCondition | undefined {
+  const node = line.oneOf(all);
+  if (node === undefined) return undefined;
+  const candidate = line.oneOf(["voted"]) && line.oneOf(all);
+  return candidate === undefined ? undefined : { kind: "voted", node, candidate };
 }
 
 function readPhrase(line: Line): WinCondition | undefined {

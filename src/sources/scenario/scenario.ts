@@ -116,6 +116,8 @@ export type WinCondition =
   | { readonly kind: "staleRead" }
   /** A node has applied one command of one client at two indexes. */
   | { readonly kind: "appliedTwice" }
+  /** The node is up, and has given the vote of its current term to the candidate. */
+  | { readonly kind: "voted"; readonly node: NodeId; readonly candidate: NodeId }
   | { readonly kind: "holds"; readonly expectation: WinExpectation };
 
 export const winExpectations = ["role", "log", "applied", "committed", "uncommitted"] as const;

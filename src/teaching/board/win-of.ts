@@ -81,6 +81,16 @@ function featSentence(feat: Feat, say: Say): CitedSentence {
       );
       return { text, section: "§8" };
     }
+    case "voted": {
+      const { voter, candidate } = feat;
+      const text = say(
+        "{0} has voted for {1} in term {2}.",
+        nodeName(voter.id),
+        nodeName(candidate),
+        voter.currentTerm,
+      );
+      return { text, section: "§5.2" };
+    }
     case "holds":
       return { text: expectationText(feat, say), section: "" };
     default:

@@ -117,7 +117,30 @@ test("a request arrives again only if the puzzle allows repeat, and never after 
   const game = gameAfter(`allow wake deliver lose repeat; ${never}`, `${moves}; ${again}`);
   assert.equal(game.last?.letter?.fate, "delivered");
   assert.equal(game.play("deliver n1 to n3 number 1")?.kind, "impossible");
-  assert.match(game.play("deliver n2 to n1")?.text ?? "", /add number and one of 1, 2$/);
+  assert.match(
+    game.play("deliver n2 to n1")?.text ?? "",
+    /add number 1 \(.*\) or number 2 \(.*\)$/,
+  );
+});
+
+test("a move that means no message, or several, is told which messages wait on that link", () => {
+  const game = gameAfter(`allow deliver wake; elect n1 by n2; ${never}`, "deliver n1 to n2");
+  const waiting =
+    "number 1 (RequestVote of term 1) or number 2 (AppendEntries of term 1 with entry 1)";
+  assert.deepEqual(
+    ["deliver n1 to n3", "deliver n1 to n3 number 3"].map((line) => game.play(line)?.text),
+    [
+      `several messages from n1 to n3 are waiting: add ${waiting}`,
+      `no such message is on its way, only ${waiting}`,
+    ],
+  );
+});
+
+test("a split vote is won by the votes of the current term, and not by an earlier one", () => {
+  const puzzle = "allow wake deliver; win when n2 voted n1; win when n3 voted n3";
+  assert.equal(gameAfter(puzzle, "wake n1; deliver n1 to n2; wake n3").isWon, true);
+  assert.equal(gameAfter(puzzle, "wake n1; wake n3; deliver n3 to n2").isWon, false);
+  assert.equal(gameAfter(puzzle, "wake n1; deliver n1 to n2; wake n2; wake n3").isWon, false);
 });
 
 test("a command without a client is submitted once", () => {

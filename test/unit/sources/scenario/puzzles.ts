@@ -70,6 +70,7 @@ export const wins = {
     `without repeated-once; allow deliver submit "x=1" as alice 1; ${calm}; submit "x=1" as alice 1; talk all; win when command applied twice`,
     'submit "x=1" to n1 as alice 1; deliver n1 to n2; deliver n2 to n1',
   ],
+  vote: ["allow wake deliver; win when n2 voted n1", "wake n1; deliver n1 to n2"],
   several: [
     "allow wake deliver; win when role leader on n1; win when log 1 on n1 n2",
     "wake n1; deliver n1 to n2; deliver n2 to n1; deliver n1 to n2",

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { rules } from "../../../../src/raft/index.ts";
 import { runScenario } from "../../../../src/sources/scenario/index.ts";
 import { calm, never, puzzleText, scenarioIn, wins } from "./puzzles.ts";
 import { failuresOf, problemsIn, text } from "./texts.ts";
@@ -51,6 +52,8 @@ const mistakes: readonly (readonly [lines: string, problem: string | RegExp])[] 
   ],
   ["allow wake; win when peace", /^5:10 "two leaders in one term", .* but there is "peace"$/],
   ["allow wake; win when two leaders in a term", /^5:25 one or different is expected here/],
+  ["allow wake; win when n2 voted n4", /^5:19 n1, n2 or n3 is expected here/],
+  [`allow wake; partition n1; ${never}`, /^5:1 .*; to cut nodes off, lose their messages/],
   ["allow wake; win when election-safety", /^5:25 breaks is expected here/],
   ["allow wake; win when role leader on any up", "5:10 a condition cannot choose nodes with any"],
   [`allow wake; ${never}; wake n1`, /^6:1 the steps of the scene come before win/],
@@ -142,5 +145,15 @@ test("the puzzle in docs/scenarios.md is solved, and each phrase in its table wi
   assert.deepEqual(
     phrases.filter((phrase) => !played.some((each) => each.endsWith(`win when ${phrase}`))),
     [],
+  );
+});
+
+test("docs/scenarios.md names each rule that can be left out", () => {
+  const page = readFileSync(join(import.meta.dirname, "../../../../docs/scenarios.md"), "utf8");
+  const [, section = ""] = page.split("## Without a rule");
+  const [table = ""] = section.split("## Puzzles");
+  assert.deepEqual(
+    Array.from(table.matchAll(/^\| `([a-z-]+)`/gm), ([, id]) => id),
+    rules.map(({ id }) => id),
   );
 });

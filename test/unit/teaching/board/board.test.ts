@@ -153,6 +153,7 @@ for (const [scene, moves, ...said] of effects) {
 }
 
 const won: Record<keyof typeof wins, string> = {
+  vote: "node2 has voted for node1 in term 1.",
   oneTerm: "node1 and node3 are both leaders of term 1.",
   check: "node2 voted for node1 and for node3 in term 1.",
   differentTerms: "node1 leads term 1, and node2 leads term 2 at the same time.",

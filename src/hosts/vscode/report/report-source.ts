@@ -63,11 +63,10 @@ export type Subject =
   | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri };
 
 /** Asks what the report is to be about. */
-export async function chooseSubject({
-  extension,
-  lastRun,
-  panel,
-}: Parts): Promise<Subject | undefined> {
+export async function chooseSubject(
+  { extension, lastRun, panel }: Parts,
+  hasPractised: boolean,
+): Promise<Subject | undefined> {
   const { run: onPanel } = panel;
   const shown = onPanel && {
     label: l10n.t("The run on the panel"),
@@ -105,6 +104,15 @@ export async function chooseSubject({
       return undefined;
     },
   };
+  const practice = {
+    label: l10n.t("Your puzzles and questions"),
+    detail: l10n.t("What you have done in Practice"),
+    choose: async () => {
+      const writeOfLab: CommandId = "raftLab.writeReport";
+      await commands.executeCommand(writeOfLab, { lab: true });
+      return undefined;
+    },
+  };
   const run = {
     label: l10n.t("A saved run…"),
     detail: l10n.t("A file written by Save Run, or an HTML report"),
@@ -122,7 +130,7 @@ export async function chooseSubject({
     ...texts,
     choose: () => Promise.resolve({ kind: "file", uri } as const),
   }));
-  const first = shown ?? (hasLastRun(extension) ? last : nothingYet);
+  const first = shown ?? (hasLastRun(extension) ? last : hasPractised ? practice : nothingYet);
   const chosen = await pickOne({
     title: l10n.t("Write Lab Report"),
     placeholder: l10n.t("What is the report about?"),

@@ -78,7 +78,8 @@ async function writeOfLab(subject: Subject | undefined, parts: Writing): Promise
 }
 
 async function writeByHand(parts: Writing): Promise<Answer> {
-  const subject = await chooseSubject(parts);
+  const answers = ownAnswers();
+  const subject = await chooseSubject(parts, answers !== undefined && (await isThere(answers)));
   const out = subject && (await chosenFile());
   if (subject === undefined || out === undefined) return undefined;
   // The dialog has asked before it replaces the file. It has not asked about a folder of pictures beside

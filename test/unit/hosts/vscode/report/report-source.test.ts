@@ -32,6 +32,18 @@ test("who wants a report before anything has run is offered to start a cluster",
   assert.deepEqual(given, ["raftLab.startCluster"]);
 });
 
+test("a student who has only practised is offered the report of that", async () => {
+  const calls = vscodeCalls(vscode);
+  const given: unknown[] = [];
+  Object.assign(vscode.commands, { executeCommand: (...call: unknown[]) => void given.push(call) });
+  calls.press(0);
+  const extension = { globalState: { get: () => undefined }, globalStorageUri: {} };
+  const parts = { extension, lastRun, panel: { run: undefined } };
+  await Reflect.apply(chooseSubject, undefined, [parts, true]);
+  assert.equal(calls.shown[0]?.choices[0], "Your puzzles and questions");
+  assert.deepEqual(given, [["raftLab.writeReport", { lab: true }]]);
+});
+
 test("who has started the cluster again can still report on the run before", async () => {
   const calls = vscodeCalls(vscode);
   const joinPath = (_base: unknown, ...names: readonly string[]) => ({ fsPath: names.join("/") });

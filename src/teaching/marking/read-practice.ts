@@ -35,7 +35,7 @@ const shapes = {
 function puzzlesIn(value: Node, wrong: TaskComplaint): PracticeTask["puzzles"] {
   const puzzles = new Map<string, number>();
   for (const { name, at, value: given } of membersOf(value)) {
-    const id = isOwnPuzzle(name) ? ownPuzzleId(name) : name;
+    const id = puzzleIdOf(name);
     const points = wholeIn(given, 0, mostPoints);
     const mistake = mistakeInId(id);
     if (mistake !== undefined) wrong(at, mistake);
@@ -46,6 +46,11 @@ function puzzlesIn(value: Node, wrong: TaskComplaint): PracticeTask["puzzles"] {
   }
   if (puzzles.size > mostPuzzles) wrong(value.offset, `A task may have ${mostPuzzles} puzzles.`);
   return Array.from(puzzles, ([id, points]) => ({ id, points }));
+}
+
+/** The id for a name in the task. A teacher may leave out the `./` before a file. */
+function puzzleIdOf(name: string): string {
+  return isOwnPuzzle(name) || name.endsWith(".raft") ? ownPuzzleId(name) : name;
 }
 
 function mistakeInId(id: string): string | undefined {

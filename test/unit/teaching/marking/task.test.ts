@@ -108,6 +108,16 @@ test("practice adds its points to those of a cluster, or stands alone", () => {
   assert.match(requirementsIn(uncommented), /rules 2, practice 10$/);
 });
 
+test("a teacher's puzzle is the same with and without ./ before it", () => {
+  assert.equal(
+    requirementsIn('{ "practice": { "puzzles": { "week6/a.raft": 2 } } }'),
+    "practice 2",
+  );
+  assert.deepEqual(problemsIn('{ "practice": { "puzzles": { "./a.raft": 1, "a.raft": 1 } } }'), [
+    '1: "a.raft" is named twice.',
+  ]);
+});
+
 test("a mistake in the practice is told with its line, and an unknown id with the known ones", () => {
   const [puzzle, ...others] = problemsIn(`{ "practice": {
     "puzzles": { "two-leader": 1, "./../a.raft": 1,

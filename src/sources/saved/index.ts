@@ -4,6 +4,8 @@ export {
   carriedHtml,
   carriedRun,
   carryLimits,
+  lackHtml,
+  lacksFiles,
   type CarriedFile,
 } from "./node/carried-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";

@@ -17,4 +17,4 @@ export { isAnsweredRight } from "./asked.ts";
 export { nameKey, questionSeed, wordsOfName } from "./names.ts";
 export { playedAgain } from "./played-again.ts";
 export { isOwnPuzzle, ownPuzzleId, type AskedPuzzle, type PracticeTask } from "./practice-task.ts";
-export { readAnswers, type ReadAnswers } from "./read-answers.ts";
+export { holdsAnswers, readAnswers, type ReadAnswers } from "./read-answers.ts";

@@ -42,6 +42,11 @@ export function readAnswers(content: Uint8Array | string): ReadAnswers {
   return reader.result();
 }
 
+/** Whether a file with any name is a `raft-practice.json`. Students rename what they hand in. */
+export function holdsAnswers(content: Uint8Array): boolean {
+  return textOfBytes(content).includes('"puzzles"') && readAnswers(content).kind === "answers";
+}
+
 export const tooLarge = unreadable("is larger than 1 MB");
 
 export function unreadable(why: string): ReadAnswers {

@@ -18,6 +18,10 @@ export function isRun(name: string): boolean {
   return /\.rafttrace$/i.test(name);
 }
 
+export function isJson(name: string): boolean {
+  return /\.json$/i.test(name);
+}
+
 /** A web page. It may be a lab report that carries its run. */
 export function isPage(name: string): boolean {
   return /\.html?$/i.test(name);
@@ -32,6 +36,6 @@ export function isDocument(name: string): boolean {
 
 /** A name without the ending of one of these types. */
 export function stemOf(name: string): string {
-  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument].some((is) => is(name));
+  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument, isJson].some((is) => is(name));
   return isKnown ? name.replace(/(?:\.tar)?\.\w{1,9}$/i, "") : name;
 }

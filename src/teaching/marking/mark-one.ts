@@ -2,13 +2,18 @@ import type { LineForm } from "../../sources/files/index.ts";
 import type { HandIn } from "./hand-ins.ts";
 import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
-import { markPractice, type PracticeOfSubmission } from "./mark-practice.ts";
+import {
+  hasPractice,
+  markPractice,
+  reportsOfPracticeIn,
+  type PracticeOfSubmission,
+} from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isViolation } from "./marked.ts";
 import { Unreadable, type HeldFile } from "./reading/held-file.ts";
 import { listed, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
-import { linkProblems, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
+import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
 import { isPracticeAlone, type Task } from "./task.ts";
 
 /** A hand-in, and the folder that holds its uploads. */
@@ -51,13 +56,20 @@ export function problemText(error: unknown): string {
   return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }
 
+export const unaskedPractice = "The submission holds practice, but the task asks for none.";
+
 async function markListed(
   handIn: HandIn,
   listing: Listing,
   standard: Standard,
 ): Promise<MarkedOne> {
   const { task } = standard;
-  if (task.practice === undefined) return await markCluster(handIn, listing, standard);
+  if (task.practice === undefined) {
+    const { submission, traits } = await markCluster(handIn, listing, standard);
+    const isUnasked = submission.problem !== null && (await hasPractice(listing));
+    const remarks = [...submission.remarks, ...(isUnasked ? [unaskedPractice] : [])];
+    return { submission: { ...submission, remarks }, traits };
+  }
   if (isPracticeAlone(task)) {
     const practice = await markPractice(listing, task.practice);
     const problems = [...listing.problems, ...linkProblems(listing)];
@@ -71,7 +83,21 @@ async function markListed(
   }
   const { submission, traits } = await markCluster(handIn, listing, standard);
   const practice = await markPractice(listing, task.practice);
-  return { submission: withPractice(submission, practice, task), traits };
+  const row = practice.file === "read" ? await unlessOnlyPractice(submission, listing) : submission;
+  return { submission: withPractice(row, practice, task), traits };
+}
+
+/** A submission is not marked by hand for a report that shows nothing but practice. */
+async function unlessOnlyPractice(
+  row: MarkedSubmission,
+  listing: Listing,
+): Promise<MarkedSubmission> {
+  if (!row.byHand) return row;
+  const reports = await reportsOfPracticeIn(listing);
+  const files = listing.files.filter((file) => !reports.includes(file));
+  if (whyNothing({ ...listing, files }, []).byHand) return row;
+  const problem = `There is only practice, and no cluster, in ${someOf(reports.map(({ path }) => path))}.`;
+  return { ...row, problem, byHand: false };
 }
 
 /** Adds the practice to the result for the cluster. Each earns its points even if the other is missing. */

@@ -1,11 +1,15 @@
+import { lacksFiles } from "../../sources/saved/index.ts";
 import {
+  answerLimits,
   answersFileName,
+  holdsAnswers,
   isAnswersFile,
   readAnswers,
   type PracticeTask,
   type ReadAnswers,
 } from "../answers/index.ts";
 import { practiceNotShown, practiceShownBy } from "./evidence/practice.ts";
+import { isJson } from "./file-types.ts";
 import type { MarkedRequirement } from "./marked.ts";
 import { nameOf, Unreadable, type HeldFile } from "./reading/held-file.ts";
 import type { Listing } from "./reading/listing.ts";
@@ -21,6 +25,9 @@ export interface PracticeOfSubmission {
 
 /** Each file may take seconds to play. docs/marking.md lists this limit, too. */
 const mostFiles = 5;
+
+/** So many files with other names are opened, to see whether they hold answers. */
+const mostRenamed = 20;
 
 /** Judges each file with answers by itself, also those that reports carry. The best of them counts. */
 export async function markPractice(
@@ -66,10 +73,37 @@ export function judgePractice(
   return practiceShownBy({ file, answers, isDamaged: problems.length > 0 }, task);
 }
 
+/** Whether the submission has answers at all. Nothing is played. */
+export async function hasPractice(listing: Listing): Promise<boolean> {
+  let count = 0;
+  for await (const file of answersFilesIn(listing)) {
+    if (++count > mostFiles) break;
+    const content = await ifReadable(file.read());
+    if (content !== undefined && holdsAnswers(content)) return true;
+  }
+  return false;
+}
+
+/** The reports that were written without a cluster. Nobody needs to read them to look for one. */
+export async function reportsOfPracticeIn({
+  files,
+  budget,
+}: Listing): Promise<readonly HeldFile[]> {
+  const reports: HeldFile[] = [];
+  for (const page of pagesAmong(files)) {
+    const content = await ifReadable(page.read());
+    if (content === undefined || lacksFiles(content)) continue;
+    const carried = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
+    if (carried.map(nameOf).join() === answersFileName) reports.push(page);
+  }
+  return reports;
+}
+
 /** A report is opened only when its turn comes. Files near the top come first: earlier attempts lie deeper. */
 async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldFile> {
   const isWanted = (file: HeldFile) => isAnswersFile(nameOf(file));
-  yield* files.filter(isWanted).toSorted((one, other) => one.path.length - other.path.length);
+  const inOrder = files.toSorted((one, other) => one.path.length - other.path.length);
+  yield* inOrder.filter(isWanted);
   for (const page of pagesAmong(files)) {
     try {
       yield* (await filesOfReport(page, budget)).filter(isWanted);
@@ -78,5 +112,29 @@ async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldF
       // The page may carry answers. So it counts as such a file that cannot be read.
       yield { ...page, read: () => Promise.reject(error) };
     }
+  }
+  const others = inOrder.filter((file) => !isWanted(file) && mayBeRenamed(file));
+  for (const file of others.slice(0, mostRenamed)) {
+    const content = await ifReadable(file.read());
+    if (content !== undefined && holdsAnswers(content)) yield withContent(file, content);
+  }
+}
+
+/** Some course sites take no `.json`, so students add `.txt`. */
+function mayBeRenamed({ path, bytes }: HeldFile): boolean {
+  return bytes <= answerLimits.fileBytes && (isJson(path) || /\.txt$/i.test(path));
+}
+
+/** A second read would count against the limits of the submission again. */
+function withContent(file: HeldFile, content: Uint8Array): HeldFile {
+  return { ...file, read: () => Promise.resolve(content) };
+}
+
+async function ifReadable<Content>(reading: Promise<Content>): Promise<Content | undefined> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
   }
 }

@@ -38,7 +38,7 @@ export function remarksOnNames(
 ): readonly string[] {
   const [name = "", ...earlier] = practiceOf(submission)?.names ?? [];
   const isExpected = name === "" || (person !== null && mayBeSame(name, person));
-  const others = earlier.filter((each) => !mayBeSame(each, name));
+  const others = earlier.filter((each) => !mayBeCorrected(each, name));
   const under = others.map((each) => (each === "" ? "no name" : `"${each}"`));
   return [
     ...(isExpected ? [] : [`The name in ${answersFileName} is "${name}".`]),
@@ -57,6 +57,23 @@ function mayBeSame(name: string, other: string): boolean {
   return plainWordsOf(name).some(
     (word) => words.includes(word) || (word.length >= 3 && joined.includes(word)),
   );
+}
+
+/** Whether words were only added or removed, or a letter was mistyped. Many people share one word of a name. */
+function mayBeCorrected(before: string, now: string): boolean {
+  if (!mayBeSame(before, now)) return false;
+  const [one, other] = [plainWordsOf(before), plainWordsOf(now)];
+  if (surplusOf(one, other) === 0 || surplusOf(other, one) === 0) return true;
+  const [letters, otherLetters] = [one.join("").split(""), other.join("").split("")];
+  return surplusOf(letters, otherLetters) <= 1 && surplusOf(otherLetters, letters) <= 1;
+}
+
+/** How many of these are left if each of the others takes one equal item away. */
+function surplusOf(items: readonly string[], others: readonly string[]): number {
+  return others.reduce((left, other) => {
+    const at = left.indexOf(other);
+    return at === -1 ? left : left.toSpliced(at, 1);
+  }, items).length;
 }
 
 function plainWordsOf(name: string): readonly string[] {

@@ -5,6 +5,8 @@ import { test } from "node:test";
 import { run as runHere } from "../../../src/hosts/cli/run.ts";
 import { answersText, withStudentName } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
+import { carry } from "../../../src/teaching/report/node/carry.ts";
+import { sayIn } from "../../../src/views/wording/index.ts";
 import {
   folderWith,
   fullMarks,
@@ -188,6 +190,73 @@ Dora                          ✓      by hand
     ],
   );
   assert.equal(output, 'The name in raft-practice.json is "Cem".');
+});
+
+/** Each row of the table as `name points`, without the lines below it. */
+function pointsIn(out: string): readonly string[] {
+  return out.split("\n").flatMap((line) => {
+    const cells = line.split(/ {2,}/);
+    return /^\S.*(?:\/\d+|by hand)$/.test(line) ? `${cells[0]} ${cells.at(-1)}` : [];
+  });
+}
+
+test("a report with only practice earns its points, unless a person must look for the cluster", async (t) => {
+  const report = (name: string) => reportWith({ [file]: fileOf(name) });
+  const originals = { files: new Map(), run: () => Promise.resolve(null), hasOtherLogs: false };
+  const ofLongRun = await carry({ ...originals, answers: fileOf("Cem") }, sayIn({}));
+  const folder = await folderWith(t, {
+    ...practiceTask({ leader: 2 }),
+    "Anna.html": await report("Anna"),
+    "Ben/lab-report.html": await report("Ben"),
+    "Ben/cluster.pdf": "%PDF",
+    "Cem.html": ofLongRun.elements.join(""),
+    "Dora.html": await reportWith({ [file]: fileOf("Dora"), "run.rafttrace": "torn" }),
+  });
+  const { out } = await run("mark", folder);
+  assert.deepEqual(pointsIn(out), ["Anna 8/10", "Ben by hand", "Cem by hand", "Dora by hand"]);
+  assert.match(out, /There is only practice, and no cluster, in Anna\.html\./);
+});
+
+test("answers are found by their content, under any name and without a folder", async (t) => {
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    "Anna/week6.json": fileOf("Anna"),
+    "Anna/package.json": '{ "version": "1.0.0", "name": "puzzles" }',
+    [`Ben/${file}.txt`]: fileOf("Ben"),
+    "Cem.json": fileOf("Cem"),
+    "Cem.pdf": "%PDF",
+    "raft-practice (1).json": fileOf("Dora", { own: [] }),
+    "last year.json": '{ "task": { "practice": { "puzzles": [] } } }',
+  });
+  const { out } = await run("mark", folder);
+  assert.deepEqual(pointsIn(out), ["Anna 8/8", "Ben 8/8", "Cem 8/8", "raft-practice (1) 5/8"]);
+  assert.match(out, /Not part of any submission: last year\.json\./);
+  assert.doesNotMatch(out, /not written by/);
+});
+
+test("a teacher who has forgotten the task is told that the practice was not marked", async (t) => {
+  const folder = await folderWith(t, {
+    "Anna.html": await reportWith({ [file]: fileOf("Anna") }),
+    "Ben/notes.txt": "I forgot.",
+  });
+  const { out } = await run("mark", folder);
+  assert.equal(out.split("holds practice, but the task asks for none").length, 2);
+  assert.match(out, /This folder has no lab\.jsonc/);
+});
+
+test("answers under another student's name are remarked, even if the names share a word", async (t) => {
+  const under = (before: string, now: string) =>
+    answersText(withStudentName(answersOf(before), now));
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    ...inFolders({
+      "Anna Holm": under("Anna Berg", "Anna Holm"),
+      "Ben Ode": under("Ben", "Ben Ode"),
+      "Cem Roth": under("Cem Rith", "Cem Roth"),
+    }),
+  });
+  const { out } = await run("mark", folder);
+  assert.deepEqual(out.match(/Some answers .*/g), ['Some answers were given under "Anna Berg".']);
 });
 
 test("of several files the best counts, and they do not add up", async (t) => {

@@ -44,6 +44,15 @@ export async function carriedHtml(name: string, bytes: Uint8Array): Promise<stri
 
 const marker = 'data-raft-lab-file="';
 
+const lackMarker = 'data-raft-lab-lacks="files"';
+
+/** A hidden element of a report that shows a run or files which it does not carry. */
+export const lackHtml = `<div hidden ${lackMarker}></div>`;
+
+export function lacksFiles(page: Uint8Array): boolean {
+  return textOfBytes(page).includes(lackMarker);
+}
+
 /** The files that a page carries; empty if it carries none. Nothing is unpacked yet. */
 export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
   const html = textOfBytes(page);

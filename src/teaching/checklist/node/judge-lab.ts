@@ -84,7 +84,7 @@ async function reportAt(path: string, task: Task): Promise<ReportProgress | null
   const typed = bytes ? typedIn(pageText(bytes)) : null;
   if (typed === null) return null;
   const asked = new Set(typed.answers.map(({ question }) => question));
-  // A report without a run is marked by hand and has no total, but its practice earns points.
+  // A report that could not carry its run is marked by hand and has no total, but its practice earns points.
   const { requirements } = await markSubmission(path, task);
   return {
     name: basename(path),

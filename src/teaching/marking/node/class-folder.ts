@@ -4,6 +4,8 @@ import { readRegular } from "../../../platform/node/index.ts";
 import { nodeOf } from "../../../sources/files/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../sources/files/index.ts";
+import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
+import { isJson } from "../file-types.ts";
 import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
 import { peopleListed } from "../person.ts";
 import { siteNamesIn } from "../site-names.ts";
@@ -37,10 +39,22 @@ export async function readClassFolder(
     }));
   // Some course sites write a dot for a person without a first name.
   const isHidden = ({ name }: ClassEntry) => isPassedOver(name) && siteNamesIn([name]).size === 0;
-  const shown = entries.filter((entry) => !isHidden(entry));
+  const shown: ClassEntry[] = [];
+  for (const entry of entries.filter((each) => !isHidden(each))) {
+    shown.push({ ...entry, hasAnswers: await hasAnswers(folder, entry) });
+  }
   const { handIns, strays } = handInsAmong(shown, await listedPeople(folder));
   const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
   return { handIns, notes: unused.length === 0 ? [] : [straysText(unused)] };
+}
+
+/** Other JSON in the folder is the teacher's, such as the marks of last time. */
+async function hasAnswers(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
+  if (kind !== "file" || !isJson(name)) return false;
+  if (isAnswersFile(name)) return true;
+  const reading = readRegular(join(folder, name), answerLimits.fileBytes);
+  const content = await reading.catch(() => undefined);
+  return content !== undefined && holdsAnswers(content);
 }
 
 /** What operating systems, git and VS Code put into any folder. */

@@ -7,10 +7,16 @@ import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
 import { isOwnPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
 import { likenessesIn, type Traits } from "../likeness.ts";
-import { markOne, type MarkedOne, type Standard, type StoredHandIn } from "../mark-one.ts";
+import {
+  markOne,
+  unaskedPractice,
+  type MarkedOne,
+  type Standard,
+  type StoredHandIn,
+} from "../mark-one.ts";
 import type { MarkedClass, MarkedSubmission } from "../marked.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
-import type { Task } from "../task.ts";
+import { usualTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markApart } from "./mark-apart.ts";
 
@@ -52,13 +58,19 @@ export async function markClass(
   });
   const given = await readHandout(handout, { task, forms, readsAll: true }, options);
   const traits = new Map(marked.map((each) => [each.submission.folder, each.traits]));
+  const lacksTask =
+    task === usualTask &&
+    marked.some(({ submission }) => submission.remarks.includes(unaskedPractice));
   return {
     task,
     submissions: withNameRemarks(marked.map(({ submission }) => submission)),
     likenesses: likenessesIn(traits, given.traits),
-    notes: [...problems, ...given.problems, ...notes],
+    notes: [...(lacksTask ? [noTask] : []), ...problems, ...given.problems, ...notes],
   };
 }
+
+const noTask =
+  "This folder has no lab.jsonc, so no puzzle or question was marked. Put your task and your own puzzles into it.";
 
 /** Marks one submission: a folder, a zip, a report or a saved run. */
 export async function markSubmission(

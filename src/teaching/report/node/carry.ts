@@ -6,6 +6,7 @@ import {
   carriedHtml,
   carriedRun,
   carryLimits,
+  lackHtml,
   type CarriedFile,
 } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
@@ -15,7 +16,7 @@ import type { Originals } from "./read-source.ts";
 
 /** What an HTML report carries, so that it can be marked and opened without any other file. */
 export interface Carried {
-  /** A hidden element for each file. */
+  /** A hidden element for each file, and one more if files are missing beside the answers. */
   readonly elements: readonly string[];
   /** Sentences about what the report cannot carry. */
   readonly leftOut: readonly string[];
@@ -48,10 +49,12 @@ export async function carry(
       say("The run is too long to be packed into this report. Save it, and hand it in separately."),
     hasOtherLogs &&
       say("The logs of other programs are not packed into this report. Hand them in separately."),
-  ];
+  ].filter((each) => each !== false);
+  // Otherwise the marking would take this for a report that was written without a cluster.
+  const lack = answers !== undefined && leftOut.length > 0 ? [lackHtml] : [];
   return {
-    elements: [...(ofRun ?? []), ...(ofNodes ?? []), ...ofAnswers],
-    leftOut: leftOut.filter((each) => each !== false),
+    elements: [...(ofRun ?? []), ...(ofNodes ?? []), ...ofAnswers, ...lack],
+    leftOut,
   };
 }
 

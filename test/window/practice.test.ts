@@ -34,6 +34,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
   const click = (label: string) => mouse.click({ label });
   const shows = (title: string) => page.locator("h1", { hasText: title }).waitFor();
   const isWon = () => page.getByText("Goal reached", { exact: true }).waitFor();
+  const section = (title: string) => workbench.page.locator(".pane-header", { hasText: title });
   const row = (label: string) =>
     workbench.page.locator(`.sidebar .monaco-list-row[aria-label^="${label}"]`).first();
 
@@ -51,10 +52,17 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
   });
   after(() => workbench.close());
 
+  test("a newcomer sees the closed section below the nodes", async () => {
+    await workbench.palette("View: Show Raft Lab");
+    await section("Nodes").waitFor();
+    assert.equal(await section("Practice").getAttribute("aria-expanded"), "false");
+  });
+
   test("Practise opens the tree and the first puzzle, which the keyboard alone solves", async () => {
     await workbench.palette("Raft Lab: Practise");
     page = await workbench.practice();
     await row("Your Task: 0 of 30 points").waitFor();
+    await section("Nodes").waitFor({ state: "detached" });
     for (const button of moveButtonsOf(puzzleIds[0])) await pressByKeys(page, button);
     await isWon();
     await row(`${levelOf(puzzleIds[0]).title}, puzzle, solved`)
@@ -64,7 +72,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
 
   test("after a win, the main button plays the same moves with the rule back in", async () => {
     // The lab's list would start a thread for each answer, and the test would wait for the processor.
-    await workbench.page.locator(".pane-header", { hasText: "Your Lab" }).click();
+    await section("Your Lab").click();
     mouse = await PracticeMouse.on(page);
     await page.locator("button.primary", { hasText: "Replay with the Rule Back In" }).click();
     await page.getByRole("slider").press("End");

@@ -51,8 +51,8 @@ export class Practice implements Disposable {
   /** Until the user opens the tree or the page, no file is read. */
   #isInUse = false;
   #isRefreshWaiting = false;
-  /** A second question for the name, as after a double click, would cancel the first one. */
-  #naming: Promise<boolean> | undefined;
+  /** How often the user has gone to an exercise. */
+  #visits = 0;
 
   constructor(parts: Parts, tree: CourseTree) {
     const { extension, panel } = parts;
@@ -140,11 +140,14 @@ export class Practice implements Disposable {
     item: CourseItem,
     standing: CourseStanding,
     opensTree = false,
-  ): Promise<Practised | Refused> {
+  ): Promise<Practised | Refused | undefined> {
     if (item.kind === "lesson") return await this.#playLesson(item.id);
     const row = rowOfItem(courseOutlineOf(standing, say), item);
     if (row !== undefined) void this.#tree.reveal(row, opensTree);
+    const visit = ++this.#visits;
     if (!(await this.#hasName(item, standing))) {
+      // After a double click, the second prompt for the name has closed the first one.
+      if (visit !== this.#visits) return undefined;
       const text = l10n.t("These questions count for your task, so they need your name.");
       const again = { label: l10n.t("Enter My Name"), command: "raftLab.practise" } as const;
       return refuse(text, { ...again, argument: item.id });
@@ -162,11 +165,6 @@ export class Practice implements Disposable {
   async #hasName(exercise: CourseExercise, standing: CourseStanding): Promise<boolean> {
     const isNeeded = exercise.kind === "questions" && standing.isAsked(exercise);
     if (!isNeeded || standing.answers.name !== "") return true;
-    this.#naming ??= this.#findName().finally(() => (this.#naming = undefined));
-    return await this.#naming;
-  }
-
-  async #findName(): Promise<boolean> {
     return await this.#storeName(
       (await nameInReport(this.#parts.extension)) ?? (await askStudentName("")),
     );

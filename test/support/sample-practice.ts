@@ -125,6 +125,7 @@ export function samplePuzzle(board: Board, change: Partial<PuzzleScreen> = {}): 
     offers: change.win ? [] : offersOn(board),
     hints: [],
     hintsLeft: 2,
+    deadEnd: null,
     shortest: 6,
     win: null,
     ...change,

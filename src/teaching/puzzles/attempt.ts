@@ -56,6 +56,7 @@ export class Attempt {
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,
       win: win && [...win, ...lesson],
+      deadEnd: isStuck ? stuck.text : null,
     };
   }
 

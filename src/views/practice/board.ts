@@ -87,4 +87,13 @@ export interface Film {
   readonly title: string;
   readonly frames: readonly BoardFrame[];
   readonly conclusion: readonly CitedSentence[];
+  /** A frame before the last one at which the page stops, until the viewer lets the film play on. */
+  readonly stop?: FilmStop | undefined;
+}
+
+export interface FilmStop {
+  /** The place of the frame in `frames`. */
+  readonly at: number;
+  /** Says that the film has stopped, and why. The page shows it at that frame, as it shows a conclusion. */
+  readonly why: readonly CitedSentence[];
 }

@@ -60,6 +60,13 @@ const board = v.object({
 
 const frame = v.object({ board, move: text, effects: sentences, marked: v.array(spot) });
 
+const film = v.object({
+  title: text,
+  frames: v.array(frame),
+  conclusion: sentences,
+  stop: v.optional(v.object({ at: count, why: sentences })),
+});
+
 const offer = v.object({
   line: text,
   kind: v.picklist([
@@ -91,6 +98,7 @@ const puzzle = v.object({
   hintsLeft: count,
   shortest: count,
   win: v.nullable(sentences),
+  deadEnd: v.nullable(text),
 });
 
 const part = v.object({
@@ -122,7 +130,7 @@ const update = v.object({
     next: v.nullable(text),
     warning: v.nullable(text),
     exercise: v.variant("kind", [puzzle, question]),
-    film: v.nullable(v.object({ title: text, frames: v.array(frame), conclusion: sentences })),
+    film: v.nullable(film),
   }),
   strings: v.record(text, text),
 });

@@ -30,7 +30,7 @@ export interface PuzzleScreen {
   readonly title: string;
   readonly story: string;
   readonly goal: string;
-  /** The rule that the nodes leave out; null if they keep every rule. */
+  /** What the nodes do in place of the rule that they leave out; null if they keep every rule. */
   readonly without: CitedSentence | null;
   readonly frame: BoardFrame;
   /** The moves so far, in words. */
@@ -43,6 +43,8 @@ export interface PuzzleScreen {
   readonly shortest: number;
   /** What the player has brought about; null until the goal is reached. */
   readonly win: readonly CitedSentence[] | null;
+  /** Why the goal can no longer be reached, and the advice to undo. Null unless that is certain. */
+  readonly deadEnd: string | null;
 }
 
 export interface MoveOffer {

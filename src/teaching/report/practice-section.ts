@@ -101,7 +101,8 @@ function rowsOf({ parts }: Question, { number, picks }: GivenAnswer, say: Say): 
     const labels = picked.slice(0, part.options.length).map((id) => {
       return part.options.find((option) => option.id === id)?.label ?? visible(id.slice(0, 20));
     });
-    const result = outcomeOf(part, picked).isRight ? say("right") : say("wrong");
+    const verdict = outcomeOf(part, picked).isRight ? say("right") : say("wrong");
+    const result = at < picks.length ? verdict : say("not answered");
     return [at === 0 ? String(number) : "", part.prompt, labels.join(", "), result];
   });
 }

@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { run as runHere } from "../../../src/hosts/cli/run.ts";
-import { answersText, withStudentName } from "../../../src/teaching/answers/index.ts";
+import { answersText, withAnswer, withStudentName } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
 import { sayIn } from "../../../src/views/wording/index.ts";
@@ -290,6 +290,18 @@ test("a teacher's puzzle that is missing or has a mistake stops the marking with
     assert.match(err, /lab\.jsonc:5: The puzzle \.\/puzzles\/own\.raft /);
     assert.match(err, why);
   }
+});
+
+test("a report does not call a part of a question wrong that the student has not answered", async (t) => {
+  const answers = answersOf("Anna Berg", { results: "" });
+  const given = { number: 1, name: answers.name, picks: [["n1"]] };
+  const folder = await folderWith(t, {
+    [file]: answersText(withAnswer(answers, "election", given)),
+  });
+  const out = join(folder, "r.html");
+  await run("report", join(folder, file), "--out", out);
+  const results = (await readFile(out, "utf8")).match(/<td>(?:right|wrong|not answered)<\/td>/g);
+  assert.deepEqual(results?.slice(1), ["<td>not answered</td>"]);
 });
 
 test("a report shows the practice in words, and can be marked alone", async (t) => {

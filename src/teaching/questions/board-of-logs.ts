@@ -1,5 +1,6 @@
-import type { NodeId } from "../../raft/index.ts";
+import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Board, BoardNode } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import type { DrawnLog } from "./reachable.ts";
 
@@ -21,4 +22,16 @@ export function boardOfLogs(drawn: readonly DrawnLog[], leader?: NodeId): Board 
     };
   });
   return { nodes, messages: [], requests: [] };
+}
+
+/** Notes the leader's matchIndex at each follower. */
+export function withMatchIndexes(
+  board: Board,
+  matchIndexOf: (id: NodeId) => LogIndex,
+  say: Say,
+): Board {
+  const nodes = board.nodes.map((node) =>
+    node.role === "leader" ? node : { ...node, note: say("matchIndex {0}", matchIndexOf(node.id)) },
+  );
+  return { ...board, nodes };
 }

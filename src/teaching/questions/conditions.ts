@@ -3,7 +3,7 @@ import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
-import { whyEnd, whyVote } from "./why-vote.ts";
+import { whyVotes } from "./why-vote.ts";
 
 type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
 export type EntriesRequest = Extract<Message, { kind: "AppendEntries" }>;
@@ -51,7 +51,7 @@ export function receiverConditions(
       id: "log",
       label: say("The candidate's log is less up-to-date"),
       holds: isAsUpToDate(sender.log, receiver.log),
-      why: [whyEnd(sender, say), whyVote(sender, receiver, say)],
+      why: whyVotes(sender, [receiver], say),
     },
   ];
 }

@@ -1,14 +1,14 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, BoardFrame, CitedSentence } from "../../views/practice/index.ts";
-import { joined, type Say } from "../../views/wording/index.ts";
+import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { isSamePick } from "./outcome.ts";
-import { mistakesBeside, nodeOption, noneOption, orNone } from "./parts.ts";
+import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
 import { Rehearsal } from "./rehearsal.ts";
-import { whyEnd, whyVote } from "./why-vote.ts";
+import { whyVotes } from "./why-vote.ts";
 
 /**
  * Who can be elected, and by whose votes (§5.2, §5.4.1)?
@@ -80,8 +80,8 @@ const byLastTerm: Voting = (candidate, voter) =>
 const onlyIfNewer: Voting = (candidate, voter) => !byRule(voter, candidate);
 
 /** The other running nodes that vote for the candidate. */
-function votersOf({ running }: Cluster, candidate: DrawnNode, votes: Voting): readonly DrawnNode[] {
-  return running.filter((voter) => voter !== candidate && votes(candidate, voter));
+function votersOf(cluster: Cluster, candidate: DrawnNode, votes: Voting): readonly DrawnNode[] {
+  return othersOf(cluster, candidate).filter((voter) => votes(candidate, voter));
 }
 
 function winnersOf(
@@ -96,8 +96,13 @@ function idsOf(disks: readonly DrawnNode[]): readonly string[] {
   return disks.map(({ id }) => id);
 }
 
-function namesOf(disks: readonly DrawnNode[], say: Say): string {
-  return joined(idsOf(disks).map(nodeName), say);
+function othersOf({ running }: Cluster, candidate: DrawnNode): readonly DrawnNode[] {
+  return running.filter((disk) => disk !== candidate);
+}
+
+/** The votes that the candidate gets by the rule, its own included. */
+function voteCountOf(cluster: Cluster, candidate: DrawnNode): number {
+  return 1 + votersOf(cluster, candidate, byRule).length;
 }
 
 function stoppedIn({ disks, running }: Cluster): readonly DrawnNode[] {
@@ -108,8 +113,8 @@ function situationOf(cluster: Cluster, say: Say): string {
   const stopped = stoppedIn(cluster);
   return [
     say("These {0} nodes have no leader.", cluster.disks.length),
-    ...(stopped.length === 1 ? [say("{0} stays down.", namesOf(stopped, say))] : []),
-    ...(stopped.length > 1 ? [say("{0} stay down.", namesOf(stopped, say))] : []),
+    ...(stopped.length === 1 ? [say("{0} stays down.", nodeNamesOf(stopped, say))] : []),
+    ...(stopped.length > 1 ? [say("{0} stay down.", nodeNamesOf(stopped, say))] : []),
     say(
       "One node becomes a candidate in a term that is newer than all terms here. It votes for itself and asks the others. No message is lost, and no log changes before the votes.",
     ),
@@ -145,7 +150,7 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
   const winners = winnersOf(cluster, byRule);
   const right = idsOf(winners);
   const counts = running.map((disk) =>
-    say("{0} would get {1}", nodeName(disk.id), 1 + votersOf(cluster, disk, byRule).length),
+    say("{0} for {1}", voteCountOf(cluster, disk), nodeName(disk.id)),
   );
   return {
     prompt: say("Which nodes could win this election?"),
@@ -156,20 +161,17 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
     why: [
       {
         text: say(
-          "A node votes for a candidate whose log is at least as up-to-date as its own. The term of the last entry decides; if it is the same, the length does.",
-        ),
-        section: "§5.4.1",
-      },
-      {
-        text: say(
-          "A candidate needs the votes of {0} of the {1} nodes, its own included. {2}. So {3} can win.",
+          "{0} can win. A candidate needs {1} votes, its own included.",
+          nodeNamesOf(winners, say),
           majorityOf(disks.length),
-          disks.length,
-          joined(counts, say),
-          namesOf(winners, say),
         ),
         section: "§5.2",
       },
+      {
+        text: say("The votes that each candidate would get: {0}.", counts.join(", ")),
+        section: "",
+      },
+      voteRule(say),
     ],
     mistakes: mistakesBeside(right, [
       {
@@ -191,8 +193,15 @@ function winnersPart(cluster: Cluster, say: Say): AskedPart {
   };
 }
 
+function voteRule(say: Say): CitedSentence {
+  const text = say(
+    "A node refuses a candidate if its own log is more up-to-date: it ends with a newer term, or it ends with the same term and is longer.",
+  );
+  return { text, section: "§5.4.1" };
+}
+
 function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart {
-  const others = cluster.running.filter((disk) => disk !== candidate);
+  const others = othersOf(cluster, candidate);
   const pickedBy = (votes: Voting) => orNone(idsOf(votersOf(cluster, candidate, votes)));
   const right = pickedBy(byRule);
   return {
@@ -204,17 +213,12 @@ function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart
     options: [...idsOf(others).map(nodeOption), noneOption(say)],
     marked: [{ kind: "node", node: candidate.id }],
     right,
-    why: whyVotes(cluster, candidate, say),
+    why: whyVotes(candidate, others, say),
     mistakes: mistakesBeside(
       right,
       wrongVotings(say).map(({ votes, text }) => ({ picked: pickedBy(votes), text })),
     ),
   };
-}
-
-function whyVotes({ running }: Cluster, candidate: DrawnNode, say: Say): readonly CitedSentence[] {
-  const others = running.filter((disk) => disk !== candidate);
-  return [whyEnd(candidate, say), ...others.map((voter) => whyVote(candidate, voter, say))];
 }
 
 function rehearsalOf(cluster: Cluster, say: Say): Rehearsal {
@@ -229,8 +233,9 @@ function rehearsalOf(cluster: Cluster, say: Say): Rehearsal {
  */
 function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void, Film> {
   const winners = winnersOf(cluster, byRule);
-  const votesFor = (disk: DrawnNode) => votersOf(cluster, disk, byRule).length;
-  const ranked = cluster.running.toSorted((one, other) => votesFor(one) - votesFor(other));
+  const ranked = cluster.running.toSorted(
+    (one, other) => voteCountOf(cluster, one) - voteCountOf(cluster, other),
+  );
   const candidates = winners.includes(asked)
     ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
     : [asked, ranked.find((disk) => winners.includes(disk))];
@@ -241,10 +246,11 @@ function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void,
     yield;
     frames.push(...electionFrames(rehearsal, { cluster, candidate, term: newest + 1 + at }, say));
   }
+  const text = say("With the logs of the question, only {0} could win.", nodeNamesOf(winners, say));
   return {
     title: say("One candidate loses, and another wins"),
     frames,
-    conclusion: winnersPart(cluster, say).why,
+    conclusion: [{ text, section: "" }, voteRule(say)],
   };
 }
 
@@ -259,24 +265,15 @@ function electionFrames(
   const timeOut = isBehind()
     ? say("{0} times out again and again, until it is in term {1}", name, term)
     : say("{0} times out", name);
-  const [votes, needed] = [
-    1 + votersOf(cluster, candidate, byRule).length,
-    majorityOf(cluster.disks.length),
-  ];
+  const [votes, needed] = [voteCountOf(cluster, candidate), majorityOf(cluster.disks.length)];
   const result =
     votes < needed
-      ? say(
-          "{0} gets {1} of {2} votes, but needs {3}. No log has changed.",
-          name,
-          votes,
-          cluster.disks.length,
-          needed,
-        )
+      ? say("{0} needs {1} votes, and gets only {2}. No log has changed.", name, needed, votes)
       : say(
-          "{0} gets {1} of {2} votes. It becomes leader, and appends its no-op.",
+          "{0} needs {1} votes, and gets {2}. It becomes leader, and appends a no-op entry.",
           name,
+          needed,
           votes,
-          cluster.disks.length,
         );
   while (isBehind()) rehearsal.play(`wake ${id}`);
   rehearsal.clearNetwork();
@@ -285,7 +282,7 @@ function electionFrames(
     rehearsal.frameAfter({
       lines: [`deliver ${id} to up`, `lose ${id} to down`],
       caption: say("The requests of {0} arrive", name),
-      effects: whyVotes(cluster, candidate, say),
+      effects: whyVotes(candidate, othersOf(cluster, candidate), say),
     }),
     rehearsal.frameAfter({
       lines: [`deliver up to ${id}`],

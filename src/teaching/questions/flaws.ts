@@ -15,7 +15,7 @@ export interface Flaw {
   readonly node: DrawnLog;
   readonly index: LogIndex;
   readonly term: Term;
-  /** The node whose log contradicts it. If terms fall, that is the node itself. */
+  /** The node whose log contradicts it. If terms decrease, that is the node itself. */
   readonly witness: DrawnLog;
 }
 
@@ -60,45 +60,56 @@ export function nodePairsOf(
   return nodes.flatMap((one, at) => nodes.slice(at + 1).map((other) => [one, other] as const));
 }
 
-export function whyImpossible(
-  { rule, node, index, term, witness }: Flaw,
-  say: Say,
-): readonly CitedSentence[] {
+/** What is wrong with the logs, and then the rule. */
+export function whyImpossible(flaw: Flaw, say: Say): readonly CitedSentence[] {
+  return [{ text: flawText(flaw, say), section: "" }, whyLogRule(flaw.rule, say)];
+}
+
+function flawText({ rule, node, index, term, witness }: Flaw, say: Say): string {
   const [name, other] = [nodeName(node.id), nodeName(witness.id)];
   switch (rule) {
-    case "falling": {
-      const text = say(
-        "{0} has term {1} at index {2}, after term {3}. A node that has seen term {3} refuses the leader of term {1}, and later leaders only copy logs. So terms never fall within a log.",
+    case "falling":
+      return say(
+        "{0} has term {1} at index {2}, after an entry of term {3}.",
         name,
         term,
         index,
         node.log[index - 2] ?? 0,
       );
-      return [{ text, section: "§5.1" }];
-    }
-    case "matching": {
-      const text = say(
-        "{0} and {1} both have term {2} at index {3}, but differ at index {4}. One leader made that entry, and a follower accepts it only if the entry before it matches the leader's.",
+    case "matching":
+      return say(
+        "{0} and {1} both have term {2} at index {3}, but differ at index {4}.",
         name,
         other,
         term,
         index,
         index - 1,
       );
-      return [{ text, section: "§5.3" }];
-    }
-    case "start": {
-      const text = say(
-        "Term {0} begins at index {1} in the log of {2}, but at index {3} in the log of {4}. A term has only one leader, and a follower accepts an entry only after the same entries as in that leader's log.",
+    case "start":
+      return say(
+        "Term {0} begins at index {1} on {2}, but at index {3} on {4}.",
         term,
         index,
         name,
         witness.log.indexOf(term) + 1,
         other,
       );
-      return [{ text, section: "§5.3" }];
-    }
     default:
       return unreachable(rule);
   }
+}
+
+export function whyLogRule(rule: LogRule, say: Say): CitedSentence {
+  const texts: Record<LogRule, string> = {
+    falling: say(
+      "Terms never decrease along a log. A leader appends only entries of its own term, and a node that knows a newer term refuses that leader.",
+    ),
+    matching: say(
+      "Logs with the same entry agree on all earlier entries. A follower accepts an entry only if the entry before it matches the leader's.",
+    ),
+    start: say(
+      "A term begins at the same index in every log. It has only one leader, and a follower accepts an entry only if the entry before it matches the leader's.",
+    ),
+  };
+  return { text: texts[rule], section: "§5.3" };
 }

@@ -1,19 +1,20 @@
 import { majorityOf } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, CitedSentence, Spot } from "../../views/practice/index.ts";
+import type { Film, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
-import { mistakesBeside, nodeOption, noneOption, orNone } from "./parts.ts";
+import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
-import { isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
+import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawReigns } from "./reigns.ts";
 import { Retelling } from "./retelling.ts";
 import {
-  canWin,
+  copiesOf,
+  entryNameOf,
   guardOf,
   holdsEntry,
   isOnMajority,
-  nodeNamesOf,
+  majorityCorrection,
   prefixesOf,
   rivalsOf,
   whyGuarded,
@@ -101,12 +102,6 @@ function newerLackersOf(asked: Case): readonly DrawnLog[] {
   return lackersOf(asked).filter(({ log }) => isAsUpToDate(log, asked.entry));
 }
 
-function spotsOf({ entry, nodes }: Case): readonly Spot[] {
-  return nodes
-    .filter((node) => holdsEntry(node, entry))
-    .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));
-}
-
 function pickOf(nodes: readonly DrawnLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
@@ -116,13 +111,12 @@ function rivalsPart(asked: Case, say: Say): AskedPart {
   const right = pickOf(rivalsOf(entry, nodes));
   return {
     prompt: say(
-      "Can entry {0} of term {1} still be lost? Click every node that could be the next leader and then overwrite it, or None.",
-      entry.length,
-      entry.at(-1) ?? 0,
+      "Which nodes could be the next leader, and then overwrite {0}?",
+      entryNameOf(entry, say),
     ),
     picks: "many",
     options: [...nodes.map(({ id }) => nodeOption(id)), noneOption(say)],
-    marked: spotsOf(asked),
+    marked: copiesOf(entry, nodes),
     right,
     why: whyOf(asked, say),
     mistakes: mistakesBeside(right, mistakesOf(asked, say)),
@@ -132,19 +126,19 @@ function rivalsPart(asked: Case, say: Say): AskedPart {
 function whyOf(asked: Case, say: Say): readonly CitedSentence[] {
   const { entry, nodes } = asked;
   const guard = guardOf(entry, nodes);
-  if (guard !== undefined) return whyGuarded(guard, nodes, say);
+  if (guard !== undefined) {
+    const text = say("No node can overwrite this entry, now or later.");
+    return [{ text, section: "" }, whyGuarded(guard, nodes, say)];
+  }
   const losers = lackersOf(asked).filter((node) => !canWin(node, nodes));
   const tooOld = say(
-    "{0} cannot win: a majority of the logs is more up-to-date.",
+    "{0} cannot win: a majority has logs that are more up-to-date.",
     nodeNamesOf(losers, say),
   );
   return [
-    ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, asked, say)),
-    ...(losers.length > 0 ? [{ text: tooOld, section: "§5.4.1" }] : []),
-    {
-      text: say("A leader makes all logs match its own. So it removes every entry that it lacks."),
-      section: "§5.3",
-    },
+    { text: say("This entry can be lost: a leader that lacks it overwrites it."), section: "§5.3" },
+    ...rivalsOf(entry, nodes).map((rival) => whyRivalWins(rival, nodes, say)),
+    ...(losers.length > 0 ? [{ text: tooOld, section: "" }] : []),
   ];
 }
 
@@ -153,12 +147,7 @@ function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: DrawnLog): boolean =>
     nodes.filter((voter) => log.length >= voter.log.length).length >= majorityOf(nodes.length);
-  const onMajority = {
-    picked: pickOf([]),
-    text: say(
-      "An entry on a majority is not always safe. Voters compare only the last entries of the logs (Figure 8).",
-    ),
-  };
+  const onMajority = { picked: pickOf([]), text: majorityCorrection(say) };
   return [
     ...(isOnMajority(entry, nodes) ? [onMajority] : []),
     {
@@ -168,7 +157,7 @@ function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
     {
       picked: pickOf(newerLackersOf(asked)),
       text: say(
-        "A voter compares the candidate's log with its own last entry, not with this entry.",
+        "This entry does not decide an election. Voters look only at the last entry of each log.",
       ),
     },
     {
@@ -190,22 +179,21 @@ function* proofOf(asked: Case, say: Say): Generator<void, Film> {
     nodes.map(({ id, log }) => ({ id, log, currentTerm })),
     say,
   );
-  retelling.show("", [], spotsOf(asked));
+  const name = entryNameOf(entry, say);
+  retelling.showStart(
+    say("These are the logs of the question. Watch {0}.", name),
+    copiesOf(entry, nodes),
+  );
   yield;
   const [rival] = rivalsOf(entry, nodes);
   if (rival === undefined) {
     retelling.showBestRefused(entry);
-    const text = say("One run cannot prove that an entry is never lost. The rule proves it.");
-    return retelling.film(say("The best rival is refused"), [
-      { text, section: "" },
-      ...whyOf(asked, say),
-    ]);
+    return retelling.film(say("The best rival is refused"), whyOf(asked, say));
   }
-  retelling.showTakeover(rival.id, entry.length);
+  yield* retelling.showLoss(rival.id, entry);
   const text = say(
-    "Entry {0} of term {1} is gone from every log. It was never committed, so no client was told that it is safe.",
-    entry.length,
-    entry.at(-1) ?? 0,
+    "No log has {0} any more. It was never committed, so no leader has confirmed it to a client.",
+    name,
   );
   return retelling.film(say("The entry is lost"), [{ text, section: "§5.4.2" }]);
 }

@@ -1,9 +1,14 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Option } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import { joined, type Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { isSamePick } from "./outcome.ts";
 import type { AskedPart } from "./question.ts";
+
+export function nodeNamesOf(nodes: readonly { readonly id: NodeId }[], say: Say): string {
+  const names = nodes.map(({ id }) => nodeName(id));
+  return joined(names, say);
+}
 
 export function nodeOption(node: NodeId): Option {
   return { id: node, at: { kind: "node", node }, label: nodeName(node) };

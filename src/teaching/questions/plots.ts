@@ -64,7 +64,9 @@ function staleVote(chance: Chance, say: Say): Plot {
   const trio = drawVoters(chance, (each) => isSenderFit(each) && !isThirdFit(each));
   return {
     ...rivals(trio, { third: 2, sender: 1 }),
-    correction: say("A free vote and a good log are not enough. The terms are compared first."),
+    correction: say(
+      "The terms are compared first. In an old term, even an up-to-date log wins no vote.",
+    ),
   };
 }
 
@@ -72,7 +74,9 @@ function spentVote(chance: Chance, say: Say): Plot {
   const trio = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
   return {
     ...rivals(trio, { third: 1, sender: 1 }),
-    correction: say("A good log is not enough. A node never takes back its vote within a term."),
+    correction: say(
+      "An up-to-date log is not enough. A node never takes back its vote within a term.",
+    ),
   };
 }
 
@@ -89,7 +93,7 @@ function candidateBehind(chance: Chance, say: Say): Plot {
   return {
     ...rivals(trio, { third: 1, sender: isNewerTerm ? 2 : 1 }),
     correction: say(
-      "Neither the request's term nor the length of a log wins a vote by itself. The voter compares the last entries.",
+      "A high term or a long log is not enough. The voter compares the last entries of the two logs.",
     ),
   };
 }

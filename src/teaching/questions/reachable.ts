@@ -1,4 +1,4 @@
-import { invariant, type NodeId, type Term } from "../../raft/index.ts";
+import { invariant, majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
 
 /** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
@@ -44,7 +44,7 @@ export function reachableStates(chance: Chance, history: HistoryShape): readonly
   const states: ReachedState[] = [];
   for (let term = 1; term <= terms; term++) {
     const isElected = term === 1 || chance.happens(0.75);
-    const candidates = isElected ? disks.filter((each) => isElectable(each, disks)) : disks;
+    const candidates = isElected ? disks.filter((each) => canWin(each, disks)) : disks;
     const candidate = oneOf(chance, candidates);
     if (isElected && candidate.log.length >= longest) break;
     disks = afterElection(chance, disks, { candidate, term, isElected });
@@ -58,6 +58,16 @@ export function reachableStates(chance: Chance, history: HistoryShape): readonly
 export function isAsUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
   const [last, otherLast] = [log.at(-1) ?? 0, other.at(-1) ?? 0];
   return last === otherLast ? log.length >= other.length : last > otherLast;
+}
+
+/** The nodes that would vote for the candidate in a new term. */
+export function votersFor(candidate: DrawnLog, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
+  return nodes.filter((voter) => isAsUpToDate(candidate.log, voter.log));
+}
+
+/** Current terms do not matter: a node can start elections until its term is the newest. */
+export function canWin(candidate: DrawnLog, nodes: readonly DrawnLog[]): boolean {
+  return votersFor(candidate, nodes).length >= majorityOf(nodes.length);
 }
 
 /** How many entries at the start of two logs are the same. */
@@ -75,10 +85,6 @@ export function oneOf<T>(chance: Chance, choices: readonly T[]): T {
 export function shuffled<T>(chance: Chance, items: readonly T[]): readonly T[] {
   const left = [...items];
   return items.flatMap(() => left.splice(chance.below(left.length), 1));
-}
-
-function isElectable({ log }: DrawnNode, disks: readonly DrawnNode[]): boolean {
-  return 2 * disks.filter((voter) => isAsUpToDate(log, voter.log)).length > disks.length;
 }
 
 /** The request reaches just enough voters for a win, or too few. Some nodes that refuse get it, too. */

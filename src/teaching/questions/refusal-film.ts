@@ -2,7 +2,7 @@ import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
-import { whyImpossible, type Flaw } from "./flaws.ts";
+import { whyLogRule, type Flaw } from "./flaws.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
 import { Retelling } from "./retelling.ts";
 
@@ -36,10 +36,11 @@ export function* refusalFilm(
   const cast = { retelling, flaw, leader: leader.id, voter: voter.id };
   if (flaw.rule === "falling") showStaleLeader(cast, Math.max(...kept), say);
   else showMismatch(cast, say);
-  return retelling.film(
-    say("A node refuses the step that these logs need"),
-    whyImpossible(flaw, say),
-  );
+  const text = say("{0} cannot get the log of the question in this way.", nodeName(node.id));
+  return retelling.film(say("A node refuses the step that these logs need"), [
+    { text, section: "" },
+    whyLogRule(flaw.rule, say),
+  ]);
 }
 
 interface Cast {
@@ -53,8 +54,9 @@ function showStaleLeader(cast: Cast, newerTerm: Term, say: Say): void {
   const { retelling, flaw, leader, voter } = cast;
   retelling.elect(leader, flaw.term, [voter]);
   retelling.fill(leader, flaw.index);
-  // The node has entries of a newer term, so a majority must have been in that term.
-  retelling.raiseTerm(voter, newerTerm);
+  // The node has entries of a newer term, so the voter has helped to elect that term's leader. It times
+  // out once more, because a vote for itself in that very term would contradict this.
+  retelling.raiseTerm(voter, newerTerm + 1);
   retelling.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
   showStart(cast, say);
   const text = say(
@@ -73,7 +75,7 @@ function showMismatch(cast: Cast, say: Say): void {
   showStart(cast, say);
   retelling.showElection(leader, term, [voter]);
   const text = say(
-    "Before its new entry, the leader has term {0} at index {1}. {2} has no such entry.",
+    "The request needs an entry of term {0} at index {1}, just before the new one. {2} has no such entry.",
     witness.log[first - 2] ?? 0,
     first - 1,
     nodeName(node.id),
@@ -82,7 +84,7 @@ function showMismatch(cast: Cast, say: Say): void {
   retelling.play(`talk ${leader} ${node.id}`, "lose all to all");
   retelling.show(
     say(
-      "{0} goes back and sends earlier entries. {1} gets the entry of term {2} only together with them.",
+      "{0} goes back, and sends earlier entries too. {1} now has an entry of term {2}, but only after the same entries as the leader.",
       nodeName(leader),
       nodeName(node.id),
       term,
@@ -94,12 +96,12 @@ function showMismatch(cast: Cast, say: Say): void {
 
 function showStart({ retelling, flaw: { node, index, term } }: Cast, say: Say): void {
   const text = say(
-    "These logs can occur. For the logs of the question, {0} would have to get an entry of term {1} at index {2}.",
+    "This run begins earlier, with logs that can occur. To get its log of the question, {0} needs an entry of term {1} at index {2}.",
     nodeName(node.id),
     term,
     index,
   );
-  retelling.show("", [{ text, section: "" }], [{ kind: "node", node: node.id }]);
+  retelling.showStart(text, [{ kind: "node", node: node.id }]);
 }
 
 function showRefusal({ retelling, flaw, leader, voter }: Cast, why: CitedSentence, say: Say): void {

@@ -1,10 +1,16 @@
-import { invariant, slice, type NodeId } from "../../raft/index.ts";
-import type { Game, Letter } from "../../sources/scenario/index.ts";
+import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../raft/index.ts";
+import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardMessageOf, boardOf, frameOfShot, type Shot } from "../board/index.ts";
-import { gameFrom } from "./game-from.ts";
-import type { DrawnNode } from "./reachable.ts";
+import type { DrawnLog, DrawnNode } from "./reachable.ts";
+
+interface Staging {
+  /** A node that only helps to elect a leader. The board shows neither that node nor any vote. */
+  readonly hidden?: NodeId | null;
+  /** If true, a request carries one entry, so that a follower can get just a part of a log. */
+  readonly isStepwise?: boolean;
+}
 
 /**
  * Real nodes that start from drawn terms and logs, and the board that a question shows of them. A question and
@@ -12,19 +18,22 @@ import type { DrawnNode } from "./reachable.ts";
  */
 export class Rehearsal {
   readonly #game: Game;
-  readonly #say: Say;
+  protected readonly say: Say;
   readonly #hidden: NodeId | null;
   #held: Letter | null = null;
 
-  /** The `hidden` node only helps to elect a leader. The board shows neither that node nor any vote then. */
-  constructor(disks: readonly DrawnNode[], say: Say, hidden: NodeId | null = null) {
-    this.#game = gameFrom(disks);
-    this.#say = say;
+  constructor(
+    start: readonly DrawnLog[],
+    say: Say,
+    { hidden = null, isStepwise = false }: Staging = {},
+  ) {
+    this.#game = gameFrom(start, isStepwise ? ["messages of 1 entry"] : []);
+    this.say = say;
     this.#hidden = hidden;
   }
 
   get board(): Board {
-    return this.#shown(boardOf(this.#game, this.#say, { isTermsOnly: true }));
+    return this.#shown(boardOf(this.#game, this.say, { isTermsOnly: true }));
   }
 
   /** Plays steps of the scenario language, without frames. */
@@ -57,11 +66,24 @@ export class Rehearsal {
     this.#held = held;
   }
 
+  get disks(): readonly DrawnNode[] {
+    return this.#game.nodes.map(({ id, disk: { currentTerm, votedFor, log } }) => {
+      return { id, currentTerm, votedFor, log: slice(log, 1).map(({ term }) => term) };
+    });
+  }
+
   diskOf(id: NodeId): DrawnNode {
-    const node = this.#game.nodes.find((each) => each.id === id);
-    invariant(node !== undefined, `${id} is in the rehearsal`);
-    const { currentTerm, votedFor, log } = node.disk;
-    return { id, currentTerm, votedFor, log: slice(log, 1).map(({ term }) => term) };
+    const disk = this.disks.find((each) => each.id === id);
+    invariant(disk !== undefined, `${id} is in the rehearsal`);
+    return disk;
+  }
+
+  /** What a leader keeps in memory: its commit index, and the matchIndex of each follower. */
+  memoryOf(leader: NodeId): { commitIndex: LogIndex; matchIndexOf: (id: NodeId) => LogIndex } {
+    const state = this.#game.nodes.find(({ id }) => id === leader)?.state;
+    invariant(state?.role.kind === "leader", `${leader} leads`);
+    const { commitIndex, role } = state;
+    return { commitIndex, matchIndexOf: (id) => progressOf(role, id)?.matchIndex ?? 0 };
   }
 
   firstFrame(marked: readonly Spot[] = []): BoardFrame {
@@ -70,7 +92,7 @@ export class Rehearsal {
 
   frameAfter(shot: Shot): BoardFrame {
     this.#held = null;
-    const frame = frameOfShot(this.#game, shot, this.#say, { isTermsOnly: true });
+    const frame = frameOfShot(this.#game, shot, this.say, { isTermsOnly: true });
     return { ...frame, board: this.#shown(frame.board) };
   }
 
@@ -88,10 +110,23 @@ export class Rehearsal {
         })),
       messages: letters
         .filter(({ message }) => message.to !== hidden)
-        .map((letter) => withEntryTerms(letter, this.#say)),
+        .map((letter) => withEntryTerms(letter, this.say)),
       requests: [],
     };
   }
+}
+
+/** Real nodes that start with these terms and logs. `more` are further headings of the scenario. */
+function gameFrom(nodes: readonly DrawnLog[], more: readonly string[]): Game {
+  const starts = nodes
+    .filter(({ currentTerm }) => currentTerm > 0)
+    .map(({ id, log, currentTerm }) => {
+      return `node ${id} ${log.length > 0 ? `log ${log.join(" ")}` : ""} term ${currentTerm}`;
+    });
+  const headings = ["title A question", "shows Its answer.", `nodes ${nodes.length}`, "by hand"];
+  const parsed = parseScenario([...headings, ...more, ...starts, "sync all"].join("\n"));
+  invariant(parsed.kind === "scenario", "drawn nodes can be written as a scenario");
+  return new Game(parsed.scenario, { isQuick: true });
 }
 
 export function deliveryOf({ message: { from, to }, number }: Letter): string {

@@ -1,7 +1,7 @@
 import { majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
-import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
-import { canWin, holdsEntry, votersFor } from "./survival.ts";
+import { agreedLength, canWin, oneOf, shuffled, votersFor, type DrawnLog } from "./reachable.ts";
+import { holdsEntry } from "./survival.ts";
 
 /** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
 export interface DrawnReign {
@@ -40,6 +40,13 @@ export function drawReigns(chance: Chance, size: number, count: number): readonl
     nodes = reign.after;
   }
   return reigns;
+}
+
+/** The followers that get new entries from this leader, with their logs at the end. */
+export function reachedIn({ leader, before, after }: DrawnReign): readonly DrawnLog[] {
+  return after.filter(
+    ({ id, log }) => id !== leader && before.some((old) => old.id === id && !holdsEntry(old, log)),
+  );
 }
 
 function drawLeader(chance: Chance, nodes: readonly DrawnLog[], newest: readonly Term[]): DrawnLog {

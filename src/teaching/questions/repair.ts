@@ -1,6 +1,6 @@
-import type { LogIndex, Term } from "../../raft/index.ts";
+import { invariant, type LogIndex, type Message, type Term } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film } from "../../views/practice/index.ts";
+import type { BoardFrame, Film } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { canSenderLead, drawTrio, electSender, longestLog, type Trio } from "./trio.ts";
@@ -66,7 +66,9 @@ function drawLogs(chance: Chance): Trio {
 }
 
 function staged(trio: Trio, say: Say): Rehearsal {
-  const rehearsal = new Rehearsal([trio.sender, trio.receiver, trio.third], say, trio.third.id);
+  const rehearsal = new Rehearsal([trio.sender, trio.receiver, trio.third], say, {
+    hidden: trio.third.id,
+  });
   electSender(rehearsal, trio, false);
   rehearsal.clearNetwork();
   return rehearsal;
@@ -79,7 +81,7 @@ function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart 
     kept === 0
       ? say("The logs agree nowhere.")
       : say(
-          "At index {0}, both logs have an entry of term {1}. So they are the same up to there.",
+          "The logs agree up to index {0}: both have an entry of term {1} there.",
           kept,
           follower.log[kept - 1] ?? 0,
         );
@@ -87,7 +89,7 @@ function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart 
     kept === follower.log.length
       ? say("The log of {0} ends there.", nodeName(follower.id))
       : say(
-          "At index {0}, the entry of {1} has term {2}, but that of {3} has term {4}.",
+          "At index {0}, {1} has term {2}, but {3} has term {4}.",
           kept + 1,
           nodeName(leader.id),
           leader.log[kept] ?? 0,
@@ -130,12 +132,12 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
   const text =
     deleted.length === 0
       ? say(
-          "No entry of {0} conflicts with the leader's log. It only appends the entries from index {1} on.",
+          "{0} deletes nothing, because none of its entries conflicts with the leader's. It only appends, from index {1} on.",
           name,
           kept + 1,
         )
       : say(
-          "The entry of {0} at index {1} conflicts with the leader's entry there. {0} deletes it and all entries after it, and appends the leader's entries instead.",
+          "{0} deletes its log from index {1} on, because its entry there conflicts with the leader's. Then it appends the leader's entries.",
           name,
           kept + 1,
         );
@@ -162,9 +164,7 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
       },
       {
         picked: idsOf(deleted.filter((index) => index <= leader.log.length)),
-        text: say(
-          "A longer log does not keep its end. All entries after a conflict are deleted, even beyond the leader's last index.",
-        ),
+        text: say("All entries after a conflict are deleted, even beyond the leader's last index."),
       },
       {
         picked: idsOf(indexesAfter(leader.log.length, log.length)),
@@ -180,7 +180,7 @@ function deletionPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
       },
       {
         picked: ["none"],
-        text: say("A follower's log gives way to the leader's, however long it is."),
+        text: say("The leader overwrites a follower's log, however long that log is."),
       },
     ]),
   };
@@ -190,37 +190,93 @@ function termOf({ log }: DrawnNode, index: LogIndex): Term {
   return log[index - 1] ?? 0;
 }
 
+/** Each request takes two frames: the leader sends it, and the follower compares one entry. */
 function* proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Generator<void, Film> {
-  const { leader, follower } = repair;
+  const { leader, follower, kept } = repair;
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
-  const [there, back] = [
-    `deliver ${leader.id} to ${follower.id}`,
-    `deliver ${follower.id} to ${leader.id}`,
-  ];
-  const text = say(
-    "A new leader first assumes that the follower lacks only the no-op, entry {0}.",
-    leader.log.length,
-  );
-  const frames = [
-    rehearsal.firstFrame(),
-    rehearsal.frameAfter({
-      lines: [`wake ${leader.id}`],
-      caption: say("{0} sends AppendEntries", from),
-      effects: [{ text, section: "§5.3" }],
-    }),
-    rehearsal.frameAfter({ lines: [there], caption: say("The request arrives at {0}", to) }),
-  ];
-  const retry = {
-    lines: [back, there],
-    caption: say("{0} gets the refusal, and tries again", from),
+  const frames = [rehearsal.firstFrame()];
+  let step = {
+    line: `wake ${leader.id}`,
+    caption: say("{0} sends AppendEntries", from),
+    why: say("A new leader first assumes that the follower lacks only the no-op."),
   };
-  while (rehearsal.diskOf(follower.id).log.at(-1) !== leader.currentTerm) {
+  for (;;) {
+    rehearsal.play(step.line);
+    const request = rehearsal.newest(leader.id, follower.id).message;
+    invariant(request.kind === "AppendEntries", "the leader sends its entries");
+    const { prevLogIndex: index, prevLogTerm } = request;
+    const condition =
+      index === 0
+        ? say("The request begins at index 1, so no earlier entry has to match.")
+        : say("The request fits only if {0} has term {1} at index {2}.", to, prevLogTerm, index);
+    const sent: BoardFrame = {
+      board: rehearsal.board,
+      move: step.caption,
+      effects: [
+        { text: step.why, section: "§5.3" },
+        { text: condition, section: "" },
+      ],
+      marked: index === 0 ? [] : [{ kind: "index", index }],
+    };
+    const lines = [`deliver ${leader.id} to ${follower.id}`];
+    frames.push(
+      sent,
+      rehearsal.frameAfter({ lines, caption: say("The request arrives at {0}", to) }),
+    );
+    const reply = rehearsal.newest(follower.id, leader.id).message;
+    invariant(reply.kind === "AppendEntriesReply", "the follower replies");
+    if (reply.outcome.success) break;
+    step = {
+      line: `deliver ${follower.id} to ${leader.id}`,
+      caption: say("{0} gets the refusal, and tries further back", from),
+      why: hintText(repair, reply.outcome, say),
+    };
     yield;
-    frames.push(rehearsal.frameAfter(retry));
   }
-  return {
-    title: say("{0} repairs the log of {1}", from, to),
-    frames,
-    conclusion: [...agreementPart(repair, say).why, ...deletionPart(repair, say).why],
-  };
+  const text =
+    kept === 0
+      ? say("The logs are the same now. {0} has kept none of its entries.", to)
+      : say(
+          "The logs are the same now. {0} has kept its entries up to index {1}, where the logs agreed.",
+          to,
+          kept,
+        );
+  const conclusion = [{ text, section: "§5.3" }];
+  return { title: say("{0} repairs the log of {1}", from, to), frames, conclusion };
+}
+
+type Refusal = Extract<
+  Extract<Message, { kind: "AppendEntriesReply" }>["outcome"],
+  { success: false }
+>;
+
+/** Our nodes use the shortcut at the end of §5.3, so a leader can go back by more than one entry. */
+function hintText(
+  { leader, follower }: Repair,
+  { conflictTerm, conflictIndex }: Refusal,
+  say: Say,
+): string {
+  const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
+  if (conflictTerm === null) {
+    return say(
+      "The refusal says that the log of {0} ends at index {1}. So {2} goes back to there.",
+      to,
+      conflictIndex - 1,
+      from,
+    );
+  }
+  return leader.log.includes(conflictTerm)
+    ? say(
+        "The refusal says that {0} has term {1} there. So {2} goes back to its own last entry of that term.",
+        to,
+        conflictTerm,
+        from,
+      )
+    : say(
+        "The refusal says that {0} has term {1} from index {2} on. {3} has no entry of that term, so it goes back past all of them.",
+        to,
+        conflictTerm,
+        conflictIndex,
+        from,
+      );
 }

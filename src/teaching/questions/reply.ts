@@ -31,7 +31,7 @@ export function replyQuestion(seed: number, say: Say): Question {
     situation: situationOf(exchange, say),
     board,
     parts,
-    proof: () => proofOf(plot, exchange, parts, say),
+    proof: () => proofOf(plot, exchange, say),
   };
 }
 
@@ -45,11 +45,9 @@ interface Exchange extends WaitingRequest {
 
 function staged({ kind, trio, play }: Plot, say: Say): { rehearsal: Rehearsal; letter: Letter } {
   const { sender, receiver, third } = trio;
-  const rehearsal = new Rehearsal(
-    [sender, receiver, third],
-    say,
-    kind === "RequestVote" ? null : third.id,
-  );
+  const rehearsal = new Rehearsal([sender, receiver, third], say, {
+    hidden: kind === "RequestVote" ? null : third.id,
+  });
   const letter = play(rehearsal);
   rehearsal.clearNetwork(letter);
   return { rehearsal, letter };
@@ -116,7 +114,10 @@ function replyPart(exchange: Exchange, { correction }: Plot, chance: Chance, say
     replyTerm,
   );
   const why = isYes
-    ? receiverConditions(exchange, say).flatMap((condition) => condition.why)
+    ? [
+        { text: say("{0} has no reason to refuse.", nodeName(receiver.id)), section: "" },
+        ...receiverConditions(exchange, say).flatMap((condition) => condition.why),
+      ]
     : [{ text: refusal, section: "§5.1" }];
   return {
     prompt: say("What does {0} reply?", nodeName(receiver.id)),
@@ -236,20 +237,15 @@ function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say):
       );
 }
 
-function* proofOf(
-  plot: Plot,
-  exchange: Exchange,
-  parts: readonly AskedPart[],
-  say: Say,
-): Generator<void, Film> {
+function* proofOf(plot: Plot, exchange: Exchange, say: Say): Generator<void, Film> {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const { rehearsal, letter } = staged(plot, say);
   yield;
   const name = nodeName(receiver.id);
   const arrival = { lines: [deliveryOf(letter)], caption: say("The request arrives at {0}", name) };
   const reply = say("{0} replies: “{1}”.", name, replyText(request, isYes, replyTerm, say));
-  // The first part does not explain a refusal.
-  const why = parts.slice(isYes ? 0 : 1).flatMap((part) => part.why);
+  // The conditions that hold describe the node before the request, and so would not fit the last picture.
+  const why = receiverConditions(exchange, say).flatMap((each) => (each.holds ? [] : each.why));
   return {
     title: say("The reply of {0}", name),
     frames: [rehearsal.firstFrame(marked), rehearsal.frameAfter(arrival)],

@@ -1,54 +1,32 @@
-import {
-  invariant,
-  majorityOf,
-  slice,
-  type LogIndex,
-  type NodeId,
-  type Term,
-} from "../../raft/index.ts";
-import type { Game } from "../../sources/scenario/index.ts";
-import type { Board, Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
-import { boardOf, nodeName } from "../board/index.ts";
-import { gameFrom } from "./game-from.ts";
-import { agreedLength, isAsUpToDate, type DrawnLog } from "./reachable.ts";
-import type { DrawnReign } from "./reigns.ts";
-import { holdsEntry, nodeNamesOf, votersFor, type LogPrefix } from "./survival.ts";
-import { whyEnd, whyVote } from "./why-vote.ts";
+import { invariant, majorityOf, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
+import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
+import { nodeName } from "../board/index.ts";
+import { withMatchIndexes } from "./board-of-logs.ts";
+import { nodeNamesOf } from "./parts.ts";
+import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
+import { Rehearsal } from "./rehearsal.ts";
+import { reachedIn, type DrawnReign } from "./reigns.ts";
+import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
+import { whyVotes } from "./why-vote.ts";
 
 /** A leader needs a few messages for each entry; with so many, something has gone wrong. */
 const mostMessages = 30;
 
 /**
- * Makes a film that spans several terms. Real nodes play every message, but a frame shows a whole election
- * or a whole repair.
+ * Makes a film that spans several terms. Real nodes play every message, but a frame may show a whole
+ * election or a whole repair.
  */
-export class Retelling {
-  readonly #game: Game;
-  readonly #say: Say;
+export class Retelling extends Rehearsal {
   readonly #frames: BoardFrame[] = [];
   #commands = 0;
 
-  /** With `isStepwise` a request carries one entry, so that a follower can get just a part of a log. */
-  constructor(start: readonly DrawnLog[], say: Say, { isStepwise = false } = {}) {
-    this.#game = gameFrom(start, isStepwise ? ["messages of 1 entry"] : []);
-    this.#say = say;
-  }
-
-  get board(): Board {
-    return boardOf(this.#game, this.#say, { isTermsOnly: true });
-  }
-
-  /** Plays steps of a scenario, without a frame. */
-  play(...lines: readonly string[]): void {
-    for (const line of lines) {
-      const obstacle = this.#game.direct(line);
-      invariant(obstacle === undefined, `a film can play ${line}`);
-    }
-  }
-
   show(move: string, effects: readonly CitedSentence[] = [], marked: readonly Spot[] = []): void {
     this.#frames.push({ board: this.board, move, effects, marked });
+  }
+
+  /** The first frame. Its text says at which moment the film begins. */
+  showStart(text: string, marked: readonly Spot[] = []): void {
+    this.show("", [{ text, section: "" }], marked);
   }
 
   film(title: string, conclusion: readonly CitedSentence[]): Film {
@@ -57,158 +35,217 @@ export class Retelling {
 
   /** The node starts elections that nobody hears of, until it is in this term. */
   raiseTerm(id: NodeId, term: Term): void {
-    while (this.#node(id).currentTerm < term) this.play(`wake ${id}`, `lose ${id} to all`);
+    while (this.diskOf(id).currentTerm < term) this.play(`wake ${id}`, `lose ${id} to all`);
   }
 
-  /** The node wins this term, and appends its no-op. Its first AppendEntries stay under way. */
+  /** The node wins this term, and appends its no-op. Its first AppendEntries are lost. */
   elect(id: NodeId, term: Term, voters: readonly NodeId[]): void {
-    this.raiseTerm(id, term - 1);
-    const others = this.#nodes.filter((node) => node.id !== id && !voters.includes(node.id));
-    const unasked = others.map((node) => `lose ${id} to ${node.id}`);
-    const asked = voters.join(" ");
-    this.play(`wake ${id}`, ...unasked, `deliver ${id} to ${asked}`, `deliver ${asked} to ${id}`);
+    this.#stand(id, term);
+    this.#collect(id, voters);
   }
 
   /** Clients submit commands until the leader's log is so long. */
   fill(leader: NodeId, length: number): void {
-    for (let index = this.#node(leader).log.length; index < length; index++) {
+    for (let index = this.diskOf(leader).log.length; index < length; index++) {
       this.play(`submit "x=${++this.#commands}" to ${leader}`);
     }
   }
 
-  /** One frame for the election, and one for all that the leader does. Needs `isStepwise`. */
-  *showReign({ term, leader, voters, log, before, after }: DrawnReign): Generator<void, void> {
-    const say = this.#say;
+  showElection(id: NodeId, term: Term, voters: readonly NodeId[]): void {
+    const crashes = this.#depose();
+    this.#stand(id, term);
+    const { move, effects } = this.#win(id, voters);
+    const noOp = entrySpot(id, this.diskOf(id).log.length);
+    this.show([...crashes, move].join(" "), effects, [noOp]);
+  }
+
+  /**
+   * One frame for the election, and one for all that the leader does. The last reply of each `unheard`
+   * follower is lost. Needs `isStepwise`.
+   */
+  *showReign(reign: DrawnReign, unheard: readonly DrawnLog[] = []): Generator<void, void> {
+    const { term, leader, voters, log } = reign;
+    const { say } = this;
     yield;
     this.showElection(leader, term, voters);
     const name = nodeName(leader);
-    const first = this.#node(leader).log.length;
+    const first = this.diskOf(leader).log.length;
     this.fill(leader, log.length);
-    const reached = after.filter((node) => {
-      const old = before.find(({ id }) => id === node.id);
-      return node.id !== leader && old !== undefined && !holdsEntry(old, node.log);
-    });
+    const reached = reachedIn(reign);
     for (const node of reached) {
       yield;
-      this.#copy(leader, node);
+      this.#sendUpTo(leader, node.id, node.log.length);
+      this.play(`deliver ${leader} to ${node.id}`);
+      if (!unheard.includes(node)) this.play(`deliver ${node.id} to ${leader}`);
+      this.clearNetwork();
     }
-    this.play("lose all to all");
+    this.clearNetwork();
     const moves = [
       ...(log.length > first ? [say("{0} appends a client's command.", name)] : []),
       ...[...new Set(reached.map((node) => node.log.length))].map((last) => {
         const nodes = reached.filter((node) => node.log.length === last);
         return say(
-          "The log of {0} reaches {1} up to index {2}.",
+          "{0} copies its log to {1}, up to index {2}.",
           name,
           nodeNamesOf(nodes, say),
           last,
         );
       }),
-      ...(reached.length === 0 ? [say("The new entries of {0} reach nobody.", name)] : []),
+      ...(reached.length === 0 ? [say("All messages of {0} are lost.", name)] : []),
     ];
+    const losses = unheard.map(({ id }) => {
+      return { text: say("The last reply of {0} is lost.", nodeName(id)), section: "" };
+    });
     const marked = reached.map((node) => entrySpot(node.id, node.log.length));
-    this.show(moves.join(" "), [], marked);
+    this.show(moves.join(" "), losses, marked);
+  }
+
+  /** The only frame with a commit index: that of the leader, beside what it knows of its followers. */
+  showCommit(leader: NodeId, move: string, effects: readonly CitedSentence[]): void {
+    const { commitIndex, matchIndexOf } = this.memoryOf(leader);
+    const board = withMatchIndexes(this.board, matchIndexOf, this.say);
+    const nodes = board.nodes.map((node) => (node.id === leader ? { ...node, commitIndex } : node));
+    this.#frames.push({
+      board: { ...board, nodes },
+      move,
+      effects,
+      marked: [{ kind: "node", node: leader }],
+    });
   }
 
   /** Of the nodes that lack the entry, the most up-to-date one asks for votes. No frame if all have it. */
   showBestRefused(entry: LogPrefix): void {
-    const nodes = this.#nodes;
-    const lackers = nodes.filter((node) => !holdsEntry(node, entry));
+    const { disks, say } = this;
+    const lackers = disks.filter((node) => !holdsEntry(node, entry));
     const best = lackers.find(({ log }) => lackers.every((other) => isAsUpToDate(log, other.log)));
     if (best === undefined) return;
-    const say = this.#say;
     const { id } = best;
     const crashes = this.#depose();
-    this.raiseTerm(id, this.#newestTerm);
-    this.play(`wake ${id}`, `deliver ${id} to all`, `deliver all to ${id}`);
-    const votes = this.board.nodes.find((node) => node.id === id)?.votes ?? [];
+    this.#stand(id, this.#nextTerm);
+    this.play(`deliver ${id} to all`, `deliver all to ${id}`);
     const asks = say(
-      "{2} has the most up-to-date log that lacks entry {0} of term {1}. It asks for votes, and gets {3} of the {4} that it needs.",
-      entry.length,
-      entry.at(-1) ?? 0,
+      "{0} is the best candidate without {1}. It needs {2} votes, and gets only {3}.",
       nodeName(id),
-      votes.length,
-      majorityOf(nodes.length),
+      entryNameOf(entry, say),
+      majorityOf(disks.length),
+      this.board.nodes.find((node) => node.id === id)?.votes.length ?? 0,
     );
-    const refusers = nodes.filter((voter) => !isAsUpToDate(best.log, voter.log));
-    const effects = [whyEnd(best, say), ...refusers.map((voter) => whyVote(best, voter, say))];
-    this.show([...crashes, asks].join(" "), effects, [{ kind: "node", node: id }]);
+    const effects = whyVotes(
+      best,
+      disks.filter((node) => node !== best),
+      say,
+    );
+    this.show([...crashes, asks].join(" "), effects, [
+      { kind: "node", node: id },
+      ...copiesOf(entry, disks),
+    ]);
   }
 
-  /** The node is elected, and makes all logs match its own. The last frame points at the index. */
-  showTakeover(id: NodeId, index: LogIndex): void {
-    const say = this.#say;
-    const voters = votersFor(this.#node(id), this.#nodes).filter((node) => node.id !== id);
-    this.showElection(
-      id,
-      this.#newestTerm + 1,
-      voters.map((node) => node.id),
-    );
-    this.play(`wake ${id}`, "talk all");
-    const text = say(
-      "Each follower deletes the entry that conflicts with the leader's, and all after it.",
-    );
-    this.show(
-      say("{0} sends its log to all nodes.", nodeName(id)),
-      [{ text, section: "§5.3" }],
-      [{ kind: "index", index }],
-    );
-  }
-
-  showElection(id: NodeId, term: Term, voters: readonly NodeId[]): void {
-    const say = this.#say;
+  /** The rival is elected, and overwrites the entry in every log. Each frame marks the copies that are left. */
+  *showLoss(rival: NodeId, entry: LogPrefix): Generator<void, void> {
+    const { disks, say } = this;
+    const [name, lost] = [nodeName(rival), entryNameOf(entry, say)];
+    const copies = () => copiesOf(entry, this.disks);
     const crashes = this.#depose();
-    const candidate = this.#node(id);
-    const granters = this.#nodes.filter((node) => voters.includes(node.id));
-    this.elect(id, term, voters);
-    this.play("lose all to all");
-    const wins = say(
-      "{0} wins term {1} with the votes of {2}, and appends the first entry of its term.",
+    this.#stand(rival, this.#nextTerm);
+    const asks = say("{0} lacks {1}. It times out, and asks for votes.", name, lost);
+    this.show([...crashes, asks].join(" "), [], copies());
+    const voters = votersFor(this.diskOf(rival), disks).filter(({ id }) => id !== rival);
+    const { move, effects } = this.#win(
+      rival,
+      voters.map(({ id }) => id),
+    );
+    this.show(move, effects, copies());
+    const [first, ...others] = disks.filter((node) => holdsEntry(node, entry));
+    invariant(first !== undefined, "some node has the entry");
+    yield;
+    const { log } = this.diskOf(rival);
+    const conflict = agreedLength(log, first.log) + 1;
+    const holder = nodeName(first.id);
+    this.#sendUpTo(rival, first.id, conflict);
+    this.show(
+      say(
+        "The log of {1} conflicts with the new leader's at index {2}. {0} sends its own entry for that index.",
+        name,
+        holder,
+        conflict,
+      ),
+      [],
+      copies(),
+    );
+    this.play(`deliver ${rival} to ${first.id}`);
+    this.clearNetwork();
+    const text = say(
+      "A follower deletes an entry that conflicts with the leader's, and all entries after it.",
+    );
+    this.show(say("{0} deletes {1}.", holder, lost), [{ text, section: "§5.3" }], copies());
+    if (others.length === 0) return;
+    for (const { id } of others) {
+      yield;
+      this.play(`wake ${rival}`, `talk ${rival} ${id}`);
+      this.clearNetwork();
+    }
+    this.show(
+      say("{0} overwrites the entry on {1}, too.", name, nodeNamesOf(others, say)),
+      [],
+      [{ kind: "index", index: entry.length }],
+    );
+  }
+
+  /** The node becomes a candidate in this term. */
+  #stand(id: NodeId, term: Term): void {
+    this.raiseTerm(id, term - 1);
+    this.play(`wake ${id}`);
+  }
+
+  /** Only these voters hear of the candidate, and it gets their votes. */
+  #collect(id: NodeId, voters: readonly NodeId[]): void {
+    const asked = voters.join(" ");
+    this.play(`deliver ${id} to ${asked}`, `deliver ${asked} to ${id}`);
+    this.clearNetwork();
+  }
+
+  /** Collects the votes, and returns the words for that. */
+  #win(id: NodeId, voters: readonly NodeId[]): Pick<BoardFrame, "move" | "effects"> {
+    const { say } = this;
+    const candidate = this.diskOf(id);
+    const granters = this.disks.filter((node) => voters.includes(node.id));
+    this.#collect(id, voters);
+    const move = say(
+      "{0} wins term {1} with the votes of {2}, and appends a no-op entry.",
       nodeName(id),
-      term,
+      candidate.currentTerm,
       nodeNamesOf([candidate, ...granters], say),
     );
-    const votes = [
-      whyEnd(candidate, say),
-      ...granters.map((voter) => whyVote(candidate, voter, say)),
-    ];
-    const { length } = candidate.log;
-    this.show([...crashes, wins].join(" "), length > 0 ? votes : [], [entrySpot(id, length + 1)]);
+    const effects = candidate.log.length > 0 ? whyVotes(candidate, granters, say) : [];
+    return { move, effects };
   }
 
-  /** The leader crashes and comes back, if there is one. Answers that in words. */
+  /** The leader crashes and comes back, if there is one. Returns the words for that. */
   #depose(): readonly string[] {
-    const say = this.#say;
-    const leader = this.#game.nodes.find(({ state }) => state?.role.kind === "leader")?.id;
+    const { say } = this;
+    const leader = this.board.nodes.find(({ role }) => role === "leader")?.id;
     if (leader === undefined) return [];
     this.play(`crash ${leader}`, `restart ${leader}`);
     return [say("{0} crashes and comes back.", nodeName(leader))];
   }
 
-  /** The leader and the follower talk until the follower has this log, and no more of the leader's. */
-  #copy(leader: NodeId, { id, log }: DrawnLog): void {
-    this.play(`wake ${leader}`, `lose ${leader} to all except ${id}`);
-    for (let sent = 0; agreedLength(log, this.#node(id).log) < log.length; sent++) {
-      invariant(sent < mostMessages, "a leader repairs a short log with few messages");
-      this.play(`deliver ${leader} to ${id}`, `deliver ${id} to ${leader}`);
+  /** The two nodes talk until a request is under way that gives the follower the leader's entry at `index`. */
+  #sendUpTo(leader: NodeId, follower: NodeId, index: LogIndex): void {
+    this.clearNetwork();
+    this.play(`wake ${leader}`, `lose ${leader} to all except ${follower}`);
+    for (let sent = 0; ; sent++) {
+      const { message } = this.newest(leader, follower);
+      invariant(message.kind === "AppendEntries" && sent < mostMessages, "a repair is short");
+      const agreed = agreedLength(this.diskOf(leader).log, this.diskOf(follower).log);
+      const { prevLogIndex, entries } = message;
+      if (prevLogIndex <= agreed && prevLogIndex + entries.length >= index) return;
+      this.play(`deliver ${leader} to ${follower}`, `deliver ${follower} to ${leader}`);
     }
-    this.play("lose all to all");
   }
 
-  get #nodes(): readonly DrawnLog[] {
-    return this.#game.nodes.map(({ id, disk: { currentTerm, log } }) => {
-      return { id, currentTerm, log: slice(log, 1).map(({ term }) => term) };
-    });
-  }
-
-  get #newestTerm(): Term {
-    return Math.max(...this.#nodes.map(({ currentTerm }) => currentTerm));
-  }
-
-  #node(id: NodeId): DrawnLog {
-    const node = this.#nodes.find((each) => each.id === id);
-    invariant(node !== undefined, "a film names only its own nodes");
-    return node;
+  get #nextTerm(): Term {
+    return 1 + Math.max(...this.disks.map(({ currentTerm }) => currentTerm));
   }
 }
 

@@ -1,19 +1,19 @@
-import { invariant, type LogIndex } from "../../raft/index.ts";
+import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, Option, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
-import { boardOfLogs } from "./board-of-logs.ts";
+import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns, type DrawnReign } from "./reigns.ts";
+import { drawReigns, reachedIn, type DrawnReign } from "./reigns.ts";
 import { Retelling } from "./retelling.ts";
 import {
+  entryNameOf,
   guardOf,
-  holdsEntry,
   isOnMajority,
-  nodeNamesOf,
+  majorityCorrection,
   prefixesOf,
   rivalsOf,
   whyGuarded,
@@ -22,10 +22,10 @@ import {
 } from "./survival.ts";
 
 /**
- * Which of the leader's entries are committed, and which are safe (§5.4.2)? The leader has the newest term,
- * and its commit index is 0.
+ * Which of the leader's entries does it commit, and which are safe (§5.4.2)? The leader has the newest term,
+ * and its commit index is 0. Each follower has its matchIndex as a note.
  *
- * 1. The entries that the leader may commit by Figure 2, if it knows all logs.
+ * 1. The entries that the leader commits by Figure 2.
  * 2. The entries that no chain of leaders can lose.
  *
  * Ids in both parts: the leader's entries, such as `n2:4` for index 4 of the leader `n2`, and `none`.
@@ -35,12 +35,11 @@ export function safeQuestion(seed: number, say: Say): Question {
   const { leader, term, after } = asked.reign;
   return {
     situation: say(
-      "{0} leads these {1} nodes in term {2}. Its commit index is still 0, and no message is under way.",
+      "{0} leads term {1}, and no message is under way. Each matchIndex says how much of the leader's log a follower has acknowledged. Some replies may have been lost.",
       nodeName(leader),
-      after.length,
       term,
     ),
-    board: boardOfLogs(after, leader),
+    board: withMatchIndexes(boardOfLogs(after, leader), asked.matchIndexOf, say),
     parts: [committedPart(asked, say), safePart(asked, say)],
     proof: () => proofOf(asked, say),
   };
@@ -49,15 +48,30 @@ export function safeQuestion(seed: number, say: Say): Question {
 /** A leader, and up to which index its entries have each property. */
 interface Case {
   readonly reign: DrawnReign;
+  /** The followers whose last reply was lost. */
+  readonly unheard: readonly DrawnLog[];
+  readonly matchIndexOf: (id: NodeId) => LogIndex;
   readonly onAll: LogIndex;
   readonly onMajority: LogIndex;
+  /** The leader knows that these entries are on a majority. */
+  readonly acknowledged: LogIndex;
   readonly committed: LogIndex;
   readonly safe: LogIndex;
 }
 
 /** An entry of the leader's term commits older ones, although some node lacks it. */
-function isCommittedAlong({ onAll, committed }: Case): boolean {
-  return committed > onAll;
+function isCommittedAlong({ onAll, committed, safe }: Case): boolean {
+  return committed > onAll && committed === safe;
+}
+
+/** The last entry is not committed, although it has the leader's term. */
+function hasLoneEnd(asked: Case): boolean {
+  return isCommittedAlong(asked) && asked.safe < asked.reign.log.length;
+}
+
+/** One more entry is on a majority than the leader knows of. */
+function isSafeUnheard({ committed, safe }: Case): boolean {
+  return committed > 0 && safe > committed;
 }
 
 /** Figure 8 (c). */
@@ -70,9 +84,14 @@ function isSafeUncommitted({ onAll, committed, safe }: Case): boolean {
   return committed === 0 && safe > onAll;
 }
 
-/** The last two have `none` as the first answer, so together they must stay well below a half. */
+/**
+ * Only the first two lessons have the same answer in both parts. The last two have `none` as the first
+ * answer, so together they must stay below a third.
+ */
 const lessons = [
-  ...Array.from({ length: 6 }, () => isCommittedAlong),
+  isCommittedAlong,
+  ...Array.from({ length: 3 }, () => hasLoneEnd),
+  ...Array.from({ length: 3 }, () => isSafeUnheard),
   isUnsafeOnMajority,
   isUnsafeOnMajority,
   isSafeUncommitted,
@@ -81,26 +100,42 @@ const lessons = [
 function drawCase(chance: Chance): Case {
   const size = oneOf(chance, [3, 5, 5]);
   const teaches = oneOf(chance, lessons);
-  // Otherwise the last entry would nearly always be committed if any is.
-  const hasLoneEnd = chance.happens(0.7);
   for (;;) {
     const reign = drawReigns(chance, size, 3 + chance.below(3)).at(-1);
-    const asked = reign && caseOf(reign);
-    if (asked === undefined || !teaches(asked)) continue;
-    if (!hasLoneEnd || asked.safe < asked.reign.log.length) return asked;
+    const asked = reign && caseOf(reign, drawUnheard(chance, reign));
+    if (asked !== undefined && teaches(asked)) return asked;
   }
 }
 
-/** Undefined if some entry has neither a proof that it is safe nor a proof that it can be lost. */
-function caseOf(reign: DrawnReign): Case | undefined {
-  const { log, term, after } = reign;
+/** Only followers that got several entries, so that the leader has heard of all but the last one. */
+function drawUnheard(chance: Chance, reign: DrawnReign): readonly DrawnLog[] {
+  return reachedIn(reign).filter(
+    ({ id, log }) =>
+      reign.before.some((old) => old.id === id && agreedLength(log, old.log) < log.length - 1) &&
+      chance.happens(0.4),
+  );
+}
+
+/** Undefined for a board that teaches nothing, or whose answer is debatable or has no proof. */
+function caseOf(reign: DrawnReign, unheard: readonly DrawnLog[]): Case | undefined {
+  const { leader, log, term, after } = reign;
+  const reached = reachedIn(reign);
+  const matchIndexOf = (id: NodeId): LogIndex => {
+    if (id === leader) return log.length;
+    const node = reached.find((each) => each.id === id);
+    return node === undefined ? 0 : node.log.length - (unheard.includes(node) ? 1 : 0);
+  };
+  const known = after.map(({ id }) => matchIndexOf(id)).toSorted((one, other) => other - one);
+  const acknowledged = known[majorityOf(after.length) - 1] ?? 0;
+  const committed = log[acknowledged - 1] === term ? acknowledged : 0;
+  // §5.4.2 would let a leader commit an older entry that it knows to be on every node. Figure 2 does not.
+  if (acknowledged === 0 || Math.min(...known) > committed) return undefined;
   const entries = prefixesOf(log);
   const onAll = Math.min(...after.map((node) => agreedLength(log, node.log)));
   const onMajority = entries.filter((entry) => isOnMajority(entry, after)).length;
-  const committed = log[onMajority - 1] === term ? onMajority : 0;
   const safe = entries.filter((entry) => rivalsOf(entry, after).length === 0).length;
-  const isProven = guardOf(log.slice(0, safe), after) !== undefined;
-  return isProven ? { reign, onAll, onMajority, committed, safe } : undefined;
+  if (guardOf(log.slice(0, safe), after) === undefined) return undefined;
+  return { reign, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
 function optionsOf({ leader, log }: DrawnReign, say: Say): readonly Option[] {
@@ -117,35 +152,39 @@ function upTo({ leader, log }: DrawnReign, last: LogIndex, skipped = 0): readonl
   return orNone(log.map((_, at) => `${leader}:${at + 1}`).slice(skipped, last));
 }
 
-/** The mistakes that both parts have in common. */
-function countingMistakes({ reign, onAll, committed }: Case, say: Say): AskedPart["mistakes"] {
+/** The mistakes that both parts have in common. The right answer ends at `last`. */
+function countingMistakes({ reign, onAll }: Case, last: LogIndex, say: Say): AskedPart["mistakes"] {
+  const { log, term } = reign;
   const ownTermOnly = {
-    picked: upTo(reign, committed, reign.log.indexOf(reign.term)),
-    text: say(
-      "An entry of the leader's term takes all earlier entries along, whatever their terms.",
-    ),
+    picked: upTo(reign, last, log.indexOf(term)),
+    text: say("The earlier entries count too, whatever their terms."),
+  };
+  const onAllOnly = {
+    picked: upTo(reign, onAll),
+    text: say("An entry need not be on all nodes."),
   };
   return [
-    ...(committed > 0 ? [ownTermOnly] : []),
+    ...(log[last - 1] === term ? [ownTermOnly] : []),
+    ...(onAll < last ? [onAllOnly] : []),
     {
-      picked: upTo(reign, reign.log.length),
+      picked: upTo(reign, log.length),
       text: say("It is not enough that the leader has an entry. The leader can crash."),
-    },
-    {
-      picked: upTo(reign, onAll),
-      text: say(
-        "It does not matter whether all nodes have an entry. Raft never waits for all of them.",
-      ),
     },
   ];
 }
 
 function committedPart(asked: Case, say: Say): AskedPart {
-  const { reign, onMajority, committed } = asked;
+  const { reign, onAll, onMajority, acknowledged, committed } = asked;
   const right = upTo(reign, committed);
+  const onEveryNode = {
+    picked: upTo(reign, onAll),
+    text: say(
+      "What is on every node is safe, as §5.4.2 notes. But this leader does not know it, and the commit rule makes no use of it.",
+    ),
+  };
   return {
     prompt: say(
-      "Suppose that {0} knows what each node stores. Which of its entries may it count as committed?",
+      "The commit index of {0} is still 0. Which entries does it commit now, by the commit rule of the paper's Figure 2?",
       nodeName(reign.leader),
     ),
     picks: "many",
@@ -154,36 +193,40 @@ function committedPart(asked: Case, say: Say): AskedPart {
     right,
     why: whyCommitted(asked, say),
     mistakes: mistakesBeside(right, [
+      ...(onAll > committed ? [onEveryNode] : []),
       {
-        picked: upTo(reign, onMajority),
+        picked: upTo(reign, acknowledged),
         text: say("A majority is not enough for an entry of an earlier term (Figure 8)."),
       },
-      ...countingMistakes(asked, say),
+      {
+        picked: upTo(reign, onMajority),
+        text: say("The leader cannot see the followers' logs. It counts only by matchIndex."),
+      },
+      ...countingMistakes(asked, committed, say),
     ]),
   };
 }
 
-function whyCommitted({ reign, onMajority, committed }: Case, say: Say): readonly CitedSentence[] {
-  const { log, term, after } = reign;
-  const entry = log.slice(0, onMajority);
-  const holders = after.filter((node) => holdsEntry(node, entry));
-  const counted = say(
-    "The leader's last entry on a majority is entry {0} of term {1}. It is on {2}.",
-    onMajority,
-    entry.at(-1) ?? 0,
-    nodeNamesOf(holders, say),
-  );
-  const judged =
+function whyCommitted(
+  { reign, acknowledged, committed }: Case,
+  say: Say,
+): readonly CitedSentence[] {
+  const [name, last] = [nodeName(reign.leader), entryNameOf(reign.log.slice(0, acknowledged), say)];
+  const text =
     committed > 0
-      ? say("That is the leader's own term. So it commits this entry, and all entries before it.")
+      ? say(
+          "{0} commits up to index {1}. It counts a majority for {2}, its own copy included, and that entry is from its current term.",
+          name,
+          committed,
+          last,
+        )
       : say(
-          "A leader counts replicas only for entries of its own term, {0}. So it commits nothing yet.",
-          term,
+          "{0} commits nothing. It counts a majority only up to {1}, and the rule needs an entry of its current term, {2}.",
+          name,
+          last,
+          reign.term,
         );
-  return [
-    { text: counted, section: "§5.3" },
-    { text: judged, section: "§5.4.2" },
-  ];
+  return [{ text, section: "§5.4.2" }];
 }
 
 function safePart(asked: Case, say: Say): AskedPart {
@@ -191,7 +234,7 @@ function safePart(asked: Case, say: Say): AskedPart {
   const right = upTo(reign, safe);
   return {
     prompt: say(
-      "From now on any message may be lost, and any node may crash and come back. Which entries of {0} can never be lost?",
+      "Any node may crash and come back, and any message may be lost. Which entries of {0} are safe, so that no leader can ever overwrite them?",
       nodeName(reign.leader),
     ),
     picks: "many",
@@ -200,19 +243,12 @@ function safePart(asked: Case, say: Say): AskedPart {
     right,
     why: whySafe(asked, say),
     mistakes: mistakesBeside(right, [
-      {
-        picked: upTo(reign, onMajority),
-        text: say(
-          "An entry on a majority is not always safe. Voters compare only the last entries of the logs (Figure 8).",
-        ),
-      },
+      { picked: upTo(reign, onMajority), text: majorityCorrection(say) },
       {
         picked: upTo(reign, committed),
-        text: say(
-          "Every committed entry is safe, but an entry can be safe before it is committed.",
-        ),
+        text: say("An entry can be safe before the leader commits it."),
       },
-      ...countingMistakes(asked, say),
+      ...countingMistakes(asked, safe, say),
     ]),
   };
 }
@@ -228,43 +264,46 @@ function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
   const { log, after: nodes } = asked.reign;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
-  const kept = whyGuarded(guard, nodes, say);
+  const kept = [
+    { text: say("The log is safe up to index {0}.", asked.safe), section: "" },
+    whyGuarded(guard, nodes, say),
+  ];
   const loss = firstLoss(asked);
   if (loss === undefined) return kept;
-  const overwritten = say(
-    "As leader, {0} would remove that entry and all entries after it.",
-    nodeName(loss.rival.id),
-  );
-  return [
-    ...kept,
-    whyRivalWins(loss.rival, { entry: loss.entry, nodes }, say),
-    { text: overwritten, section: "§5.3" },
-  ];
+  const text = say("But {0} can be overwritten.", entryNameOf(loss.entry, say));
+  return [...kept, { text, section: "" }, whyRivalWins(loss.rival, nodes, say)];
 }
 
 function* proofOf(asked: Case, say: Say): Generator<void, Film> {
-  const { reign, safe } = asked;
+  const { reign, unheard, safe } = asked;
+  const title = say("How these logs came about, and what can follow");
   const retelling = new Retelling(reign.before, say, { isStepwise: true });
-  retelling.show("");
-  yield* retelling.showReign(reign);
-  const commitIndex = retelling.board.nodes.find(({ id }) => id === reign.leader)?.commitIndex ?? 0;
-  retelling.show(
+  retelling.showStart(
     say(
-      "These are the logs of the question. The commit index of {0} is {1}.",
+      "This run begins earlier than the question, before {0} is elected.",
       nodeName(reign.leader),
-      commitIndex,
     ),
+  );
+  yield* retelling.showReign(reign, unheard);
+  retelling.showCommit(
+    reign.leader,
+    say("This is the moment of the question."),
     whyCommitted(asked, say),
-    [{ kind: "node", node: reign.leader }],
   );
   yield;
   retelling.showBestRefused(reign.log.slice(0, safe));
   yield;
   const loss = firstLoss(asked);
-  if (loss !== undefined) retelling.showTakeover(loss.rival.id, loss.entry.length);
-  const text = say("One run cannot prove that an entry is never lost. The rule proves it.");
-  return retelling.film(say("How these logs came about, and what can follow"), [
-    { text, section: "" },
-    ...whySafe(asked, say),
+  if (loss === undefined) return retelling.film(title, whySafe(asked, say));
+  yield* retelling.showLoss(loss.rival.id, loss.entry);
+  return retelling.film(title, [
+    { text: say("No log has {0} any more.", entryNameOf(loss.entry, say)), section: "" },
+    {
+      text: say(
+        "The log up to index {0} has survived, because no node could win without it.",
+        safe,
+      ),
+      section: "§5.4.1",
+    },
   ]);
 }

@@ -1,8 +1,9 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import { joined, type Say } from "../../views/wording/index.ts";
+import type { CitedSentence, Spot } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
-import { agreedLength, isAsUpToDate, type DrawnLog } from "./reachable.ts";
+import { nodeNamesOf } from "./parts.ts";
+import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 
 // Whether an entry survives all future leaders. There is a proof for yes and a proof for no. A few clusters
 // have neither, because only a chain of several leaders loses the entry; no question asks about these.
@@ -16,16 +17,6 @@ export function holdsEntry({ log }: DrawnLog, entry: LogPrefix): boolean {
 
 export function isOnMajority(entry: LogPrefix, nodes: readonly DrawnLog[]): boolean {
   return nodes.filter((node) => holdsEntry(node, entry)).length >= majorityOf(nodes.length);
-}
-
-/** §5.4.1: the nodes that would vote for the candidate in a new term. */
-export function votersFor(candidate: DrawnLog, nodes: readonly DrawnLog[]): readonly DrawnLog[] {
-  return nodes.filter((voter) => isAsUpToDate(candidate.log, voter.log));
-}
-
-/** Current terms do not matter: a node can start elections until its term is the newest. */
-export function canWin(candidate: DrawnLog, nodes: readonly DrawnLog[]): boolean {
-  return votersFor(candidate, nodes).length >= majorityOf(nodes.length);
 }
 
 /** The nodes that lack the entry and can be the next leader. Each of them proves that it can be lost. */
@@ -56,59 +47,46 @@ export function prefixesOf(log: readonly Term[]): readonly LogPrefix[] {
   return log.map((_, at) => log.slice(0, at + 1));
 }
 
-export function whyGuarded(
-  guard: LogPrefix,
-  nodes: readonly DrawnLog[],
-  say: Say,
-): readonly CitedSentence[] {
-  const holders = nodes.filter((node) => holdsEntry(node, guard));
-  const [index, term] = [guard.length, guard.at(-1) ?? 0];
-  if (holders.length === nodes.length) {
-    const text = say(
-      "Every node stores the log up to index {0}. So every future leader has that part, and a leader never overwrites its own log.",
-      index,
-    );
-    return [{ text, section: "§5.3" }];
-  }
-  return [
-    {
-      text: say(
-        "Entry {0} of term {1} is on a majority ({2}), and no log without it ends in a later term. So these nodes refuse every candidate that lacks it.",
-        index,
-        term,
-        nodeNamesOf(holders, say),
-      ),
-      section: "§5.4.1",
-    },
-    {
-      text: say(
-        "Nobody wins without one of their votes. So every future leader has the log up to index {0}, and keeps it.",
-        index,
-      ),
-      section: "§5.4.3",
-    },
-  ];
+/** The entry in every log that has it. */
+export function copiesOf(entry: LogPrefix, nodes: readonly DrawnLog[]): readonly Spot[] {
+  return nodes
+    .filter((node) => holdsEntry(node, entry))
+    .map(({ id }) => ({ kind: "entry", node: id, index: entry.length }));
 }
 
-export function whyRivalWins(
-  rival: DrawnLog,
-  { entry, nodes }: { readonly entry: LogPrefix; readonly nodes: readonly DrawnLog[] },
-  say: Say,
-): CitedSentence {
+/** An index alone does not name an entry: other logs have other entries there. */
+export function entryNameOf(entry: LogPrefix, say: Say): string {
+  return say("entry {0} of term {1}", entry.length, entry.at(-1) ?? 0);
+}
+
+/** Why every future leader has the guard, and so all entries before it. */
+export function whyGuarded(guard: LogPrefix, nodes: readonly DrawnLog[], say: Say): CitedSentence {
+  const holders = nodes.filter((node) => holdsEntry(node, guard));
+  const name = entryNameOf(guard, say);
+  const text =
+    holders.length === nodes.length
+      ? say("Every node stores {0}, so every future leader has the log up to there.", name)
+      : say(
+          "A majority stores {0}, and refuses every node without it as less up-to-date. So every future leader has the log up to there.",
+          name,
+        );
+  return { text, section: "§5.4.1" };
+}
+
+/** It follows a sentence that names the entry. */
+export function whyRivalWins(rival: DrawnLog, nodes: readonly DrawnLog[], say: Say): CitedSentence {
   const voters = votersFor(rival, nodes).filter((node) => node !== rival);
   const text = say(
-    "{0} lacks entry {1} of term {2}, and can still win: its log ends at index {3} in term {4}, which is up-to-date enough for {5}.",
+    "{0} lacks it and can win: its log is up-to-date enough for {1}.",
     nodeName(rival.id),
-    entry.length,
-    entry.at(-1) ?? 0,
-    rival.log.length,
-    rival.log.at(-1) ?? 0,
     nodeNamesOf(voters, say),
   );
   return { text, section: "§5.4.1" };
 }
 
-export function nodeNamesOf(nodes: readonly DrawnLog[], say: Say): string {
-  const ids = nodes.map(({ id }) => nodeName(id));
-  return joined(ids, say);
+/** The answer to a student who takes every entry on a majority for safe. */
+export function majorityCorrection(say: Say): string {
+  return say(
+    "An entry on a majority is not always safe. A node that lacks it can win if its own log ends with a newer term (Figure 8).",
+  );
 }

@@ -18,7 +18,7 @@ import { Retelling } from "./retelling.ts";
  * 1. Ids: `yes`, `no`.
  * 2. Only after a no, one of these:
  *    - The smallest set of logs that cannot occur; there is only one. Ids: `n1`, `n2`, `n3`.
- *    - The broken rule. Ids: `falling` (terms fall within a log), `matching` (two logs have the same term at
+ *    - The broken rule. Ids: `falling` (terms decrease within a log), `matching` (two logs have the same term at
  *      an index, and differ before it), `start` (a term begins at different indexes in two logs).
  */
 export function togetherQuestion(seed: number, say: Say): Question {
@@ -38,13 +38,11 @@ export function togetherQuestion(seed: number, say: Say): Question {
   }
   const asksPlace = chance.happens(0.5);
   const { nodes, flaw } = drawImpossible(chance, asksPlace);
-  // The first explanation must not answer the second part.
-  const why = { text: say("No run of Raft leads to these logs."), section: "§5.3" };
   return {
     situation,
     board: boardOfLogs(nodes),
     parts: [
-      possiblePart("no", [why], say),
+      possiblePart("no", whyNot(say), say),
       asksPlace ? placePart(nodes, flaw, say) : rulePart(shuffled(chance, logRules), flaw, say),
     ],
     proof: () => refusalFilm(nodes, flaw, say),
@@ -96,9 +94,15 @@ function isInConflict([one, other]: readonly [DrawnLog, DrawnLog]): boolean {
   return agreedLength(one.log, other.log) < Math.min(one.log.length, other.log.length);
 }
 
-/** Both answers need logs that contradict each other; otherwise the looks would tell the answer. */
+/**
+ * The looks must not tell the answer. So both answers need logs that contradict each other, and a log with
+ * three entries: shorter logs can always occur.
+ */
 function looksSuspicious(nodes: readonly DrawnLog[]): boolean {
-  return nodes.every(({ log }) => log.length > 1) && nodePairsOf(nodes).some(isInConflict);
+  const lengths = nodes.map(({ log }) => log.length);
+  return (
+    Math.min(...lengths) > 1 && Math.max(...lengths) > 2 && nodePairsOf(nodes).some(isInConflict)
+  );
 }
 
 function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: Say): AskedPart {
@@ -115,7 +119,12 @@ function possiblePart(answer: "yes" | "no", why: readonly CitedSentence[], say: 
     mistakes: mistakesBeside(
       [answer],
       [
-        { picked: ["yes"], text: say("Logs can differ, but not in every way.") },
+        {
+          picked: ["yes"],
+          text: say(
+            "Lost messages and crashes explain many differences between logs, but not all.",
+          ),
+        },
         {
           picked: ["no"],
           text: say(
@@ -136,7 +145,7 @@ function placePart(nodes: readonly DrawnLog[], flaw: Flaw, say: Say): AskedPart 
   );
   return {
     prompt: say(
-      "Where does it go wrong? If one log is impossible by itself, click only its node. Otherwise click the two nodes whose logs cannot occur together.",
+      "Whose log is impossible by itself? If there is no such node: which two nodes have logs that cannot occur together?",
     ),
     picks: "many",
     options: nodes.map(({ id }) => nodeOption(id)),
@@ -169,28 +178,42 @@ function rulePart(order: readonly LogRule[], flaw: Flaw, say: Say): AskedPart {
   };
 }
 
+/** It names all rules at once, so that it does not answer the second part. */
+function whyNot(say: Say): readonly CitedSentence[] {
+  return [
+    { text: say("No: some node has an entry that it could never have received."), section: "" },
+    {
+      text: say(
+        "Each term has at most one leader. A follower accepts a leader's entry only if it knows no newer term, and if the entry before it matches the leader's.",
+      ),
+      section: "§5.3",
+    },
+    { text: say("The next part asks what is wrong here."), section: "" },
+  ];
+}
+
 function whyPossible(reigns: readonly DrawnReign[], say: Say): readonly CitedSentence[] {
   const leaders = reigns.map(({ leader, term }) => say("{0} in term {1}", nodeName(leader), term));
   return [
     {
       text: say(
-        "The terms fall in none of these logs. Where two of them have the same term at one index, they also agree on all earlier entries.",
+        "Yes. They arise if some messages are lost, and the leaders are {0}.",
+        joined(leaders, say),
       ),
-      section: "§5.3",
+      section: "",
     },
     {
       text: say(
-        "These leaders can leave such logs, if some of their messages are lost: {0}. Each gets a vote from a node whose log is not more up-to-date.",
-        joined(leaders, say),
+        "Terms never decrease along these logs, and logs with the same entry agree on all earlier entries.",
       ),
-      section: "§5.4.1",
+      section: "§5.3",
     },
   ];
 }
 
 function* historyFilm(reigns: readonly DrawnReign[], say: Say): Generator<void, Film> {
   const retelling = new Retelling(reigns[0]?.before ?? [], say, { isStepwise: true });
-  retelling.show("");
+  retelling.showStart(say("This run begins with empty logs, and ends with those of the question."));
   for (const reign of reigns) yield* retelling.showReign(reign);
   const text = say("These are the logs of the question, and every node has followed every rule.");
   return retelling.film(say("How these logs come about"), [{ text, section: "" }]);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { questionOf, type Question } from "../../../../src/teaching/questions/index.ts";
-import type { Board, BoardFrame } from "../../../../src/views/practice/index.ts";
+import type { Board, BoardFrame, Spot } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { wholeProof } from "./whole-proof.ts";
@@ -36,12 +36,42 @@ longTest("boards are varied, no fixed guess pays, and a seed keeps its question"
     const keys = questions.map(({ board, parts }) => [
       logsOf(board),
       board.nodes.map(({ role, currentTerm }) => [role, currentTerm]),
+      board.nodes.map(({ note }) => note.split(" ").at(-1)),
       parts.map(({ options, marked, right }) => [options.map(({ id }) => id), marked, right]),
     ]);
     return createHash("sha256").update(JSON.stringify(keys)).digest("hex").slice(0, 12);
   });
   // Stored answers are marked by these questions. Never renew the hashes after a release.
-  assert.deepEqual(hashes, ["4213458b7d07", "e784f4063ede", "f14c0dd069b2"]);
+  assert.deepEqual(hashes, ["133e379af696", "4947e34d0bf1", "c73f85cc2810"]);
+});
+
+longTest("the length of the longest log does not tell whether logs can occur together", () => {
+  const questions = questionsOf("together", 300);
+  const answersFor = (length: number) =>
+    questions
+      .filter(({ board }) => Math.max(...board.nodes.map(({ log }) => log.length)) === length)
+      .map(({ parts }) => parts[0]?.right[0]);
+  assert.deepEqual(answersFor(2), []);
+  for (const answers of [3, 4, 5].map(answersFor)) {
+    const share = answers.filter((answer) => answer === "yes").length / answers.length;
+    assert.ok(share > 0.25 && share < 0.75, `${share} of ${answers.length}`);
+  }
+});
+
+longTest("on most boards, the safe entries are not just the committed ones", () => {
+  const differing = questionsOf("safe", 300).filter(
+    ({ parts: [committed, safe] }) => committed?.right.join() !== safe?.right.join(),
+  );
+  assert.ok(differing.length > 150, `${differing.length} of 300`);
+});
+
+longTest("a film that does not begin with the question's logs says so", () => {
+  for (const question of kinds.flatMap((kind) => questionsOf(kind, 6))) {
+    const [first] = filmOf(question).frames;
+    assert.ok(first !== undefined);
+    if (logsOf(first.board).join() === logsOf(question.board).join()) continue;
+    assert.match(first.effects[0]?.text ?? "", /^This run begins /);
+  }
 });
 
 longTest("real nodes reach the logs that can occur together, and refuse the others", () => {
@@ -72,8 +102,8 @@ longTest("a real leader commits the committed entries, and only the safe ones su
     assert.ok(asked !== undefined);
     assert.deepEqual(logsOf(asked), logs);
     assert.deepEqual(
-      asked.nodes.map(({ currentTerm }) => currentTerm),
-      question.board.nodes.map(({ currentTerm }) => currentTerm),
+      asked.nodes.map(({ currentTerm, note }) => [currentTerm, note]),
+      question.board.nodes.map(({ currentTerm, note }) => [currentTerm, note]),
     );
     assert.equal(asked.nodes[leader]?.commitIndex, committed);
     const kept = question.board.nodes[leader]?.log.filter(({ term }, at) =>
@@ -96,5 +126,14 @@ longTest("a real rival overwrites the entry that can be lost, and is refused oth
     const term = question.board.nodes.find(({ id }) => id === spot.node)?.log[at]?.term;
     const isKept = end.nodes.some(({ log }) => log[at]?.term === term);
     assert.equal(isKept, right[0] === "none");
+    for (const { board, marked } of frames) {
+      const holders = board.nodes.filter(({ log }) => log[at]?.term === term);
+      assert.deepEqual(
+        marked.filter(({ kind }) => kind === "entry"),
+        holders.map(({ id }): Spot => ({ kind: "entry", node: id, index: spot.index })),
+      );
+    }
+    const kindsShown = frames.map(({ board }) => board.messages[0]?.kind).filter(Boolean);
+    assert.deepEqual(kindsShown, isKept ? [] : ["RequestVote", "AppendEntries"]);
   }
 });

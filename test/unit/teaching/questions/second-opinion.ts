@@ -131,12 +131,21 @@ function safe({ nodes }: Board) {
   const [own, logs] = [termsOf(leader), nodes.map(termsOf)];
   const entriesThat = (holds: (term: number, at: number) => boolean) =>
     orNone(own.flatMap((term, at) => (holds(term, at) ? [`${leader.id}:${at + 1}`] : [])));
-  const majorities = subsetsOf(logs).filter((some) => 2 * some.length > logs.length);
+  const matched = nodes.map((node) =>
+    node === leader
+      ? own.length
+      : Number(/^matchIndex (\d)$/.exec(node.note)?.[1] ?? assert.fail()),
+  );
+  for (const [at, log] of logs.entries()) {
+    assert.deepEqual(log.slice(0, matched[at]), own.slice(0, matched[at]), "a matchIndex is true");
+  }
+  const majorities = subsetsOf(matched).filter((some) => 2 * some.length > logs.length);
   const counted = own.findLastIndex(
     (term, at) =>
-      term === leader.currentTerm &&
-      majorities.some((some) => some.every((log) => log[at] === term)),
+      term === leader.currentTerm && majorities.some((some) => some.every((index) => index > at)),
   );
+  // §5.4.2 would let the leader commit what it knows to be on every node. That must not change the answer.
+  assert(Math.min(...matched) <= counted + 1);
   const leaders = laterLeaders(logs, own);
   return [
     entriesThat((_, at) => at <= counted),

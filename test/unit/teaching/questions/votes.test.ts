@@ -166,7 +166,8 @@ function proofs(kind: Kind): readonly (Question & { boards: readonly Board[]; la
   return questions(kind, drawn(48)).map((question) => {
     const boards = wholeProof(question).frames.map(({ board }) => board);
     assert.deepEqual(boards[0], question.board);
-    assert(boards.length <= 8, `${boards.length} frames`);
+    // A repair takes two frames for each request.
+    assert(boards.length <= (kind === "repair" ? 11 : 8), `${boards.length} frames`);
     return { ...question, boards, last: boards.at(-1) ?? assert.fail() };
   });
 }
@@ -215,6 +216,16 @@ void test("in the proof of a repair, the follower gets the leader's log and lose
     const deleted = before.flatMap((term, at) => (after[at] === term ? [] : `${id}:${at + 1}`));
     assert.deepEqual(parts[1]?.right, deleted.length > 0 ? deleted : ["none"]);
     assert.deepEqual(parts[0]?.right, [String(before.length - deleted.length || "none")]);
+  }
+});
+
+void test("the proof of a repair shows every request and every reply in a frame of its own", () => {
+  for (const { boards } of proofs("repair")) {
+    const shown = boards
+      .slice(1)
+      .map(({ messages }) => messages.map(({ success }) => success).join());
+    const expected = shown.map((_, at) => (at % 2 === 0 ? "" : String(at === shown.length - 1)));
+    assert.deepEqual([shown, shown.at(-1)], [expected, "true"]);
   }
 });
 

@@ -35,7 +35,7 @@ export function safeQuestion(seed: number, say: Say): Question {
   const { leader, term, after } = asked.reign;
   return {
     situation: say(
-      "{0} leads term {1}, and no message is under way. Each matchIndex says how much of the leader's log a follower has acknowledged. Some replies may have been lost.",
+      "{0} leads term {1}, and no message is under way. A matchIndex is the last index for which that follower's reply has reached the leader. Replies can be lost.",
       nodeName(leader),
       term,
     ),
@@ -234,7 +234,7 @@ function safePart(asked: Case, say: Say): AskedPart {
   const right = upTo(reign, safe);
   return {
     prompt: say(
-      "Any node may crash and come back, and any message may be lost. Which entries of {0} are safe, so that no leader can ever overwrite them?",
+      "Which entries of {0} can never be overwritten, whichever nodes crash and whichever messages are lost?",
       nodeName(reign.leader),
     ),
     picks: "many",
@@ -264,14 +264,17 @@ function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
   const { log, after: nodes } = asked.reign;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
-  const kept = [
-    { text: say("The log is safe up to index {0}.", asked.safe), section: "" },
-    whyGuarded(guard, nodes, say),
-  ];
+  const point = say("The log is safe up to index {0}.", asked.safe);
+  const kept = claimWith(point, whyGuarded(guard, nodes, say));
   const loss = firstLoss(asked);
-  if (loss === undefined) return kept;
-  const text = say("But {0} can be overwritten.", entryNameOf(loss.entry, say));
-  return [...kept, { text, section: "" }, whyRivalWins(loss.rival, nodes, say)];
+  if (loss === undefined) return [kept];
+  const lost = say("But {0} can be overwritten.", entryNameOf(loss.entry, say));
+  return [kept, claimWith(lost, whyRivalWins(loss.rival, nodes, say))];
+}
+
+/** A claim and its reason share a paragraph, so that the explanation fits a small window. */
+function claimWith(claim: string, { text, section }: CitedSentence): CitedSentence {
+  return { text: `${claim} ${text}`, section };
 }
 
 function* proofOf(asked: Case, say: Say): Generator<void, Film> {

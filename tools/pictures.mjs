@@ -1,7 +1,7 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Four tests take them: lab.test.ts and journey.test.ts in test/window, which do the lab in a window;
+ * Five tests take them: lab.test.ts, journey.test.ts and practice.test.ts in test/window;
  * test/vscode/suite/recording.test.ts, which needs Go; and test/panel/marks.test.ts.
  */
 import { cp, mkdir } from "node:fs/promises";
@@ -18,6 +18,7 @@ const pictures = {
   "journey-conflict": "log",
   "recording-finding": "record",
   marks: "marks",
+  practice: "practice",
 };
 
 const node = await bootstrap();
@@ -32,6 +33,7 @@ const tests = [
 ];
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
+await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
 const recording = ["test/vscode/run.ts", "--version", "newest", "--grep", "a broken rule is named"];
 await timed("Recording a test", () => runQuietly(node, recording));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];

@@ -3,7 +3,7 @@
  * works by keyboard.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before, test, type TestContext } from "node:test";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
 import {
   sampleBoard,
@@ -70,6 +70,13 @@ async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await preview.page.keyboard.press(key);
 }
 
+/** Until the end of this test, time passes in the page only when the test lets it. */
+async function stopClock(context: TestContext): Promise<void> {
+  const { page } = preview;
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
+  context.after(() => page.clock.resume());
+}
+
 const focused = () =>
   preview.page.evaluate(() => document.activeElement?.getAttribute("data-name"));
 const textOf = async (selector: string) =>
@@ -82,15 +89,15 @@ function flawsOfLayout(mayScroll: boolean): readonly string[] {
   const nameOf = (element: Element) =>
     `${element.getAttribute("class")} “${element.textContent.trim().slice(0, 30)}”`;
   const cut = [
-    ...all("main, .log-room, .route [aria-hidden], .move span, .owner-words > span").filter(
-      (each) => each.scrollWidth > each.clientWidth,
-    ),
+    ...all(
+      "main, .log-room, .route [aria-hidden], .move span, .letter-words, .owner-words > span",
+    ).filter((each) => each.scrollWidth > each.clientWidth),
     ...all(mayScroll ? ".last-move" : "main, .last-move, .clients, .ending-words, .parts").filter(
       (each) => each.scrollHeight > each.clientHeight,
     ),
   ];
   const boxes = all(
-    "button:not(.letter *, .slot *), h1, .task, .node-name, .node-term, .number-text, .beside p, .log-head .slot",
+    "button:not(.letter *, .slot *), h1, .task, .node-name, .node-term, .number-text, .term-text, .beside p, .log-head .slot",
   ).map((element) => ({ element, box: element.getBoundingClientRect() }));
   const isOnTop = (one: DOMRect, other: DOMRect) =>
     Math.min(one.right, other.right) - Math.max(one.left, other.left) > one.width / 3 &&
@@ -156,18 +163,8 @@ test("a puzzle is played by keys alone, and a second Enter makes no second move"
     await begin(sampleScreen(samplePuzzle(board)), size);
     assert.equal(await focused(), "title");
     // Tab stops at Undo, Start Over and Hint, and then once for the nodes and once for the messages.
-    await press(
-      "Tab",
-      "Tab",
-      "Tab",
-      "Tab",
-      "ArrowDown",
-      "ArrowRight",
-      "Enter",
-      "Tab",
-      "ArrowDown",
-      "Enter",
-    );
+    // Among the nodes it stops at Time Out, although Crash stands first.
+    await press("Tab", "Tab", "Tab", "Tab", "ArrowDown", "Enter", "Tab", "ArrowDown", "Enter");
     assert.deepEqual(await wishes(), [move("wake n2"), move("deliver m1")]);
   }
   const messages = board.messages.map((each) =>
@@ -178,15 +175,56 @@ test("a puzzle is played by keys alone, and a second Enter makes no second move"
     await textOf("[role=status]"),
     /^The timer of node2 runs out\. node2 is a candidate .* Waiting messages: 3\.$/,
   );
+  assert.equal(await focused(), "letter 4");
+  assert(await preview.page.locator(".keys").isVisible());
   await press("Enter");
-  assert.deepEqual([await focused(), await wishes()], ["letter 2", []]);
-  await press("ArrowRight", "ArrowRight", "Enter", "Control+z");
+  assert.deepEqual([await focused(), await wishes()], ["deliver deliver reply", []]);
+  await press("ArrowRight", "Enter", "Control+z");
   assert.deepEqual(await wishes(), [move("lose reply"), { kind: "undo", turn: 7 }]);
   await show(sampleScreen(samplePuzzle(board, { made: ["one", "two", "three"], win: sampleWin })));
   await press("Enter");
   assert.deepEqual([await focused(), await wishes()], ["win", []]);
   assert.match(await textOf("[role=status]"), /Goal reached node1 and node2 are both leaders/);
   assert.match(await textOf(".ending"), /Your moves: 3\. Our shortest: 6\./);
+});
+
+test("the only first move is the main button, and Tab skips the buttons that are off", async () => {
+  const puzzle = samplePuzzle(sampleBoard(3, 0), { made: [] });
+  const frame = { ...puzzle.frame, move: "", effects: [] };
+  await begin(sampleScreen({ ...puzzle, frame, offers: puzzle.offers.slice(0, 1) }));
+  await press("Tab");
+  assert.deepEqual([await focused(), await textOf(".primary")], ["hint", "Time Out"]);
+  assert.match(await textOf(".last-move"), /Click Time Out to begin/);
+  assert.equal(await preview.page.locator(".is-stale").count(), 0);
+});
+
+test("the list shows what the last move has sent, counts its hidden rows, and has copies last", async () => {
+  const board = sampleBoard(3, 14);
+  const messages = board.messages.map((each, at) => ({ ...each, isDelivered: at < 2 }));
+  await begin(sampleScreen(samplePuzzle({ ...board, messages: messages.slice(0, -1) })));
+  assert.match(await textOf(".more"), /^\d+ more below$/);
+  await preview.page.locator(".letter .move").first().hover();
+  await show(sampleScreen(samplePuzzle({ ...board, messages }, { made: ["one", "two"] })));
+  assert.equal(await textOf(".letter .number"), "3 4 5 6 7 8 9 10 11 12 13 14 1 2");
+  assert.match(await textOf(".more"), /^\d+ more 2 more below$/);
+  const isInSight = await preview.page.locator(".letter.is-new").evaluate((row) => {
+    const { left, top, bottom } = row.getBoundingClientRect();
+    return [top + 3, bottom - 3].every((y) => row.contains(document.elementFromPoint(left + 9, y)));
+  });
+  assert(isInSight);
+  assert.equal(await textOf(".term-text"), "+1 +1 +1 +1 +2 +2");
+});
+
+test("a dead end is shown and spoken, with Undo beside it", async () => {
+  const board = sampleBoard(3, 1);
+  await begin(sampleScreen(samplePuzzle(board)));
+  await show(sampleScreen(samplePuzzle(board, { made: ["one", "two"], deadEnd: "No way on." })));
+  assert.match(await textOf("[role=status]"), /No way on\.$/);
+  await preview.page
+    .locator(".dead-end", { hasText: "No way on." })
+    .getByRole("button")
+    .press("Enter");
+  assert.deepEqual(await wishes(), [{ kind: "undo", turn: 7 }]);
 });
 
 test("the buttons stay put when messages, a client and a longer caption come", async () => {
@@ -230,10 +268,9 @@ test("each of 20 messages is delivered by one click in the picture, and a double
   assert.deepEqual(await wishes(), [move("lose m19")]);
 });
 
-test("a film plays by itself, can be stepped, stops at its conclusion, and Escape leaves it", async () => {
+test("a film plays by itself, can be stepped, stops at its conclusion, and Escape leaves it", async (context) => {
   const { page } = preview;
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
+  await stopClock(context);
   await begin(won);
   await page.locator("[data-name=ruleBack]").press("Enter");
   await show(film);
@@ -247,8 +284,8 @@ test("a film plays by itself, can be stepped, stops at its conclusion, and Escap
   assert.match(await textOf(".ending"), /node3 has voted already/);
   assert.match(await textOf("[role=status]"), /^Move 2 of 2 .* node3 has voted already/);
   assert.equal(await page.locator(".is-marked .halo, .slot.is-marked").count(), 3);
+  assert.equal(await page.locator(".letter").count(), 3);
   await press("Escape");
-  await page.clock.resume();
   await show(won);
   assert.deepEqual(
     [await focused(), await wishes()],
@@ -262,6 +299,24 @@ test("a film plays by itself, can be stepped, stops at its conclusion, and Escap
   );
 });
 
+test("a film waits at its stop until it is played on, and one button skips to each stop", async (context) => {
+  const { page } = preview;
+  await stopClock(context);
+  const stop = { at: 1, why: [{ text: "The rule acts here.", section: "" }] };
+  await begin({ ...won, film: { ...sampleFilm(), stop } });
+  await page.clock.runFor(30_000);
+  assert.match(await textOf(".player .tally, .ending-words"), /^Move 1 of 2 The rule acts here/);
+  await page.locator("[data-name=playOn]").press("Enter");
+  assert.equal(await textOf(".primary"), "Next: A Stale Log");
+  await press("ArrowLeft", "ArrowLeft");
+  for (const place of ["Move 1 of 2", "Move 2 of 2"]) {
+    await page.locator("[data-name=skip]").press("Enter");
+    assert.equal(await textOf(".player .tally"), place);
+  }
+  await begin(sampleScreen(sampleQuestion(mistake), filmAtEnd.film));
+  assert.equal(await textOf(".primary"), "Another Question");
+});
+
 test("a question is answered by keys: nodes, an entry and columns, and None is picked alone", async () => {
   const answer = (...picked: readonly string[]) => [{ kind: "answer", picked, turn: 7 }];
   await begin(sampleScreen(sampleQuestion()));
@@ -271,10 +326,22 @@ test("a question is answered by keys: nodes, an entry and columns, and None is p
   assert.deepEqual(await wishes(), answer("n1", "n2"));
   await show(sampleScreen(sampleQuestion(mistake)));
   assert.equal(await focused(), "verdict");
-  assert.equal(await textOf(".outcome"), "Not right node1 (right) node2 (wrong) node4 (missed)");
+  assert.equal(
+    await textOf(".outcome"),
+    "Not right You picked: node1 node2 Right answer: node1 node4",
+  );
+  assert.equal(
+    await textOf(".step, .progress, .primary"),
+    "2 right answers to go Part 1 of 3 Continue to Part 2",
+  );
   assert.match(await textOf("[role=status]"), /^Not right A node votes only/);
   assert.equal(await preview.page.locator(".logs .option .codicon").count(), 3);
-  await press("Tab", "Enter", "Tab", "Enter");
+  await press("Tab", "Enter");
+  assert.match(
+    await textOf("summary"),
+    /^Part 1 was not right\. .* You picked: node1, node2\. Right answer: node1, node4\.$/,
+  );
+  await preview.page.locator("[data-name=check]").press("Enter");
   assert.deepEqual(await wishes(), [], "an empty answer is not sent");
   await preview.page.locator("[data-name='option n1:1']").press("Space");
   await press("ArrowRight", "Space");

@@ -209,11 +209,11 @@ export function sampleQuestion(
   return {
     kind: "question",
     title: "Who Can Be Elected?",
-    tally: "1 of 3 right",
-    isDone: false,
+    progress: { earned: 1, needed: 3 },
     situation: "Five nodes have these logs. No message is lost from now on.",
     board,
     parts,
+    partCount: outcomes.length === 0 ? null : asked.length,
     isRight: outcomes.length < asked.length ? null : parts.every(({ outcome }) => outcome?.isRight),
   };
 }

@@ -98,7 +98,7 @@ async function practiceScenes(): Promise<void> {
   await (await mouse()).makeMoves("second-vote");
   await take("practice-win", practiceSizes);
   await page.getByText("Replay with the Rule Back In").click();
-  await page.getByText("What this shows").waitFor();
+  await page.getByRole("button", { name: /^Skip to/ }).click();
   await take("practice-rule-back", practiceSizes);
   const puzzles = { "second-vote": 1, "late-request": 2, "figure-8": 3 };
   const questions = Object.fromEntries(questionKinds.map((kind) => [kind, 2]));

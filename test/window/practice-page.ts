@@ -8,6 +8,7 @@ import { sayIn } from "../../src/views/wording/index.ts";
 
 /** A button, as a user would describe it. */
 export interface WantedButton {
+  /** Its words, up to a colon. */
   readonly label?: string;
   readonly tooltip?: string;
   /** An option in the picture has no words. This is its id. */
@@ -64,7 +65,7 @@ export class PracticeMouse {
   /** Picks the options that each part calls right. */
   async answer(parts: readonly Pick<AskedPart, "right">[]): Promise<void> {
     for (const [at, { right }] of parts.entries()) {
-      if (at > 0) await this.click({ label: "Continue" });
+      if (at > 0) await this.click({ label: `Continue to Part ${at + 1}` });
       for (const option of right) await this.click({ option });
       await this.click({ label: "Check" });
     }
@@ -95,7 +96,7 @@ async function lookFor(page: Frame, wanted: WantedButton) {
 const lookInPage = `async ({ label, tooltip, option, skipped = 0, tally }) => {
   const fits = (button) =>
     option === undefined
-      ? button.innerText.trim() === label && (tooltip === undefined || button.title === tooltip)
+      ? (button.innerText.trim() + ":").startsWith(label + ":") && (tooltip === undefined || button.title === tooltip)
       : button.dataset.name === "option " + option;
   const keyTowards = (button, focus) => {
     if (focus === button) return "Enter";

@@ -22,6 +22,8 @@ const root = join(import.meta.dirname, "..", "..");
 const say = sayIn({});
 
 const name = "Ann Example";
+/** The moment that the README shows. */
+const pictured = { id: "hasty-leader", moves: 4 };
 const practice = {
   puzzles: Object.fromEntries(puzzleIds.map((id) => [id, 2])),
   questions: Object.fromEntries(questionKinds.map((kind) => [kind, 1])),
@@ -40,7 +42,13 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
 
   async function solve(id: PuzzleId): Promise<void> {
     await shows(levelOf(id).title);
-    await mouse.makeMoves(id);
+    for (const [made, button] of moveButtonsOf(id).entries()) {
+      if (id === pictured.id && made === pictured.moves) {
+        await page.locator(".step", { hasText: `Move ${made}` }).waitFor();
+        await workbench.picture("practice");
+      }
+      await mouse.click(button);
+    }
     await isWon();
   }
 
@@ -48,7 +56,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
     const files = { "lab.jsonc": JSON.stringify({ practice }) };
     // Without a graphics card, each frame of a gliding message delays the next click.
     const settings = { "workbench.reduceMotion": "on" };
-    workbench = await Workbench.open({ version, settings, files });
+    workbench = await Workbench.open({ version, settings, files, width: 1440, height: 900 });
   });
   after(() => workbench.close());
 
@@ -106,7 +114,7 @@ suite(`puzzles and questions in VS Code ${version}`, () => {
       if (kind === questionKinds[0]) await workbench.answer(name);
       await shows(questionTitleOf(kind, say));
       await mouse.answer(questionOf(kind, questionSeed(name, kind, 1), say).parts);
-      await page.getByText("1 of 1 right", { exact: true }).waitFor();
+      await page.getByText("Done", { exact: true }).waitFor();
     }
   });
 

@@ -4,6 +4,7 @@ import type { Film, PracticeScreen, Wish } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
+import type { QuestionKind } from "../questions/index.ts";
 import type { AnswerKeeper, AnswersChange } from "./answer-keeper.ts";
 import { chapterOf, lessonFor, type CourseItem, type CourseExercise } from "./course.ts";
 import { Examiner } from "./examiner.ts";
@@ -46,6 +47,8 @@ export class PracticeSession {
   readonly #examiner = new Examiner();
   /** The attempts in progress, by the id of the puzzle. */
   readonly #plays = new Map<string, Play>();
+  /** The question that was last shown of each kind. It stays until the user asks for another one. */
+  readonly #asked = new Map<QuestionKind, QuestionAtHand>();
   #keeper: AnswerKeeper;
   #latest: CourseStanding | undefined;
   #shown: Shown | undefined;
@@ -131,6 +134,7 @@ export class PracticeSession {
       if (shown === undefined || turn !== this.#turn) return undefined;
       const onward = this.#onward(wish, shown);
       this.#left = onward?.kind === "lesson" ? this.place?.exercise : undefined;
+      if (wish.kind === "another" && onward?.kind === "questions") this.#asked.delete(onward.id);
       if (onward !== undefined) return onward;
       if (wish.kind === "closeFilm") this.#film = null;
       else if (shown.kind === "questions") await this.#answer(wish, shown.asked);
@@ -184,7 +188,12 @@ export class PracticeSession {
 
   #shownFor(exercise: CourseExercise): Shown | undefined {
     if (exercise.kind === "questions") {
-      const asked = QuestionAtHand.of(exercise.id, this.#keeper.answers, this.#options.say);
+      const { answers } = this.#keeper;
+      const last = this.#asked.get(exercise.id);
+      const asked = last?.fits(answers)
+        ? last
+        : QuestionAtHand.of(exercise.id, answers, this.#options.say);
+      this.#asked.set(exercise.id, asked);
       return { kind: "questions", asked };
     }
     const { id } = exercise;

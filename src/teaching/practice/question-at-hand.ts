@@ -86,9 +86,18 @@ export class QuestionAtHand {
     });
     const isRight = this.isAnsweredIn(answers) ? isRightAnswer(this.question, picks) : null;
     const title = questionTitleOf(this.kind, say);
-    const tally = standing.tally(this.kind, say);
-    const isDone = standing.isDone({ kind: "questions", id: this.kind });
-    return { kind: "question", title, tally, isDone, situation, board, parts: shown, isRight };
+    const progress = standing.progressIn(this.kind);
+    const partCount = picks.length === 0 ? null : parts.length;
+    return {
+      kind: "question",
+      title,
+      progress,
+      situation,
+      board,
+      parts: shown,
+      partCount,
+      isRight,
+    };
   }
 
   #givenIn({ questions }: PracticeAnswers): GivenAnswer | undefined {

@@ -99,9 +99,13 @@ export class CourseStanding {
     return isPuzzleId(id) ? levelOf(id) : this.#reached.ownLevels.get(id);
   }
 
+  progressIn(kind: QuestionKind): { readonly earned: number; readonly needed: number } {
+    return { earned: this.#rightOf(kind), needed: rightAnswersNeeded(kind, this.setting.task) };
+  }
+
   tally(kind: QuestionKind, say: Say): string {
-    const needed = rightAnswersNeeded(kind, this.setting.task);
-    return say("{0} of {1} right", this.#rightOf(kind), needed);
+    const { earned, needed } = this.progressIn(kind);
+    return say("{0} of {1} right", earned, needed);
   }
 
   /** The points that the task gives for an item which it asks for. */

@@ -30,7 +30,7 @@ export function announcementOf(
 }
 
 function puzzleNews(before: PuzzleScreen, puzzle: PuzzleScreen, say: Say): readonly string[] {
-  const { hints, made, frame, win } = puzzle;
+  const { hints, made, frame, win, deadEnd } = puzzle;
   if (hints.length > before.hints.length) return hints.slice(-1);
   if (made.length === before.made.length) return [];
   if (made.length < before.made.length) return [say("Taken back. Moves so far: {0}.", made.length)];
@@ -43,14 +43,24 @@ function puzzleNews(before: PuzzleScreen, puzzle: PuzzleScreen, say: Say): reado
           ),
         ]
       : [say("Goal reached"), ...textsOf(win)];
-  return [...captionOf(frame), ...end];
+  return [...captionOf(frame), ...end, ...(deadEnd === null ? [] : [deadEnd])];
 }
 
-export function frameAnnouncement({ frames, conclusion }: Film, at: number, say: Say): string {
+export function frameAnnouncement(film: Film, at: number, say: Say): string {
+  const { frames } = film;
   const frame = frames[at];
   const caption = frame === undefined ? [] : captionOf(frame);
-  const end = at === frames.length - 1 ? textsOf(conclusion) : [];
+  const end = textsOf(wordsAtStop(film, at));
   return [filmPlaceText(at, frames.length, say), ...caption, ...end].join("\n");
+}
+
+/** What a film says at a frame where it stops; nothing at the other frames. */
+export function wordsAtStop(
+  { frames, conclusion, stop }: Film,
+  at: number,
+): readonly CitedSentence[] {
+  if (at >= frames.length - 1) return conclusion;
+  return at === stop?.at ? stop.why : [];
 }
 
 export function filmPlaceText(at: number, frames: number, say: Say): string {

@@ -82,7 +82,7 @@ export interface BoardFrame {
   readonly marked: readonly Spot[];
 }
 
-/** Moves that the page plays by itself. It stops at the last frame, and shows the conclusion there. */
+/** Moves that the page plays by itself. It shows the conclusion at the last frame. */
 export interface Film {
   readonly title: string;
   readonly frames: readonly BoardFrame[];

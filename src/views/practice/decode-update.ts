@@ -114,11 +114,11 @@ const part = v.object({
 const question = v.object({
   kind: v.literal("question"),
   title: text,
-  tally: text,
-  isDone: v.boolean(),
+  progress: v.object({ earned: count, needed: count }),
   situation: text,
   board,
   parts: v.array(part),
+  partCount: v.nullable(count),
   isRight: v.nullable(v.boolean()),
 });
 

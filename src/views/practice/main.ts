@@ -8,13 +8,14 @@ import {
   firstPageState,
   isSameExercise,
   pageStateAfter,
+  playingFrom,
   readingMillis,
   type PageState,
 } from "./page-state.ts";
 import type { PracticeRequest, PracticeUpdate, PracticeScreen, Wish } from "./protocol.ts";
 import { keepingFocus } from "./view/focus.ts";
 import { listenToInput } from "./view/input.ts";
-import { showNewMessages } from "./view/message-list.ts";
+import { hiddenMessages, showNewMessages } from "./view/message-list.ts";
 import { screenView } from "./view/screen-view.ts";
 
 /** What VS Code gives to the page of a webview. */
@@ -35,6 +36,7 @@ class Page {
   #told: PracticeUpdate | undefined;
   #state = firstPageState;
   #ring = { width: 0, height: 0 };
+  #hidden = { above: 0, below: 0 };
   #filmTimer: number | undefined;
   /** The name of the button that has opened the film. It gets the focus back. */
   #opener = "";
@@ -56,6 +58,7 @@ class Page {
       if (update !== undefined) this.#receive(update);
     });
     window.addEventListener("resize", () => this.#draw());
+    this.#main.addEventListener("scroll", () => this.#countHidden(), { capture: true });
     this.#host.postMessage({ kind: "ready" });
   }
 
@@ -65,7 +68,7 @@ class Page {
     this.#told = update;
     this.#state = pageStateAfter(this.#state, before, screen);
     this.#draw(this.#focusAfter(before, screen));
-    showNewMessages(this.#main);
+    this.#showNewMessages();
     this.#announce(announcementOf(before, screen, sayIn(strings)));
     this.#playOn();
   }
@@ -94,17 +97,33 @@ class Page {
       this.#announce(frameAnnouncement(screen.film, this.#state.frame, sayIn(strings)));
     }
     this.#draw(focus);
-    if (screen.film !== null) showNewMessages(this.#main);
+    if (screen.film !== null) this.#showNewMessages();
     this.#playOn();
+  }
+
+  /** The count of hidden messages takes a line from the list, which may hide a new message again. */
+  #showNewMessages(): void {
+    for (let pass = 0; pass < 2; pass++) {
+      showNewMessages(this.#main);
+      this.#countHidden();
+    }
+  }
+
+  #countHidden(): void {
+    const hidden = hiddenMessages(this.#main);
+    if (hidden.above === this.#hidden.above && hidden.below === this.#hidden.below) return;
+    this.#hidden = hidden;
+    this.#render();
   }
 
   #playOn(): void {
     clearTimeout(this.#filmTimer);
-    const frames = this.#told?.screen.film?.frames ?? [];
+    const film = this.#told?.screen.film;
     const { frame, isPlaying } = this.#state;
-    const shown = frames[frame];
-    if (!isPlaying || shown === undefined || frame === frames.length - 1) return;
-    this.#filmTimer = setTimeout(() => this.#change({ frame: frame + 1 }), readingMillis(shown));
+    const shown = film?.frames[frame];
+    if (!isPlaying || !film || shown === undefined || frame === film.frames.length - 1) return;
+    const next = playingFrom(film, frame + 1);
+    this.#filmTimer = setTimeout(() => this.#change(next), readingMillis(shown));
   }
 
   /** A new element, so that a screen reader also says the same words a second time. */
@@ -114,32 +133,38 @@ class Page {
   }
 
   #draw(focus?: string): void {
-    const zoom = Math.max(1, Math.min(innerWidth / fullSize.width, innerHeight / fullSize.height));
-    this.#main.style.zoom = String(zoom);
+    this.#main.style.zoom = String(pageZoom());
     keepingFocus(this.#main, focus, () => {
-      this.#render(zoom);
+      this.#render();
       // The ring gets the room that the texts leave, which is known only after they are drawn.
       const room = this.#main.querySelector(".ring-room");
       if (room === null) return;
       const { clientWidth: width, clientHeight: height } = room;
       if (width === this.#ring.width && height === this.#ring.height) return;
       this.#ring = { width, height };
-      this.#render(zoom);
+      this.#render();
     });
+    this.#countHidden();
   }
 
-  #render(zoom: number): void {
+  #render(): void {
     if (this.#told === undefined) return;
+    const zoom = pageZoom();
     const view = screenView(this.#told.screen, {
       state: this.#state,
       page: { width: innerWidth / zoom, height: innerHeight / zoom },
       ring: this.#ring,
+      hidden: this.#hidden,
       say: sayIn(this.#told.strings),
       send: (wish) => this.#send(wish),
       change: (change, focus) => this.#change(change, focus),
     });
     render(view, this.#main);
   }
+}
+
+function pageZoom(): number {
+  return Math.max(1, Math.min(innerWidth / fullSize.width, innerHeight / fullSize.height));
 }
 
 function isWon({ exercise }: PracticeScreen): boolean {

@@ -1,35 +1,38 @@
 import type { BoardMessage } from "./board.ts";
 
-/** The number by which the picture and the list name each waiting message. The key is the message's. */
+/** The number by which the picture and the list name each message of a game. The key is the message's. */
 export type MessageNumbers = ReadonlyMap<string, MessageNumber>;
 
 interface MessageNumber {
   readonly number: number;
+  /** The move that has sent the message; 0 if it was on the first board. */
+  readonly move: number;
   /** The last move has sent this message. */
   readonly isNew: boolean;
 }
 
 /**
- * A message keeps its number while it waits, and a new one gets the lowest free number. The list is in the
- * order of the numbers. So a reply usually takes the place of its request, and the other buttons stay put.
+ * The numbers after so many moves. Messages are numbered in the order in which they are sent, and a number
+ * becomes free again only when its move is undone.
  *
  * `before` is null for the first board, on which no message is new.
  */
 export function numbersAfter(
   before: MessageNumbers | null,
   messages: readonly BoardMessage[],
+  moves: number,
 ): MessageNumbers {
-  const taken = new Set(messages.map(({ key }) => before?.get(key)?.number));
-  let free = 0;
-  const nextFree = () => {
-    do free++;
-    while (taken.has(free));
-    return free;
-  };
+  const sent = new Map<string, Omit<MessageNumber, "isNew">>(
+    [...(before ?? [])].filter(([, { move }]) => move <= moves),
+  );
+  let last = Math.max(0, ...[...sent.values()].map(({ number }) => number));
+  for (const { key } of messages) {
+    if (!sent.has(key)) sent.set(key, { number: ++last, move: before === null ? 0 : moves });
+  }
   return new Map(
-    messages.map(({ key }) => {
-      const known = before?.get(key)?.number;
-      return [key, { number: known ?? nextFree(), isNew: before !== null && known === undefined }];
-    }),
+    [...sent].map(([key, { number, move }]) => [
+      key,
+      { number, move, isNew: move > 0 && move === moves },
+    ]),
   );
 }

@@ -31,7 +31,8 @@ export function standingWords(node: BoardNode, say: Say): string {
 
 /** The votes that a candidate has, or the vote that another node has given. */
 export function voteWords({ id, votes, votedFor }: BoardNode, board: Board, say: Say): string {
-  if (votes.length > 0) return say("{0} of {1} votes", votes.length, board.nodes.length);
+  if (votes.length === 1) return say("1 vote so far");
+  if (votes.length > 1) return say("{0} votes so far", votes.length);
   if (votedFor === null) return "";
   return votedFor === id
     ? say("voted for itself")

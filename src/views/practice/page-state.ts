@@ -34,22 +34,16 @@ export function pageStateAfter(
   const earlier = isSameExercise(before, screen) ? before : undefined;
   const kept = earlier === undefined ? firstPageState : state;
   const film =
-    earlier?.film?.title === screen.film?.title
+    screen.film === null || earlier?.film?.title === screen.film.title
       ? {}
-      : { frame: 0, isPlaying: screen.film !== null };
+      : playingFrom(screen.film, 0);
   const { exercise } = screen;
   if (exercise.kind === "puzzle") {
     const { hints, frame, made } = exercise;
     const known = earlier?.exercise.kind === "puzzle" ? earlier.exercise : undefined;
     const hint = hints.length === known?.hints.length ? kept.hint : hints.length;
     const isFirst = known === undefined || made.length === 0;
-    const { messages } = frame.board;
-    // A hint or a film is no move, so the same messages stay new.
-    const isUnmoved =
-      made.length === known?.made.length && messages.every(({ key }) => kept.numbers.has(key));
-    const numbers = isUnmoved
-      ? kept.numbers
-      : numbersAfter(isFirst ? null : kept.numbers, messages);
+    const numbers = numbersAfter(isFirst ? null : kept.numbers, frame.board.messages, made.length);
     return { ...kept, ...film, hint, numbers };
   }
   if (earlier !== undefined && answersIn(earlier) === answersIn(screen))
@@ -89,9 +83,19 @@ export function numbersInFilm({ frames }: Film, frame: number): MessageNumbers {
   return frames
     .slice(0, frame + 1)
     .reduce<MessageNumbers>(
-      (numbers, { board }, at) => numbersAfter(at === 0 ? null : numbers, board.messages),
+      (numbers, { board }, at) => numbersAfter(at === 0 ? null : numbers, board.messages, at),
       new Map(),
     );
+}
+
+/** A film that is played shows this frame, and goes on unless it stops there. */
+export function playingFrom({ stop }: Film, frame: number): Pick<PageState, "frame" | "isPlaying"> {
+  return { frame, isPlaying: frame !== stop?.at };
+}
+
+/** The next frame after this one at which a film stops by itself. */
+export function nextStopIn({ frames, stop }: Film, frame: number): number {
+  return stop !== undefined && frame < stop.at ? stop.at : frames.length - 1;
 }
 
 /** How long a film shows a frame: long enough to read its caption, and to look at the board. */

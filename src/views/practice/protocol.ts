@@ -73,14 +73,14 @@ export type OfferKind =
 export interface QuestionScreen {
   readonly kind: "question";
   readonly title: string;
-  /** How far the student is with this kind of question, such as "2 of 3 right". */
-  readonly tally: string;
-  /** Whether the student has enough right answers of this kind. */
-  readonly isDone: boolean;
+  /** The student's right answers of this kind, and how many finish the kind. */
+  readonly progress: { readonly earned: number; readonly needed: number };
   readonly situation: string;
   readonly board: Board;
   /** The parts that are answered, and then the open one, if there is one. */
   readonly parts: readonly ShownPart[];
+  /** Null until the first part is answered, because the number of parts can give that answer away. */
+  readonly partCount: number | null;
   /** Null until every part is answered. */
   readonly isRight: boolean | null;
 }

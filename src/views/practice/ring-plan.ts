@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { Board } from "./board.ts";
+import type { Board, BoardMessage } from "./board.ts";
 
 export interface Xy {
   readonly x: number;
@@ -18,38 +18,47 @@ export interface RingRoom {
 
 export interface RingPlan {
   readonly radius: number;
-  /** How much the signs of the messages are magnified. */
+  /** How much the tokens are magnified. */
   readonly scale: number;
   readonly centre: Xy;
   readonly nodes: ReadonlyMap<NodeId, Xy>;
-  /** By the key of the message. */
+  /** By the key of the message. Each message has a way, and only the last ones of a link have a token. */
+  readonly ways: ReadonlyMap<string, MessageWay>;
   readonly tokens: ReadonlyMap<string, MessageToken>;
 }
 
-/** A waiting message in the picture: its shape, and behind the shape its number. */
-export interface MessageToken {
-  /** Null if so many messages wait that there is room only for their numbers. */
-  readonly shape: Xy | null;
-  readonly number: Xy;
-  /** The arrow from the sender to the receiver. */
+/** The arrow from the sender to the receiver. */
+export interface MessageWay {
   readonly from: Xy;
   readonly to: Xy;
   readonly degrees: number;
 }
 
+/** A waiting message in the picture: its number, and beside the number its term or the count of others. */
+export interface MessageToken {
+  readonly at: Xy;
+  /** How many other messages of its link it stands for. */
+  readonly others: number;
+  /** False if it has room only for the number, because so many messages wait. */
+  readonly isLong: boolean;
+}
+
 /** The radius of a token's round ends. */
-export const tokenRadius = 11;
-/** The distance between the middles of a number and of its shape. */
-export const tokenLength = 17;
+export const tokenRadius = 10;
+/** The distance between the middles of a number and of its term. */
+export const tokenLength = 19;
 
 /** The room around the ring for what its nodes have beside them. */
 const roomBeside = {
-  stateAndMoves: { above: 14, below: 30, aside: 150 },
+  stateAndMoves: { above: 14, below: 30, aside: 132 },
   moves: { above: 24, below: 52, aside: 0 },
   nothing: { above: 0, below: 0, aside: 0 },
 };
 
-/** Where the nodes and the waiting messages are. The places of the nodes depend only on the room. */
+/**
+ * Where the nodes and the waiting messages are. The places of the nodes depend only on the room. If a link has
+ * no room for all its messages, the last ones in the board's list get the tokens.
+ */
 export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
   const { width, height, beside } = room;
   const isRoomy = beside === "stateAndMoves";
@@ -75,83 +84,110 @@ export function ringPlan({ nodes, messages }: Board, room: RingRoom): RingPlan {
       return [id, { x: centre.x + across * Math.sin(angle), y: centre.y - down * Math.cos(angle) }];
     }),
   );
-  const scale = isRoomy ? (count > 3 ? 1.1 : 1.3) : 1;
-  const hasShapes =
-    mostOnOneLink(messages) <= (count > 3 ? 2 : 4) + (isRoomy ? 1 : 0) &&
-    messages.length <= (isRoomy ? 12 : 8);
-  const taken = [...places.values()].map((at) => ({ at, radius: reach }));
-  const tokens = new Map<string, MessageToken>();
+  const scale = isRoomy ? (count > 3 ? 1.1 : 1.25) : 1;
+  const perLink = isRoomy && count <= 3 ? 2 : 1;
+  const links = [...new Set(messages.map(linkOf))].map((link) =>
+    messages.filter((each) => linkOf(each) === link),
+  );
+  const shown = links.reduce((sum, link) => sum + Math.min(link.length, perLink), 0);
+  const hasTerms = shown <= (isRoomy ? (count > 3 ? 7 : 12) : 4);
+  const ways = new Map<string, MessageWay>();
   for (const { key, from, to } of messages) {
     const [start, end] = [places.get(from), places.get(to)];
-    if (start === undefined || end === undefined || from === to) continue;
-    const token = freeToken(start, end, { ...room, reach, scale, taken, hasShapes });
-    taken.push({ at: token.number, radius: tokenRadius * scale });
-    if (token.shape !== null) taken.push({ at: token.shape, radius: tokenRadius * scale });
-    tokens.set(key, token);
+    if (start && end && from !== to) ways.set(key, wayBetween(start, end, reach, scale));
   }
-  return { radius, scale, centre, nodes: places, tokens };
+  const taken = [
+    ...[...places.values()].map((at) => ({ at, radius: reach })),
+    ...[...ways.values()].map(({ to }) => ({ at: to, radius: 6 })),
+  ];
+  const ground = { ...room, scale, taken };
+  const tokens = new Map<string, MessageToken>();
+  // The long tokens of piles choose their places first.
+  for (const link of links.toSorted((one, other) => other.length - one.length)) {
+    for (const [place, { key }] of link.slice(-perLink).entries()) {
+      const way = ways.get(key);
+      if (way === undefined) continue;
+      const others = place === 0 ? Math.max(0, link.length - perLink) : 0;
+      const isLong = hasTerms || others > 0;
+      const at = freePlaceOn(way, isLong, ground);
+      taken.push(...discsOfToken(at, isLong, ground));
+      tokens.set(key, { at, others, isLong });
+    }
+  }
+  return { radius, scale, centre, nodes: places, ways, tokens };
 }
 
-function mostOnOneLink(messages: Board["messages"]): number {
-  const counts = new Map<string, number>();
-  for (const { from, to } of messages) {
-    const link = JSON.stringify([from, to].toSorted());
-    counts.set(link, (counts.get(link) ?? 0) + 1);
-  }
-  return Math.max(0, ...counts.values());
-}
-
-interface Ground extends RingRoom {
-  /** How far a node's shape reaches from its middle. */
-  readonly reach: number;
-  readonly scale: number;
-  readonly hasShapes: boolean;
-  /** The nodes, and the messages that have their places already. */
-  readonly taken: readonly { readonly at: Xy; readonly radius: number }[];
+function linkOf({ from, to }: BoardMessage): string {
+  return JSON.stringify([from, to]);
 }
 
 /** Messages keep to the right of their link, so that the two directions do not meet. */
-const lane = 11.5;
-/** The lanes to try. All but the first are for a link that is full. */
-const lanes = [1, 3, -1, 5, -3, 7, -5];
+const lane = 8;
 
-/** The free place on a link that is nearest to the sender; if there is none, the least crowded place. */
-function freeToken(start: Xy, end: Xy, ground: Ground): MessageToken {
-  const { width, height, reach, scale, hasShapes, taken } = ground;
-  const length = Math.max(1, distance(start, end));
-  const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
-  const point = (ahead: number, aside: number) => ({
-    x: start.x + along.x * ahead - along.y * aside * lane * scale,
-    y: start.y + along.y * ahead + along.x * aside * lane * scale,
-  });
-  const gapAround = (at: Xy, radius: number) =>
+function wayBetween(start: Xy, end: Xy, reach: number, scale: number): MessageWay {
+  const point = pointsAlong(start, end);
+  return {
+    from: point(reach, lane * scale),
+    to: point(distance(start, end) - reach - 2, lane * scale),
+    degrees: (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI,
+  };
+}
+
+interface Disc {
+  readonly at: Xy;
+  readonly radius: number;
+}
+
+interface Ground extends RingRoom {
+  readonly scale: number;
+  /** The nodes, the heads of the arrows, and the tokens that have their places already. */
+  readonly taken: readonly Disc[];
+}
+
+/** How far to the right of its arrow a token may stand. All but the first are for a link that is full. */
+const shifts = [4, 12, -4, 20, -12, 30, -30];
+
+/**
+ * The free place that is nearest to a third of the way; if there is none, the least crowded place. Nearer to
+ * the sender, the tokens of its links would form a heap.
+ */
+function freePlaceOn({ from, to }: MessageWay, isLong: boolean, ground: Ground): Xy {
+  const { width, height, taken } = ground;
+  const length = distance(from, to);
+  const point = pointsAlong(from, to);
+  const gapAround = ({ at, radius }: Disc) =>
     taken.reduce(
       (gap, disc) => Math.min(gap, distance(at, disc.at) - disc.radius),
       Math.min(at.x, at.y, width - at.x, height - at.y),
-    ) -
-    radius * scale;
-  const way = {
-    from: point(reach, 1),
-    to: point(length - reach - 2, 1),
-    degrees: (Math.atan2(along.y, along.x) * 180) / Math.PI,
-  };
-  const nearest = reach + tokenRadius * scale + (hasShapes ? length / 10 : 0);
-  const first = Math.min(nearest, length / 2);
-  let best: MessageToken = { ...way, number: start, shape: null };
-  let widestGap = Number.NEGATIVE_INFINITY;
-  for (const aside of lanes) {
-    for (let ahead = first; ahead <= Math.max(first, length - reach - 2 * lane); ahead += 3) {
-      const number = point(ahead, aside);
-      const shape = hasShapes ? point(ahead + tokenLength * scale, aside) : null;
-      const gap = Math.min(
-        gapAround(number, tokenRadius),
-        shape === null ? length : gapAround(shape, tokenRadius),
-      );
-      if (gap >= 0.5) return { ...way, number, shape };
-      if (gap > widestGap) [widestGap, best] = [gap, { ...way, number, shape }];
+    ) - radius;
+  const steps = Array.from({ length: 24 }, (_, at) => at / 24).toSorted(
+    (one, other) => Math.abs(one - 1 / 3) - Math.abs(other - 1 / 3),
+  );
+  let best = { at: from, gap: Number.NEGATIVE_INFINITY };
+  for (const shift of shifts) {
+    for (const step of steps) {
+      const at = point(length * step, shift);
+      const gap = Math.min(...discsOfToken(at, isLong, ground).map(gapAround));
+      if (gap >= 3) return at;
+      if (gap > best.gap) best = { at, gap };
     }
   }
-  return best;
+  return best.at;
+}
+
+function discsOfToken({ x, y }: Xy, isLong: boolean, { scale }: Ground): readonly Disc[] {
+  const middles = isLong ? [-tokenLength / 2, tokenLength / 2] : [0];
+  return middles.map((dx) => ({ at: { x: x + dx * scale, y }, radius: tokenRadius * scale }));
+}
+
+/** Finds a point by how far it is ahead of the start, and how far to the right of the line. */
+function pointsAlong(start: Xy, end: Xy): (ahead: number, aside: number) => Xy {
+  const length = Math.max(1, distance(start, end));
+  const along = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
+  return (ahead, aside) => ({
+    x: start.x + along.x * ahead - along.y * aside,
+    y: start.y + along.y * ahead + along.x * aside,
+  });
 }
 
 function distance(one: Xy, other: Xy): number {

@@ -138,7 +138,7 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
 }
 
 /** The shape of a message that travels to the right. */
-export function flightShape(
+function flightShape(
   { kind, entries }: Pick<FlightPicture, "kind" | "entries">,
   size: number,
 ): string {
@@ -168,7 +168,7 @@ function shapeSize({ kind, entries }: FlightPicture, size: number): number {
 }
 
 /** The sign inside a message: what a reply says, or a bar for each entry. */
-export function flightSign({
+function flightSign({
   kind,
   success,
   entries,

@@ -19,7 +19,6 @@ export {
   type Scale,
   type Span,
 } from "../tape-model.ts";
-export { flightShape, flightSign } from "./flight-mark.ts";
 export { hatchPatterns } from "./hatch.ts";
 export { CellMark, ledgerHatch, type CellSize } from "./ledger-cell.ts";
 export { LedgerView } from "./ledger-view.ts";

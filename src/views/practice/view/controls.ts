@@ -5,6 +5,7 @@ import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
 import type { Desk } from "./desk.ts";
 import { glide } from "./glide.ts";
+import { invitedMove, type Play } from "./play.ts";
 
 interface ButtonLook {
   readonly name: string;
@@ -14,7 +15,7 @@ interface ButtonLook {
   readonly shortcut?: string;
   readonly isPrimary?: boolean;
   readonly isIconOnly?: boolean;
-  /** The button can do nothing now. It keeps its place and the focus. */
+  /** The button can do nothing now. It keeps its place and the focus, but Tab skips it. */
   readonly isOff?: boolean;
   /** Pressing it quickly several times is meant. */
   readonly repeats?: boolean;
@@ -30,9 +31,10 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
     aria-label=${isIconOnly ? label : nothing}
     aria-keyshortcuts=${shortcut ?? nothing}
     aria-disabled=${isOff ? "true" : nothing}
+    tabindex=${isOff ? -1 : nothing}
     @click=${isOff ? nothing : press}
   >
-    ${icon === undefined ? nothing : iconView(icon)}${isIconOnly ? nothing : label}
+    ${icon === undefined ? nothing : iconView(icon)}${isIconOnly ? nothing : html`<span>${label}</span>`}
   </button>`;
 }
 
@@ -42,8 +44,13 @@ export function nextButton(
   { say, send }: Desk,
 ): TemplateResult | typeof nothing {
   if (next === null) return nothing;
-  const look = { name: "next", label: say("Next"), tip: next, icon: "arrow-right", isPrimary };
+  const look = { name: "next", label: say("Next: {0}", next), icon: "arrow-right", isPrimary };
   return pageButton(look, () => send({ kind: "next" }));
+}
+
+export function anotherButton(isPrimary: boolean, { say, send }: Desk): TemplateResult {
+  const look = { name: "another", label: say("Another Question"), icon: "refresh", isPrimary };
+  return pageButton(look, () => send({ kind: "another" }));
 }
 
 /** The moves that a node or a message nearly always has come first, so that their buttons stay put. */
@@ -65,10 +72,12 @@ export function offersAt(offers: readonly MoveOffer[], spot: Spot): readonly Mov
     .toSorted((one, other) => order.indexOf(one.kind) - order.indexOf(other.kind));
 }
 
-export function moveButtons(offers: readonly MoveOffer[], desk: Desk): TemplateResult {
+export function moveButtons(play: Play, at: Spot, desk: Desk): TemplateResult {
+  const offers = offersAt(play.offers, at);
   const button = (offer: MoveOffer) =>
     html`<button
-      class=${`button move is-${offer.kind}`}
+      class=${`button move is-${offer.kind}${offer === invitedMove(play) ? " primary" : ""}`}
+      ?data-harmful=${offer.kind === "crash" || offer.kind === "lose"}
       data-name=${`${offer.kind} ${offer.line}`}
       title=${offer.description}
       aria-label=${`${offer.label}: ${offer.description}`}
@@ -95,7 +104,7 @@ export function iconView(name: string): TemplateResult {
 }
 
 export function sentenceView({ text, section }: CitedSentence): TemplateResult {
-  return html`${text}${section === "" ? nothing : html` <span class="section">${section}</span>`}`;
+  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section">${section}</span>`}`;
 }
 
 export function paragraphsView(sentences: readonly CitedSentence[]): readonly TemplateResult[] {

@@ -8,6 +8,8 @@ export interface Desk {
   readonly page: Extent;
   /** The room that the texts leave for the ring. */
   readonly ring: Extent;
+  /** How many messages are scrolled out of sight. */
+  readonly hidden: { readonly above: number; readonly below: number };
   readonly say: Say;
   readonly send: (wish: Wish) => void;
   /** Changes the page's own state. `focus` names the element that gets the focus. */

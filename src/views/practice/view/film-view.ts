@@ -1,9 +1,9 @@
-import { html, type TemplateResult } from "lit";
-import { filmPlaceText } from "../announcement.ts";
+import { html, nothing, type TemplateResult } from "lit";
+import { filmPlaceText, wordsAtStop } from "../announcement.ts";
 import type { Film } from "../board.ts";
-import { numbersInFilm } from "../page-state.ts";
+import { nextStopIn, numbersInFilm, playingFrom } from "../page-state.ts";
 import type { PracticeScreen } from "../protocol.ts";
-import { nextButton, pageButton, paragraphsView } from "./controls.ts";
+import { anotherButton, nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { playView } from "./play-view.ts";
 
@@ -15,22 +15,18 @@ export function filmView(film: Film, screen: PracticeScreen, desk: Desk): Templa
     screen.exercise.kind === "puzzle" ? say("Back to the Puzzle") : say("Back to the Question");
   const back = { name: "back", label, icon: "arrow-left", shortcut: "Escape" };
   const numbers = numbersInFilm(film, state.frame);
-  const ending = isOver && film.conclusion.length > 0 ? conclusionView(film, screen, desk) : null;
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${film.title}</h1>
       ${pageButton(back, () => send({ kind: "closeFilm" }))}
     </div>
-    ${playerView(film, isOver, desk)}
-    ${frame === undefined ? ending : playView({ frame, numbers, offers: [], isFilm: true }, ending, desk)}
+    ${playerView(film, isOver, desk)} ${stopView(film, isOver, screen, desk)}
+    ${frame === undefined ? nothing : playView({ frame, numbers, offers: [], moves: state.frame, isFilm: true }, desk)}
   `;
 }
 
-function playerView(
-  { frames }: Film,
-  isOver: boolean,
-  { say, state, change }: Desk,
-): TemplateResult {
+function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): TemplateResult {
+  const { frames } = film;
   const { frame, isPlaying } = state;
   const last = frames.length - 1;
   const go = (to: number) => change({ frame: to, isPlaying: false });
@@ -56,10 +52,17 @@ function playerView(
     : isPlaying
       ? { label: say("Pause"), icon: "debug-pause" }
       : { label: say("Play"), icon: "play" };
+  const stop = nextStopIn(film, frame);
+  const skip = {
+    name: "skip",
+    label: stop < last ? say("Skip to the Rule") : say("Skip to the End"),
+    icon: "debug-continue",
+    isOff: isOver,
+  };
   const place = filmPlaceText(frame, frames.length, say);
   return html`<div class="player">
     ${pageButton({ ...earlier, tip: earlier.label }, () => go(frame - 1))}
-    ${pageButton({ ...play, name: "play" }, () => change(isOver ? { frame: 0, isPlaying: true } : { isPlaying: !isPlaying }))}
+    ${pageButton({ ...play, name: "play" }, () => change(isOver ? playingFrom(film, 0) : { isPlaying: !isPlaying }))}
     ${pageButton({ ...later, tip: later.label }, () => go(frame + 1))}
     <input
       type="range"
@@ -72,16 +75,36 @@ function playerView(
       @input=${({ target }: Event) => target instanceof HTMLInputElement && go(target.valueAsNumber)}
     />
     <span class="tally">${place}</span>
+    ${pageButton(skip, () => go(stop))}
   </div>`;
 }
 
-function conclusionView({ conclusion }: Film, screen: PracticeScreen, desk: Desk): TemplateResult {
-  const { say } = desk;
+function stopView(
+  film: Film,
+  isOver: boolean,
+  screen: PracticeScreen,
+  desk: Desk,
+): TemplateResult | typeof nothing {
+  const { say, state, change } = desk;
+  const words = wordsAtStop(film, state.frame);
+  if (words.length === 0) return nothing;
+  const playOn = { name: "playOn", label: say("Play On"), icon: "play", isPrimary: true };
+  const onward = isOver
+    ? onwardButtons(screen, desk)
+    : pageButton(playOn, () => change(playingFrom(film, state.frame + 1), "play"));
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">
-      <h2 id="conclusion">${say("What this shows")}</h2>
-      ${nextButton(screen, true, desk)}
+      <h2 id="conclusion">${isOver ? say("What this shows") : say("Here the rule steps in")}</h2>
+      <div class="buttons">${onward}</div>
     </div>
-    <div class="ending-words" tabindex="0">${paragraphsView(conclusion)}</div>
+    <div class="ending-words" tabindex="0">${paragraphsView(words)}</div>
   </section>`;
+}
+
+/** The main button leaves the exercise only when it is done. */
+function onwardButtons(screen: PracticeScreen, desk: Desk): TemplateResult | typeof nothing {
+  const { exercise } = screen;
+  if (exercise.kind === "puzzle") return nextButton(screen, exercise.win !== null, desk);
+  const { earned, needed } = exercise.progress;
+  return earned < needed ? anotherButton(true, desk) : nextButton(screen, true, desk);
 }

@@ -2,11 +2,12 @@
 // - `data-name`: the same element has the same name on every screen.
 // - `data-group`: its buttons are one stop of the Tab key, and the arrow keys go between them.
 // - `data-line`: a node or a message in a group. It takes the focus when its button goes away.
+// - `data-harmful`: a button that the keys lead to only if its line has no other one, or by the arrows.
 
 /**
  * Draws the page, and gives the focus to the element with the wanted name. Without one, the focus stays. If
- * its button has gone, it goes to the button's line and not to another button, so that a second Enter makes
- * no move that nobody wanted.
+ * its button has gone, it goes to the line of a new message or to the button's line. It never goes to
+ * another button, so that a second Enter makes no move that nobody wanted.
  */
 export function keepingFocus(
   main: HTMLElement,
@@ -29,6 +30,7 @@ export function keepingFocus(
   const target =
     named(wanted) ??
     named(names[0]) ??
+    lines.find((each) => each.matches(".is-new")) ??
     named(names[1]) ??
     lines[place] ??
     lines.at(-1) ??
@@ -49,9 +51,9 @@ export function chooseTabStop(group: Element): void {
   const buttons = buttonsOf(group);
   const active = group.contains(document.activeElement) ? document.activeElement : null;
   const stop =
-    buttons.find((button) => active?.contains(button)) ??
+    (active === null ? undefined : mainButtonOf(active)) ??
     buttons.find((button) => button.getAttribute("tabindex") === "0") ??
-    buttons[0];
+    mainButtonOf(group);
   for (const button of buttons) button.tabIndex = button === stop ? 0 : -1;
 }
 
@@ -65,6 +67,9 @@ export function buttonAfterKey(
   const at = buttons.findIndex((button) => button === active);
   const own = buttonsOf(active)[0];
   switch (key) {
+    case "Enter":
+      // A line or a group has nothing to press, so the key leads to the nearest move.
+      return at >= 0 ? undefined : (mainButtonOf(active) ?? mainButtonOf(group) ?? firstMove());
     case "Home":
       return buttons[0];
     case "End":
@@ -91,6 +96,17 @@ function inOtherLine(group: Element, active: Element, step: 1 | -1): HTMLElement
   if (here === undefined || there === undefined || here === there) return undefined;
   const column = buttonsOf(here).findIndex((button) => button === active);
   return buttonsOf(there)[Math.max(column, 0)] ?? buttonsOf(there).at(-1);
+}
+
+/** The element itself if it is a button. */
+function mainButtonOf(element: Element): HTMLElement | undefined {
+  if (element instanceof HTMLButtonElement) return element;
+  const buttons = buttonsOf(element);
+  return buttons.find((button) => !button.hasAttribute("data-harmful")) ?? buttons[0];
+}
+
+function firstMove(): HTMLElement | undefined {
+  return document.querySelector<HTMLElement>(".move:not([data-harmful])") ?? undefined;
 }
 
 function buttonsOf(within: Element): readonly HTMLElement[] {

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Say } from "../../wording/index.ts";
-import type { Board, BoardNode, Spot } from "../board.ts";
+import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
 import { standingWords, votersWords, voteWords } from "../node-words.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entrySignView, nodeSignView } from "./signs.ts";
@@ -85,8 +85,12 @@ export function logTable(table: LogTable, say: Say): TemplateResult {
   </div>`;
 }
 
-/** What the looks of the entries mean, as far as this board has them. */
-export function logKey({ nodes }: Board, say: Say): TemplateResult {
+/** What the looks of the entries and the marks mean, as far as this board has them. */
+export function logKey(
+  { board: { nodes }, marked }: Pick<BoardFrame, "board" | "marked">,
+  markText: string,
+  say: Say,
+): TemplateResult {
   const size = { width: 26, height: 18, hasCommand: false };
   const looks = new Set(
     nodes.flatMap((node) => node.log.map((_, at) => isCommittedOn(node, at + 1))),
@@ -94,11 +98,14 @@ export function logKey({ nodes }: Board, say: Say): TemplateResult {
   const term = nodes.find(({ log }) => log.length > 0)?.log[0]?.term ?? 1;
   const item = (look: boolean | null, text: string) =>
     looks.has(look)
-      ? html`<span>${entrySignView({ term, text: "" }, look, size)}${text}</span>`
+      ? html`<span
+          >${entrySignView({ term, text: "" }, look, size)}${look ? html`<i class="commit-bar"></i>` : nothing}${text}</span
+        >`
       : nothing;
   return html`<p class="log-key" aria-hidden="true">
     <span>${looks.size === 0 ? say("The logs are empty.") : say("An entry shows its term.")}</span>
-    ${item(true, say("committed"))}${item(false, say("not known to be committed"))}
+    ${item(true, say("committed up to here"))}${item(false, say("not known to be committed"))}
+    ${marked.every(({ kind }) => kind === "message") ? nothing : html`<span><i class="mark-sign"></i>${markText}</span>`}
   </p>`;
 }
 
@@ -127,7 +134,7 @@ function columnsOf({ board, width, height }: LogTable, indexes: readonly number[
 function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
   const voters = votersWords(node, board, say);
-  return html`${hasSign ? nodeSignView(node, board) : nothing}
+  return html`${hasSign ? nodeSignView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>

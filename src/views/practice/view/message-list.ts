@@ -4,23 +4,26 @@ import type { Say } from "../../wording/index.ts";
 import type { Board, BoardMessage, Spot } from "../board.ts";
 import { nameOnBoard } from "../node-words.ts";
 import { spotKey } from "../spots.ts";
-import { moveButtons, offersAt } from "./controls.ts";
+import { iconView, moveButtons } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
-import { messageSignView, termStyle } from "./signs.ts";
+import { termStyle } from "./signs.ts";
 
-/** The waiting messages, each with the number that it has in the picture. */
+/** The waiting messages, and then those that can arrive again. Each has the number that it has in the picture. */
 export function messageList(play: Play, desk: Desk): TemplateResult {
-  const { say } = desk;
+  const { say, hidden } = desk;
   const numberOf = ({ key }: BoardMessage) => play.numbers.get(key)?.number ?? 0;
   const messages = play.frame.board.messages.toSorted(
     (one, other) => numberOf(one) - numberOf(other),
   );
+  const rows = (isDelivered: boolean) =>
+    repeat(
+      messages.filter((each) => each.isDelivered === isDelivered),
+      numberOf,
+      (message) => letterView(message, numberOf(message), play, desk),
+    );
+  const waiting = messages.filter(({ isDelivered }) => !isDelivered).length;
   const canAct = play.offers.length > 0;
-  const advice =
-    messages.length === 0
-      ? say("No message waits. Make a move at a node.")
-      : say("A message that you leave alone is held.");
   return html`<section
     class="network"
     data-group
@@ -28,19 +31,33 @@ export function messageList(play: Play, desk: Desk): TemplateResult {
     tabindex="-1"
     aria-labelledby="network"
   >
-    <h2 id="network">
-      ${say("In the network")}
-      ${messages.length === 0 ? nothing : html`<span class="count">${messages.length}</span>`}
-    </h2>
+    <div class="network-head">
+      <h2 id="network">${say("Messages on their way")} <span class="count">${waiting}</span></h2>
+      ${hidden.above === 0 ? nothing : moreView(-1, say("{0} more", hidden.above))}
+    </div>
     <ul
       class="letters"
       tabindex=${canAct || messages.length === 0 ? nothing : 0}
       aria-labelledby="network"
     >
-      ${repeat(messages, numberOf, (message) => letterView(message, numberOf(message), play, desk))}
-      ${canAct ? html`<li class="advice">${advice}</li>` : nothing}
+      ${waiting === 0 ? html`<li class="advice">${say("None at the moment.")}</li>` : nothing}
+      ${rows(false)}
+      ${waiting === messages.length ? nothing : html`<li class="advice">${say("Arrived already, and can arrive again")}</li>`}
+      ${rows(true)}
     </ul>
+    ${hidden.below === 0 ? nothing : moreView(1, say("{0} more below", hidden.below))}
   </section>`;
+}
+
+/** Only for the pointer. The arrow keys and screen readers reach each row by themselves. */
+function moreView(direction: 1 | -1, text: string): TemplateResult {
+  const scroll = () => {
+    const list = document.querySelector(".letters");
+    list?.scrollBy({ top: direction * list.clientHeight * 0.7 });
+  };
+  return html`<p class="more" aria-hidden="true" data-repeats @click=${scroll}>
+    ${iconView(direction > 0 ? "chevron-down" : "chevron-up")}${text}
+  </p>`;
 }
 
 function letterView(message: BoardMessage, number: number, play: Play, desk: Desk): TemplateResult {
@@ -55,19 +72,17 @@ function letterView(message: BoardMessage, number: number, play: Play, desk: Des
     data-spot=${spotKey(spot)}
     tabindex="-1"
   >
-    <span class="number">${number}</span>
-    ${letterSign(message)} ${routeView(message, play.frame.board, say)}
-    <p class="says" title=${[message.kind, ...fields].join("\n")}>
-      ${message.says}${message.isDelivered ? html` <span class="muted">${say("(has arrived)")}</span>` : nothing}
-    </p>
-    ${moveButtons(offersAt(play.offers, spot), desk)}
+    <span class="tag" title=${say("Message {0}, sent in term {1}", number, message.term)}>
+      <span class="number">${number}</span><span class="mono">t${message.term}</span>
+    </span>
+    <div class="letter-words">
+      ${routeView(message, play.frame.board, say)}
+      <p class="says" title=${[message.kind, ...fields].join("\n")}>
+        ${message.success === null ? nothing : iconView(message.success ? "check" : "close")}${message.says}
+      </p>
+    </div>
+    ${moveButtons(play, spot, desk)}
   </li>`;
-}
-
-export function letterSign(message: BoardMessage): TemplateResult {
-  return html`<svg class="letter-sign" viewBox="-13 -13 26 26" aria-hidden="true">
-    ${messageSignView(message, 0)}
-  </svg>`;
 }
 
 export function routeView(message: BoardMessage, board: Board, say: Say): TemplateResult {
@@ -79,9 +94,21 @@ export function routeView(message: BoardMessage, board: Board, say: Say): Templa
   </span>`;
 }
 
-/** Scrolls to the messages that the last move has sent, unless the player is at work in the list. */
+/** How many rows of the list are cut off or out of sight. */
+export function hiddenMessages(main: HTMLElement): Desk["hidden"] {
+  const { scrollTop = 0, clientHeight = 0 } = main.querySelector(".letters") ?? {};
+  const rows = [...main.querySelectorAll<HTMLElement>(".letter")];
+  // The sizes are rounded, and a row has this much padding.
+  const slack = 2;
+  return {
+    above: rows.filter(({ offsetTop }) => offsetTop < scrollTop - slack).length,
+    below: rows.filter((row) => row.offsetTop + row.offsetHeight > scrollTop + clientHeight + slack)
+      .length,
+  };
+}
+
+/** Scrolls to the messages that the last move has sent. If they do not all fit, the first ones are shown. */
 export function showNewMessages(main: HTMLElement): void {
-  if (main.querySelector(".network:is(:hover, :focus-within)") !== null) return;
   for (const letter of [...main.querySelectorAll(".letter.is-new")].toReversed())
     showInList(letter);
 }

@@ -8,7 +8,14 @@ export interface Play {
   readonly frame: BoardFrame;
   readonly numbers: MessageNumbers;
   readonly offers: readonly MoveOffer[];
+  /** How many moves have led to this frame. */
+  readonly moves: number;
   readonly isFilm: boolean;
+}
+
+/** The first move of a puzzle, if the player has no choice. The page then asks for that click. */
+export function invitedMove({ moves, offers }: Play): MoveOffer | undefined {
+  return moves === 0 && offers.length === 1 ? offers[0] : undefined;
 }
 
 /** The classes that a message has both in the picture and in the list. */

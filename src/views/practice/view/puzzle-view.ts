@@ -10,28 +10,38 @@ export function puzzleView(
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
-  const { title, frame, offers, win } = puzzle;
+  const { title, frame, offers, made, win } = puzzle;
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
       ${toolsView(puzzle, desk)}
     </div>
     ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
-    ${playView({ frame, offers, numbers: desk.state.numbers, isFilm: false }, null, desk)}
+    ${playView({ frame, offers, numbers: desk.state.numbers, moves: made.length, isFilm: false }, desk)}
   `;
 }
 
 function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
-  const { goal, without } = puzzle;
+  const { goal, without, deadEnd } = puzzle;
   const { say } = desk;
+  const rule = html`<p class="rule">
+    ${without === null ? say("The nodes keep every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without)}`}
+  </p>`;
   return html`<div class="brief">
     ${storyView(puzzle, desk)}
     <div class="task">
       <p class="goal">${say("Goal: {0}", goal)}</p>
-      <p class="rule">
-        ${without === null ? say("The nodes keep every rule.") : html`<b>${say("Rule left out:")}</b> ${sentenceView(without)}`}
-      </p>
+      ${deadEnd === null ? rule : deadEndView(deadEnd, desk)}
     </div>
+  </div>`;
+}
+
+function deadEndView(text: string, { say, send }: Desk): TemplateResult {
+  const undo = { name: "undoDeadEnd", label: say("Undo"), icon: "discard", isPrimary: true };
+  return html`<div class="rule dead-end">
+    ${iconView("warning")}
+    <p>${text}</p>
+    ${pageButton(undo, () => send({ kind: "undo" }))}
   </div>`;
 }
 
@@ -102,10 +112,14 @@ function winView(
   };
   const solution = { name: "solution", label: say("Our Solution"), icon: "play" };
   return html`<section class="ending is-win" aria-labelledby="win">
-    <h2 id="win" data-name="win" tabindex="-1">${iconView("pass-filled")}${say("Goal reached")}</h2>
+    <div class="ending-head">
+      <h2 id="win" data-name="win" tabindex="-1">
+        ${iconView("pass-filled")}${say("Goal reached")}
+      </h2>
+      ${shortest === 0 ? nothing : html`<p class="muted">${say("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
+    </div>
     <div class="ending-words">${paragraphsView(win)}</div>
     <div class="buttons">
-      ${shortest === 0 ? nothing : html`<p class="score">${say("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
       ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}
       ${nextButton(screen, without === null, desk)}

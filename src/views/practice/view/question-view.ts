@@ -12,34 +12,56 @@ import type {
   ShownPart,
 } from "../protocol.ts";
 import { hasSpot, spotKey } from "../spots.ts";
-import { iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
+import { anotherButton, iconView, nextButton, pageButton, paragraphsView } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { logKey, logTable } from "./log-table.ts";
-import { letterSign, routeView } from "./message-list.ts";
+import { routeView } from "./message-list.ts";
 
 export function questionView(
   question: QuestionScreen,
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
-  const { title, tally, situation, board, parts } = question;
+  const { title, progress, situation, board, parts, partCount } = question;
   const shown = parts.slice(0, desk.state.part + 1);
   const current = shown.at(-1);
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
-      <span class="tally">${tally}</span>
+      ${progressView(progress, desk.say)}
     </div>
     <p class="situation">${situation}</p>
-    <div class="quiz">
+    <div class=${`quiz${isSideBySide(board, desk) ? " is-wide" : ""}`}>
       ${boardView(board, current, desk)}
       <div class="parts">
-        ${shown.slice(0, -1).map(earlierPartView)}
-        ${current === undefined ? nothing : partView(current, desk)}
+        ${shown.slice(0, -1).map((part, at) => earlierPartView(part, at, desk.say))}
+        ${current === undefined ? nothing : partView(current, partCount === null || partCount === 1 ? "" : desk.say("Part {0} of {1}", shown.length, partCount), desk)}
         <div class="buttons onward">${onwardButtons(question, screen, desk)}</div>
       </div>
     </div>
   `;
+}
+
+/** A tall board stands beside the parts if the page is wide. A flat one takes the whole width above them. */
+function isSideBySide({ nodes }: Board, { page }: Desk): boolean {
+  return page.width >= 1000 && page.height >= 560 && nodes.length > 2;
+}
+
+/** A task may ask for more right answers than a row of dots can show. */
+const mostDots = 10;
+
+function progressView({ earned, needed }: QuestionScreen["progress"], say: Say): TemplateResult {
+  const left = needed - earned;
+  const dots = Array.from({ length: needed > mostDots ? 0 : needed }, (_, at) =>
+    iconView(at < earned ? "pass-filled" : "circle-large-outline"),
+  );
+  const text =
+    left <= 0
+      ? say("Done")
+      : left === 1
+        ? say("1 right answer to go")
+        : say("{0} right answers to go", left);
+  return html`<p class="progress">${dots}<span>${text}</span></p>`;
 }
 
 function boardView(board: Board, part: ShownPart | undefined, desk: Desk): TemplateResult {
@@ -62,15 +84,18 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
       >${content}</span
     >`;
   };
+  const isBeside = isSideBySide(board, desk);
   const isLarge = page.width >= 1000;
   const logs = {
     board,
     marked,
     wrap,
-    width: page.width - (isLarge ? 400 : page.width < 600 ? 36 : 310),
+    width: isBeside
+      ? page.width * 0.54 - 265
+      : page.width - (isLarge ? 400 : page.width < 600 ? 36 : 310),
     height: Math.min(
-      isLarge ? 52 : 36,
-      (page.height * (isLarge ? 0.24 : 0.21)) / board.nodes.length,
+      isLarge ? 62 : 36,
+      (page.height * (isBeside ? 0.42 : 0.21)) / board.nodes.length,
     ),
     indexes: [...spots, ...marked].flatMap((spot) => ("index" in spot ? spot.index : [])),
     tellsState: true,
@@ -82,34 +107,50 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
     </div>`;
   };
   return html`<div class="exhibit">
-    <div class="log-room">${logTable(logs, say)}${logKey(board, say)}</div>
+    <div class="log-room">
+      ${logTable(logs, say)}${logKey({ board, marked }, say("asked about"), say)}
+    </div>
     ${board.messages.map(letter)}
   </div>`;
 }
 
 function fieldsView(message: BoardMessage, board: Board, say: Say): TemplateResult {
   return html`<span class="letter-head"
-      >${letterSign(message)}${routeView(message, board, say)} <b>${message.kind}</b></span
+      >${iconView("mail")}${routeView(message, board, say)} <b>${message.kind}</b></span
     >
     <span class="fields">
       ${message.fields.map(([name, value]) => html`<span class="field"><span class="muted">${name}</span> <b>${value}</b></span>`)}
     </span>`;
 }
 
-/** A part that is done shows its right answer, on which the later parts may build. */
-function earlierPartView({ prompt, options, outcome }: ShownPart): TemplateResult {
-  const right = options.filter(({ id }) => outcome?.right.includes(id));
+/** A part that is done shows what was picked, and its right answer, on which the later parts may build. */
+function earlierPartView(part: ShownPart, at: number, say: Say): TemplateResult | typeof nothing {
+  const { prompt, outcome } = part;
+  if (outcome === null) return nothing;
+  const { isRight, picked, right, why } = outcome;
   return html`<details class="earlier">
-    <summary>${prompt} <b>→ ${right.map(({ label }) => label).join(", ")}</b></summary>
-    <div class="why">${paragraphsView(outcome?.why ?? [])}</div>
+    <summary>
+      <b class=${`grade ${isRight ? "is-right" : "is-wrong"}`}
+        >${isRight ? say("Part {0} was right.", at + 1) : say("Part {0} was not right.", at + 1)}</b
+      >
+      ${prompt} ${say("You picked:")} <b>${labelsOf(part, picked)}.</b>
+      ${isRight ? nothing : html`${say("Right answer:")} <b>${labelsOf(part, right)}.</b>`}
+    </summary>
+    <div class="why">${paragraphsView(why)}</div>
   </details>`;
 }
 
-function partView(part: ShownPart, desk: Desk): TemplateResult {
+function labelsOf({ options }: ShownPart, ids: readonly string[]): string {
+  return options.flatMap(({ id, label }) => (ids.includes(id) ? label : [])).join(", ");
+}
+
+function partView(part: ShownPart, place: string, desk: Desk): TemplateResult {
   const { prompt, options, outcome } = part;
   const worded = options.filter((option) => option.at === null);
   return html`<section class="part">
-    <h2 data-name="prompt" tabindex="-1">${prompt}</h2>
+    <h2 data-name="prompt" tabindex="-1">
+      ${place === "" ? nothing : html`<span class="step">${place}</span> `}${prompt}
+    </h2>
     ${
       outcome === null
         ? html`<p class="muted">${howToPick(part, desk.say)}</p>
@@ -124,28 +165,28 @@ function partView(part: ShownPart, desk: Desk): TemplateResult {
 function howToPick({ picks, options }: ShownPart, say: Say): string {
   if (options.every(({ at }) => at === null)) return "";
   return picks === "one"
-    ? say("Pick one in the picture.")
-    : say("Pick all that apply in the picture.");
+    ? say("Click one in the table.")
+    : say("Click all that apply in the table.");
 }
 
-function outcomeView(part: ShownPart, { isRight, why }: PartOutcome, desk: Desk): TemplateResult {
-  const chip = (option: Option) => {
-    const state = optionState(part, [], option.id);
-    if (state === "left") return nothing;
-    const words = html`<span class=${state === "right" ? "visually-hidden" : "muted"}
-      >${stateWords(state, part, desk.say)}</span
-    >`;
-    return html`<li class=${`chip is-${state}`}>
-      ${badgeView(state)}<span>${option.label} ${words}</span>
-    </li>`;
+function outcomeView(part: ShownPart, outcome: PartOutcome, { say }: Desk): TemplateResult {
+  const { isRight, picked, right, why } = outcome;
+  const chip = ({ id, label }: Option) => {
+    const state = optionState(part, [], id);
+    return html`<li class=${`chip is-${state}`}>${badgeView(state)}<span>${label}</span></li> `;
   };
+  const line = (title: string, ids: readonly string[]) =>
+    html`<div class="answer">
+      <span class="muted">${title}</span>
+      <ul>
+        ${part.options.filter(({ id }) => ids.includes(id)).map(chip)}
+      </ul>
+    </div>`;
   return html`<div class="outcome">
       <p class=${`verdict ${isRight ? "is-right" : "is-wrong"}`} data-name="verdict" tabindex="-1">
-        ${verdictText(isRight, desk.say)}
+        ${verdictText(isRight, say)}
       </p>
-      <ul>
-        ${part.options.map(chip)}
-      </ul>
+      ${line(say("You picked:"), picked)} ${isRight ? nothing : line(say("Right answer:"), right)}
     </div>
     <div class="why">${paragraphsView(why)}</div>`;
 }
@@ -183,7 +224,7 @@ function pick(option: Option, part: ShownPart, { state, change }: Desk): void {
 
 function badgeView(state: OptionState): TemplateResult {
   const icon =
-    state === "right" ? "check" : state === "wrong" ? "close" : state === "missed" ? "add" : null;
+    state === "right" || state === "missed" ? "check" : state === "wrong" ? "close" : null;
   return html`<span class="badge">${icon === null ? nothing : iconView(icon)}</span>`;
 }
 
@@ -194,7 +235,7 @@ function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string 
     case "wrong":
       return say("(wrong)");
     case "missed":
-      return picks === "one" ? say("(the right answer)") : say("(missed)");
+      return picks === "one" ? say("(the right answer)") : say("(right, but not picked)");
     case "open":
     case "picked":
     case "left":
@@ -205,15 +246,16 @@ function stateWords(state: OptionState, { picks }: ShownPart, say: Say): string 
 }
 
 function onwardButtons(
-  { parts, isRight, isDone }: QuestionScreen,
+  { parts, isRight, progress }: QuestionScreen,
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
   const { say, send, change, state } = desk;
   if (state.part < parts.length - 1) {
     const part = state.part + 1;
-    return pageButton({ name: "continue", label: say("Continue"), isPrimary: true }, () =>
-      change({ part }, "prompt"),
+    return pageButton(
+      { name: "continue", label: say("Continue to Part {0}", part + 1), isPrimary: true },
+      () => change({ part }, "prompt"),
     );
   }
   if (isRight === null) {
@@ -227,13 +269,9 @@ function onwardButtons(
     return pageButton(check, () => send({ kind: "answer", picked }));
   }
   const proof = { name: "proof", label: say("Show Me"), icon: "play", isPrimary: !isRight };
-  const another = {
-    name: "another",
-    label: say("Another Question"),
-    icon: "refresh",
-    isPrimary: isRight && !isDone,
-  };
-  return html`${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
-  ${pageButton(another, () => send({ kind: "another" }))}
-  ${nextButton(screen, isRight && isDone, desk)}`;
+  const isDone = progress.earned >= progress.needed;
+  const isSpoiled = !isRight && parts.at(-1)?.outcome?.isRight === true;
+  return html`${isSpoiled ? html`<p class="muted">${say("A question counts only if all its parts are right.")}</p>` : nothing}
+  ${pageButton(proof, () => send({ kind: "play", film: "proof" }))}
+  ${anotherButton(isRight && !isDone, desk)} ${nextButton(screen, isRight && isDone, desk)}`;
 }

@@ -21,7 +21,7 @@ import { hasSpot, spotKey } from "../spots.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
-import { lookOfNode, messageSignView, termStyle } from "./signs.ts";
+import { lookOfNode, termStyle } from "./signs.ts";
 
 /**
  * The nodes in a ring, with the waiting messages on their links. The rows of the logs and the list of
@@ -30,7 +30,10 @@ import { lookOfNode, messageSignView, termStyle } from "./signs.ts";
 export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateResult {
   const { say } = desk;
   const { board } = play.frame;
-  const plan = ringPlan(board, { ...desk.ring, beside });
+  const weightOf = ({ key, isDelivered }: BoardMessage) =>
+    hasSpot(play.frame.marked, { kind: "message", key }) ? 2 : isDelivered ? 0 : 1;
+  const messages = board.messages.toSorted((one, other) => weightOf(one) - weightOf(other));
+  const plan = ringPlan({ ...board, messages }, { ...desk.ring, beside });
   const places = [...plan.nodes.values()];
   const links = places.flatMap((from, at) =>
     places.slice(at + 1).map((to) => `M${from.x} ${from.y}L${to.x} ${to.y}`),
@@ -66,7 +69,7 @@ const designed = 29;
 
 function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
-  const look = lookOfNode(node, frame.board);
+  const look = lookOfNode(node);
   const { outline, inner, mark } = roleShape(look, designed);
   const spot: Spot = { kind: "node", node: node.id };
   const room = roomForName(designed);
@@ -86,12 +89,13 @@ function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateRes
 /** What a node has on its outer side. */
 function besideView(
   node: BoardNode,
-  { frame, offers }: Play,
+  play: Play,
   plan: RingPlan,
   beside: Beside,
   desk: Desk,
 ): TemplateResult {
   const { say } = desk;
+  const { frame } = play;
   const spot: Spot = { kind: "node", node: node.id };
   const { side, style } = placeBeside(
     plan.nodes.get(node.id) ?? plan.centre,
@@ -102,7 +106,8 @@ function besideView(
   const voters = votersWords(node, frame.board, say);
   const state = html`<p class="standing" aria-hidden="true">${roleWord(node, say)}</p>
     <p class="vote" title=${voters}>
-      ${voteWords(node, frame.board, say)} <span class="visually-hidden">${voters}</span>
+      ${voteWords(node, frame.board, say) || (play.isFilm ? "" : say("has not voted"))}
+      <span class="visually-hidden">${voters}</span>
     </p>`;
   return html`<li
     class=${`beside is-${side}`}
@@ -113,13 +118,12 @@ function besideView(
     tabindex="-1"
   >
     <span class="visually-hidden">${node.name}: ${standingWords(node, say)}</span>
-    ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(offersAt(offers, spot), desk)}
+    ${beside === "stateAndMoves" ? state : nothing} ${moveButtons(play, spot, desk)}
   </li>`;
 }
 
-/** The buttons begin at a fixed corner, so that the first ones stay put when others come and go. */
 function placeBeside({ x, y }: Xy, { centre, radius }: RingPlan, beside: Beside, width: number) {
-  const away = radius * 1.3 + 6;
+  const away = radius * 1.3 + 5;
   const isLeft = x < centre.x - 1;
   const isTop = !isLeft && x < centre.x + 1 && y <= centre.y;
   if (beside === "moves") {
@@ -129,27 +133,27 @@ function placeBeside({ x, y }: Xy, { centre, radius }: RingPlan, beside: Beside,
       ? { side: "right", style: `left: 0; right: 51%; ${top}` }
       : { side: "left", style: `left: 51%; right: 0; ${top}` };
   }
-  if (isTop) return { side: "top", style: `left: ${x + away}px; right: 0; top: 0` };
+  if (isTop) return { side: "top", style: `left: ${x + away}px; right: 0; top: ${y - 26}px` };
   return isLeft
-    ? { side: "left", style: `left: 0; right: ${width - x + away}px; top: ${y - 40}px` }
-    : { side: "right", style: `left: ${x + away}px; right: 0; top: ${y - 40}px` };
+    ? { side: "left", style: `left: 0; right: ${width - x + away}px; top: ${y - 30}px` }
+    : { side: "right", style: `left: ${x + away}px; right: 0; top: ${y - 30}px` };
 }
 
 function wayView(
   message: BoardMessage,
   play: Play,
-  { tokens }: RingPlan,
+  { ways, tokens }: RingPlan,
 ): TemplateResult | typeof nothing {
-  const token = tokens.get(message.key);
-  if (token === undefined) return nothing;
-  const { from, to, degrees, shape } = token;
+  const way = ways.get(message.key);
+  if (way === undefined) return nothing;
+  const { from, to, degrees } = way;
   return svg`<g
-    class=${`way ${messageClasses(message, play)}${shape === null ? " is-bare" : ""}`}
+    class=${`way ${messageClasses(message, play)}${tokens.has(message.key) ? "" : " is-behind"}${tokens.size > 6 ? " is-one-of-many" : ""}`}
     data-spot=${spotKey({ kind: "message", key: message.key })}
     .style=${termStyle(message.term)}
   >
     <path class="flight-way" d=${`M${from.x} ${from.y}L${to.x} ${to.y}`} />
-    <path class="way-head" d="M1 0l-9 -4.5v9z" transform=${`translate(${to.x} ${to.y}) rotate(${degrees})`} />
+    <path class="way-head" d="M1 0l-10 -5v10z" transform=${`translate(${to.x} ${to.y}) rotate(${degrees})`} />
   </g>`;
 }
 
@@ -159,27 +163,27 @@ function tokenView(
   plan: RingPlan,
   desk: Desk,
 ): TemplateResult | typeof nothing {
-  const token = plan.tokens.get(message.key);
-  if (token === undefined) return nothing;
-  const { shape, number, to, degrees } = token;
+  const [token, way] = [plan.tokens.get(message.key), plan.ways.get(message.key)];
+  if (token === undefined || way === undefined) return nothing;
   const spot: Spot = { kind: "message", key: message.key };
   const delivery = offersAt(play.offers, spot).find(isDelivery);
   const placed = ({ x, y }: Xy) => `translate(${x}px, ${y}px) scale(${plan.scale})`;
-  const length = shape === null ? 0 : tokenLength;
-  const angle = (degrees * Math.PI) / 180;
-  const ahead = `translate(${length * Math.cos(angle)} ${length * Math.sin(angle)}) scale(0.8)`;
+  const half = token.isLong ? tokenLength / 2 : 0;
   const capsule = (name: string, radius: number) =>
-    svg`<rect class=${name} x=${-radius} y=${-radius} width=${length + 2 * radius} height=${2 * radius} rx=${radius} transform=${`rotate(${degrees})`} />`;
+    svg`<rect class=${name} x=${-half - radius} y=${-radius} width=${2 * (half + radius)} height=${2 * radius} rx=${radius} />`;
+  const others =
+    token.others === 0 ? [] : [desk.say("The list has {0} more on this link.", token.others)];
   return svg`<g
     class=${`token ${messageClasses(message, play)}${delivery === undefined ? "" : " is-offered"}`}
     data-spot=${spotKey(spot)}
-    data-goal=${placed(to)}
-    .style=${`${termStyle(message.term)}; transform: ${placed(number)}`}
+    data-goal=${placed(way.to)}
+    .style=${`${termStyle(message.term)}; transform: ${placed(token.at)}`}
     @click=${delivery === undefined ? nothing : () => sendMove(delivery, desk)}
   >
-    <title>${delivery?.description ?? message.says}</title>
+    <title>${[delivery?.description ?? message.says, ...others].join("\n")}</title>
+    ${token.others === 0 ? nothing : svg`<g class="pile" transform="translate(3 -3)">${capsule("capsule", tokenRadius - 0.7)}</g>`}
     ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}
-    <text class="number-text" y="4.3">${play.numbers.get(message.key)?.number}</text>
-    ${shape === null ? nothing : svg`<g transform=${ahead}>${messageSignView(message, degrees)}</g>`}
+    <text class="number-text" x=${-half * 0.85} y="4.2">${play.numbers.get(message.key)?.number}</text>
+    ${token.isLong ? svg`<text class="term-text mono" x=${half * 0.95} y="3.8">${token.others === 0 ? `t${message.term}` : `+${token.others}`}</text>` : nothing}
   </g>`;
 }

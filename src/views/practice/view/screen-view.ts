@@ -11,7 +11,10 @@ export function screenView(screen: PracticeScreen, desk: Desk): TemplateResult {
   const { say, send } = desk;
   return html`
     <div class="place">
-      <span>${place}</span>
+      <span class="where">${place}</span>
+      <span class="keys"
+        >${film === null ? say("Tab: next group · Arrow keys: within a group · Enter: press") : say("← →: previous or next move · Escape: back")}</span
+      >
       ${
         lesson === null
           ? nothing

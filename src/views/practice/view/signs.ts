@@ -1,41 +1,26 @@
-import { html, svg, type TemplateResult } from "lit";
+import { html, type TemplateResult } from "lit";
 import {
   CellMark,
-  flightShape,
-  flightSign,
   NodeSign,
   termColour,
   type CellSize,
   type NodeLook,
 } from "../../panel/view/index.ts";
-import type { Board, BoardEntry, BoardMessage, BoardNode } from "../board.ts";
+import type { BoardEntry, BoardNode } from "../board.ts";
 
-// The signs of the cluster panel for nodes, messages and entries, in larger sizes.
+// The signs of the cluster panel for nodes and entries, in larger sizes.
 
-export function lookOfNode({ role, isUp, currentTerm }: BoardNode, { nodes }: Board): NodeLook {
-  const term = currentTerm ?? 0;
-  const isStale =
-    role === "leader" && nodes.some((other) => other.isUp && (other.currentTerm ?? 0) > term);
-  return { role: role ?? "follower", isDown: !isUp, isStale, term };
+/** A leader keeps its crown until it steps down, because two leaders at once are what puzzles are about. */
+export function lookOfNode({ role, isUp, currentTerm }: BoardNode): NodeLook {
+  return { role: role ?? "follower", isDown: !isUp, isStale: false, term: currentTerm ?? 0 };
 }
 
-export function nodeSignView(node: BoardNode, board: Board): TemplateResult {
+export function nodeSignView(node: BoardNode): TemplateResult {
   const sign = new NodeSign(8);
-  sign.draw(lookOfNode(node, board));
+  sign.draw(lookOfNode(node));
   return html`<svg class="node-sign" viewBox="-11 -11 22 22" aria-hidden="true">
     ${sign.element}
   </svg>`;
-}
-
-/** A message around the origin. It points in its direction, and the sign in it stands upright. */
-export function messageSignView(message: BoardMessage, degrees: number): TemplateResult {
-  const isReply = message.success !== null;
-  return svg`<g class=${`flight${isReply ? " is-reply" : ""}`} .style=${termStyle(message.term)}>
-    <g transform="scale(1.25)">
-      <path class="flight-shape" d=${flightShape(message, 7.2)} transform=${`rotate(${degrees})`} />
-      <path class=${`flight-sign${isReply ? "" : " is-inside"}`} d=${flightSign(message)} />
-    </g>
-  </g>`;
 }
 
 /** An entry is solid if it is committed, striped if it is not, and tinted if the board does not tell. */

@@ -101,6 +101,11 @@ class Student {
     for (const line of lines) await this.wish({ kind: "move", line });
   }
 
+  async another(): Promise<void> {
+    assert.deepEqual(await this.wish({ kind: "another" }), elections);
+    await this.session.open(elections);
+  }
+
   /** Answers the open parts of the election with this number, or only some of them. */
   async answer(name: string, number: number, how: "right" | "wrong", count = Infinity) {
     const { parts } = questionOf("election", questionSeed(name, "election", number), say);
@@ -207,13 +212,33 @@ test("a part is stored before it is explained, so a reload gives no second try",
   await later.session.open(elections);
   assert.deepEqual(later.question, student.question);
   await later.answer("", 1, "right");
-  assert.deepEqual([later.question.isRight, later.question.tally], [false, "0 of 2 right"]);
+  assert.deepEqual(
+    [later.question.isRight, later.question.progress],
+    [false, { earned: 0, needed: 2 }],
+  );
   await later.wish({ kind: "play", film: "proof" });
   assert.notEqual(later.screen.film, null);
   assert.deepEqual(await later.wish({ kind: "another" }), elections);
   await later.session.open(elections);
   await later.answer("", 2, "right");
-  assert.deepEqual([later.question.isRight, later.question.tally], [true, "1 of 2 right"]);
+  assert.deepEqual(
+    [later.question.isRight, later.question.progress],
+    [true, { earned: 1, needed: 2 }],
+  );
+});
+
+test("a finished question is still there after another exercise, until another one is asked for", async () => {
+  const student = new Student();
+  await student.session.open(elections);
+  assert.equal(student.question.partCount, null);
+  await student.answer("", 1, "right");
+  const finished = student.question;
+  assert.equal(finished.partCount, 2);
+  await student.session.open(first);
+  await student.session.open(elections);
+  assert.deepEqual(student.question, finished);
+  await student.another();
+  assert.equal(student.question.isRight, null);
 });
 
 test("three right answers finish a kind, or as many as the task asks for", async () => {
@@ -223,10 +248,12 @@ test("three right answers finish a kind, or as many as the task asks for", async
   ] as const) {
     const student = new Student(task);
     const done = [];
+    await student.session.open(elections);
     for (const number of [1, 2, 3]) {
-      await student.session.open(elections);
       await student.answer("", number, "right");
-      done.push(student.question.isDone);
+      const { earned, needed } = student.question.progress;
+      done.push(earned === needed);
+      await student.another();
     }
     assert.deepEqual(done, expected);
   }
@@ -237,10 +264,10 @@ test("a corrected name keeps the right answers, and changes the question that is
   await student.session.store((answers) => withStudentName(answers, "Ann Exmaple"));
   await student.session.open(elections);
   await student.answer("Ann Exmaple", 1, "right");
-  await student.session.open(elections);
+  await student.another();
   await student.session.store((answers) => withStudentName(answers, "Ann Example"));
   await student.answer("Ann Example", 2, "right");
-  assert.equal(student.question.tally, "2 of 2 right");
+  assert.deepEqual(student.question.progress, { earned: 2, needed: 2 });
 });
 
 test("the task stands first, with its points, the teacher's own puzzle and the name", async () => {

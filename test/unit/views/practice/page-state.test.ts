@@ -35,19 +35,26 @@ function numbersAfter(...screens: readonly PracticeScreen[]): string {
     .join(", ");
 }
 
-test("a message keeps its number, and a new one gets the lowest free number", () => {
+test("a message keeps its number, and a new one gets a number that no message had before", () => {
   assert.equal(numbersAfter(waiting(0, "m0 m1 m2")), "m0=1, m1=2, m2=3");
   assert.equal(
     numbersAfter(waiting(0, "m0 m1 m2"), waiting(1, "m0 m2 m3 m4")),
-    "m0=1, m2=3, m3=2 new, m4=4 new",
+    "m0=1, m1=2, m2=3, m3=4 new, m4=5 new",
   );
+  assert.equal(numbersAfter(waiting(0, "m0"), waiting(1, ""), waiting(2, "m1")), "m0=1, m1=2 new");
+});
+
+test("Undo brings back the numbers as they were, and frees those of the move that is undone", () => {
+  const undone = [waiting(0, "m0"), waiting(1, "m0 m1"), waiting(2, "m0 m2"), waiting(1, "m0 m1")];
+  assert.equal(numbersAfter(...undone), "m0=1, m1=2 new");
+  assert.equal(numbersAfter(...undone, waiting(2, "m1 m3")), "m0=1, m1=2, m3=3 new");
 });
 
 test("after a hint the same messages are new, and after starting over none is", () => {
   const moved = [waiting(0, "m0 m1"), waiting(1, "m1 m2")];
   assert.equal(
     numbersAfter(...moved, waiting(1, "m1 m2", { hints: ["a hint"] })),
-    "m1=2, m2=1 new",
+    "m0=1, m1=2, m2=3 new",
   );
   assert.equal(numbersAfter(...moved, waiting(0, "m0 m1")), "m0=1, m1=2");
 });

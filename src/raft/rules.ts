@@ -55,7 +55,7 @@ export const rules = [
   {
     id: "previous-entry-matches",
     section: "§5.3",
-    says: "A follower accepts entries only if its log has the entry before them, with the same term.",
+    says: "A follower accepts entries only if its entry just before them has the same term as the leader's.",
     keeps: "log-matching",
   },
   {

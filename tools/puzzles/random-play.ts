@@ -1,6 +1,6 @@
 import { Game, lineOfMove } from "../../src/sources/scenario/index.ts";
 import { Chance } from "../../src/sources/simulator/index.ts";
-import { Attempt, type Level } from "../../src/teaching/puzzles/index.ts";
+import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 
 const mostMoves = 60;
@@ -14,7 +14,8 @@ export interface RandomPlay {
 
 /**
  * Plays each seed as the puzzle is, and with every rule. No offered move may be refused, throw or stop a node.
- * With every rule, no check may find anything, and a puzzle that leaves out a rule cannot be won.
+ * No game may be won after it was called a dead end. With every rule, no check may find anything, and a
+ * puzzle that leaves out a rule cannot be won.
  */
 export async function playAtRandom(level: Level, seeds: number): Promise<RandomPlay> {
   const faults: string[] = [];
@@ -44,7 +45,9 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
   for (const { text } of puzzle.solution.slice(0, chance.below(puzzle.solution.length))) {
     if (game.play(text) === undefined) lines.push(text);
   }
+  let deadEnd: string | null = null;
   while (lines.length < mostMoves) {
+    deadEnd ??= deadEndOf(game, sayIn({}));
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);
     const move = chance.pick(newest.length > 0 && chance.happens(0.6) ? newest : moves);
@@ -54,6 +57,7 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
     const obstacle = game.play(line);
     if (obstacle !== undefined) throw new Error(`an offered move is refused: ${obstacle.text}`);
     if (game.last?.events.some(({ kind }) => kind === "failed")) throw new Error("a node stopped");
+    if (game.isWon && deadEnd !== null) throw new Error(`won after "${deadEnd}"`);
   }
 }
 
@@ -64,5 +68,6 @@ async function showWin(level: Level, lines: readonly string[]): Promise<void> {
   if (attempt.screen.win === null) throw new Error("the screen shows no win");
   if (level.ignoring.length === 0) return;
   const film = await attempt.ruleBackFilm();
-  if (film?.frames.at(-1)?.marked.length === 0) throw new Error("the film marks nothing");
+  if (film?.frames.at(film.stop?.at ?? -1)?.marked.length === 0)
+    throw new Error("the film marks nothing");
 }

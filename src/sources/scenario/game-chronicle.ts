@@ -4,6 +4,7 @@ import {
   entryAt,
   lastIndex,
   majorityOf,
+  RaftNode,
   sameEntry,
   type Entry,
   type Input,
@@ -31,6 +32,8 @@ export interface Letter {
   readonly message: Message;
   readonly number: number;
   readonly fate: "waiting" | "delivered" | "lost";
+  /** For a reply: the request, with the state in which the sender of the reply got it. */
+  readonly answers?: NodeInput | undefined;
 }
 
 /** What a client has asked of a node. */
@@ -63,6 +66,11 @@ export interface ConfirmedCommand extends PlacedEntry {
   readonly toldIn: Term;
 }
 
+/** An entry that a node has committed, first in the term `committedIn`. */
+export interface CommittedEntry extends PlacedEntry {
+  readonly committedIn: Term;
+}
+
 /** A node has deleted an entry from its log. */
 export interface Deletion extends PlacedEntry {
   readonly node: NodeId;
@@ -87,7 +95,10 @@ export class GameChronicle {
   readonly #logs = new Map<NodeId, Log>();
   /** For each node, the index at which it has applied each command of a client since it started. */
   readonly #applied = new Map<NodeId, Map<string, LogIndex>>();
+  /** The requests that nodes have got and not replied to. A reply can wait for a disk, over several moves. */
+  #unreplied: NodeInput[] = [];
   readonly confirmed: ConfirmedCommand[] = [];
+  readonly committed: CommittedEntry[] = [];
   /** The entries that were in a majority of the logs at some moment. */
   readonly onMajority: PlacedEntry[] = [];
   /** Who has led, voted and committed, as texts. Checks remember this after the nodes have forgotten it. */
@@ -148,6 +159,7 @@ export class GameChronicle {
         return this.#noteLog(event.node, event.saved.log, 1);
       case "crashed":
       case "failed":
+        this.#unreplied = this.#unreplied.filter(({ before }) => before.id !== event.node);
         this.#logs.set(event.node, this.#stage.diskOf(event.node)?.saved.log ?? emptyLog);
         return;
       case "truncated":
@@ -164,7 +176,7 @@ export class GameChronicle {
         return;
       case "committed":
         this.deeds.add(`${event.index} of ${entryAt(this.#logOf(event.node), event.index)?.term}`);
-        return;
+        return this.#noteCommitted(event);
       default:
         return;
     }
@@ -175,14 +187,30 @@ export class GameChronicle {
     if (event.node === null) return;
     const input = inputOf(event, (id) => this.#letters.get(id)?.message ?? this.#copies.get(id));
     const before = input && this.#stage.stateOf(event.node);
-    if (input && before) this.inputs.push({ before, input, now: event.time });
+    if (!input || !before) return;
+    const taken = { before, input, now: event.time };
+    this.inputs.push(taken);
+    if (input.kind === "receive" && !isReply(input.message)) this.#unreplied.push(taken);
   }
 
   #noteSent({ id, message }: EventOf<"sent">): void {
     const link = `${message.from} ${message.to}`;
     const number = (this.#sent.get(link) ?? 0) + 1;
     this.#sent.set(link, number);
-    this.#letters.set(id, { message, number, fate: "waiting" });
+    const answers = isReply(message)
+      ? this.#unreplied.find((taken) => causes(taken, message))
+      : undefined;
+    this.#unreplied = this.#unreplied.filter((taken) => taken !== answers);
+    this.#letters.set(id, { message, number, fate: "waiting", answers });
+  }
+
+  #noteCommitted({ node, index: last }: EventOf<"committed">): void {
+    const committedIn = this.#stage.stateOf(node)?.currentTerm ?? 0;
+    for (let index = 1; index <= last; index++) {
+      const entry = entryAt(this.#logOf(node), index);
+      if (entry === undefined || isAmong({ index, entry }, this.committed)) continue;
+      this.committed.push({ index, entry, committedIn });
+    }
   }
 
   #settle(id: MessageId, fate: Letter["fate"]): void {
@@ -259,6 +287,19 @@ export class GameChronicle {
   #logOf(node: NodeId): Log {
     return this.#stage.stateOf(node)?.log ?? emptyLog;
   }
+}
+
+function isReply({ kind }: Message): boolean {
+  return kind.endsWith("Reply");
+}
+
+/** Whether the node sends this reply when it takes the input. */
+function causes({ before, input, now }: NodeInput, reply: Message): boolean {
+  if (before.id !== reply.from) return false;
+  const text = JSON.stringify(reply);
+  return RaftNode.at(before)
+    .step(input, now)
+    .some((effect) => effect.kind === "send" && JSON.stringify(effect.message) === text);
 }
 
 export function logHolds(log: Log, { index, entry }: PlacedEntry): boolean {

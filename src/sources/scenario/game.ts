@@ -13,7 +13,13 @@ import {
 import { checks } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { GameChronicle, type GameRequest, type Letter, type NodeInput } from "./game-chronicle.ts";
+import {
+  GameChronicle,
+  type CommittedEntry,
+  type GameRequest,
+  type Letter,
+  type NodeInput,
+} from "./game-chronicle.ts";
 import { featOf, type Feat } from "./feats.ts";
 import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
@@ -140,6 +146,11 @@ export class Game {
   /** What the clients have asked and were told, in the scene too. Oldest first. */
   get requests(): readonly GameRequest[] {
     return this.#chronicle.requests;
+  }
+
+  /** The entries that any node has ever committed, in the scene too. */
+  get committed(): readonly CommittedEntry[] {
+    return this.#chronicle.committed;
   }
 
   get findings(): readonly Finding[] {

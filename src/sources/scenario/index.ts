@@ -1,4 +1,10 @@
-export type { GameRequest, Letter, NodeInput } from "./game-chronicle.ts";
+export {
+  logHolds,
+  type GameRequest,
+  type Letter,
+  type NodeInput,
+  type PlacedEntry,
+} from "./game-chronicle.ts";
 export type { Feat } from "./feats.ts";
 export {
   Game,
@@ -8,7 +14,7 @@ export {
   type GameTurn,
   type Obstacle,
 } from "./game.ts";
-export { lineOfMove } from "./game-move.ts";
+export { isAllowed, lineOfMove } from "./game-move.ts";
 export { parseInSteps, parseScenario, type Parsed } from "./parse.ts";
 export { runScenario } from "./run-scenario.ts";
 export type { Failure, Outcome } from "./run.ts";

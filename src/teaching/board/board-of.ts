@@ -13,7 +13,7 @@ export interface BoardOptions {
 export function boardOf(game: Game, say: Say, { isTermsOnly = false }: BoardOptions = {}): Board {
   return {
     nodes: game.nodes.map((node) => boardNodeOf(node, isTermsOnly, say)),
-    messages: game.letters.map((letter) => boardMessageOf(letter, say)),
+    messages: game.letters.map((letter) => boardMessageOf(letter, say, !isTermsOnly)),
     requests: isTermsOnly ? [] : game.requests.map((request) => clientRequestOf(request, say)),
   };
 }

@@ -1,5 +1,5 @@
-import { ignores, lastIndex, RaftNode, type Message } from "../../raft/index.ts";
-import type { Game, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
+import { ignores, lastIndex, RaftNode, type Log, type Message } from "../../raft/index.ts";
+import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
 import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
@@ -33,21 +33,28 @@ export function remarksOf(game: Game, say: Say): readonly Remark[] {
   const turn = game.last;
   if (turn === null) return [];
   const isFailed = turn.events.some(({ kind }) => kind === "failed");
+  const { nodes } = game;
+  const logs = nodes.map(({ state, disk }) => (state ?? disk).log);
   // The step that has stopped a node would fail here again.
-  const steps = isFailed ? [] : stepsOf(turn);
+  const steps = isFailed ? [] : stepsOf(turn, logs);
   return [
-    ...turn.events.flatMap((event) => lifeRemarks(event, say)),
+    ...turn.events.flatMap((event) => lifeRemarks(event, nodes, say)),
     ...steps.flatMap((step) => [...stepRemarks(step, say), ...readRemarks(step, say)]),
     ...diskRemarks(game, turn, steps, say),
     ...turn.events.flatMap((event) => clientRemarks(event, game.requests, say)),
   ];
 }
 
-function stepsOf({ inputs }: GameTurn): readonly TakenStep[] {
+/** Whether a node has done something in the last move that Raft forbids. */
+export function isRuleBroken(game: Game, say: Say): boolean {
+  return remarksOf(game, say).some(({ broken }) => broken !== undefined);
+}
+
+function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly TakenStep[] {
   return inputs.map((taken) => {
     const node = RaftNode.at(taken.before);
     const effects = node.step(taken.input, taken.now);
-    return { ...taken, after: node.state, effects };
+    return { ...taken, after: node.state, effects, logs };
   });
 }
 
@@ -123,16 +130,12 @@ function messageRemarks(step: TakenStep, message: Message, say: Say): readonly R
   return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message, say) : [];
 }
 
-function lifeRemarks(event: TraceEvent, say: Say): readonly Remark[] {
+function lifeRemarks(event: TraceEvent, nodes: readonly GameNode[], say: Say): readonly Remark[] {
   switch (event.kind) {
-    case "crashed": {
-      const node = nodeName(event.node);
-      const text =
-        event.unsaved > 0
-          ? say("{0} is down, and has lost what was not on its disk yet.", node)
-          : say("{0} is down. Its term, its vote and its log stay on its disk.", node);
-      return [remark(text, "Figure 2")];
-    }
+    case "crashed":
+      return nodes
+        .filter(({ id }) => id === event.node)
+        .map((node) => remark(crashText(node, event.unsaved > 0, say), "Figure 2"));
     case "started":
       return [remark(restartText(event, say), "Figure 2")];
     case "failed": {
@@ -147,6 +150,19 @@ function lifeRemarks(event: TraceEvent, say: Say): readonly Remark[] {
     default:
       return [];
   }
+}
+
+function crashText({ id, disk }: GameNode, hasLost: boolean, say: Say): string {
+  const node = nodeName(id);
+  if (hasLost) return say("{0} is down, and has lost what was not on its disk yet.", node);
+  if (disk.votedFor === null) {
+    return lastIndex(disk.log) === 0
+      ? say("{0} is down. Its disk has term {1}, and no vote.", node, disk.currentTerm)
+      : say("{0} is down. Its disk has its log and term {1}, and no vote.", node, disk.currentTerm);
+  }
+  return lastIndex(disk.log) === 0
+    ? say("{0} is down. Its term and its vote stay on its disk.", node)
+    : say("{0} is down. Its term, its vote and its log stay on its disk.", node);
 }
 
 function restartText({ node, saved }: EventOf<"started">, say: Say): string {

@@ -1,13 +1,23 @@
 import {
+  entryAt,
   ignores,
   lastIndex,
   leaderOf,
+  sameEntry,
+  slice,
   termAt,
   type LogIndex,
   type Message,
 } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName, rangeWords } from "./phrases.ts";
+import {
+  distinctRangeWords,
+  entryWords,
+  nodeName,
+  placedWords,
+  rangeWords,
+  termedRangeWords,
+} from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
 
 type AppendRequest = Extract<Message, { kind: "AppendEntries" }>;
@@ -89,11 +99,8 @@ function logRemarks(step: TakenStep, request: AppendRequest, say: Say): readonly
   return [neglect(text, "previous-entry-matches", say), ...changeRemarks(step, request, say)];
 }
 
-function changeRemarks(
-  { before, after }: TakenStep,
-  request: AppendRequest,
-  say: Say,
-): readonly Remark[] {
+function changeRemarks(step: TakenStep, request: AppendRequest, say: Say): readonly Remark[] {
+  const { before, after, logs } = step;
   const { prevLogIndex, entries } = request;
   if (entries.length === 0) return [];
   const node = nodeName(before.id);
@@ -102,10 +109,17 @@ function changeRemarks(
     prevLogIndex +
     1 +
     entries.findIndex(({ term }, at) => termAt(before.log, prevLogIndex + 1 + at) !== term);
+  const written = { log: after.log, others: [before.log, ...logs] };
   const appended = (first: LogIndex): readonly Remark[] =>
     first > last
       ? []
-      : [remark(say("{0} appends {1}.", node, rangeWords(first, last, say)), "§5.3")];
+      : [
+          remark(
+            say("{0} appends {1}.", node, distinctRangeWords(written, first, last, say)),
+            "§5.3",
+          ),
+        ];
+  const mistaken = mistakenRemarks(step, request, say);
   if (firstNew === prevLogIndex) {
     if (lastIndex(after.log) < end) {
       const text = say(
@@ -115,7 +129,8 @@ function changeRemarks(
       );
       return [neglect(text, "only-conflicts-truncate", say)];
     }
-    const held = rangeWords(prevLogIndex + 1, last, say);
+    if (mistaken.length > 0) return mistaken;
+    const held = distinctRangeWords(written, prevLogIndex + 1, last, say);
     return last < end
       ? [
           remark(
@@ -129,7 +144,7 @@ function changeRemarks(
         ]
       : [aside(say("{0} already has {1}.", node, held), "§5.3")];
   }
-  if (firstNew > end) return appended(firstNew);
+  if (firstNew > end) return [...mistaken, ...appended(firstNew)];
   const [own = 0, theirs = 0] = [
     termAt(before.log, firstNew),
     entries[firstNew - prevLogIndex - 1]?.term,
@@ -147,15 +162,57 @@ function changeRemarks(
     return [neglect(text, "conflicts-are-replaced", say), ...appended(end + 1)];
   }
   const text = say(
-    "{0} deletes {1}: its entry {2} is from term {3}, and {4}'s is from term {5}.",
+    "{0} deletes {1}, because {2}'s entry {3} is from term {4}.",
     node,
-    rangeWords(firstNew, end, say),
-    firstNew,
-    own,
+    termedRangeWords(firstNew, slice(before.log, firstNew), say),
     leader,
+    firstNew,
     theirs,
   );
-  return [turningPoint(text, "§5.3"), ...appended(firstNew)];
+  return [
+    turningPoint(text, "§5.3"),
+    ...appended(firstNew),
+    ...inheritedCommitRemarks(step, firstNew, say),
+  ];
+}
+
+/** Only two leaders of one term can make different entries with the same index and term. */
+function mistakenRemarks(
+  { after: { id, log } }: TakenStep,
+  { prevLogIndex, entries }: AppendRequest,
+  say: Say,
+): readonly Remark[] {
+  return entries
+    .flatMap((entry, at) => {
+      const index = prevLogIndex + 1 + at;
+      const own = entryAt(log, index);
+      if (own?.term !== entry.term || sameEntry(own, entry)) return [];
+      const text = say(
+        "{0} keeps {1} as entry {2}, and does not store {3}. Index and term are the same, so it takes them for one entry.",
+        nodeName(id),
+        entryWords(own, index),
+        index,
+        entryWords(entry, index),
+      );
+      return [turningPoint(text, "§5.3")];
+    })
+    .slice(-1);
+}
+
+/** The board shows an entry as committed if it has replaced a committed one. */
+function inheritedCommitRemarks(
+  { before, after }: TakenStep,
+  index: LogIndex,
+  say: Say,
+): readonly Remark[] {
+  const entry = entryAt(after.log, index);
+  if (entry === undefined || Math.min(before.commitIndex, after.commitIndex) < index) return [];
+  const text = say(
+    "A commit index never goes back, so {0} now takes {1} for committed.",
+    nodeName(after.id),
+    placedWords({ index, entry }, say),
+  );
+  return [turningPoint(text, "")];
 }
 
 function commitRemarks({ before, after }: TakenStep, say: Say): readonly Remark[] {

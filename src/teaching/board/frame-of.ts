@@ -4,15 +4,18 @@ import type { Say } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";
+import { stakesOf, stakeSpots } from "./stake-of.ts";
 
-/** The board, with the game's last move and what it has caused. */
+/** The board, with the game's last move and what it has caused. After a win it marks the entry at stake. */
 export function boardFrameOf(game: Game, say: Say, options: BoardOptions = {}): BoardFrame {
   const board = boardOf(game, say, options);
+  const [stake] = stakesOf(game);
+  const acted = game.last === null ? [] : markedOf([game.last], board);
   return {
     board,
     move: lastMoveText(game, say),
     effects: [...effectsOf(remarksOf(game, say)), ...limitSentences(game, say)],
-    marked: game.last === null ? [] : markedOf([game.last], board),
+    marked: stake === undefined ? acted : stakeSpots(stake, game),
   };
 }
 

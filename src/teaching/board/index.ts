@@ -1,7 +1,9 @@
 export { boardOf, type BoardOptions } from "./board-of.ts";
+export { isRuleBroken } from "./effects-of.ts";
 export { filmOf, frameOfShot, type FilmScript, type Shot } from "./film-of.ts";
 export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";
-export { nodeName } from "./phrases.ts";
+export { commandWords, nodeName, placedWords } from "./phrases.ts";
+export { stakeOf, stakesOf, type Stake } from "./stake-of.ts";
 export { winOf } from "./win-of.ts";

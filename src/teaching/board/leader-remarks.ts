@@ -1,4 +1,5 @@
 import {
+  entryAt,
   ignores,
   lastIndex,
   majorityOf,
@@ -10,8 +11,9 @@ import {
   type Message,
   type RaftState,
 } from "../../raft/index.ts";
+import { logHolds } from "../../sources/scenario/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
-import { nodeName, rangeWords } from "./phrases.ts";
+import { distinctRangeWords, nodeName, placedWords, rangeWords } from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
 
 // Says how a leader spreads its entries and commits them (§5.3, §5.4.2), and how it treats reads (§8).
@@ -28,7 +30,7 @@ export function appendReplyRemarks(
     return [aside(say("Nothing changes: {0} is not the leader.", node), "§5.3")];
   }
   const [sent] = entriesSent(step);
-  const range = sent && rangeWords(sent.first, sent.last, say);
+  const range = sent && ownRangeWords(step, sent.first, sent.last, say);
   if (!outcome.success) {
     return range === undefined
       ? [aside(say("{0} takes the rejection for an old one, and sends nothing new.", node), "§5.3")]
@@ -38,34 +40,33 @@ export function appendReplyRemarks(
     range === undefined ? [] : [aside(say("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
   if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, say), ...more];
   const isNews = outcome.matchIndex > (progressOf(before.role, from)?.matchIndex ?? 0);
-  if (isNews) return [countRemark(after, outcome.matchIndex, say), ...more];
+  if (isNews) return [countRemark(step, outcome.matchIndex, say), ...more];
   return more.length > 0
     ? more
     : [aside(say("{0} hears that {1} follows it.", node, peer), "§5.2")];
 }
 
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
-function countRemark(leader: RaftState, index: LogIndex, say: Say): Remark {
-  const node = nodeName(leader.id);
+function countRemark(step: TakenStep, index: LogIndex, say: Say): Remark {
+  const { after: leader } = step;
+  const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, say)];
   const { count, all } = copiesOf(leader, index);
   if (index <= leader.commitIndex) {
     return aside(
-      say("{0} counts {1} copies of entry {2}, which is already committed.", node, count, index),
+      say("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
       "§5.3",
     );
   }
   if (count < majorityOf(all)) {
-    return aside(
-      say(
-        "{0} knows that entry {1} is on {2} of {3} nodes. A majority is {4}.",
-        node,
-        index,
-        count,
-        all,
-        majorityOf(all),
-      ),
-      "§5.3",
+    const text = say(
+      "{0} has counted {1} on {2} of {3} nodes. A majority is {4}.",
+      node,
+      entry,
+      count,
+      all,
+      majorityOf(all),
     );
+    return aside(text, "§5.3");
   }
   const text = say(
     "Entry {0} is on {1} of {2} nodes, but {3} does not commit it: it is from term {4}, and {3} leads term {5}.",
@@ -79,11 +80,16 @@ function countRemark(leader: RaftState, index: LogIndex, say: Say): Remark {
   return turningPoint(text, "§5.4.2");
 }
 
-export function leaderCommitRemarks({ before, after }: TakenStep, say: Say): readonly Remark[] {
+function ownRangeWords({ after, logs }: TakenStep, first: LogIndex, last: LogIndex, say: Say) {
+  return distinctRangeWords({ log: after.log, others: logs }, first, last, say);
+}
+
+export function leaderCommitRemarks(step: TakenStep, say: Say): readonly Remark[] {
+  const { before, after, logs } = step;
   const { id, log, commitIndex: index, currentTerm } = after;
   if (index <= before.commitIndex) return [];
   const [node, term] = [nodeName(id), termAt(log, index) ?? 0];
-  const range = rangeWords(before.commitIndex + 1, index, say);
+  const range = ownRangeWords(step, before.commitIndex + 1, index, say);
   const { count, all } = copiesOf(after, index);
   if (count < majorityOf(all)) {
     const text = say(
@@ -105,7 +111,21 @@ export function leaderCommitRemarks({ before, after }: TakenStep, say: Say): rea
     );
     return [neglect(text, "own-term-commits", say)];
   }
-  const text = say("{0} commits entry {1}: it is on {2} of {3} nodes.", node, index, count, all);
+  const entry = entryAt(log, index);
+  const holders = logs.filter((each) => entry && logHolds(each, { index, entry })).length;
+  if (entry !== undefined && holders < count && after.ignoring.length > 0) {
+    const text = say(
+      "{0} commits {1}. It has counted {2} of {3} nodes, but the entry is on only {4}.",
+      node,
+      placedWords({ index, entry }, say),
+      count,
+      all,
+      holders,
+    );
+    return [turningPoint(text, "§5.3")];
+  }
+  const newest = ownRangeWords(step, index, index, say);
+  const text = say("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
   if (index === before.commitIndex + 1) return [turningPoint(text, "§5.3")];
   const isWithOlder = termAt(log, before.commitIndex + 1) !== currentTerm;
   return [
@@ -171,11 +191,11 @@ export function proposalRemarks(
     .map(({ peer }) => nodeName(peer));
   if (names.length === 0) return [appended];
   const text = say(
-    "{0} has not sent it to {1} yet, because it still waits for an acknowledgement.",
+    "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. That is our leader's way, and no rule of Raft.",
     node,
     joined(names, say),
   );
-  return [appended, aside(text, "§5.3")];
+  return [appended, aside(text, "")];
 }
 
 function isInLog({ session }: Command, { log }: RaftState): boolean {

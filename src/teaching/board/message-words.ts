@@ -1,11 +1,13 @@
-import type { Message } from "../../raft/index.ts";
+import { ignores, type Message } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/presenter/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName, rangeWords } from "./phrases.ts";
+import { nodeName, placedWords, rangeWords, termedRangeWords } from "./phrases.ts";
+import { rivalOf } from "./vote-remarks.ts";
 
-export function boardMessageOf(letter: Letter, say: Say): BoardMessage {
+/** A message names the command of its entry only if the logs on the board show commands, too. */
+export function boardMessageOf(letter: Letter, say: Say, showsCommands = false): BoardMessage {
   const { message, fate } = letter;
   const { kind, from, to, term } = message;
   return {
@@ -16,7 +18,7 @@ export function boardMessageOf(letter: Letter, say: Say): BoardMessage {
     term,
     success: successOf(message),
     entries: message.kind === "AppendEntries" ? message.entries.length : 0,
-    says: saysOf(message, say),
+    says: saysOf(letter, showsCommands, say),
     fields: messageFields(message, { say, nameOf: nodeName }),
     isDelivered: fate === "delivered",
   };
@@ -32,7 +34,8 @@ function successOf(message: Message): boolean | null {
 }
 
 /** The message as its sender would say it. */
-function saysOf(message: Message, say: Say): string {
+function saysOf(letter: Letter, showsCommands: boolean, say: Say): string {
+  const { message } = letter;
   const { term } = message;
   switch (message.kind) {
     case "RequestVote":
@@ -40,21 +43,50 @@ function saysOf(message: Message, say: Say): string {
     case "RequestVoteReply":
       return message.voteGranted
         ? say("You have my vote in term {0}", term)
-        : say("No vote; I am in term {0}", term);
+        : refusalText(letter, say);
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
-      if (entries.length === 0) return say("I still lead term {0}", term);
-      return say("Append {0}", rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, say));
+      const [index, [entry]] = [prevLogIndex + 1, entries];
+      if (entry === undefined) return say("I still lead term {0}", term);
+      const what =
+        showsCommands && entries.length === 1
+          ? placedWords({ index, entry }, say)
+          : termedRangeWords(index, entries, say);
+      return say("Append {0}", what);
     }
     case "AppendEntriesReply": {
       const { outcome } = message;
-      if (!outcome.success) return say("Rejected; I am in term {0}", term);
+      if (!outcome.success) {
+        if (isAnswerToOlderTerm(letter)) return say("Rejected: I am already in term {0}", term);
+        const { prevLogIndex, conflictTerm } = outcome;
+        return conflictTerm === null
+          ? say("Rejected: I have no entry {0}", prevLogIndex)
+          : say("Rejected: my entry {0} is from term {1}", prevLogIndex, conflictTerm);
+      }
       if (outcome.matchIndex === 0) return say("I follow you in term {0}", term);
       return say("I have your log up to entry {0}", outcome.matchIndex);
     }
     default:
       return messageLabel(message, { say, nameOf: nodeName });
   }
+}
+
+/** A refusal does not carry its cause. We take it from the state in which the voter got the request. */
+function refusalText({ message: { term, from }, answers }: Letter, say: Say): string {
+  if (answers?.input.kind !== "receive") return say("No vote in term {0}", term);
+  const [voter, request] = [answers.before, answers.input.message];
+  if (request.term < term) return say("No vote: I am already in term {0}", term);
+  const rival = ignores(voter, "one-vote-per-term") ? null : rivalOf(voter, request);
+  if (rival === null) return say("No vote in term {0}: your log is behind", term);
+  return rival === from
+    ? say("No vote in term {0}: I voted for myself", term)
+    : say("No vote in term {0}: I voted for {1}", term, nodeName(rival));
+}
+
+function isAnswerToOlderTerm({ message, answers }: Letter): boolean {
+  if (answers?.input.kind !== "receive") return false;
+  const isOlder = answers.input.message.term < message.term;
+  return isOlder && !ignores(answers.before, "old-terms-are-refused");
 }
 
 /** The message as the object of a sentence: `node1's vote request of term 2`. */
@@ -70,7 +102,9 @@ export function messageWords(message: Message, say: Say): string {
     case "AppendEntries": {
       const { prevLogIndex, entries } = message;
       if (entries.length === 0) return say("{0}'s heartbeat of term {1}", from, term);
-      const range = rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, say);
+      const range = entries.every((entry) => entry.term === term)
+        ? rangeWords(prevLogIndex + 1, prevLogIndex + entries.length, say)
+        : termedRangeWords(prevLogIndex + 1, entries, say);
       return say("{0}'s message of term {1} with {2}", from, term, range);
     }
     case "AppendEntriesReply": {

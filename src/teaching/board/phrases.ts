@@ -1,6 +1,13 @@
 import { typedCommand, valueText } from "../../cluster/index.ts";
-import type { Entry, LogIndex, NodeId } from "../../raft/index.ts";
-import { isStartEntry } from "../../sources/scenario/index.ts";
+import {
+  slice,
+  termAt,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type NodeId,
+} from "../../raft/index.ts";
+import { isStartEntry, type PlacedEntry } from "../../sources/scenario/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 
 // The parts of sentences that several files of this folder use.
@@ -29,6 +36,37 @@ export function rangeWords(first: LogIndex, last: LogIndex, say: Say): string {
   if (first === last) return say("entry {0}", first);
   if (first + 1 === last) return say("entries {0} and {1}", first, last);
   return say("entries {0} to {1}", first, last);
+}
+
+/** `entry 2 of term 1`, or `entries 2 to 5 of terms 1 to 3`. There is at least one entry. */
+export function termedRangeWords(first: LogIndex, entries: readonly Entry[], say: Say): string {
+  const range = rangeWords(first, first + entries.length - 1, say);
+  const terms = entries.map(({ term }) => term);
+  const [oldest, newest] = [Math.min(...terms), Math.max(...terms)];
+  return oldest === newest
+    ? say("{0} of term {1}", range, oldest)
+    : say("{0} of terms {1} to {2}", range, oldest, newest);
+}
+
+/** Names entries of `log`, with their terms if one of the `others` has another term at such an index. */
+export function distinctRangeWords(
+  { log, others }: { readonly log: Log; readonly others: readonly Log[] },
+  first: LogIndex,
+  last: LogIndex,
+  say: Say,
+): string {
+  const entries = slice(log, first, last);
+  const isContested = entries.some(({ term }, at) =>
+    others.some((other) => (termAt(other, first + at) ?? term) !== term),
+  );
+  return isContested ? termedRangeWords(first, entries, say) : rangeWords(first, last, say);
+}
+
+/** `entry 2 of term 1 (x=1)`; without the brackets if the entry has no client's command. */
+export function placedWords({ index, entry }: PlacedEntry, say: Say): string {
+  const place = termedRangeWords(index, [entry], say);
+  const command = entry.kind === "command" ? entryWords(entry, index) : "";
+  return command === "" ? place : `${place} (${command})`;
 }
 
 /** What a read has returned: `x is 1`. */

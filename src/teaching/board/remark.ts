@@ -1,4 +1,4 @@
-import { rules, type Effect, type RaftState, type RuleId } from "../../raft/index.ts";
+import { rules, type Effect, type Log, type RaftState, type RuleId } from "../../raft/index.ts";
 import type { NodeInput } from "../../sources/scenario/index.ts";
 import type { CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
@@ -7,11 +7,15 @@ import type { Say } from "../../views/wording/index.ts";
 export interface TakenStep extends NodeInput {
   readonly after: RaftState;
   readonly effects: readonly Effect[];
+  /** The logs of all nodes, as the board shows them after the move. */
+  readonly logs: readonly Log[];
 }
 
 /** A sentence about a move. If there are too many, those with the lowest weight are left out. */
 export interface Remark extends CitedSentence {
   readonly weight: number;
+  /** The rule that a node has broken, because it leaves that rule out. */
+  readonly broken?: RuleId;
 }
 
 /** Something that a reader can see on the board, or can do without. */
@@ -35,5 +39,6 @@ export function neglect(text: string, rule: RuleId, say: Say): Remark {
     text: say("{0} Raft forbids this, but the rule is left out.", text),
     section,
     weight: 3,
+    broken: rule,
   };
 }

@@ -6,6 +6,7 @@ import {
   newestConfiguration,
   type Message,
   type NodeId,
+  type RaftState,
 } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "./phrases.ts";
@@ -33,7 +34,7 @@ export function voteRequestRemarks(
     return [remark(text, "§5.1")];
   }
   const votedFor = term === before.currentTerm ? before.votedFor : null;
-  const rival = votedFor === request.from ? null : votedFor;
+  const rival = rivalOf(before, request);
   const chosen = rival === null ? undefined : nameOrItself(rival, before.id, say);
   const ahead = whyAhead(step, request, say);
   if (chosen !== undefined && !ignores(before, "one-vote-per-term")) {
@@ -73,6 +74,11 @@ export function voteRequestRemarks(
       ? say("{0} votes for {1} in term {2}.", node, candidate, term)
       : say("{0} repeats its vote for {1} in term {2}.", node, candidate, term);
   return [remark(text, "§5.2")];
+}
+
+/** The other candidate for which the voter has voted in the term of the request. */
+export function rivalOf(voter: RaftState, { term, from }: Message): NodeId | null {
+  return term === voter.currentTerm && voter.votedFor !== from ? voter.votedFor : null;
 }
 
 function nameOrItself(node: NodeId, self: NodeId, say: Say): string {
@@ -121,24 +127,28 @@ export function voteReplyRemarks(
 /** A candidate has `count` votes after this step. */
 export function tallyRemarks({ after }: TakenStep, count: number, say: Say): readonly Remark[] {
   const [node, term] = [nodeName(after.id), after.currentTerm];
-  const all = newestConfiguration(after).voters.length;
-  const needed = majorityOf(all);
+  const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {
-    return [
-      aside(say("{0} has {1} of {2} votes, and needs {3}.", node, count, all, needed), "§5.2"),
-    ];
+    return [aside(say("{0} has {1} of the {2} votes that it needs.", node, count, needed), "§5.2")];
   }
-  const won =
-    count < needed
-      ? neglect(
-          say("{0} becomes leader of term {1} with only {2} of {3} votes.", node, term, count, all),
-          "majority-elects",
-          say,
-        )
-      : turningPoint(
-          say("{0} has {1} of {2} votes and becomes leader of term {3}.", node, count, all, term),
-          "§5.2",
+  const elected =
+    needed === 1
+      ? say("{0} needs only its own vote, and becomes leader of term {1}.", node, term)
+      : say(
+          "{0} has the {1} votes that it needs, and becomes leader of term {2}.",
+          node,
+          needed,
+          term,
         );
+  const early = say(
+    "{0} becomes leader of term {1} with only {2} of the {3} votes that it needs.",
+    node,
+    term,
+    count,
+    needed,
+  );
+  const won =
+    count < needed ? neglect(early, "majority-elects", say) : turningPoint(elected, "§5.2");
   if (ignores(after, "no-op-first")) return [won];
   const noOp = say(
     "{0} begins its term with an empty entry (a no-op) at index {1}.",

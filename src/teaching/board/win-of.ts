@@ -1,20 +1,28 @@
-import { unreachable } from "../../raft/index.ts";
+import { sameEntry, unreachable } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
 import type { CitedSentence } from "../../views/practice/index.ts";
 import { inNames } from "../../views/presenter/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
-import { commandWords, entryWords, nodeName, readWords } from "./phrases.ts";
+import { commandWords, entryWords, nodeName, placedWords, readWords } from "./phrases.ts";
+import { stakeOf, type Stake } from "./stake-of.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
-export function winOf({ feats }: Game, say: Say): readonly CitedSentence[] | null {
-  return feats?.map((feat) => featSentence(feat, say)) ?? null;
+export function winOf(game: Game, say: Say): readonly CitedSentence[] | null {
+  return game.feats?.map((feat) => featSentence(feat, game, say)) ?? null;
 }
 
-function featSentence(feat: Feat, say: Say): CitedSentence {
+function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
+  const stake = stakeOf(feat, game);
   switch (feat.kind) {
     case "breaks": {
       const { text, section } = feat.finding;
-      return { text: inNames(text, { say, nameOf: nodeName }), section };
+      if (stake === undefined) return { text: inNames(text, { say, nameOf: nodeName }), section };
+      const lacks = say(
+        "{0} has been elected without {1}, although that entry was committed.",
+        nodeName(stake.node),
+        placedWords(stake, say),
+      );
+      return { text: lacks, section };
     }
     case "twoLeaders": {
       const { one, other } = feat;
@@ -53,9 +61,8 @@ function featSentence(feat: Feat, say: Say): CitedSentence {
     }
     case "majorityOverwritten": {
       const text = say(
-        "Entry {0} of term {1} was on a majority of the nodes. {2}",
-        feat.index,
-        feat.entry.term,
+        "A majority of the nodes had stored {0}. {1}",
+        placedWords(feat, say),
         deletionText(feat, say),
       );
       return { text, section: "§5.4.2" };
@@ -92,10 +99,27 @@ function featSentence(feat: Feat, say: Say): CitedSentence {
       return { text, section: "§5.2" };
     }
     case "holds":
-      return { text: expectationText(feat, say), section: "" };
+      return {
+        text: stake === undefined ? expectationText(feat, say) : appliedText(stake, game, say),
+        section: "",
+      };
     default:
       return unreachable(feat);
   }
+}
+
+function appliedText(stake: Stake, { committed }: Game, say: Say): string {
+  const [node, own] = [nodeName(stake.node), placedWords(stake, say)];
+  const rival = committed.find(
+    ({ index, entry }) => index === stake.index && !sameEntry(entry, stake.entry),
+  );
+  if (rival === undefined) return say("{0} has committed and applied {1}.", node, own);
+  return say(
+    "{0} has committed and applied {1}. But {2} is committed, too, at the same index.",
+    node,
+    own,
+    placedWords(rival, say),
+  );
 }
 
 function deletionText(
@@ -120,10 +144,6 @@ function expectationText(
     case "applied": {
       const { commands } = expectation;
       if (commands.length === 0) return say("No command is applied on {0}.", names);
-      if (commands.length === 1 && nodes.length === 1) {
-        const command = commands.map(commandWords).join();
-        return say("{0} has committed and applied {1}, and no other command.", names, command);
-      }
       return say(
         "Applied on {0}, in this order: {1}.",
         names,

@@ -42,8 +42,8 @@ export const courseChapters: readonly CourseChapter[] = [
       lesson("commit"),
       lesson("majority"),
       puzzle("hasty-leader", "commit"),
+      puzzle("seat-sold-twice", "leader-election"),
       lesson("client-retries"),
-      puzzle("seat-sold-twice", "client-retries"),
     ],
   },
   {

@@ -3,6 +3,7 @@ import { Game, lineOfMove } from "../../sources/scenario/index.ts";
 import type { Film, PuzzleScreen, CitedSentence } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
+import { deadEndOf } from "./dead-end.ts";
 import { leftOutOf } from "./left-out.ts";
 import type { Level } from "./level.ts";
 import { ruleBackFilm } from "./rule-back-film.ts";
@@ -35,11 +36,7 @@ export class Attempt {
   get screen(): PuzzleScreen {
     const [game, say] = [this.#game, this.#say];
     const { title, shows, ignoring, puzzle } = this.#level;
-    const offers = offersOf(game, say);
-    const frame = boardFrameOf(game, say);
     const win = winOf(game, say);
-    const stuck = { text: say("No move is left. Undo some moves, or start over."), section: "" };
-    const isStuck = offers.length === 0 && win === null;
     // A file without a line `shows` has its goal in that place.
     const lesson: readonly CitedSentence[] =
       shows === puzzle.goal ? [] : [{ text: shows, section: "" }];
@@ -48,15 +45,15 @@ export class Attempt {
       title,
       story: puzzle.story,
       goal: puzzle.goal,
-      without: ignoring.length === 0 ? null : leftOutOf(ignoring),
-      frame: isStuck ? { ...frame, effects: [...frame.effects, stuck] } : frame,
+      without: ignoring.length === 0 ? null : leftOutOf(ignoring, say),
+      frame: boardFrameOf(game, say),
       made: this.#made,
-      offers,
+      offers: offersOf(game, say),
       hints: puzzle.hints.slice(0, this.#hints),
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,
       win: win && [...win, ...lesson],
-      deadEnd: isStuck ? stuck.text : null,
+      deadEnd: deadEndOf(game, say),
     };
   }
 

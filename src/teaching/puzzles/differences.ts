@@ -1,3 +1,4 @@
+import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type {
   Board,
   BoardEntry,
@@ -10,6 +11,7 @@ import { nodeName } from "../board/index.ts";
 
 /** One move, as it ends without a rule and with the rule kept. */
 export interface RuleOutcomes<T> {
+  /** With the rule, before the move. */
   readonly before: T;
   readonly without: T;
   readonly kept: T;
@@ -20,6 +22,8 @@ export interface RuleDifference {
   readonly text: string;
   /** Where the board with the rule shows it. */
   readonly spots: readonly Spot[];
+  /** Set if the difference is only that this node commits less. */
+  readonly uncommitted?: { readonly node: NodeId; readonly index: LogIndex };
 }
 
 /**
@@ -86,7 +90,7 @@ function logDifference(
     return { text, spots: [{ kind: "node", node }] };
   }
   const text = isSameEntry(entry, before.log[at])
-    ? say("{0} keeps its entry {1}.", name, index)
+    ? say("{0} keeps its entry {1} of term {2}.", name, index, entry.term)
     : say("{0} stores entry {1} of term {2}.", name, index, entry.term);
   return { text, spots: [{ kind: "entry", node, index }] };
 }
@@ -99,11 +103,11 @@ function commitDifference(
   if (own === other) return undefined;
   const { id: node, name } = kept;
   const index = Math.max(own, other);
-  const text =
-    own < other
-      ? say("{0} does not commit entry {1} yet.", name, index)
-      : say("{0} commits entry {1}.", name, index);
-  return { text, spots: [{ kind: "entry", node, index }] };
+  const spots: readonly Spot[] =
+    index <= kept.log.length ? [{ kind: "entry", node, index }] : [{ kind: "node", node }];
+  if (own > other) return { text: say("{0} commits entry {1}.", name, index), spots };
+  const text = say("{0} does not commit entry {1} yet.", name, index);
+  return { text, spots, uncommitted: { node, index } };
 }
 
 /** A message that is sent only with the rule, or says something else with it. */

@@ -1,15 +1,16 @@
-import type { RuleId } from "../../raft/index.ts";
-import { Game } from "../../sources/scenario/index.ts";
+import { Game, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { boardOf, boardFrameOf } from "../board/index.ts";
-import { differencesOf, type RuleDifference } from "./differences.ts";
-import { leftOutOf } from "./left-out.ts";
+import { boardFrameOf, boardOf, lastMoveText, nodeName } from "../board/index.ts";
+import { endingOf } from "./ending-of.ts";
+import { quotedRules } from "./left-out.ts";
 import type { Level } from "./level.ts";
+import { decisivePartingOf, rulesActingAt } from "./parting-of.ts";
+import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";
 
 /**
- * Plays winning moves with every rule of Raft, and stops at the first move after which a node has acted
- * differently. If the moves reach the goal even so, it plays all of them, and says that.
+ * Plays winning moves with every rule of Raft. The film stops where the rule prevents the harm, and can be
+ * played on from there. If the moves reach the goal even so, it does not stop, and says that.
  */
 export function* ruleBackFilm(
   level: Level,
@@ -17,122 +18,104 @@ export function* ruleBackFilm(
   say: Say,
 ): Generator<void, Film> {
   const title = say("Your moves, with the rule back in");
-  const game = new Game(level, { ignoring: [], isQuick: true });
-  if (game.sceneFailures.length > 0 && !game.isWon) {
+  const rule = quotedRules(level.ignoring, say);
+  const won = new Game(level, { isQuick: true });
+  const scene = boardFrameOf(won, say);
+  yield;
+  const kept = new Game(level, { ignoring: [], isQuick: true });
+  if (kept.sceneFailures.length > 0 && !kept.isWon) {
     const text = say(
       "With the rule, the nodes never get to where this puzzle begins. So your moves cannot be played.",
     );
-    const frames = [boardFrameOf(new Game(level, { isQuick: true }), say)];
-    return { title, frames, conclusion: [plain(text), quoted(level.ignoring, say)] };
+    return { title, frames: [scene], conclusion: [plain(text), rule] };
   }
-  const frames = yield* framesOfPossible(game, lines, say);
-  if (game.isWon) return { title, frames, conclusion: wonEvenSo(level, game, lines, say) };
-
-  const missed = plain(say("With this rule, your moves do not reach the goal."));
-  const parting = yield* partingOf(level, lines, [], say);
+  const { turns, frames } = yield* playBoth(won, kept, lines, say);
+  const skipped = frames.length - 1 - kept.made.length;
+  if (kept.isWon) {
+    const text =
+      kept.made.length === lines.length
+        ? say("Your moves reach the goal even with the rule.")
+        : say("The goal is reached even with the rule, by {0} of your moves.", kept.made.length);
+    return { title, frames, conclusion: [rule, plain(text)] };
+  }
+  const boards = frames.map(({ board }) => board);
+  const ending = [endingOf({ won, kept }, boards, say), missedText(skipped, say)]
+    .filter((text) => text !== "")
+    .map(plain);
+  const parting = yield* decisivePartingOf(level, won, turns, say);
   if (parting === undefined) {
     const same = say("The rule changes nothing that the picture shows.");
-    return { title, frames, conclusion: [plain(same), quoted(level.ignoring, say), missed] };
+    return { title, frames, conclusion: [plain(same), rule, ...ending] };
   }
   const { moves, differences } = parting;
   const marked = distinct(differences.flatMap(({ spots }) => spots));
+  const shown = frames.map((frame, at) => (at === moves ? { ...frame, marked } : frame));
   const instead =
     moves === 0
       ? say("The rule acts before your first move: with it, the puzzle would begin like this.")
       : differences.map(({ text }) => text).join(" ");
-  const saving = yield* rulesActingAt(moves, level, lines, say);
-  return {
-    title,
-    frames: frames
-      .slice(0, moves + 1)
-      .map((frame, at) => (at === moves ? { ...frame, marked } : frame)),
-    conclusion: [plain(instead), quoted(saving, say), missed],
-  };
+  const why = [plain(instead), quotedRules(yield* rulesActingAt(moves, level, turns, say), say)];
+  if (moves === turns.length) {
+    const last = plain(say("The rule makes the difference in your last move."));
+    return { title, frames: shown, conclusion: [last, ...why, ...ending] };
+  }
+  const stopped = say(
+    "The replay has stopped after {0} of your {1} moves, because the rule makes the difference here.",
+    moves,
+    turns.length,
+  );
+  const stop = { at: moves, why: [plain(stopped), ...why] };
+  return { title, frames: shown, stop, conclusion: ending };
 }
 
-/** Leaves out the moves that are impossible, such as the delivery of a message that was never sent. */
-function* framesOfPossible(
-  game: Game,
+/** Plays the lines in the player's game, and the same moves in the other. Only that one gets frames. */
+function* playBoth(
+  won: Game,
+  kept: Game,
   lines: readonly string[],
   say: Say,
-): Generator<void, readonly BoardFrame[]> {
-  const frames = [boardFrameOf(game, say)];
+): Generator<void, { turns: readonly GameTurn[]; frames: readonly BoardFrame[] }> {
+  const turns: GameTurn[] = [];
+  const frames = [boardFrameOf(kept, say)];
   for (const line of lines) {
     yield;
-    if (game.play(line) === undefined) frames.push(boardFrameOf(game, say));
+    if (kept.isWon || won.play(line) !== undefined || won.last === null) break;
+    const turn = won.last;
+    turns.push(turn);
+    if (repeatTurn(turn, kept)) frames.push(boardFrameOf(kept, say));
+    else {
+      const move = say("Not possible: {0}", lastMoveText(won, say));
+      const effects = [plain(obstacleText(turn, kept, say))];
+      frames.push({ board: boardOf(kept, say), move, effects, marked: [] });
+    }
   }
-  return frames;
+  return { turns, frames };
 }
 
-/** The place where two games with the same moves part. 0 moves means that their scenes differ. */
-interface Parting {
-  readonly moves: number;
-  readonly differences: readonly RuleDifference[];
-}
-
-/** Plays the puzzle as it is, beside one that leaves out only the rules in `ignoring`. */
-function* partingOf(
-  level: Level,
-  lines: readonly string[],
-  ignoring: readonly RuleId[],
-  say: Say,
-): Generator<void, Parting | undefined> {
-  yield;
-  const without = new Game(level, { isQuick: true });
-  yield;
-  const kept = new Game(level, { ignoring, isQuick: true });
-  let before = boardOf(without, say);
-  for (let moves = 0; ; moves++) {
-    yield;
-    const boards = { before, without: boardOf(without, say), kept: boardOf(kept, say) };
-    const differences = differencesOf(boards, say);
-    if (differences.length > 0) return { moves, differences };
-    const line = lines[moves];
-    if (line === undefined) return undefined;
-    before = boards.without;
-    without.play(line);
-    kept.play(line);
+function obstacleText(turn: GameTurn, kept: Game, say: Say): string {
+  const { move } = turn;
+  if (move !== null && "from" in move) {
+    return say("With the rule, this message from {0} is not in the network.", nodeName(move.from));
   }
-}
-
-/** Of several rules that are left out, those that change this move by themselves; all if none does. */
-function* rulesActingAt(
-  moves: number,
-  level: Level,
-  lines: readonly string[],
-  say: Say,
-): Generator<void, readonly RuleId[]> {
-  const { ignoring } = level;
-  if (ignoring.length === 1) return ignoring;
-  const acting: RuleId[] = [];
-  for (const rule of ignoring) {
-    const others = ignoring.filter((each) => each !== rule);
-    const parting = yield* partingOf(level, lines.slice(0, moves), others, say);
-    if (parting !== undefined) acting.push(rule);
+  const needsRole = move?.kind === "wake" || move?.kind === "submit" || move?.kind === "read";
+  if (needsRole && isLeaderIn(kept, move.node) !== (move.kind !== "wake" || wasLeader(turn))) {
+    return isLeaderIn(kept, move.node)
+      ? say("With the rule, {0} is a leader, so it has no election timer.", nodeName(move.node))
+      : say("With the rule, {0} is not a leader.", nodeName(move.node));
   }
-  return acting.length > 0 ? acting : ignoring;
+  return say("With the rule, the puzzle does not offer this move here.");
 }
 
-function wonEvenSo(
-  { ignoring }: Level,
-  { made }: Game,
-  lines: readonly string[],
-  say: Say,
-): readonly CitedSentence[] {
-  const text =
-    made.length === lines.length
-      ? say("Your moves reach the goal even with the rule.")
-      : say("The goal is reached even with the rule, by {0} of your moves.", made.length);
-  return [quoted(ignoring, say), plain(text)];
+function missedText(skipped: number, say: Say): string {
+  const missed = say("With this rule, your moves do not reach the goal.");
+  if (skipped === 0) return missed;
+  return skipped === 1
+    ? say("{0} One of them is no longer possible.", missed)
+    : say("{0} Of these moves, {1} are no longer possible.", missed, skipped);
 }
 
 function distinct(spots: readonly Spot[]): readonly Spot[] {
   return [...new Map(spots.map((spot) => [JSON.stringify(spot), spot])).values()];
-}
-
-function quoted(ids: readonly RuleId[], say: Say): CitedSentence {
-  const { text, section } = leftOutOf(ids);
-  return { text: say("The rule: {0}", text), section };
 }
 
 function plain(text: string): CitedSentence {

@@ -59,7 +59,7 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
   [
     "",
     `wake n1; ${exchange}`,
-    "node1 has 2 of 3 votes and becomes leader of term 1. §5.2",
+    "node1 has the 2 votes that it needs, and becomes leader of term 1. §5.2",
     "node1 begins its term with an empty entry (a no-op) at index 1. §8",
   ],
   [
@@ -92,8 +92,8 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
   [
     conflict,
     `${exchange}; deliver n1 to n2`,
-    "node2 deletes entry 2: its entry 2 is from term 2, and node1's is from term 3. §5.3",
-    "node2 appends entries 2 and 3. §5.3",
+    "node2 deletes entry 2 of term 2, because node1's entry 2 is from term 3. §5.3",
+    "node2 appends entries 2 and 3 of terms 3 to 4. §5.3",
   ],
   [
     `without previous-entry-matches; ${conflict}`,
@@ -146,7 +146,37 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
     "wake n1; deliver n1 to n2; crash n2",
     "node2 is down, and has lost what was not on its disk yet. Figure 2",
   ],
+  [
+    "allow sync n2",
+    "wake n1; deliver n1 to n2; crash n2; restart n2; crash n2",
+    "node2 is down. Its disk has term 0, and no vote. Figure 2",
+  ],
+  [
+    "node n2 log 1",
+    `wake n3; wake n1; deliver n1 to n3; deliver n3 to n1 number 2`,
+    "node1 has 1 of the 2 votes that it needs. §5.2",
+  ],
 ];
+
+const refusals: readonly (readonly [scene: string, moves: string, says: string])[] = [
+  ["", twoAsk, "No vote in term 1: I voted for node1"],
+  ["allow sync n2", `${twoAsk}; sync n2`, "No vote in term 1: I voted for node1"],
+  ["", "wake n1; wake n2; deliver n1 to n2", "No vote in term 1: I voted for myself"],
+  ["node n2 term 4", "wake n1; deliver n1 to n2", "No vote: I am already in term 4"],
+  ["node n2 log 1", "wake n1; deliver n1 to n2", "No vote in term 1: your log is behind"],
+  [conflict, "deliver n1 to n2", "Rejected: my entry 2 is from term 2"],
+  [conflict, "wake n2; wake n2; wake n2; deliver n1 to n2", "Rejected: I am already in term 5"],
+  ["node n1 log 1; elect n1 by n2", "deliver n1 to n2", "Rejected: I have no entry 1"],
+];
+
+for (const [scene, moves, says] of refusals) {
+  test(`after ${moves}, the reply says: ${says}`, () => {
+    const game = gameAfter([all, scene, never].filter((part) => part !== "").join("; "), moves, {
+      isQuick: true,
+    });
+    assert.equal(boardFrameOf(game, say).board.messages.at(-1)?.says, says);
+  });
+}
 
 for (const [scene, moves, ...said] of effects) {
   test(`a frame says: ${said[0]}`, () => assert.deepEqual(effectsAfter(scene, moves), said));
@@ -161,7 +191,7 @@ const won: Record<keyof typeof wins, string> = {
   overwritten:
     "A client was told that x=1 is committed as entry 2. But node1 has replaced it with an entry of term 2.",
   majority:
-    "Entry 2 of term 2 was on a majority of the nodes. But node2 has replaced it with an entry of term 3.",
+    "A majority of the nodes had stored entry 2 of term 2. But node2 has replaced it with an entry of term 3.",
   stale:
     "node1 answered that x is 1, although a client had been told before the read that x=2 is committed.",
   twice: "node1 has applied the one command x=1 twice: as entry 2 and as entry 3.",
@@ -203,7 +233,7 @@ test("the board shows the disk of a node that is down, unsaved votes, messages a
   assert.equal(nodes[2]?.note, "vote not on disk yet");
   assert.deepEqual(
     messages.filter(({ isDelivered }) => !isDelivered).map(({ to, says }) => `${to} ${says}`),
-    ["n3 Append entry 2", "n2 Append entry 3"],
+    ["n3 Append entry 2 of term 2", "n2 Append entry 3 of term 2 (x=1)"],
   );
   assert.deepEqual(requests, [
     { asked: "alice submits x=1 to node1", told: "no answer: the node crashed" },
@@ -228,7 +258,7 @@ test("a film groups steps into one frame, and can show entries by their terms al
   assert.deepEqual(
     last?.effects.map((each) => each.text),
     [
-      "node1 has 2 of 3 votes and becomes leader of term 1.",
+      "node1 has the 2 votes that it needs, and becomes leader of term 1.",
       "node2 appends entry 1.",
       "node1 commits entry 1: it is on 2 of 3 nodes.",
     ],

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { rules } from "../../../../src/raft/index.ts";
 import { levelOf } from "../../../../src/teaching/puzzles/index.ts";
-import { calm, never, wins } from "../../sources/scenario/puzzles.ts";
-import { attemptAfter, endOf, levelIn, solutionOf } from "./attempts.ts";
+import { wins } from "../../sources/scenario/puzzles.ts";
+import { attemptAfter, endOf, levelIn, solutionOf, spotsText } from "./attempts.ts";
 
 const first = levelOf("second-vote");
 
@@ -56,12 +57,6 @@ test("stored moves are played up to the first one that is impossible", async () 
   assert.deepEqual(attempt.screen, attemptAfter(first, "wake n3").screen);
 });
 
-test("a player who has no move left is told so", () => {
-  const level = levelIn(`allow submit "x=1"; ${calm}; ${never}`);
-  const { effects } = attemptAfter(level, 'submit "x=1" to n1').screen.frame;
-  assert.equal(effects.at(-1)?.text, "No move is left. Undo some moves, or start over.");
-});
-
 test("the win of a puzzle without a line shows does not repeat the goal", () => {
   const [puzzle, moves] = wins.oneTerm;
   assert.deepEqual(
@@ -74,7 +69,7 @@ test("a win names the node that has committed the command of the goal", () => {
   const level = levelOf("wrong-history");
   assert.equal(
     attemptAfter(level, solutionOf(level)).screen.win?.[0]?.text,
-    "node1 has committed and applied alice=100, and no other command.",
+    "node1 has committed and applied entry 2 of term 1 (alice=100). But entry 2 of term 2 is committed, too, at the same index.",
   );
 });
 
@@ -91,4 +86,39 @@ test("there is no film of a solution that is missing or does not win", async () 
   for (const solution of ["", "; solution; wake n1", "; solution; deliver n1 to n2"]) {
     assert.equal(await attemptAfter(levelIn(puzzle + solution)).solutionFilm(), null);
   }
+});
+
+test("for every rule, the screen says what the nodes do here instead", () => {
+  const texts = rules.map(({ id }) => {
+    return attemptAfter(levelIn(`without ${id}; allow wake; win when log 9 on n1`)).screen.without
+      ?.text;
+  });
+  assert(texts.every((text) => text?.startsWith("Here ")));
+  assert.equal(new Set(texts).size, rules.length);
+});
+
+test("the win of Figure 8 names and marks the payment that the new leader lacks", () => {
+  const level = levelOf("figure-8");
+  const { win, frame } = attemptAfter(level, solutionOf(level)).screen;
+  assert.deepEqual(
+    [win?.[0]?.text, spotsText(frame.marked)],
+    [
+      "node5 has been elected without entry 2 of term 2 (alice=100), although that entry was committed.",
+      "node n5, entry n1 2, entry n2 2, entry n3 2",
+    ],
+  );
+});
+
+test("the sentences explain a picture in which one index has two committed entries", () => {
+  const saidAfter = (id: "seat-sold-twice" | "old-leader", count: number) =>
+    attemptAfter(levelOf(id), solutionOf(levelOf(id)).slice(0, count))
+      .screen.frame.effects.map(({ text }) => text)
+      .join(" ");
+  assert.match(saidAfter("seat-sold-twice", 2), /our leader's way, and no rule of Raft/);
+  assert.match(
+    saidAfter("seat-sold-twice", 4),
+    /^node2 keeps seat="alice" as entry 2, and does not store seat="bob"/,
+  );
+  assert.match(saidAfter("seat-sold-twice", 5), /counted 2 of 3 nodes, but the entry is on only 1/);
+  assert.match(saidAfter("old-leader", 5), /takes entry 2 of term 1 \(price=10\) for committed/);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Attempt, readLevel, type Level } from "../../../../src/teaching/puzzles/index.ts";
-import type { Film } from "../../../../src/views/practice/index.ts";
+import type { Film, Spot } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { linesOf, puzzleText } from "../../sources/scenario/puzzles.ts";
 
@@ -24,13 +24,17 @@ export function attemptAfter(level: Level, moves: string | readonly string[] = [
   return attempt;
 }
 
-/** Where a film stops: after how many moves, what it marks there, and its conclusion. */
+/** Where a film stops first: after how many moves, what it marks there, and what it says there and at its end. */
 export function endOf(film: Film | null): { moves: number; marked: string; said: string[] } {
   assert(film !== null);
-  const spots = film.frames.at(-1)?.marked ?? [];
+  const moves = film.stop?.at ?? film.frames.length - 1;
   return {
-    moves: film.frames.length - 1,
-    marked: spots.map((spot) => Object.values(spot).join(" ")).join(", "),
-    said: film.conclusion.map(({ text }) => text),
+    moves,
+    marked: spotsText(film.frames[moves]?.marked ?? []),
+    said: [...(film.stop?.why ?? []), ...film.conclusion].map(({ text }) => text),
   };
+}
+
+export function spotsText(spots: readonly Spot[]): string {
+  return spots.map((spot) => Object.values(spot).join(" ")).join(", ");
 }

@@ -10,48 +10,73 @@ import {
 } from "../../../../src/teaching/puzzles/index.ts";
 import { attemptAfter, endOf, solutionOf } from "./attempts.ts";
 
-/** Where the rule saves the day in our solution. Null for the puzzles that keep every rule. */
-const stops: Record<PuzzleId, readonly [moves: number, marked: string, instead: string] | null> = {
+/** Where the rule saves the day in our solution, and how it ends. Null for the puzzles that keep every rule. */
+const stops: Record<
+  PuzzleId,
+  readonly [moves: number, marked: string, instead: string, ending: string] | null
+> = {
   "second-vote": [
     2,
     "node n2, message n2 n3 1",
-    "node2 does not vote for node3, but keeps its first vote. node2 replies to node3: “No vote; I am in term 1”.",
+    "node2 does not vote for node3, but keeps its first vote. node2 replies to node3: “No vote in term 1: I voted for node1”.",
+    "node3 does not win term 1. No term has two leaders.",
   ],
   "two-leaders": null,
   "forgotten-vote": [
     1,
     "node n2",
     "node2 does not send this message to node1 yet: “You have my vote in term 1”.",
+    "node1 does not win term 1. node3 does not win term 1. No term has two leaders.",
   ],
   "hasty-leader": [
     1,
     "entry n1 2",
     "node1 does not commit entry 2 yet. The client gets no answer yet.",
+    "node2 still wins term 2. No node commits entry 2 of term 1 (alice=100), so nothing that was committed is lost.",
   ],
-  "seat-sold-twice": [1, "node n3", "node3 does not become leader, but goes on waiting for votes."],
+  "seat-sold-twice": [
+    1,
+    "node n3",
+    "node3 does not become leader, but goes on waiting for votes.",
+    'node3 does not win term 1. No node commits entry 2 of term 1 (seat="bob"), so no node applies it.',
+  ],
   "empty-handed-leader": [
     5,
     "node n2, message n2 n3 1",
-    "node2 does not vote for node3. node2 replies to node3: “No vote; I am in term 2”.",
+    "node2 does not vote for node3. node2 replies to node3: “No vote in term 2: your log is behind”.",
+    "node3 does not win term 2. The cluster keeps entry 2 of term 1 (alice=100): it is committed, and every later leader must have it.",
   ],
   "old-leader": [
     5,
     "entry n2 2, node n2, message n2 n1 3",
-    "node2 keeps its entry 2. node2 replies to node1: “Rejected; I am in term 2”.",
+    "node2 keeps its entry 2 of term 2. node2 replies to node1: “Rejected: I am already in term 2”.",
+    "The cluster keeps entry 3 of term 2 (price=20): it is committed, and every later leader must have it.",
   ],
   "wrong-history": [
     6,
     "node n1, message n1 n2 5",
-    "node1 does not append entry 3. node1 replies to node2: “Rejected; I am in term 4”. The client gets no answer yet.",
+    "node1 does not append entry 3. node1 replies to node2: “Rejected: my entry 2 is from term 1”. The client gets no answer yet.",
+    "node2 still wins term 4. No node commits entry 2 of term 1 (alice=100), so no node applies it.",
   ],
-  "late-request": [4, "entry n2 2", "node2 keeps its entry 2."],
+  "late-request": [
+    4,
+    "entry n2 2",
+    "node2 keeps its entry 2 of term 1.",
+    "node3 does not win term 2. The cluster keeps entry 2 of term 1 (alice=100): it is committed, and every later leader must have it.",
+  ],
   "stale-read": [
     8,
     "node n1, message n1 n2 5",
     "node1 sends a request to node2: “I still lead term 1”. The client gets no answer yet.",
+    "node2 still wins term 2. No read returns an old value: the client goes on waiting for its answer.",
   ],
   "majority-is-not-enough": null,
-  "figure-8": [17, "entry n1 2", "node1 does not commit entry 2 yet."],
+  "figure-8": [
+    17,
+    "entry n1 2",
+    "node1 does not commit entry 2 yet. The client gets no answer yet.",
+    "node1 still wins term 4. node5 still wins term 5. No node commits entry 2 of term 2 (alice=100), so nothing that was committed is lost.",
+  ],
 };
 
 test("the puzzles rise from three moves to five nodes, and no two leave out the same rule", () => {
@@ -81,8 +106,8 @@ for (const id of puzzleIds) {
     assert(!(await isWonBy(level, [])));
     const attempt = attemptAfter(level);
     for (const line of solution) {
-      const { win, offers } = attempt.screen;
-      assert.equal(win, null);
+      const { win, deadEnd, offers } = attempt.screen;
+      assert.deepEqual([win, deadEnd], [null, null]);
       assert(attempt.move(line), line);
       assert(
         offers.some((offer) => offer.line === attempt.lines.at(-1)),
@@ -108,13 +133,19 @@ for (const id of puzzleIds) {
     const game = new Game(level, { ignoring: [] });
     for (const line of solution) game.play(line);
     assert.deepEqual([game.sceneFailures, game.isWon, game.findings], [[], false, []]);
-    const [moves, marked, instead] = stop;
+    const [moves, marked, instead, ending] = stop;
     const rule = rules.find((each) => each.id === level.ignoring[0]);
     const film = await attemptAfter(level, solution).ruleBackFilm();
-    const missed = "With this rule, your moves do not reach the goal.";
-    const said = [instead, `The rule: ${rule?.says}`, missed];
-    assert.deepEqual(endOf(film), { moves, marked, said });
-    assert.equal(film?.conclusion[1]?.section, rule?.section);
+    const where =
+      moves === solution.length
+        ? "The rule makes the difference in your last move."
+        : `The replay has stopped after ${moves} of your ${solution.length} moves, because the rule makes the difference here.`;
+    const end = endOf(film);
+    const said = [where, instead, `The rule: ${rule?.says}`, ending];
+    assert.deepEqual({ ...end, said: end.said.slice(0, -1) }, { moves, marked, said });
+    assert.match(end.said.at(-1) ?? "", /^With this rule, your moves do not reach the goal\./);
+    assert.equal((film?.stop?.why ?? film?.conclusion)?.[2]?.section, rule?.section);
+    assert.equal(film?.frames.length, solution.length + 1);
   });
 }
 
@@ -127,9 +158,9 @@ test("the way of the last hint wins the wrong history, too", () => {
 test("Figure 8 can be won with crashes, as the paper tells it", () => {
   const moves = [
     "crash n1; wake n5; deliver n5 to n3; deliver n5 to n4; deliver n3 to n5; deliver n4 to n5",
-    "crash n5; restart n1; wake n1; wake n1; deliver n1 to n2 number 4; deliver n1 to n3 number 4",
-    "deliver n2 to n1; deliver n3 to n1; deliver n1 to n2 number 5; deliver n2 to n1",
-    "deliver n1 to n3 number 5; deliver n3 to n1; deliver n1 to n3 number 6; deliver n3 to n1",
+    "crash n5; restart n1; wake n1; wake n1; deliver n1 to n2 number 5; deliver n1 to n3 number 5",
+    "deliver n2 to n1; deliver n3 to n1; deliver n1 to n2 number 6; deliver n2 to n1",
+    "deliver n1 to n3 number 6; deliver n3 to n1; deliver n1 to n3 number 7; deliver n3 to n1",
     "crash n1; restart n5; wake n5; wake n5; deliver n5 to n3 number 4; deliver n5 to n4 number 4",
     "deliver n3 to n5; deliver n4 to n5",
   ];

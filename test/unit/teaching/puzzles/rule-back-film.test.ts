@@ -22,7 +22,7 @@ test("the film plays the player's own moves, with their detours and their choice
     'wake n2; submit "alice=100" to n1; deliver n1 to n3; wake n2; deliver n3 to n1; deliver n2 to n3 number 2; deliver n3 to n2',
   );
   assert.deepEqual([moves, marked], [6, "node n3, message n3 n2 1"]);
-  assert.match(said[0] ?? "", /^node3 does not vote for node2\./);
+  assert.match(said[1] ?? "", /^node3 does not vote for node2\./);
 });
 
 test("the last frame shows the board with the rule, not the one that the player saw", async () => {
@@ -34,7 +34,7 @@ test("the last frame shows the board with the rule, not the one that the player 
 test("a rule that the driver keeps is found, too", async () => {
   const { moves, said } = await endAfter(...wins.twice);
   assert.equal(moves, 1);
-  assert.equal(said[0], "node1 does not append entry 3. The client is told: committed as entry 2.");
+  assert.equal(said[1], "node1 does not append entry 3. The client is told: committed as entry 2.");
 });
 
 test("a leader that ignored a newer term now adopts it", async () => {
@@ -42,14 +42,15 @@ test("a leader that ignored a newer term now adopts it", async () => {
     "without newer-terms-are-adopted; node n2 term 1; allow wake deliver; elect n1 by n2; lose all to all; win when role leader on n1; win when role candidate on n2 n3";
   const { moves, said } = await endAfter(puzzle, "wake n2; deliver n2 to n1; wake n3");
   assert.equal(moves, 2);
-  assert.match(said[0] ?? "", /^node1 moves on to term 2\. node1 replies to node2/);
+  assert.match(said[1] ?? "", /^node1 moves on to term 2\. node1 replies to node2/);
 });
 
 test("of several rules that are left out, the film quotes the one that acts", async () => {
   const [puzzle, moves] = wins.oneTerm;
   const several = puzzle.replace("one-vote-per-term", "majority-commits one-vote-per-term");
-  assert.deepEqual((await endAfter(several, moves)).said.slice(1), [
+  assert.deepEqual((await endAfter(several, moves)).said.slice(2), [
     "The rule: A node votes for at most one candidate per term, first come, first served.",
+    "node1 still wins term 1. node3 does not win term 1. No term has two leaders.",
     missed,
   ]);
 });
@@ -65,17 +66,17 @@ test("if a move becomes impossible and the others still win, the film counts tho
     "without save-before-answering; allow wake deliver sync n2; win when role candidate on n1 n3",
     "wake n3; wake n3; deliver n3 to n2 number 1; deliver n2 to n3; wake n1",
   );
-  assert.equal(moves, 4);
+  assert.equal(moves, 5);
   assert.equal(said.at(-1), "The goal is reached even with the rule, by 4 of your moves.");
 });
 
-test("a scene that differs with the rule is shown, and no move is played", async () => {
+test("a scene that differs with the rule is shown before any move is played", async () => {
   const { moves, marked, said } = await endAfter(
     `without majority-commits; allow wake deliver; ${calm}; submit "x=1"; lose all to all; win when confirmed command lost`,
     "wake n2; deliver n2 to n3; deliver n3 to n2",
   );
   assert.deepEqual([moves, marked, said.at(-1)], [0, "entry n1 2", missed]);
-  assert.match(said[0] ?? "", /^The rule acts before your first move/);
+  assert.match(said[1] ?? "", /^The rule acts before your first move/);
 });
 
 test("if the scene cannot be set with the rule, the film says so", async () => {
@@ -94,4 +95,47 @@ test("if only a check sees the difference, the film names no node", async () => 
     [said[0], said.at(-1)],
     ["The rule changes nothing that the picture shows.", missed],
   );
+});
+
+test("the film plays on after its stop, and names the moves that are no longer possible", async () => {
+  const level = levelOf("seat-sold-twice");
+  const film = await attemptAfter(level, solutionOf(level)).ruleBackFilm();
+  assert.deepEqual(
+    film?.frames.slice(2).map(({ move, effects }) => [move.split(":")[0], effects[0]?.text]),
+    [
+      ["Not possible", "With the rule, node3 is not a leader."],
+      ["Not possible", "With the rule, node3 is not a leader."],
+      ["Not possible", "With the rule, this message from node3 is not in the network."],
+      ["Not possible", "With the rule, this message from node2 is not in the network."],
+    ],
+  );
+});
+
+test("the film does not stop where a leader commits another entry too early", async () => {
+  const { moves, said } = await endAfter(
+    levelOf("hasty-leader"),
+    'wake n2; deliver n2 to n3; deliver n3 to n2; submit "alice=100" to n2; wake n3; deliver n3 to n1; deliver n1 to n3; deliver n3 to n2 number 3',
+  );
+  assert.equal(moves, 4);
+  assert.match(said[1] ?? "", /^node2 does not commit entry 3 yet/);
+});
+
+test("the film does not stop where the rule is broken without harm", async () => {
+  const { moves, said } = await endAfter(
+    'without reads-confirm-the-leader; allow wake deliver read x submit "x=2"; elect n1 by n2; talk all; submit "x=1"; talk all; elect n2 by n3; talk n2 n3; lose n2 to n1; win when stale read',
+    'read x from n2; submit "x=2" to n2; deliver n2 to n3; deliver n3 to n2; read x from n1',
+  );
+  assert.equal(moves, 5);
+  assert.match(said[1] ?? "", /^node1 sends a request/);
+});
+
+test("a move means the same message, although the rule has changed the numbers", async () => {
+  const attempt = attemptAfter(
+    levelIn(
+      `without reads-confirm-the-leader; allow deliver read x submit "x=1"; ${calm}; win when log 1 1 on n2`,
+    ),
+    'read x from n1; submit "x=1" to n1; deliver n1 to n2 number 3',
+  );
+  const { said } = endOf(await attempt.ruleBackFilm());
+  assert.equal(said.at(-1), "Your moves reach the goal even with the rule.");
 });

@@ -1,0 +1,64 @@
+import { sameEntry } from "../../raft/index.ts";
+import type { Feat, Game } from "../../sources/scenario/index.ts";
+import type { Board } from "../../views/practice/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { nodeName, placedWords, stakeOf } from "../board/index.ts";
+
+/** The player's game, which is won, and the game with the same moves and every rule, which is not. */
+interface TwoGames {
+  readonly won: Game;
+  readonly kept: Game;
+}
+
+/** What has happened with the rule, in place of the harm. `boards` are those of that game, from its scene on. */
+export function endingOf(games: TwoGames, boards: readonly Board[], say: Say): string {
+  const { won, kept } = games;
+  const conditions = won.scenario.puzzle?.conditions ?? [];
+  const spared = (won.feats ?? [])
+    .filter((_, at) => kept.unmet.some((each) => each === conditions[at]))
+    .flatMap((feat) => sparedText(feat, games, say) ?? []);
+  return [...new Set([...electionTexts(won, boards, say), ...spared])].join(" ");
+}
+
+/** What has become of the leaders that the player has made. */
+function electionTexts({ nodes }: Game, boards: readonly Board[], say: Say): readonly string[] {
+  return nodes.flatMap(({ id, state }, at) => {
+    if (state?.role.kind !== "leader") return [];
+    const term = state.currentTerm;
+    const since = boards.findIndex((board) => {
+      return board.nodes[at]?.role === "leader" && board.nodes[at].currentTerm === term;
+    });
+    if (since === 0) return [];
+    return since > 0
+      ? say("{0} still wins term {1}.", nodeName(id), term)
+      : say("{0} does not win term {1}.", nodeName(id), term);
+  });
+}
+
+/** The nodes keep every rule, so whatever Raft promises is true of their game. */
+function sparedText(feat: Feat, { won, kept }: TwoGames, say: Say): string | undefined {
+  if (feat.kind === "twoLeaders") {
+    const isOneTerm = feat.one.currentTerm === feat.other.currentTerm;
+    return isOneTerm ? say("No term has two leaders.") : undefined;
+  }
+  if (feat.kind === "appliedTwice") return say("No command is applied twice.");
+  if (feat.kind === "staleRead") {
+    return kept.requests.some(({ errand, answer }) => errand.kind === "read" && answer === null)
+      ? say("No read returns an old value: the client goes on waiting for its answer.")
+      : say("No read returns an old value.");
+  }
+  const stake = stakeOf(feat, won);
+  if (stake === undefined) return undefined;
+  const entry = placedWords(stake, say);
+  if (
+    kept.committed.some((each) => each.index === stake.index && sameEntry(each.entry, stake.entry))
+  ) {
+    return say(
+      "The cluster keeps {0}: it is committed, and every later leader must have it.",
+      entry,
+    );
+  }
+  return feat.kind === "holds"
+    ? say("No node commits {0}, so no node applies it.", entry)
+    : say("No node commits {0}, so nothing that was committed is lost.", entry);
+}

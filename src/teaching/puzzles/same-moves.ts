@@ -1,0 +1,49 @@
+import type { Message } from "../../raft/index.ts";
+import type { Game, GameMove, GameTurn, Letter } from "../../sources/scenario/index.ts";
+
+// The same moves mean other messages in another game: once a node sends one more or one less, the numbers
+// on that link differ. So a move is carried over by what it has done, and not by its line.
+
+/** Makes the move of a turn from another game of this puzzle. False if it is not possible in this one. */
+export function repeatTurn(turn: GameTurn, game: Game): boolean {
+  const move = counterpartOf(turn, game);
+  return move !== undefined && game.make(move) === undefined;
+}
+
+function counterpartOf(turn: GameTurn, game: Game): GameMove | undefined {
+  const { move, letter } = turn;
+  if (move === null) return undefined;
+  if ("node" in move) {
+    return move.kind === "wake" && wasLeader(turn) !== isLeaderIn(game, move.node)
+      ? undefined
+      : move;
+  }
+  if (letter === undefined) return undefined;
+  const alike = game.letters.filter((each) => topicOf(each) === topicOf(letter));
+  const best =
+    alike.find(({ number }) => number === letter.number) ??
+    alike.find(({ fate }) => fate === letter.fate);
+  return best && { ...move, number: best.number };
+}
+
+/** Whether the node that has taken the first input of the turn was a leader then. */
+export function wasLeader({ inputs }: GameTurn): boolean {
+  return inputs[0]?.before.role.kind === "leader";
+}
+
+export function isLeaderIn({ nodes }: Game, node: string): boolean {
+  return nodes.some(({ id, state }) => id === node && state?.role.kind === "leader");
+}
+
+/** A reply counts as the same if it answers the same request, whatever it says. */
+function topicOf({ message, answers }: Letter): string {
+  return answers?.input.kind === "receive"
+    ? `reply to ${requestTopic(answers.input.message)}`
+    : requestTopic(message);
+}
+
+function requestTopic(message: Message): string {
+  const { kind, from, to, term } = message;
+  const entries = kind === "AppendEntries" ? [message.prevLogIndex, message.entries.length] : [];
+  return [kind, from, to, term, ...entries].join(" ");
+}

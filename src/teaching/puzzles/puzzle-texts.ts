@@ -186,7 +186,7 @@ deliver n1 to n2
 story   Alice's payment reached only the old leader node1, and node2 has since committed another entry at index 2.
 story   So the payment should be gone for good, but these followers do not check the term of the entry before the new ones.
 goal    Make node1 commit Alice's payment.
-shows   node1 has booked a payment that the other nodes will never have. A leader sends only the end of its log. So it can find out that a follower has another history only by this check of the entry before the new ones.
+shows   node1 has booked a payment that the others had replaced with another entry. A leader sends only the end of its log. So it can find out that a follower has another history only by this check of the entry before the new ones.
 hint    A request with entry 2 deletes the payment from node1; if that has happened, undo it. You need a request that begins at index 3.
 hint    A new leader begins by sending only its own new entry. Later it tells its followers its commit index.
 hint    Elect node3 with the vote of node2. Deliver its new entry to node1, and deliver the reply. Then let node3 send heartbeats, and deliver the one to node1.
@@ -312,7 +312,7 @@ deliver n3 to n2
 story   As in Figure 8 (a) of the paper, node1 leads term 2, and its entry 2, Alice's payment, has reached only node2.
 story   Each request carries one entry, and a leader commits any entry that it has counted on a majority, however old.
 goal    Get Alice's payment committed, and elect a leader of a later term that does not have it.
-shows   The new leader will overwrite an entry that was committed. Copies of an old entry do not stop a candidate whose log ends in a newer term. Only an entry of the leader's own term on a majority does.
+shows   The new leader can now overwrite an entry that was committed. Copies of an old entry do not stop a candidate whose log ends in a newer term. Only an entry of the leader's own term on a majority does.
 hint    Entry 2 must be committed in a later term than its own. Before that, another node needs a rival entry at index 2.
 hint    Let node5 win term 3, and keep its entry to itself. Let node1 win term 4, and count entry 2 on three nodes, while node3 and node4 get no entry of term 4. Then node5 can win again.
 hint    Elect node5 with node3 and node4. Elect node1 with node2 and node3, and deliver only until it commits entry 2. Elect node5 again. A vote request makes an old leader step down.

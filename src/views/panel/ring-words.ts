@@ -7,6 +7,8 @@ export interface WordWish {
   /** The width of both lines together; `titleWidth` is the width of the first line alone. */
   readonly width: number;
   readonly titleWidth: number;
+  /** The width of a shorter form of the first line, if it has one. */
+  readonly shortWidth?: number;
   /** The nodes with the highest weight get their place first. */
   readonly weight: number;
   /** How far from the middle of the node the text may begin. */
@@ -18,6 +20,8 @@ export interface WordPlace {
   readonly at: Point;
   readonly lines: 1 | 2;
   readonly box: Box;
+  /** There is room only for the shorter form of the first line. */
+  readonly isShort?: true;
 }
 
 const lineHeight = 14;
@@ -25,7 +29,7 @@ const margin = 4;
 
 /**
  * Places the texts beside the nodes so that they cover neither nodes nor each other. If there is no
- * room for a text, only its first line is shown, or nothing.
+ * room for a text, only its first line is shown, or the shorter form of that, or nothing.
  */
 export function placeWords(
   wishes: readonly WordWish[],
@@ -44,8 +48,8 @@ export function placeWords(
     if (node === undefined) continue;
     // The text stays on its node's side of a partition.
     const field = fields.get(wish.id) ?? { centre, box: { left: 0, top: 0, ...space } };
-    const place = ([2, 1] as const)
-      .flatMap((lines) => candidates(wish, node, field.centre, lines))
+    const whole = ([2, 1] as const).flatMap((lines) => candidates(wish, node, field.centre, lines));
+    const place = [...whole, ...shortCandidates(wish, node, field.centre)]
       .filter(({ box }) => belongsTo(node, box, places))
       .find(
         ({ box }) => isInside(box, field.box) && !covered.some((other) => overlaps(box, other)),
@@ -55,6 +59,12 @@ export function placeWords(
     covered.push(place.box);
   }
   return found;
+}
+
+function shortCandidates(wish: WordWish, node: Point, centre: Point): readonly WordPlace[] {
+  if (wish.shortWidth === undefined) return [];
+  const places = candidates({ ...wish, titleWidth: wish.shortWidth }, node, centre, 1);
+  return places.map((place) => ({ ...place, isShort: true }));
 }
 
 /**

@@ -71,6 +71,7 @@ export class NodeMark {
   readonly #term = svg("text", { class: "node-term mono", ...words });
   readonly #title = svg("text", { class: "node-title", ...words });
   readonly #sub = svg("text", { class: "node-sub mono", ...words });
+  #isShort = false;
   readonly #ballots: Pool<string, BallotMark>;
   #label = "";
   #drawn: Drawn | null = null;
@@ -133,7 +134,7 @@ export class NodeMark {
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
       this.#drawBallots(node, at, scene);
-      tell(this.#title, role);
+      this.#tellTitle();
     } else {
       for (const text of [this.#title, this.#sub]) show(text, false);
       this.#ballots.draw([], () => {});
@@ -159,12 +160,19 @@ export class NodeMark {
 
   /** Puts the text beside the node at its place. Hides the text that found no place. */
   write(place: WordPlace | undefined, at: Point): void {
+    this.#isShort = place?.isShort === true;
+    this.#tellTitle();
     show(this.#title, place !== undefined);
     show(this.#sub, place?.lines === 2);
     if (place === undefined) return;
     const [x, y] = [place.at.x - at.x, place.at.y - at.y];
     set(this.#title, { x, y });
     set(this.#sub, { x, y: y + 13 });
+  }
+
+  #tellTitle(): void {
+    const role = this.#drawn?.role ?? "";
+    tell(this.#title, this.#isShort ? shortOf(role) : role);
   }
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
@@ -255,7 +263,8 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 /** The text that is to stand beside a node. */
 export function wishOf(node: NodePicture, { picture, layout, say }: NodeScene): WordWish {
   const isRunning = node.life === "running";
-  const title = textWidth(roleText(node, picture, say), "600 12px");
+  const role = roleText(node, picture, say);
+  const title = textWidth(role, "600 12px");
   // This is the width of the longest text that may come while time goes on. Otherwise the texts
   // would jump about.
   const sub = isRunning
@@ -269,9 +278,15 @@ export function wishOf(node: NodePicture, { picture, layout, say }: NodeScene): 
     id: node.id,
     width: Math.max(title, textWidth(sub, "10.5px mono")),
     titleWidth: title,
+    ...(isAsking && { shortWidth: textWidth(shortOf(role), "600 12px") }),
     weight: isPlain ? 0 : isRunning ? 2 : 1,
     away: layout.radius + (isAsking ? 25 : 12),
   };
+}
+
+/** The votes of `candidate · 2/3 votes`. The diamond already shows the role. */
+function shortOf(role: string): string {
+  return role.split(" · ").at(-1) ?? role;
 }
 
 /**

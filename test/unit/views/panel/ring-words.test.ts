@@ -76,3 +76,14 @@ test("words keep clear of what is there already", () => {
   const after = placeWords(wishes, layout, [before.box], space).get("n1");
   assert(after === undefined || !overlaps(after.box, before.box));
 });
+
+test("a text that fits nowhere is shown in its shorter form, and only then", () => {
+  const { layout, wishes } = scene(4, 290, 335);
+  const placed = (more: Partial<WordWish>) => {
+    const wish = { ...(wishes[0] ?? assert.fail()), ...more };
+    return placeWords([wish], layout, [], { width: 290, height: 335 }).get(wish.id);
+  };
+  assert.equal(placed({ width: 300, titleWidth: 300 }), undefined);
+  assert.equal(placed({ width: 300, titleWidth: 300, shortWidth: 60 })?.isShort, true);
+  assert.deepEqual(placed({ shortWidth: 30 }), placed({}));
+});

@@ -26,6 +26,7 @@ export { errorName } from "./error-name.ts";
 export { resultOf } from "./result-of.ts";
 export { presets, type Preset, type PresetName } from "./presets.ts";
 export { happeningOf, newestLeader, refusalOf, type Situation } from "./refusal.ts";
+export { isStartEntry, startEntry } from "./start-entry.ts";
 export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
 export { encodingOf, textOfBytes, type Encoding } from "./text-of-bytes.ts";

@@ -25,4 +25,3 @@ export {
   type ScenarioTask,
 } from "./scenario-source.ts";
 export type { Errand, GameMove, Puzzle, WinCondition, Problem, Scenario } from "./scenario.ts";
-export { isStartEntry } from "./stage.ts";

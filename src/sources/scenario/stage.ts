@@ -1,15 +1,11 @@
 import { Checker, checks, type Check } from "../../rules/checks/index.ts";
-import type { Action, ClientSession } from "../../cluster/index.ts";
+import { startEntry, type Action, type ClientSession } from "../../cluster/index.ts";
 import {
   logOf,
-  sameEntry,
-  type Entry,
-  type LogIndex,
   type Millis,
   type NodeId,
   type Persistent,
   type RaftState,
-  type Term,
 } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { Chance, Simulator, type DiskState, type Hand, type Slowness } from "../simulator/index.ts";
@@ -267,15 +263,6 @@ export class Stage {
  * all nodes (Log Matching, §5.3), so the text of an entry has just these two numbers.
  */
 function firstDisk({ log: terms, currentTerm, votedFor }: NodeStart): Persistent {
-  const entries = terms.map((term, at) => entryOf(at + 1, term));
+  const entries = terms.map((term, at) => startEntry(at + 1, term));
   return { currentTerm, votedFor: votedFor ?? null, log: logOf(entries) };
-}
-
-/** Whether a node has started with this entry. Only its term has a meaning then. */
-export function isStartEntry(entry: Entry, index: LogIndex): boolean {
-  return sameEntry(entry, entryOf(index, entry.term));
-}
-
-function entryOf(index: LogIndex, term: Term): Entry {
-  return { kind: "command", term, command: `{"entry": "${index} of term ${term}"}` };
 }

@@ -1,4 +1,4 @@
-import { typedCommand, valueText } from "../../cluster/index.ts";
+import { isStartEntry, typedCommand, valueText } from "../../cluster/index.ts";
 import {
   slice,
   termAt,
@@ -7,7 +7,7 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../raft/index.ts";
-import { isStartEntry, type PlacedEntry } from "../../sources/scenario/index.ts";
+import { type PlacedEntry } from "../../sources/scenario/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 
 // The parts of sentences that several files of this folder use.

@@ -47,7 +47,7 @@ export interface LedgerColumn {
    * A majority holds the entry, but its term is older than the leader's. So the leader must not
    * count its copies (§5.4.2).
    */
-  readonly isLocked: boolean;
+  readonly isWaiting: boolean;
   /** A node has committed another entry at this index, which is a violation. */
   readonly isBroken: boolean;
   readonly command: string;
@@ -182,7 +182,7 @@ function columnsOf(scene: Scene): readonly LedgerColumn[] {
       term,
       copies: voters.filter(isCopied).length,
       isCommitted,
-      isLocked: !isCommitted && isOld && isKnown && isQuorum(configuration, isCopied),
+      isWaiting: !isCommitted && isOld && isKnown && isQuorum(configuration, isCopied),
       isBroken: nodes.some((node) => isBrokenAt(scene, node, at)),
       command: ledger.commands[at] ?? "",
     };

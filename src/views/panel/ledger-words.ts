@@ -21,13 +21,17 @@ export function cellLabel(
     ...(cell.isBroken ? [say("a violation")] : []),
   ];
   return say(
-    "index {0}, {1}, term {2}, on {3}: {4}",
-    index,
-    cell.command,
+    "index {0}, term {1}, on {2}: {3}",
+    withCommand(index, cell.command),
     cell.term,
     name,
     words.join(", "),
   );
+}
+
+/** A number, and then the command of an entry. An entry that a scenario starts with has none to show. */
+export function withCommand(number: number, command: string): string {
+  return command === "" ? String(number) : `${number}, ${command}`;
 }
 
 export function cellWord(kind: CellKind, say: Say): string {

@@ -1,4 +1,4 @@
-import { shortened } from "../../cluster/index.ts";
+import { isStartEntry, shortened } from "../../cluster/index.ts";
 import { unreachable, type Message } from "../../raft/index.ts";
 import { causeOfLoss, type LossCause, type MessageOf, type TraceEvent } from "../../trace/index.ts";
 import type { EventIcon } from "../panel/index.ts";
@@ -22,15 +22,15 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, words);
       return words.say(
-        "{0} is lost: {1}",
-        messageLine(message, words),
+        "{2} from {0} to {1} ({3}) is lost: {4}",
+        ...messageParts(message, words),
         dropText(causeOfLoss(event), words),
       );
     }
     case "received": {
       const message = messageOf(event.id);
       if (message === undefined) return eventText(event, words);
-      return words.say("{0} has arrived", messageLine(message, words));
+      return words.say("{1} receives {2} from {0}: {3}", ...messageParts(message, words));
     }
     case "requested": {
       const [request] = event.requests;
@@ -45,6 +45,14 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
       const [entry] = event.entries;
       if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
       const { node, first } = event;
+      if (isStartEntry(entry, first)) {
+        return words.say(
+          "{0} appends entry {1}, from term {2}",
+          words.nameOf(node),
+          first,
+          entry.term,
+        );
+      }
       return words.say(
         "{0} appends {1} at index {2}",
         words.nameOf(node),
@@ -55,6 +63,9 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
     case "applied": {
       const [entry] = event.entries;
       if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
+      if (isStartEntry(entry, event.first)) {
+        return words.say("{0} applies entry {1}", words.nameOf(event.node), event.first);
+      }
       return words.say(
         "{0} applies entry {1}: {2}",
         words.nameOf(event.node),
@@ -76,14 +87,13 @@ export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words):
 }
 
 function messageLine(message: Message, words: Words): string {
+  return words.say("{0} → {1} {2}: {3}", ...messageParts(message, words));
+}
+
+/** The sender, the receiver, the kind and the content of a message. */
+function messageParts(message: Message, words: Words): readonly [string, string, string, string] {
   const { from, to, kind } = message;
-  return words.say(
-    "{0} → {1} {2}: {3}",
-    words.nameOf(from),
-    words.nameOf(to),
-    kind,
-    messageLabel(message, words),
-  );
+  return [words.nameOf(from), words.nameOf(to), kind, messageLabel(message, words)];
 }
 
 export interface EventLook {

@@ -1,4 +1,4 @@
-import { shortened, type Member } from "../../cluster/index.ts";
+import { isStartEntry, shortened, type Member } from "../../cluster/index.ts";
 import { entriesThatCount, entryHeldBy, type Moment } from "../../run/history/index.ts";
 import type { LedgerPicture, OtherCommand } from "../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../raft/index.ts";
@@ -28,6 +28,8 @@ export function ledgerPicture(
   const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
   const to = Math.min(last, first + columns - 1);
   const textOf = (entry: Entry) => shortened(entryText(entry, words), commandLength);
+  const commandOf = (entry: Entry | undefined, index: LogIndex) =>
+    entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
   /**
    * Compares the terms first. Two entries with the same index and the same term differ only if Raft
    * is broken.
@@ -49,12 +51,12 @@ export function ledgerPicture(
       const entry = node && entryHeldBy(node, first + at, counting);
       if (entry === undefined) return null;
       if (!saysTheSame(entry, counting)) {
-        others.push({ node: id, index: first + at, command: textOf(entry) });
+        others.push({ node: id, index: first + at, command: commandOf(entry, first + at) });
       }
       return entry.term;
     });
     return [id, terms] as const;
   });
-  const commands = counted.map((entry) => (entry === undefined ? "" : textOf(entry)));
+  const commands = counted.map((entry, at) => commandOf(entry, first + at));
   return { first, last, rows: Object.fromEntries(rows), commands, others };
 }

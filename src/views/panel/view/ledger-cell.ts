@@ -137,10 +137,8 @@ export class CellMark {
     set(this.#corner, { d: hasCorner ? `M${right - 6} 0h4q2 0 2 2v4z` : "" });
     const isUnsaved = !isSaved && !isEmpty(cell);
     set(this.#unsaved, { d: isUnsaved ? circle(isSmall || width < 28 ? 2.4 : 3) : "" });
-    if (isUnsaved) {
-      const inset = isSmall || width < 28 ? 3 : 5.5;
-      move(this.#unsaved, 1.5 + inset, height - inset);
-    }
+    // It sits on the lower right corner, where it covers neither the term nor the command.
+    if (isUnsaved) move(this.#unsaved, right - 2.5, height - 2);
     if (!isBroken) return this.#broken.remove();
     set(this.#broken, { x: 0.5, y: -1.5, width: width - 1, height: height + 3 });
     this.element.append(this.#broken);

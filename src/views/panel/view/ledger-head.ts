@@ -1,5 +1,6 @@
 import type { LedgerColumn, LedgerModel } from "../ledger-model.ts";
 import type { LedgerShape } from "../ledger-shape.ts";
+import { withCommand } from "../ledger-words.ts";
 import type { Say } from "../../wording/index.ts";
 import { move, say as tell, set, show, svg } from "./svg.ts";
 import { textSize, textWidth } from "./text-size.ts";
@@ -20,7 +21,8 @@ const whySize = 10;
 /** Up to this many nodes, the stack has a box for each copy. With more nodes, it is a single bar. */
 const mostBoxes = 9;
 
-const padlock = "M-4.1 0h8.2v5.6h-8.2zM-2.3 0v-1.8a2.3 2.3 0 0 1 4.6 0v1.8";
+/** An entry from an earlier term is on a majority, and must still wait (§5.4.2). */
+const hourglass = "M-3.2 -3.2h6.4v1.4l-6.4 6v1.4h6.4v-1.4l-6.4 -6z";
 const warning = "M0 -4.5a4.5 4.5 0 1 1 0 9a4.5 4.5 0 1 1 0 -9M0 -2.4v2.6M0 1.9v0.4";
 
 /** The head of a column: its index, how many nodes hold the entry, and why it is not committed. */
@@ -61,12 +63,12 @@ export class ColumnHead {
     const key = JSON.stringify([column, width, isSelected, model.count, shape.density]);
     if (key === this.#drawn) return;
     this.#drawn = key;
-    const { index, isCommitted, isBroken, isLocked } = column;
+    const { index, isCommitted, isBroken, isWaiting } = column;
     const states = [
       isCommitted ? " is-committed" : "",
       isSelected ? " is-selected" : "",
       isBroken ? " is-broken" : "",
-      isLocked ? " is-locked" : "",
+      isWaiting ? " is-waiting" : "",
     ];
     set(this.element, {
       class: `head${states.join("")}`,
@@ -84,12 +86,12 @@ export class ColumnHead {
   }
 
   #drawWords(column: LedgerColumn, scene: HeadScene): void {
-    const { index, copies, isLocked, isBroken } = column;
+    const { index, copies, isWaiting, isBroken } = column;
     const { shape, width, model, isPaper } = scene;
     const isNarrow = shape.density === "narrow";
     const digits = String(index).length;
     const size = Math.min(shape.density === "full" ? 10.5 : 9.5, (width - 2) / (0.61 * digits));
-    const hasSign = isLocked || isBroken;
+    const hasSign = isWaiting || isBroken;
     const isBeside = hasSign && !isNarrow;
     const number = digits * size * 0.61;
     // If an entry is not committed yet, the head offers to explain why.
@@ -111,8 +113,8 @@ export class ColumnHead {
     show(this.#sign, hasSign);
     if (!hasSign) return;
     set(this.#sign, {
-      d: isBroken ? warning : padlock,
-      class: isBroken ? "head-broken" : "head-lock",
+      d: isBroken ? warning : hourglass,
+      class: isBroken ? "head-broken" : "head-wait",
     });
     move(
       this.#sign,
@@ -154,20 +156,19 @@ export function headLabel(column: LedgerColumn, { model, say }: HeadScene): stri
   if (term === null && isCommitted) return say("index {0}: replaced by a snapshot", index);
   if (term === null) return say("index {0}: not in the most up-to-date log", index);
   return say(
-    "index {0}, term {1}, {2}. Copies: {3} of {4}, {5}",
+    "index {0}, term {1}. Copies: {2} of {3}, {4}",
     index,
-    term,
-    command,
+    withCommand(term, command),
     copies,
     model.count,
     standing,
   );
 }
 
-function standingOf({ isCommitted, isLocked, isBroken }: LedgerColumn, say: Say): string {
+function standingOf({ isCommitted, isWaiting, isBroken }: LedgerColumn, say: Say): string {
   if (isBroken) return say("a committed entry was lost");
   if (isCommitted) return say("committed");
-  return isLocked
+  return isWaiting
     ? say("not committed: it is from an earlier term (§5.4.2)")
     : say("not committed");
 }

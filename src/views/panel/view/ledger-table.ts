@@ -70,5 +70,6 @@ function headCell(text: string, scope: "col" | "row"): HTMLTableCellElement {
 function cellText(cell: LedgerCell, say: Say): string {
   const { kind, term, command } = cell;
   if (isEmpty(cell)) return cellWord(kind, say);
+  if (command === "") return say("term {0}, {1}", term, cellWord(kind, say));
   return say("{0}, term {1}, {2}", command, term, cellWord(kind, say));
 }

@@ -95,14 +95,14 @@ test("a majority of copies of an older term does not commit: the column is locke
     n3: follows("1", 1),
   });
   assert.deepEqual(
-    model.columns.map(({ isLocked }) => isLocked),
+    model.columns.map(({ isWaiting }) => isWaiting),
     [false, true],
   );
 });
 
 test("an entry of the leader's own term on a majority is not locked", () => {
   const model = ledgerOf({ n1: leads("13", 1, 3), n2: follows("13", 1), n3: follows("1", 1) });
-  assert.equal(model.columns[1]?.isLocked, false);
+  assert.equal(model.columns[1]?.isWaiting, false);
 });
 
 test("a committed entry that the leader's log has otherwise is a violation where it stands", () => {

@@ -3,6 +3,7 @@ import type { Millis } from "../raft/index.ts";
 import type { Diagnosis, Finding } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
 import type { About, TraceEvent } from "../trace/index.ts";
+import type { Caption } from "./caption.ts";
 import type { Excerpt } from "./history/index.ts";
 import type { Prediction } from "./prediction.ts";
 
@@ -60,8 +61,17 @@ export interface Description {
   readonly bookmarks?: readonly Bookmark[];
   /** The file from which the run is read. `problem` says why the rest of the file could not be read. */
   readonly file?: { readonly name: string; readonly problem: string | null };
-  /** What the user can learn from the run. `total` counts all its events if only some are kept. */
-  readonly lesson?: { readonly shows: string; readonly total: number | null };
+  /**
+   * What the user can learn from the run. `total` counts all its events if only some are kept. With
+   * `isByHand`, a script decides when a timer runs out and when a message arrives.
+   */
+  readonly lesson?: {
+    readonly shows: string;
+    readonly total: number | null;
+    readonly isByHand?: true;
+  };
+  /** The texts that the panel shows while it plays the run, in order. They are not saved. */
+  readonly captions?: readonly Caption[];
   /** The questions that the panel asks while it plays the run, in order. They are not saved. */
   readonly predictions?: readonly Prediction[];
   /** The result of a test, once it is known. `complaint` is the tester's reason for a failure. */

@@ -283,6 +283,8 @@ class Parser {
   }
 
   #add(body: StepBody, line: Line, column: number): void {
+    if (body.kind === "caption" && this.#outer.length > 0)
+      line.wrong("caption cannot be inside a block", column);
     if (body.kind === "let") this.#block.names.add(body.name);
     // The new node has a name, too, which later lines may use.
     if (body.kind === "add") this.#block.names.add(`n${this.#size + ++this.#added}`);

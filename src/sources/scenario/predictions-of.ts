@@ -1,24 +1,21 @@
 import type { Prediction } from "../../run/index.ts";
-import { runScenario } from "./run-scenario.ts";
+import type { StepStart } from "./run-scenario.ts";
 import type { Outcome } from "./run.ts";
-import type { Scenario } from "./scenario.ts";
 
 /**
  * The question of a scenario, if it has one and its run is kept between the moments `from` and `to`. A
  * scenario that fails asks nothing: its answer may be wrong.
  */
 export function predictionsOf(
-  scenario: Scenario,
+  starts: readonly StepStart[],
   { failures, findings }: Outcome,
   kept: { readonly from: number; readonly to: number },
 ): readonly Prediction[] {
-  const { steps } = scenario;
+  const steps = starts.map(({ step }) => step);
   const ask = steps.find((step) => step.kind === "ask");
   const answer = steps.find((step) => step.kind === "answer");
   if (ask === undefined || answer === undefined || failures.length + findings.length > 0) return [];
-  // The same steps always give the same events, so the steps before a line tell its moment.
-  const momentOf = (step: typeof ask | typeof answer) =>
-    runScenario({ ...scenario, steps: steps.slice(0, steps.indexOf(step)) }).events;
+  const momentOf = (step: typeof ask | typeof answer) => starts[steps.indexOf(step)]?.seq ?? 0;
   const [seq, shownAt] = [momentOf(ask), momentOf(answer)];
   if (seq < kept.from || shownAt > kept.to) return [];
   const { question, choices } = ask;

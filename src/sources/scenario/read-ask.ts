@@ -1,5 +1,6 @@
 import type { Line } from "./line.ts";
 import { mostNodes, type Names } from "./read-nodes.ts";
+import { readQuoted } from "./read-values.ts";
 import type { AskStep, Offered, Problem, Step } from "./scenario.ts";
 
 /** The greatest lengths in characters. The question stands above the picture, which needs the room. */
@@ -9,7 +10,7 @@ const longest = { question: 200, choice: 80, why: 300 };
 export const askReaders = {
   /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
   ask(line: Line, names: Names): AskStep | undefined {
-    const question = readText(line, "a question", longest.question);
+    const question = readQuoted(line, "a question", longest.question);
     if (question === undefined) return undefined;
     const choices: Offered[] = [];
     while (choices.length < 2 || !line.isAtEnd) {
@@ -26,7 +27,7 @@ export const askReaders = {
   /** `answer n1 because "Its log is the newest."` */
   answer(line: Line, names: Names): AskStep | undefined {
     const right = readOffered(line, names);
-    const why = right && line.oneOf(["because"]) && readText(line, "a reason", longest.why);
+    const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", longest.why);
     return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
   },
 };
@@ -35,16 +36,8 @@ function readOffered(line: Line, names: Names): Offered | undefined {
   const word = line.peek() ?? "";
   if (/^n\d{1,9}$/.test(word) && names.has(word) && line.has(word))
     return { text: word, node: word };
-  const text = readText(line, "a node, or a choice", longest.choice);
+  const text = readQuoted(line, "a node, or a choice", longest.choice);
   return text === undefined ? undefined : { text, node: null };
-}
-
-function readText(line: Line, what: string, most: number): string | undefined {
-  const { column } = line;
-  const text = line.quoted()?.trim();
-  if (text === undefined) return line.expected(`${what} in quotes`);
-  if (text.length > 0 && text.length <= most) return text;
-  return line.wrong(`this text must have 1 to ${most} characters`, column);
 }
 
 /** What is wrong with the question of a scenario, if each of its lines can be read. */

@@ -4,7 +4,14 @@ import { askReaders } from "./read-ask.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { readNodes, type Names } from "./read-nodes.ts";
-import { readCommands, readCount, readDuration, readDurations, readTime } from "./read-values.ts";
+import {
+  readCommands,
+  readCount,
+  readDuration,
+  readDurations,
+  readQuoted,
+  readTime,
+} from "./read-values.ts";
 import { nodeSets, weatherNames, type Condition, type StepBody } from "./scenario.ts";
 
 /** Reads the step in a line. For a block, it reads only the first line, without the steps in the block. */
@@ -39,6 +46,9 @@ const taken = new Set<string>([
   "once",
   "number",
 ]);
+
+/** In characters. A caption stands above the picture, which needs the room. */
+const longestCaption = 200;
 
 const readers = {
   run(line) {
@@ -127,6 +137,10 @@ const readers = {
     const condition = readCondition(line);
     return condition && { kind: "when", condition, steps: [] };
   },
+  caption(line) {
+    const text = readQuoted(line, "a caption", longestCaption);
+    return text === undefined ? undefined : { kind: "caption", text };
+  },
   ...handReaders,
   ...askReaders,
 } as const satisfies Record<string, Read>;
@@ -161,6 +175,7 @@ const firstWords = [
   "lose",
   "talk",
   "elect",
+  "caption",
   "ask",
   "answer",
 ] as const satisfies readonly FirstWord[];

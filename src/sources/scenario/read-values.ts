@@ -105,3 +105,12 @@ export function readCount(line: Line): Count | undefined {
   if (line.has("all")) return "all";
   return line.whole("all, or a number of nodes", { min: 1, max: mostNodes });
 }
+
+/** A text in quotes, of 1 to `longest` characters. */
+export function readQuoted(line: Line, what: string, longest: number): string | undefined {
+  const { column } = line;
+  const text = line.quoted()?.trim();
+  if (text === undefined) return line.expected(`${what} in quotes`);
+  if (text.length > 0 && text.length <= longest) return text;
+  return line.wrong(`this text must have 1 to ${longest} characters`, column);
+}

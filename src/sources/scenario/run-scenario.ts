@@ -1,14 +1,23 @@
+import type { Millis } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { Game } from "./game.ts";
 import { ScenarioRun, type Failure, type Outcome } from "./run.ts";
-import type { Puzzle, Scenario } from "./scenario.ts";
+import type { Puzzle, Scenario, Step } from "./scenario.ts";
 import { Stage } from "./stage.ts";
+
+/** The place in a run at which a step begins. `seq` is the number of events before it. */
+export interface StepStart {
+  readonly step: Step;
+  readonly seq: number;
+  readonly time: Millis;
+}
 
 /**
  * Runs a scenario, and gives every event to all checks. The same scenario always gives the same trace.
  *
  * If an expectation is false, the run reports it and goes on. If a step is impossible, the run ends.
- * `wentWrong` is called at every failure and finding, with the number of events up to it.
+ * `wentWrong` is called at every failure and finding, with the number of events up to it. `reached` is called
+ * before each step that is not inside a block.
  *
  * A puzzle fails if its solution does not win with its last move.
  */
@@ -16,12 +25,16 @@ export function runScenario(
   scenario: Scenario,
   listener: (event: TraceEvent) => void = () => {},
   wentWrong: (events: number) => void = () => {},
+  reached: (start: StepStart) => void = () => {},
 ): Outcome {
   const { puzzle } = scenario;
   if (puzzle !== undefined) return runPuzzle(scenario, puzzle, listener, wentWrong);
   const stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
   const run = new ScenarioRun(scenario, stage, wentWrong);
-  run.playAll(scenario.steps);
+  for (const step of scenario.steps) {
+    reached({ step, seq: stage.eventCount, time: stage.now });
+    if (!run.playAll([step])) break;
+  }
   return run.outcome();
 }
 

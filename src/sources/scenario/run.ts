@@ -145,6 +145,7 @@ export class ScenarioRun {
       case "expect":
         this.#expect(step);
         return true;
+      case "caption":
       case "ask":
       case "answer":
         return true;

@@ -2,10 +2,11 @@ import { cite, type Finding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { takeAll, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
+import { captionsOf } from "./captions-of.ts";
 import { firstMembers } from "./first-members.ts";
 import { parseScenario } from "./parse.ts";
 import { predictionsOf } from "./predictions-of.ts";
-import { runScenario } from "./run-scenario.ts";
+import { runScenario, type StepStart } from "./run-scenario.ts";
 import type { Outcome } from "./run.ts";
 import type { Problem, Scenario } from "./scenario.ts";
 
@@ -29,7 +30,7 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
       const parsed = parseScenario(text);
       if (parsed.kind === "problems") return parsed;
       const { scenario } = parsed;
-      const { outcome, events, ...beginning } = partWorthShowing(scenario, keep);
+      const { outcome, starts, events, ...beginning } = partWorthShowing(scenario, keep);
       const end = (events.at(-1)?.seq ?? -1) + 1;
       into.describe({
         about: { kind: "scenario", name: scenario.title },
@@ -38,8 +39,10 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
         lesson: {
           shows: scenario.shows,
           total: events.length === outcome.events ? null : outcome.events,
+          ...(scenario.isByHand && { isByHand: true }),
         },
-        predictions: predictionsOf(scenario, outcome, { from: events[0]?.seq ?? 0, to: end }),
+        captions: captionsOf(starts, outcome),
+        predictions: predictionsOf(starts, outcome, { from: events[0]?.seq ?? 0, to: end }),
       });
       into.begin(beginning);
       await takeAll(events, into, signal);
@@ -61,6 +64,7 @@ export function scenarioSpeed({ heartbeatMillis }: Scenario["timing"]): number {
 function partWorthShowing(scenario: Scenario, keep: number) {
   const first: TraceEvent[] = [];
   const newest = new NewestEvents(keep);
+  const starts: StepStart[] = [];
   let firstWrong = Infinity;
   const outcome = runScenario(
     scenario,
@@ -69,10 +73,11 @@ function partWorthShowing(scenario: Scenario, keep: number) {
       if (event.seq < Math.max(keep, firstWrong + keep / 2)) newest.take(event);
     },
     (events) => void (firstWrong = Math.min(firstWrong, events)),
+    (start) => void starts.push(start),
   );
   const members = firstMembers(scenario);
   const part = firstWrong < Infinity ? newest.excerpt(members) : { members, events: first };
-  return { outcome, ...part };
+  return { outcome, starts, ...part };
 }
 
 /** The failed lines and the findings of the checks, in the order of their events. */

@@ -183,6 +183,8 @@ export type Step = StepBody & { readonly line: number };
 export type StepBody =
   | HandStep
   | AskStep
+  /** Explains the run from here on. It changes nothing in the run. */
+  | { readonly kind: "caption"; readonly text: string }
   /** Lets time pass. */
   | { readonly kind: "run"; readonly millis: Range }
   /** Gives a name to the nodes that are chosen at this moment. */

@@ -34,7 +34,14 @@ const source = v.object({
   without: why,
   advice: v.exactOptional(text),
   file: v.exactOptional(v.object({ name: text, date: orNull(number), problem: orNull(text) })),
-  lesson: v.exactOptional(v.object({ shows: text, total: orNull(count) })),
+  lesson: v.exactOptional(
+    v.object({
+      shows: text,
+      total: orNull(count),
+      isByHand: v.exactOptional(v.literal(true)),
+      caption: v.exactOptional(orNull(text)),
+    }),
+  ),
   group: v.exactOptional(text),
   diagnoses: v.exactOptional(list(diagnosisSchema)),
   remarks: v.exactOptional(list(text)),

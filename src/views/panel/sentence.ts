@@ -1,7 +1,7 @@
 import { isJoint } from "../../raft/index.ts";
 import { ballotTallies, isLagging, isStaleLeader, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
-import type { NodePicture, Picture } from "./protocol.ts";
+import { isPlayedByHand, type NodePicture, type Picture } from "./protocol.ts";
 import {
   deafnessOf,
   disturbedText,
@@ -166,6 +166,7 @@ function withoutLeader(picture: Picture, say: Say): readonly Piece[] {
     ({ role, currentTerm }) => role === "candidate" && currentTerm === newest,
   );
   if (candidates.length === 0) {
+    if (isPlayedByHand(picture.source)) return [strong(say("No leader."))];
     return [
       strong(say("No leader.")),
       plain(say("The first node to time out becomes a candidate.")),

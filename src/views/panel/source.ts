@@ -1,4 +1,4 @@
-import type { Millis } from "../../raft/index.ts";
+import type { Millis, Timing } from "../../raft/index.ts";
 import type { Diagnosis } from "../../rules/index.ts";
 import type { About } from "../../trace/index.ts";
 
@@ -63,6 +63,9 @@ export interface LessonPicture {
   readonly shows: string;
   /** The number of all events, if only some of them are kept; else null. */
   readonly total: number | null;
+  readonly isByHand?: true;
+  /** The text that explains the shown moment; null if it has none. Missing if no moment has one. */
+  readonly caption?: string | null;
 }
 
 /** The result of a recorded test. */
@@ -93,6 +96,11 @@ export function isOnlyWatched({ hasControl, isGuided }: Source): boolean {
   return !hasControl && !isGuided;
 }
 
+/** Whether a script decides what happens next. The timers of the nodes mean nothing then. */
+export function isPlayedByHand({ lesson }: Source): boolean {
+  return lesson?.isByHand === true;
+}
+
 /** Whether the nodes are processes of a student's program, now or in a saved run. */
 export function isOfOwnNodes({ about }: Pick<Source, "about">): boolean {
   return about?.kind === "ownNodes";
@@ -117,7 +125,11 @@ export interface Why {
 /** How long a lost message stays visible at the place where it was lost. */
 export const lostShownMillis = 700;
 
-/** A student's program sends much faster than ours. Its lost messages would soon cover the others. */
-export function lostShownIn(source: Source): Millis {
+/**
+ * Lost messages must not cover the others. A student's program sends much faster than ours. A scenario plays
+ * so slowly that the time between two heartbeats takes a second.
+ */
+export function lostShownIn(source: Source, { heartbeatMillis }: Timing): Millis {
+  if (source.lesson !== undefined) return Math.min(lostShownMillis, heartbeatMillis);
   return source.isObserved ? lostShownMillis / 10 : lostShownMillis;
 }

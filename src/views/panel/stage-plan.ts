@@ -34,6 +34,8 @@ export interface StageRoom {
   readonly height: number;
   readonly nodes: number;
   readonly hasSelection: boolean;
+  /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
+  readonly isLesson?: boolean;
   /** The part of the panel that the guided tour explains; undefined without a tour. */
   readonly tourFocus: "ring" | "ledger" | "tape" | null | undefined;
   /** The height of the tape with a lane for each node, and without these lanes. */
@@ -98,6 +100,8 @@ export function stagePlan(room: StageRoom): StagePlan {
   if (width < narrowBelow || tour === "top" || nodes > mostInRing) {
     return { tour, ...withoutRing(parts) };
   }
+  const ofLesson = room.isLesson === true && !isWide ? forLesson(parts) : undefined;
+  if (ofLesson !== undefined) return { tour, ...ofLesson };
   const stacked = isWide || parts.inspector === "events" ? undefined : above(parts);
   return { tour, ...(stacked ?? beside(parts) ?? withoutRing(parts)) };
 }
@@ -183,6 +187,15 @@ function beside(parts: Parts): Arrangement | undefined {
     hasEvents: (!isRead || isOverRing) && fits(saving, oneEvent),
     inspector: isOverRing ? "ring" : inspector,
   };
+}
+
+/** In a narrow page, a lesson gives its room to the ring and the logs, and not to the lanes and the events. */
+function forLesson(parts: Parts): Arrangement | undefined {
+  const usual = beside(parts);
+  if (usual === undefined || parts.inspector !== "none") return usual;
+  const below = heightWithout(parts, savings[2]) - heightOfLedger(parts, false);
+  if (below < 0 || (usual.hasLanes && !usual.isLow)) return usual;
+  return { ...usual, ...savings[2], hasEvents: below >= leastEvents };
 }
 
 /** There is no ring, and the inspector stands below the ledger. */

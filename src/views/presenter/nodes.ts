@@ -26,7 +26,12 @@ export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean 
   );
 }
 
-export function nodePicture(id: NodeId, moment: Moment, words: Words): NodePicture {
+export function nodePicture(
+  id: NodeId,
+  moment: Moment,
+  words: Words,
+  hasTimers = true,
+): NodePicture {
   const seen = moment.view.nodes.get(id) ?? unborn(id);
   const state = moment.states.get(id);
   const ballots = ballotsOf(moment, id);
@@ -44,7 +49,7 @@ export function nodePicture(id: NodeId, moment: Moment, words: Words): NodePictu
     savedIndex: seen.savedIndex,
     commitIndex: seen.commitIndex,
     lastApplied: seen.lastApplied,
-    ...deadlines(state),
+    ...deadlines(hasTimers ? state : undefined),
     ballots: ballots === null ? null : Object.fromEntries(ballots),
     peers: peersOf(state) ?? recordedPeersOf(seen),
     configuration: seen.configuration,

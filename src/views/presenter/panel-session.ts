@@ -3,8 +3,10 @@ import { entriesThatCount, type History, type Moment } from "../../run/history/i
 import {
   decodePanelRequest,
   isOfOwnNodes,
+  isPlayedByHand,
   virtualSeedOf,
   type MomentPicture,
+  type NodePicture,
   type PanelCommand,
   type PanelUpdate,
   type Picture,
@@ -26,7 +28,7 @@ import {
 import { cutLinksAmong } from "../../trace/index.ts";
 import { Aids } from "./aids.ts";
 import { Bookmarks } from "./bookmarks.ts";
-import type { Bookmark, Prediction } from "../../run/index.ts";
+import type { Bookmark, Caption, Prediction } from "../../run/index.ts";
 import { inEnglish, inNames, namesOf, type Words } from "./words.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
@@ -65,6 +67,8 @@ export interface SessionOptions {
   readonly bookmarks?: readonly Bookmark[];
   /** The questions that are asked on the way, in order. The run must have ended. */
   readonly predictions?: readonly Prediction[];
+  /** The texts that explain parts of a lesson. */
+  readonly captions?: readonly Caption[];
   /** Called when the run was played to its end. A jump to the end does not count. */
   readonly playedToEnd?: () => void;
 }
@@ -190,7 +194,7 @@ export class PanelSession {
   textOf(node: NodeId): string | undefined {
     const moment = this.#options.history.moment(this.seq);
     if (this.#members(moment).every(({ id }) => id !== node)) return undefined;
-    return nodeText(nodePicture(node, moment, this.#words), this.#words);
+    return nodeText(this.#node(node, moment), this.#words);
   }
 
   /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
@@ -380,6 +384,23 @@ export class PanelSession {
     return this.#options.history.membersAt(seq, this.#options.members);
   }
 
+  #node(id: NodeId, moment: Moment): NodePicture {
+    return nodePicture(id, moment, this.#words, !isPlayedByHand(this.#options.source()));
+  }
+
+  /** The source. A lesson with captions has the one of the shown moment. */
+  #source(): Source {
+    const { history, source, captions = [] } = this.#options;
+    const { lesson } = source();
+    if (lesson === undefined || captions.length === 0) return source();
+    const { seq, time } = this.#playhead;
+    // After the last event, the time stands still.
+    const now = seq === history.count ? Infinity : time;
+    const text = captions.findLast((each) => each.seq <= seq && each.time <= now)?.text ?? null;
+    const caption = text === null ? null : inNames(text, this.#words);
+    return { ...source(), lesson: { ...lesson, caption } };
+  }
+
   #momentPicture(moment: Moment): MomentPicture {
     const { history } = this.#options;
     const { isPast, time } = this.#playhead;
@@ -389,7 +410,7 @@ export class PanelSession {
     return {
       ...this.#told.tell(this.#smallParts(moment)),
       timing: moment.timing ?? paperTiming,
-      nodes: this.#members(moment).map(({ id }) => nodePicture(id, moment, this.#words)),
+      nodes: this.#members(moment).map(({ id }) => this.#node(id, moment)),
       flights: this.#flights.whole(moment, time),
       // In the past, the lanes also show messages that were sent later.
       strands: this.#flights.around(time, isPast ? history.count : moment.seq),
@@ -404,7 +425,7 @@ export class PanelSession {
     const known = this.#members(before);
     const nodes = this.#members(moment)
       .filter((member) => !known.includes(member) || isDifferent(member.id, before, moment))
-      .map(({ id }) => nodePicture(id, moment, this.#words));
+      .map(({ id }) => this.#node(id, moment));
     const events = this.#events.change(moment.seq, isPast);
     const tape = this.#tape.change();
     const hasFindings = this.#findingCount !== history.findings.length;
@@ -426,9 +447,8 @@ export class PanelSession {
     const aids = this.#aids.at(moment, this.#selection);
     return {
       ...aids,
-      // The outlook would answer the question.
-      ...(this.isAsking && { outlook: { ...aids.outlook, lines: [] } }),
-      source: source(),
+      outlook: this.#outlook(aids.outlook),
+      source: this.#source(),
       members: members.map(memberPicture),
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
@@ -443,6 +463,14 @@ export class PanelSession {
       prediction: this.#predictions.picture(),
       runs: this.#runs.pictures(runs?.() ?? []),
     };
+  }
+
+  #outlook(outlook: Picture["outlook"]): Picture["outlook"] {
+    // The outlook would answer the question.
+    if (this.isAsking) return { ...outlook, lines: [] };
+    if (!isPlayedByHand(this.#options.source())) return outlook;
+    // A line with a time rests on a timer, or on a message that the script may never deliver.
+    return { ...outlook, lines: outlook.lines.filter(({ at }) => at === null) };
   }
 
   /** Only for a past that stands still. The list lacks routine events, so the panel gets this one apart. */

@@ -6,7 +6,7 @@ import type { SessionOptions } from "./panel-session.ts";
 /** What a session of the panel needs to show a run. `tour` is given if the guided tour plays the run. */
 export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): SessionOptions {
   const { history, members, control } = run;
-  const { speed, bookmarks, predictions } = run.description;
+  const { speed, bookmarks, predictions, captions } = run.description;
   return {
     history,
     members,
@@ -15,6 +15,7 @@ export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): Ses
     ...(tour && { tour }),
     ...(speed !== undefined && { speed }),
     ...(bookmarks && { bookmarks }),
+    ...(captions && { captions }),
     ...(predictions && { predictions }),
   };
 }

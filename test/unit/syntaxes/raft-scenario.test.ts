@@ -28,6 +28,7 @@ const coloured: readonly (readonly [line: string, ...shown: readonly string[]])[
     `leader  ${nodes}`,
     `1  ${number}`,
   ],
+  ['caption "n1 leads."', "caption  support.function.ask", `"n1 leads."  ${command}`],
   ['ask "Who?" n1', "ask  support.function.ask", `"Who?"  ${command}`, `n1  ${node}`],
   ['answer n1 because "So."', "answer  support.function.ask", `n1  ${node}`, `"So."  ${command}`],
   ["hint   Is n2 up?", `hint  ${heading}`, "Is n2 up?  string.unquoted.prose"],

@@ -1,5 +1,5 @@
 import type { Model } from "../model.ts";
-import type { FlightPicture } from "../protocol.ts";
+import { isPlayedByHand, type FlightPicture } from "../protocol.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { html } from "./html.ts";
@@ -15,7 +15,7 @@ export class LegendView implements View {
   draw({ picture, strings }: Model): void {
     if (picture === null) return;
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
-    const hasTimers = !picture.source.isObserved;
+    const hasTimers = !picture.source.isObserved && !isPlayedByHand(picture.source);
     const key = `${term} ${hasTimers} ${JSON.stringify(strings)}`;
     if (key === this.#drawn) return;
     this.#drawn = key;

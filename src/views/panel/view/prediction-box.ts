@@ -9,8 +9,6 @@ type Of<Kind> = Extract<PredictionPicture, { readonly kind: Kind }>;
 export interface PredictionScene {
   readonly say: Say;
   readonly send: Send;
-  /** False in the tour, whose own button skips the question. */
-  readonly hasSkip: boolean;
 }
 
 /** A question of the tour or of a lesson: first its choices, then the user's guess, then the answer. */
@@ -33,10 +31,15 @@ export function predictionBox(
   }
 }
 
-function question(asked: Of<"asked">, { say, send, hasSkip }: PredictionScene): TemplateResult {
-  const predict = (choice: number | null) => () => send({ kind: "predict", choice });
+function question(asked: Of<"asked">, { say, send }: PredictionScene): TemplateResult {
+  const predict = (choice: number) => () => send({ kind: "predict", choice });
   const hasNodes = asked.choices.some(({ node }) => node !== null);
-  return html`<div class="prediction is-asked" role="group" aria-labelledby="prediction-question">
+  return html`<div
+    class="prediction is-asked"
+    role="group"
+    tabindex="-1"
+    aria-labelledby="prediction-question"
+  >
     <i class="codicon codicon-question" aria-hidden="true"></i>
     <div>
       <p id="prediction-question">
@@ -48,13 +51,6 @@ function question(asked: Of<"asked">, { say, send, hasSkip }: PredictionScene): 
           ({ text }, at) =>
             html`<button class="button choice" @click=${predict(at)}>${text}</button>`,
         )}
-        ${
-          hasSkip
-            ? html`<button class="link-button prediction-skip" @click=${predict(null)}>
-                ${say("Skip")}
-              </button>`
-            : null
-        }
       </div>
     </div>
   </div>`;

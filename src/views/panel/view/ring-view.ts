@@ -159,7 +159,7 @@ export class RingView implements View {
     if (picture === null) return;
     const isSmall = layout.kind === "compact";
     const isStepped = isMotionReduced();
-    const fadeMillis = lostShownIn(picture.source);
+    const fadeMillis = lostShownIn(picture.source, picture.timing);
     const isStill = isStepped || !picture.clock.runs;
     this.#svg.classList.toggle("is-still", isStill);
     const selected = selection?.kind === "message" ? selection.id : null;

@@ -8,22 +8,26 @@ import type { Send, Surroundings } from "./view.ts";
 /** The name of the scenario that is played, and what the user can learn from it. */
 export function scenarioHead(
   { source: { about, without }, prediction, clock, findings }: Picture,
-  { shows, total }: LessonPicture,
+  lesson: LessonPicture,
   say: Say,
   { send }: Surroundings,
 ): TemplateResult {
+  const { shows, total } = lesson;
   const close = say("Close the Scenario");
-  // What a lesson shows is also the answer to its question.
-  const isWithheld = prediction !== null && prediction.kind !== "shown";
   // If a line has failed, the user is writing the scenario, and wants to mend it.
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
-  return html`<section class="scenario" aria-label=${say("Scenario")}>
+  const isTold = prediction !== null || lesson.caption !== undefined;
+  const look = prediction !== null ? "has-question" : isTold ? "has-captions" : "";
+  const onward = isOver ? practiseButton(say, send) : null;
+  return html`<section class="scenario ${look}" aria-label=${say("Scenario")}>
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
-      ${isWithheld ? null : html`<p>${shows}</p>`}
+      ${isTold ? onward : html`<p>${shows}</p>`}
       ${
-        prediction?.kind === "coming"
-          ? html`<p class="muted">${say("Watch closely: a question is coming.")}</p>`
+        isTold
+          ? html`<div class="scenario-story" aria-live="polite">
+              ${story(lesson, prediction, say, send)}
+            </div>`
           : null
       }
       ${rulesLeftOut(without, say)}
@@ -32,10 +36,7 @@ export function scenarioHead(
           ? null
           : html`<p class="muted">${say("Only some of its {0} events are kept.", total)}</p>`
       }
-      <div class="scenario-prediction" aria-live="polite">
-        ${predictionBox(prediction, { say, send, hasSkip: true })}
-      </div>
-      ${isOver ? practiseButton(say, send) : null}
+      ${isTold ? null : onward} ${prediction?.kind === "asked" ? skipButton(say, send) : null}
     </div>
     <button
       class="tool"
@@ -46,6 +47,33 @@ export function scenarioHead(
       <i class="codicon codicon-close" aria-hidden="true"></i>
     </button>
   </section>`;
+}
+
+/** The words that change while the lesson plays. What it shows would answer its question, so that comes last. */
+function story(
+  { shows, caption = null }: LessonPicture,
+  prediction: Picture["prediction"],
+  say: Say,
+  send: Send,
+): TemplateResult {
+  const box = predictionBox(prediction, { say, send });
+  const words = caption === null ? null : html`<p class="scenario-caption">${caption}</p>`;
+  if (prediction === null || prediction.kind === "shown") {
+    return html`${box} ${words ?? html`<p>${shows}</p>`}`;
+  }
+  if (prediction.kind !== "coming")
+    return html`${box} ${prediction.kind === "asked" ? null : words}`;
+  return html`${words}
+    <p class="muted">${say("Watch closely: a question is coming.")}</p>`;
+}
+
+function skipButton(say: Say, send: Send): TemplateResult {
+  return html`<button
+    class="link-button prediction-skip"
+    @click=${() => send({ kind: "predict", choice: null })}
+  >
+    ${say("Skip the Question")}
+  </button>`;
 }
 
 function practiseButton(say: Say, send: Send): TemplateResult {

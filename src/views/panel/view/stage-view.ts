@@ -143,6 +143,7 @@ export class StageView implements View {
       height: this.#height - taken,
       nodes,
       hasSelection: this.#model?.selection != null,
+      isLesson: picture.source.lesson !== undefined,
       tourFocus: picture.tour?.focus,
       tape: {
         lanes: tapeShape(load, width, false).height + 1 + this.#keyHeight,
@@ -197,8 +198,12 @@ export class StageView implements View {
     );
     // The tour magnifies the ledger, so its own pixels differ from those of its region.
     const { clientWidth } = this.#ledger.element;
-    // The logs of the tour are short, so they have their full form in a narrow page too.
-    const isNarrow = clientWidth < narrowBelow && this.#model?.picture?.tour?.focus !== "ledger";
+    const picture = this.#model?.picture;
+    // The logs of the tour and of a lesson are short, so they have their full form in little room too.
+    const isShort =
+      picture?.tour?.focus === "ledger" ||
+      (picture?.source.lesson !== undefined && this.#plan.ring === "beside");
+    const isNarrow = clientWidth < narrowBelow && !isShort;
     this.#ledger.resize(clientWidth, { isNarrow, isLow });
     this.#tape.resize(tape.clientWidth, !hasLanes);
   }

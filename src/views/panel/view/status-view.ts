@@ -52,11 +52,11 @@ export class StatusView implements View {
     const pieces: readonly Piece[] = isAsking
       ? [{ kind: "muted", text: say("The run waits for your guess.") }]
       : sentenceOf(picture, say);
-    const event = happenedNow(picture, pieces);
+    const event = isAsking ? null : happenedNow(picture, pieces);
     const why = reason?.why.map(({ text }) => text) ?? [];
     const faults = faultsText(picture, say);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
-    const seen = [pieces, ...parts, prediction];
+    const seen = [pieces, ...parts, prediction, clock.seq === clock.count];
     const key = JSON.stringify(seen);
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -74,10 +74,10 @@ export class StatusView implements View {
     this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
   }
 
-  /** The space bar and Enter then skip the question, so that no key makes a guess by accident. */
+  /** No button gets the focus: it would look like the favoured one, and a key might press it by accident. */
   #focusQuestion(): void {
     if (!document.hasFocus()) return;
-    this.#shown.querySelector<HTMLElement>(".prediction-skip")?.focus({ preventScroll: true });
+    this.#shown.querySelector<HTMLElement>(".prediction")?.focus({ preventScroll: true });
   }
 
   /** Describes the run, unless it is the user's own cluster. */

@@ -33,7 +33,7 @@ export class TourView implements View {
     const isAsking = prediction?.kind === "asked";
     // The tour's own texts are enough for somebody who has skipped the question.
     const hasGuess = prediction !== null && "guess" in prediction && prediction.guess !== null;
-    const box = predictionBox(prediction, { say, send: this.#send, hasSkip: false });
+    const box = predictionBox(prediction, { say, send: this.#send });
     const isGuessShown = hasGuess && (prediction.kind === "waiting" || tour.text.length > 0);
     this.element.setAttribute("aria-label", say("Guided tour"));
     this.element.classList.toggle("is-end", tour.isEnd);
@@ -61,9 +61,9 @@ export class TourView implements View {
             tour.isEnd
               ? template`<button class="button primary tour-next" @click=${run("startCluster")}>
                   <i class="codicon codicon-play" aria-hidden="true"></i>${say("Start Raft Cluster")}</button>`
-              : template`<button class="button tour-next ${isAsking ? "" : "primary"}" @click=${run("tourNext")}>
+              : template`<button class="tour-next ${isAsking ? "link-button prediction-skip" : "button primary"}" @click=${run("tourNext")}>
                   ${isAsking ? say("Skip the Question") : isPlaying ? say("Skip to the Next Step") : say("Next")}
-                  <i class="codicon codicon-arrow-right" aria-hidden="true"></i></button>`
+                  ${isAsking ? null : template`<i class="codicon codicon-arrow-right" aria-hidden="true"></i>`}</button>`
           }
         </div>`,
       this.element,

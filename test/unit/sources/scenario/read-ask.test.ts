@@ -7,12 +7,15 @@ const ask = 'ask "Who?" n1 n2 "Nobody"';
 const expect = "expect no leader";
 const answer = 'answer "Nobody" because "No time has passed."';
 
-test("a question changes nothing in the run", () => {
+test("a question or a caption changes nothing in the run", () => {
   const runOf = (...steps: readonly string[]) => {
     const events: TraceEvent[] = [];
     return [outcomeOf(steps.join("\n"), (event) => events.push(event)), events];
   };
-  assert.deepEqual(runOf(ask, expect, answer, "run 300 ms"), runOf(expect, "run 300 ms"));
+  assert.deepEqual(
+    runOf('caption "Look."', ask, expect, answer, "run 300 ms"),
+    runOf(expect, "run 300 ms"),
+  );
 });
 
 const ten = Array.from({ length: 10 }, (_, at) => `"${at}"`).join(" ");
@@ -38,6 +41,16 @@ for (const [steps, problem] of [
   ],
 ] as const) {
   test(`a mistake in a question is told: ${problem}`, () => {
+    assert.deepEqual(problemsIn(text(steps.join("\n"))), [problem]);
+  });
+}
+
+for (const [steps, problem] of [
+  [["caption Look"], '4:9 a caption in quotes is expected here, but there is "Look"'],
+  [[`caption "${"x".repeat(201)}"`], "4:9 this text must have 1 to 200 characters"],
+  [["repeat 2", 'caption "Again."', "end"], "5:1 caption cannot be inside a block"],
+] as const) {
+  test(`a mistake in a caption is told: ${problem}`, () => {
     assert.deepEqual(problemsIn(text(steps.join("\n"))), [problem]);
   });
 }

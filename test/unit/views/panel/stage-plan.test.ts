@@ -114,3 +114,12 @@ test("in a very low page the timeline goes before a node does", () => {
   assert.equal(stagePlan(room(5, 400, 200)).hasTape, false);
   assert.equal(stagePlan(room(50, 1400, 400)).hasTape, true, "so many rows scroll anyway");
 });
+
+test("in a narrow page, a lesson keeps its ring beside its whole logs, whatever height its text leaves", () => {
+  for (const nodes of [3, 4, 5]) {
+    for (let height = 400; height <= 520; height += 20) {
+      const { ring, isLow } = stagePlan(room(nodes, 666, height, { isLesson: true }));
+      assert.deepEqual([ring, isLow], ["beside", false], `${nodes} nodes in ${height}`);
+    }
+  }
+});

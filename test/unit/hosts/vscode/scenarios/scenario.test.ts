@@ -222,6 +222,7 @@ test("the panel is told what a lesson is called, what it shows and which rule is
     lesson: {
       shows: "If a leader commits without a majority (§5.3), a single crash can lose the entry.",
       total: null,
+      isByHand: true,
     },
     without: [
       {

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import type { Say } from "../../wording/index.ts";
 import type { CitedSentence, Spot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
@@ -44,7 +45,13 @@ export function nextButton(
   { say, send }: Desk,
 ): TemplateResult | typeof nothing {
   if (next === null) return nothing;
-  const look = { name: "next", label: say("Next: {0}", next), icon: "arrow-right", isPrimary };
+  const look = {
+    name: "next",
+    label: say("Next: {0}", next),
+    tip: next,
+    icon: "arrow-right",
+    isPrimary,
+  };
   return pageButton(look, () => send({ kind: "next" }));
 }
 
@@ -103,10 +110,13 @@ export function iconView(name: string): TemplateResult {
   return html`<i class=${`codicon codicon-${name}`} aria-hidden="true"></i>`;
 }
 
-export function sentenceView({ text, section }: CitedSentence): TemplateResult {
-  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section">${section}</span>`}`;
+export function sentenceView({ text, section }: CitedSentence, say: Say): TemplateResult {
+  return html`${text}${section === "" ? nothing : html`&nbsp;<span class="section" title=${say("{0} of the Raft paper", section)}>${section}</span>`}`;
 }
 
-export function paragraphsView(sentences: readonly CitedSentence[]): readonly TemplateResult[] {
-  return sentences.map((sentence) => html`<p>${sentenceView(sentence)}</p>`);
+export function paragraphsView(
+  sentences: readonly CitedSentence[],
+  say: Say,
+): readonly TemplateResult[] {
+  return sentences.map((sentence) => html`<p>${sentenceView(sentence, say)}</p>`);
 }

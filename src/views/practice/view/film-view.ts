@@ -97,7 +97,7 @@ function stopView(
       <h2 id="conclusion">${isOver ? say("What this shows") : say("Here the rule steps in")}</h2>
       <div class="buttons">${onward}</div>
     </div>
-    <div class="ending-words" tabindex="0">${paragraphsView(words)}</div>
+    <div class="ending-words" tabindex="0">${paragraphsView(words, say)}</div>
   </section>`;
 }
 

@@ -71,7 +71,7 @@ function captionView(play: Play, say: Say): TemplateResult {
       <span class="step">${step}</span>
       ${move === "" ? adviceText(play, say) : html`<b>${move}</b>`}
     </p>
-    ${effects.map((effect) => html`<p>${sentenceView(effect)}</p> `)}
+    ${effects.map((effect) => html`<p>${sentenceView(effect, say)}</p> `)}
   </section>`;
 }
 

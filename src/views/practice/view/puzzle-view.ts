@@ -24,24 +24,24 @@ export function puzzleView(
 function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
   const { goal, without, deadEnd } = puzzle;
   const { say } = desk;
-  const rule = html`<p class="rule">
-    ${without === null ? say("The nodes keep every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without)}`}
-  </p>`;
+  const task = html`<div class="task">
+    <p class="goal">${say("Goal: {0}", goal)}</p>
+    <p class="rule">
+      ${without === null ? say("The nodes keep every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without, say)}`}
+    </p>
+  </div>`;
   return html`<div class="brief">
-    ${storyView(puzzle, desk)}
-    <div class="task">
-      <p class="goal">${say("Goal: {0}", goal)}</p>
-      ${deadEnd === null ? rule : deadEndView(deadEnd, desk)}
-    </div>
+    ${storyView(puzzle, desk)} ${deadEnd === null ? task : deadEndView(deadEnd, desk)}
   </div>`;
 }
 
 function deadEndView(text: string, { say, send }: Desk): TemplateResult {
   const undo = { name: "undoDeadEnd", label: say("Undo"), icon: "discard", isPrimary: true };
-  return html`<div class="rule dead-end">
-    ${iconView("warning")}
-    <p>${text}</p>
-    ${pageButton(undo, () => send({ kind: "undo" }))}
+  return html`<div class="task dead-end">
+    <p class="goal">
+      ${iconView("warning")}${say("Dead end")} ${pageButton(undo, () => send({ kind: "undo" }))}
+    </p>
+    <p class="rule">${text}</p>
   </div>`;
 }
 
@@ -118,7 +118,7 @@ function winView(
       </h2>
       ${shortest === 0 ? nothing : html`<p class="muted">${say("Your moves: {0}. Our shortest: {1}.", made.length, shortest)}</p>`}
     </div>
-    <div class="ending-words">${paragraphsView(win)}</div>
+    <div class="ending-words">${paragraphsView(win, say)}</div>
     <div class="buttons">
       ${without === null ? nothing : pageButton(ruleBack, () => send({ kind: "play", film: "ruleBack" }))}
       ${shortest === 0 ? nothing : pageButton(solution, () => send({ kind: "play", film: "solution" }))}

@@ -86,12 +86,13 @@ function boardView(board: Board, part: ShownPart | undefined, desk: Desk): Templ
   };
   const isBeside = isSideBySide(board, desk);
   const isLarge = page.width >= 1000;
+  const forNotes = board.nodes.some(({ note }) => note !== "") ? 85 : 0;
   const logs = {
     board,
     marked,
     wrap,
     width: isBeside
-      ? page.width * 0.54 - 265
+      ? page.width * 0.59 - 270 - forNotes
       : page.width - (isLarge ? 400 : page.width < 600 ? 36 : 310),
     height: Math.min(
       isLarge ? 62 : 36,
@@ -130,13 +131,13 @@ function earlierPartView(part: ShownPart, at: number, say: Say): TemplateResult 
   const { isRight, picked, right, why } = outcome;
   return html`<details class="earlier">
     <summary>
-      <b class=${`grade ${isRight ? "is-right" : "is-wrong"}`}
+      <b class=${isRight ? "is-right" : "is-wrong"}
         >${isRight ? say("Part {0} was right.", at + 1) : say("Part {0} was not right.", at + 1)}</b
       >
       ${prompt} ${say("You picked:")} <b>${labelsOf(part, picked)}.</b>
       ${isRight ? nothing : html`${say("Right answer:")} <b>${labelsOf(part, right)}.</b>`}
     </summary>
-    <div class="why">${paragraphsView(why)}</div>
+    <div class="why">${paragraphsView(why, say)}</div>
   </details>`;
 }
 
@@ -188,7 +189,7 @@ function outcomeView(part: ShownPart, outcome: PartOutcome, { say }: Desk): Temp
       </p>
       ${line(say("You picked:"), picked)} ${isRight ? nothing : line(say("Right answer:"), right)}
     </div>
-    <div class="why">${paragraphsView(why)}</div>`;
+    <div class="why">${paragraphsView(why, say)}</div>`;
 }
 
 function optionView(

@@ -59,7 +59,9 @@ suite("scenarios", () => {
     await click(".scenario .codicon-close");
     // The panel then shows the last cluster of this window, if there was one.
     await until("the scenario to be gone", async () =>
-      (await texts(".chip:visible")).some((chip) => /Simulated/.test(chip)) ? undefined : true,
+      (await texts(".chip:visible, main.closed:visible")).some((chip) => /Simulated/.test(chip))
+        ? undefined
+        : true,
     );
   });
 

@@ -18,7 +18,7 @@ export function tourPredictions(
   const first = nameOf(cast.first);
   const size = members.length;
   const majority = majorityOf(size);
-  const counts = [majority - 1, majority, majority + 1, size];
+  const counts = [1, majority, size];
   return [
     {
       ...between("start", "candidate"),
@@ -29,10 +29,10 @@ export function tourPredictions(
     },
     {
       ...between("copies", "committed"),
-      question: say("How many nodes must store the entry before {0} can commit it?", first),
+      question: say("When {0} commits the entry, how many nodes know that it is committed?", first),
       choices: inWords(counts.map((count) => say("{0} of {1}", count, size))),
-      right: counts.indexOf(majority),
-      why: say("If the leader waited for all, one crash would stop the cluster."),
+      right: counts.indexOf(1),
+      why: say("Only the leader gets the replies, so only the leader can count them."),
     },
     {
       ...between("goesOn", "returns"),

@@ -304,11 +304,9 @@ test("the node that times out first has a ring less than half as long as any oth
   assert.equal(node("candidate", first.id).role, "candidate");
 });
 
-test("the answer about the commit is the number of copies that the leader knows of by then", () => {
-  const role = at("committed").states.get(cast.first)?.role;
-  assert(role?.kind === "leader");
-  const others = role.progress.filter(({ matchIndex }) => matchIndex >= cast.entry);
-  assert.equal(answerAt("copies"), `${others.length + 1} of 5`);
+test("the answer about the commit is the number of nodes whose commit index has reached the entry", () => {
+  const knowing = running("committed").filter(({ commitIndex }) => commitIndex >= cast.entry);
+  assert.equal(answerAt("copies"), `${knowing.length} of 5`);
 });
 
 test("the answer about the restart is the role and the term that the node then has", () => {

@@ -100,7 +100,7 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
   },
 
   // Puzzles with their points, and kinds of questions with a point for each right answer, up to that number.
-  // A puzzle of your own lies beside this file. For practice alone, write "points": {} above.
+  // A puzzle of your own lies beside this file. For practice alone, remove nodes, entries and points.
   // "practice": {
   //   "puzzles": { "two-leaders": 2, "./own.raft": 3 },
   //   "questions": { "election": 3, "safe": 2 }

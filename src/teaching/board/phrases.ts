@@ -43,8 +43,9 @@ export function termedRangeWords(first: LogIndex, entries: readonly Entry[], say
   const range = rangeWords(first, first + entries.length - 1, say);
   const terms = entries.map(({ term }) => term);
   const [oldest, newest] = [Math.min(...terms), Math.max(...terms)];
-  return oldest === newest
-    ? say("{0} of term {1}", range, oldest)
+  if (oldest === newest) return say("{0} of term {1}", range, oldest);
+  return new Set(terms).size === 2
+    ? say("{0} of terms {1} and {2}", range, oldest, newest)
     : say("{0} of terms {1} to {2}", range, oldest, newest);
 }
 

@@ -93,7 +93,7 @@ const effects: readonly (readonly [scene: string, moves: string, ...said: readon
     conflict,
     `${exchange}; deliver n1 to n2`,
     "node2 deletes entry 2 of term 2, because node1's entry 2 is from term 3. §5.3",
-    "node2 appends entries 2 and 3 of terms 3 to 4. §5.3",
+    "node2 appends entries 2 and 3 of terms 3 and 4. §5.3",
   ],
   [
     `without previous-entry-matches; ${conflict}`,

@@ -133,6 +133,15 @@ test("each kind of screen fits both windows, and needs no scrolling sideways at 
   }
 });
 
+test("the key calls a marked entry just changed, but not after a win, which marks the entry at stake", async () => {
+  const puzzle = samplePuzzle(sampleBoard(3, 2));
+  const frame = { ...puzzle.frame, marked: [{ kind: "entry", node: "n1", index: 1 } as const] };
+  await begin(sampleScreen({ ...puzzle, frame }));
+  assert.match(await textOf(".log-room"), /just changed/);
+  await begin(sampleScreen({ ...puzzle, frame, win: sampleWin }));
+  assert.match(await textOf(".log-room"), /look here/);
+});
+
 test("puzzles, films and questions can be read by all, in every theme", async () => {
   const { page, wear } = preview;
   const wrong: string[] = [];

@@ -32,11 +32,10 @@ export function playView(play: Play, desk: Desk): TemplateResult {
       : {}),
   };
   const caption = captionView(play, say);
+  const markMeans = play.isFilm || play.isWon === true ? say("look here") : say("just changed");
   return html`<div class=${`table ${isRoomy ? "is-roomy" : "is-tight"}`}>
     ${ringPicture(play, beside, desk)}
-    <div class="log-room">
-      ${logTable(logs, say)}${logKey(play.frame, play.isFilm ? say("look here") : say("just changed"), say)}
-    </div>
+    <div class="log-room">${logTable(logs, say)}${logKey(play.frame, markMeans, say)}</div>
     <div class="side">
       ${messageList(play, desk)}${clientsView(board.requests, say)}${isRoomy ? caption : nothing}
     </div>

@@ -11,6 +11,8 @@ export interface Play {
   /** How many moves have led to this frame. */
   readonly moves: number;
   readonly isFilm: boolean;
+  /** A win marks the entries that the goal is about, and not those that the last move has changed. */
+  readonly isWon?: boolean;
 }
 
 /** The first move of a puzzle, if the player has no choice. The page then asks for that click. */

@@ -17,7 +17,7 @@ export function puzzleView(
       ${toolsView(puzzle, desk)}
     </div>
     ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
-    ${playView({ frame, offers, numbers: desk.state.numbers, moves: made.length, isFilm: false }, desk)}
+    ${playView({ frame, offers, numbers: desk.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, desk)}
   `;
 }
 

@@ -6,7 +6,7 @@ export interface Prediction {
   readonly seq: number;
   /** The moment at which the run has shown the answer. */
   readonly shownAt: number;
-  /** The moment from which the answer is no longer told; null if it stays. */
+  /** The moment from which the answer is no longer shown; null if it stays. */
   readonly until: number | null;
   readonly question: string;
   /** A choice with a node can also be made by a click on this node. */

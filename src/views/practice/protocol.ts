@@ -51,7 +51,7 @@ export interface MoveOffer {
   /** The move as a line of a scenario. */
   readonly line: string;
   readonly kind: OfferKind;
-  /** The button stands at this node or message. */
+  /** The button is shown at this node or message. */
   readonly at: Spot;
   /** The button's text, such as "Deliver". */
   readonly label: string;

@@ -72,7 +72,7 @@ export class CourseTree implements TreeDataProvider<OutlineRow>, Disposable {
 
   /** Selects a row, and leaves the focus where it is. Unless `opens`, a side bar that shows something else stays. */
   async reveal(row: OutlineRow, opens: boolean): Promise<void> {
-    // An exercise of the task also stands in its chapter. The user may have clicked it there.
+    // An exercise of the task is also listed in its chapter. The user may have clicked it there.
     const isSelected = this.#view.selection[0]?.argument === row.argument;
     if (!opens && (isSelected || !this.#view.visible)) return;
     try {

@@ -14,7 +14,7 @@ export function scenarioHead(
 ): TemplateResult {
   const { shows, total } = lesson;
   const close = say("Close the Scenario");
-  // If a line has failed, the user is writing the scenario, and wants to mend it.
+  // If a line has failed, the user is writing the scenario, and wants to correct it.
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   const isTold = prediction !== null || lesson.caption !== undefined;
   const look = prediction !== null ? "has-question" : isTold ? "has-captions" : "";

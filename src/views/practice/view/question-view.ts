@@ -42,7 +42,7 @@ export function questionView(
   `;
 }
 
-/** A tall board stands beside the parts if the page is wide. A flat one takes the whole width above them. */
+/** A tall board is shown beside the parts if the page is wide. A flat one takes the whole width above them. */
 function isSideBySide({ nodes }: Board, { page }: Desk): boolean {
   return page.width >= 1000 && page.height >= 560 && nodes.length > 2;
 }

@@ -23,6 +23,7 @@ const releases = {
     isRead: false,
   },
   "225f3d1": { opened: ["1-kept-run"], isRead: true },
+  "01388a2": { opened: [], isRead: true },
 };
 
 const here = import.meta.dirname;
@@ -47,7 +48,9 @@ try {
 
 const steps = Object.entries(releases).flatMap(([name, { opened, isRead }]) => [
   { name, script: "surface.ts", words: [`--against=${join(name, "surface.json")}`] },
-  { name, script: "open-stored.ts", words: opened.map((folder) => join(name, folder)) },
+  ...(opened.length > 0
+    ? [{ name, script: "open-stored.ts", words: opened.map((folder) => join(name, folder)) }]
+    : []),
   ...(isRead ? [{ name, script: "read-stored.ts", words: [name] }] : []),
 ]);
 const failed = [];

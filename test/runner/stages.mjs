@@ -94,7 +94,7 @@ const forRelease = [
     name: "released",
     kind: "timed",
     command: ["node", "test/released/check.mjs", "."],
-    needs: ["go"],
+    needs: ["go", "python"],
     after: ["build"],
   },
   inVsCode("vscode:1.100", "1.100", { flags: ["--themes"], hasRecordings: true }),

@@ -1,10 +1,13 @@
 /**
- * `npm run check`: runs lint with types, format and unit tests. Prints one line for each step when it ends, and
- * its output only if it failed.
+ * `npm run check [-- COMMIT]`: checks the format, lint and types of what has changed since the last commit
+ * or since COMMIT, and runs the unit tests beside it. `npm run check:all` does the same for all files.
+ *
+ * Prints one line for each step when it ends, and its output only if it failed.
  */
 import { availableParallelism } from "node:os";
-import { checkSteps } from "../test/runner/check-steps.mjs";
-import { cleanEnvironment, compileCache, npmCommand, runQuietly } from "./npm.mjs";
+import { changeSince } from "../test/runner/changed-files.mjs";
+import { stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
+import { cleanEnvironment, compileCache, runQuietly } from "./npm.mjs";
 
 /** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
 
@@ -12,10 +15,8 @@ import { cleanEnvironment, compileCache, npmCommand, runQuietly } from "./npm.mj
 // less time if it collects garbage less often.
 const env = { ...cleanEnvironment(), ...compileCache, RAFT_LAB_TESTS: "quick", GOGC: "400" };
 
-console.log(
-  "check: leaves out the longest tests and those of whole commands, and runs a sixth of the seeds and random cases; npm run unit has all",
-);
 const start = performance.now();
+const checkSteps = await stepsAskedFor(process.argv[2]);
 /** @type {string[]} */
 const failed = [];
 const computing = checkSteps.filter(({ isWaiting }) => !isWaiting);
@@ -31,16 +32,33 @@ console.log(
 );
 if (failed.length > 0) process.exitCode = 1;
 
+/** @param {string | undefined} word a commit, or `--all` */
+async function stepsAskedFor(word) {
+  const leftOut = "long tests are left to npm test";
+  if (word === "--all") {
+    console.log(`check: all files; ${leftOut}`);
+    return stepsForAll();
+  }
+  try {
+    const change = await changeSince(word);
+    const files = change.files.length === 1 ? "1 file" : `${change.files.length} files`;
+    console.log(`check: ${files} changed since ${change.since}; ${leftOut}`);
+    return stepsFor(change.files);
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    console.error(
+      "check: git cannot say what has changed. Name a commit, or use npm run check:all.",
+    );
+    return process.exit(2);
+  }
+}
+
 /** @param {Step} step */
-async function run({ name, command: [word, ...parameters], isWaiting }) {
+async function run({ name, parameters, isWaiting }) {
   const begin = performance.now();
-  const [program, ...first] = word === "npm" ? npmCommand() : [process.execPath];
   try {
     // Steps that compute give way, so that the others need not wait for a core, too.
-    const printed = await runQuietly(program, [...first, ...parameters], {
-      env,
-      isLow: !isWaiting,
-    });
+    const printed = await runQuietly(process.execPath, parameters, { env, isLow: !isWaiting });
     const [passed, skipped] = ["pass", "skipped"].map(
       (what) => new RegExp(`^ℹ ${what} (\\d+)$`, "m").exec(printed)?.[1],
     );

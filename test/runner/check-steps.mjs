@@ -1,37 +1,131 @@
-import { statSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { root } from "../../tools/npm.mjs";
 import { unitTests } from "./test-files.mjs";
+import { testsBeside } from "./tests-beside.mjs";
 
 /**
  * @typedef {object} Step
  * @property {string} name
- * @property {readonly string[]} command
+ * @property {readonly string[]} parameters of Node
  * @property {boolean} isWaiting it waits for disks, sockets and clocks most of the time
  */
 
-const { runtime, editor, pure } = unitTests();
-
-/**
- * The steps of `npm run check`. Of those that compute, the longest come first.
- *
- * @type {readonly Step[]}
- */
-export const checkSteps = [
-  ...inParts("unit:runtime", runtime, 5, true),
-  ...inParts("unit:editor", editor, 1, true),
-  // The linter also reports every error of the compiler. It needs the types anyway, and tsc would double that work.
-  script("lint"),
-  ...inParts("unit:pure", pure, 3, false),
-  script("format"),
+/** Each project of the type checker, and the file in which it keeps what it has checked. */
+const projects = [
+  { name: "types", folder: ".", cache: "all" },
+  { name: "types:pages", folder: "src/views/panel", cache: "pages" },
+  { name: "types:page tests", folder: "test/panel", cache: "test-panel" },
 ];
 
+/** After a change to one of these files, the results for all other files may change, too. */
+const settings = /^(?:\.oxlintrc\.json|\.oxfmtrc\.json|package-lock\.json)$|tsconfig\.json$/;
+
+/** The command line of Windows holds about this many paths. */
+const mostPaths = 400;
+
 /**
- * @param {string} name of a script in package.json
+ * The steps of `npm run check:all`. Of those that compute, the longest come first.
+ *
+ * @returns {readonly Step[]}
+ */
+export function stepsForAll() {
+  return [lint([]), ...projects.map(types), ...tests(() => true), format([])];
+}
+
+/**
+ * The steps of `npm run check`.
+ *
+ * @param {readonly string[]} changed paths from the project's folder, also of deleted files
+ * @returns {readonly Step[]}
+ */
+export function stepsFor(changed) {
+  if (changed.length > mostPaths || changed.some((file) => settings.test(file))) {
+    return stepsForAll();
+  }
+  const present = changed.filter((file) => existsSync(join(root, file)));
+  const code = present.filter(isCode);
+  const beside = new Set(testsBeside(changed));
+  return [
+    ...projects.filter((project) => mayUse(project, changed.filter(isCode))).map(types),
+    ...(code.length > 0 ? [lint(code)] : []),
+    ...tests((file) => beside.has(file)),
+    ...(present.length > 0 ? [format(present)] : []),
+  ];
+}
+
+/** @param {string} file */
+function isCode(file) {
+  return /\.(?:ts|[cm]?js)$/.test(file);
+}
+
+/**
+ * Whether a project may hold one of these files. A file that no project has seen may belong to any.
+ *
+ * @param {(typeof projects)[number]} project
+ * @param {readonly string[]} files
+ */
+function mayUse(project, files) {
+  const seen = projects.map(filesSeenBy);
+  const own = seen[projects.indexOf(project)];
+  return files
+    .map((file) => resolve(root, file).toLowerCase())
+    .some((path) => (own?.has(path) ?? true) || !seen.some((each) => each?.has(path)));
+}
+
+/**
+ * The files that a project had when it was last checked; undefined if it never was. The paths are in
+ * lower case, as the type checker writes them on Windows and on a Mac.
+ *
+ * @param {(typeof projects)[number]} project
+ * @returns {ReadonlySet<string> | undefined}
+ */
+function filesSeenBy({ cache }) {
+  const path = join(root, "node_modules/.cache/types", `${cache}.tsbuildinfo`);
+  if (!existsSync(path)) return undefined;
+  /** @type {{ fileNames?: readonly string[] }} */
+  const { fileNames } = JSON.parse(readFileSync(path, "utf8"));
+  return fileNames && new Set(fileNames.map((name) => resolve(dirname(path), name).toLowerCase()));
+}
+
+/** @param {(typeof projects)[number]} project */
+function types({ name, folder }) {
+  return tool(name, "typescript/bin/tsc", ["--project", folder]);
+}
+
+/** @param {readonly string[]} files none stands for all */
+function lint(files) {
+  const flags = ["--type-aware", "--deny-warnings", "--no-error-on-unmatched-pattern"];
+  return tool("lint", "oxlint/bin/oxlint", [...flags, ...files]);
+}
+
+/** @param {readonly string[]} files none stands for all */
+function format(files) {
+  return tool("format", "oxfmt/bin/oxfmt", [
+    "--check",
+    "--no-error-on-unmatched-pattern",
+    ...files,
+  ]);
+}
+
+/**
+ * @param {string} name
+ * @param {string} script in node_modules
+ * @param {readonly string[]} words
  * @returns {Step}
  */
-function script(name) {
-  return { name, command: ["npm", "run", "--silent", name], isWaiting: false };
+function tool(name, script, words) {
+  return { name, parameters: [`node_modules/${script}`, ...words], isWaiting: false };
+}
+
+/** @param {(file: string) => boolean} isChosen */
+function tests(isChosen) {
+  const { runtime, editor, pure } = unitTests();
+  return [
+    ...inParts("unit:runtime", runtime.filter(isChosen), 15, true),
+    ...inParts("unit:editor", editor.filter(isChosen), Infinity, true),
+    ...inParts("unit:pure", pure.filter(isChosen), 150, false),
+  ];
 }
 
 /**
@@ -40,17 +134,19 @@ function script(name) {
  *
  * @param {string} name
  * @param {readonly string[]} files
- * @param {number} count
+ * @param {number} mostFiles in one process
  * @param {boolean} isWaiting
  * @returns {readonly Step[]}
  */
-function inParts(name, files, count, isWaiting) {
-  const node = ["node", "--test", "--test-isolation=none", "--test-reporter=spec"];
+function inParts(name, files, mostFiles, isWaiting) {
+  if (files.length === 0) return [];
+  const count = Math.max(1, Math.ceil(files.length / mostFiles));
+  const flags = ["--test", "--test-isolation=none", "--test-reporter=spec"];
   const size = (/** @type {string} */ file) => statSync(join(root, file)).size;
   const dealt = files.toSorted((a, b) => size(b) - size(a));
   return Array.from({ length: count }, (_, part) => ({
     name: count === 1 ? name : `${name} ${part + 1}/${count}`,
-    command: [...node, ...dealt.filter((_file, at) => at % count === part).toSorted()],
+    parameters: [...flags, ...dealt.filter((_file, at) => at % count === part).toSorted()],
     isWaiting,
   }));
 }

@@ -1,6 +1,6 @@
 const mode = process.env["RAFT_LAB_TESTS"];
 
-/** `npm run check` sets this mode, so that it takes less than a minute. */
+/** `npm run check` sets this mode, so that it takes seconds. */
 export const isQuick = mode === "quick";
 
 /** The long run under Wine sets the mode `fewer`: it runs every test, but draws as few cases as the check. */

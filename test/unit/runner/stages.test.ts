@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checkSteps } from "../../runner/check-steps.mjs";
+import { stepsForAll } from "../../runner/check-steps.mjs";
 import { chosenStages } from "../../runner/stages.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 
@@ -19,8 +19,9 @@ test("npm test runs every test file", () => {
   assert.deepEqual([...new Set(filesIn(chosenStages("test")))], tests);
 });
 
-test("npm run check runs every file of unit tests, once", () => {
-  assert.deepEqual(filesIn(checkSteps), testsBelow("test/unit"));
+test("npm run check:all runs every file of unit tests, once", () => {
+  const commands = stepsForAll().map(({ parameters }) => ({ command: parameters }));
+  assert.deepEqual(filesIn(commands), testsBelow("test/unit"));
 });
 
 test("a release runs the stages of npm test and six more, which can also run alone", () => {

@@ -1,0 +1,74 @@
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { root } from "../../tools/npm.mjs";
+import { testsBelow } from "./test-files.mjs";
+
+/** These tests read the whole source or all documents, so any change can break them. */
+export const testsOfTree = [
+  "architecture",
+  "documents",
+  "hosts/vscode/l10n",
+  "old-words",
+  "puzzle-texts",
+  "reference",
+  "rules/checks-page",
+  "sabotage",
+  "views/pictures/style-rules",
+].map((name) => `test/unit/${name}.test.ts`);
+
+/**
+ * The folders of test/unit for files that no test imports.
+ *
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+const foldersFor = {
+  "package.json": ["hosts/vscode"],
+  media: ["hosts/vscode"],
+  scenarios: ["sources/scenario", "teaching/puzzles"],
+  syntaxes: ["syntaxes"],
+};
+
+/**
+ * The unit tests beside these files: the tests that have changed themselves, the tests that import a
+ * changed file, and the tests in the folder of test/unit that mirrors its folder.
+ *
+ * @param {readonly string[]} changed paths from the project's folder
+ * @returns {readonly string[]}
+ */
+export function testsBeside(changed) {
+  const tests = testsBelow("test/unit");
+  const withTests = new Set(tests.map((test) => posix.dirname(test)));
+  const folders = new Set(changed.flatMap((file) => mirrorsOf(file, withTests)));
+  // Nearly every test imports an index, and a change there is one of names, which the types check.
+  const imported = new Set(changed.filter((file) => !file.endsWith("/index.ts")));
+  return tests.filter(
+    (test) =>
+      testsOfTree.includes(test) ||
+      changed.includes(test) ||
+      folders.has(posix.dirname(test)) ||
+      importsOf(test).some((file) => imported.has(file)),
+  );
+}
+
+/**
+ * A folder of src without tests of its own is tested from the nearest folder above it that has some.
+ *
+ * @param {string} file
+ * @param {ReadonlySet<string>} withTests
+ * @returns {readonly string[]}
+ */
+function mirrorsOf(file, withTests) {
+  const [top = "", ...rest] = file.split("/");
+  if (top !== "src") return (foldersFor[top] ?? []).map((folder) => `test/unit/${folder}`);
+  for (let depth = rest.length - 1; depth > 0; depth--) {
+    const mirror = ["test/unit", ...rest.slice(0, depth)].join("/");
+    if (withTests.has(mirror)) return [mirror];
+  }
+  return [];
+}
+
+/** @param {string} test */
+function importsOf(test) {
+  const found = readFileSync(join(root, test), "utf8").matchAll(/(?:from |import\()"(\.[^"]+)"/g);
+  return [...found].map(([, path = ""]) => posix.join(posix.dirname(test), path));
+}

@@ -154,8 +154,8 @@ async function buildPages(): Promise<Metafile> {
     entryPoints: [
       { in: "src/views/panel/main.ts", out: "panel" },
       { in: "media/panel.css", out: "panel" },
-      { in: "src/views/node-output/main.ts", out: "follow" },
-      { in: "media/follow.css", out: "follow" },
+      { in: "src/views/node-output/main.ts", out: "node-output" },
+      { in: "media/node-output.css", out: "node-output" },
       { in: "src/views/marks/main.ts", out: "marks" },
       { in: "media/marks.css", out: "marks" },
       { in: "src/views/report/main.ts", out: "report" },

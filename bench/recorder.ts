@@ -2,10 +2,10 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findGo, findLab } from "../src/sources/go-tests/index.ts";
-import { writeOverlay } from "../src/sources/go-tests/overlay.ts";
-import { RecordDecoder } from "../src/sources/go-tests/records.ts";
-import { RecordingReader } from "../src/sources/go-tests/recording-reader.ts";
-import { runProcess } from "../src/sources/go-tests/run-process.ts";
+import { writeOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
+import { RecordDecoder } from "../src/sources/go-tests/records/records.ts";
+import { RecordingReader } from "../src/sources/go-tests/recording/recording-reader.ts";
+import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
 
 export interface RecorderFigure {
   /** The size of everything that the nodes sent and saved. */

@@ -10,9 +10,9 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findLab, goFor, type Lab } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/overlay.ts";
-import { runProcess } from "../src/sources/go-tests/run-process.ts";
-import { goTest } from "../src/sources/go-tests/run-tests.ts";
+import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
+import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
+import { goTest } from "../src/sources/go-tests/running/run-tests.ts";
 import { median } from "./median.ts";
 
 /** Seconds of the processor. */

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { runningRetention } from "../src/run/history/index.ts";
 import { Run } from "../src/run/index.ts";
-import { noCorrections } from "../src/sources/observed/index.ts";
+import { noCorrections } from "../src/sources/translation/index.ts";
 import { openOwnNodes } from "../src/sources/own-nodes/index.ts";
 import { collectGarbage } from "../test/support/collect-garbage.ts";
 import { figuresLine } from "../tools/hunt/figures.ts";

@@ -12,11 +12,11 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findLab, goFor, type Lab } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/overlay.ts";
-import { goTest, runGo } from "../src/sources/go-tests/run-tests.ts";
-import { searchJob } from "../src/sources/go-tests/search-job.ts";
-import { prepareServers } from "../src/sources/go-tests/server-processes.ts";
-import { buildVirtual, runSeed, testsIn } from "../src/sources/go-tests/virtual-program.ts";
+import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
+import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
+import { searchJob } from "../src/sources/go-tests/search/search-job.ts";
+import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
+import { buildVirtual, runSeed, testsIn } from "../src/sources/go-tests/running/virtual-program.ts";
 import { median } from "./median.ts";
 
 /** Seconds. Of a real run, the processor's are known only for the whole suite. */

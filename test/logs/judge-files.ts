@@ -1,4 +1,5 @@
-import { kindOf, LabFolder, type Problem, type TokenKind } from "../../src/sources/files/index.ts";
+import { kindOf, type Problem, type TokenKind } from "../../src/sources/text/index.ts";
+import { LabFolder } from "../../src/sources/files/index.ts";
 import type { Files } from "./written-cluster.ts";
 
 /** A problem, and the file in which it is reported. */

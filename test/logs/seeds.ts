@@ -9,7 +9,7 @@
 import { writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { figuresLine } from "../../tools/hunt/figures.ts";
-import type { TokenKind } from "../../src/sources/files/index.ts";
+import type { TokenKind } from "../../src/sources/text/index.ts";
 import {
   codeOf,
   isAboveInformation,

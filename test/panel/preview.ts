@@ -18,7 +18,7 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-export type PageName = "panel" | "follow" | "marks" | "checklist" | "practice";
+export type PageName = "panel" | "node-output" | "marks" | "checklist" | "practice";
 
 export interface PreviewOptions {
   readonly theme: PreviewTheme;
@@ -185,7 +185,7 @@ async function filesOfPage(name: PageName): Promise<ReadonlyMap<string, File>> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [
-      { in: `src/views/${name === "follow" ? "node-output" : name}/main.ts`, out: "page" },
+      { in: `src/views/${name}/main.ts`, out: "page" },
       { in: `media/${name}.css`, out: "page" },
     ],
     outdir: "dist",

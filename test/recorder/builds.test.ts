@@ -10,8 +10,8 @@ import {
   recordTests,
   type RecordOptions,
 } from "../../src/sources/go-tests/index.ts";
-import { runProcess } from "../../src/sources/go-tests/run-process.ts";
-import { longestRun } from "../../src/sources/go-tests/test-program.ts";
+import { runProcess } from "../../src/sources/go-tests/lab/run-process.ts";
+import { longestRun } from "../../src/sources/go-tests/running/test-program.ts";
 
 let go = "";
 

@@ -30,7 +30,7 @@ import {
 } from "./sources.ts";
 
 standInForVscode();
-const { PanelSession } = await import("../../src/views/presenter/panel-session.ts");
+const { PanelSession } = await import("../../src/views/presenter/panel/panel-session.ts");
 
 /** The timing and the network of the preset `watch`. */
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };

@@ -182,7 +182,7 @@ function fileAccessIn(text: string): readonly string[] {
 const withFiles = [
   "platform",
   "sources/live",
-  "sources/observed",
+  "sources/translation",
   "sources/go-tests",
   "sources/own-nodes",
   "sources/files",

@@ -1,10 +1,6 @@
 import { posix } from "node:path";
-import {
-  checksOn,
-  type JudgedCheck,
-  type Problem,
-  type Severity,
-} from "../../sources/files/index.ts";
+import { checksOn, type JudgedCheck } from "../../sources/files/index.ts";
+import type { Problem, Severity } from "../../sources/text/index.ts";
 import {
   findInFolder,
   linesFileName,

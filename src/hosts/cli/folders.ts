@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { errorName } from "../../cluster/index.ts";
-import { isNamedAsLog, isPassedOver, nodeOf } from "../../sources/files/index.ts";
+import { isNamedAsLog, isPassedOver, nodeOf } from "../../sources/text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
 export interface Unreadable {

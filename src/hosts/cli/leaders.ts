@@ -4,11 +4,11 @@ import { errorName } from "../../cluster/index.ts";
 import {
   clustersIn,
   leadershipOf,
-  listed,
   noLinesRead,
   whatWasRead,
   type LabLog,
-} from "../../sources/files/index.ts";
+} from "../../sources/logs/index.ts";
+import { listed } from "../../sources/text/index.ts";
 import {
   findInFolders,
   findNamed,

@@ -1,4 +1,4 @@
-import type { Leadership, Reign, Sequel } from "../../sources/files/index.ts";
+import type { Leadership, Reign, Sequel } from "../../sources/logs/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 
 /** The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. */

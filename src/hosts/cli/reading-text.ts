@@ -1,10 +1,10 @@
 import {
   bothRead,
-  listed,
   noLinesRead,
   type TesterLines,
   type WhatWasRead,
-} from "../../sources/files/index.ts";
+} from "../../sources/logs/index.ts";
+import { listed } from "../../sources/text/index.ts";
 import { visible, type SkippedFile } from "../../sources/files/node/index.ts";
 import { counted } from "./counted.ts";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import type { Severity } from "../../sources/files/index.ts";
+import type { Severity } from "../../sources/text/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
 import { counted } from "./counted.ts";

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { exampleNames } from "../../sources/files/index.ts";
+import { exampleNames } from "../../sources/text/index.ts";
 import {
   findInFolder,
   findInFolders,

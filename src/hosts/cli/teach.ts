@@ -8,7 +8,7 @@ import {
   resultWith,
   type LearnedLine,
   type LogSample,
-} from "../../sources/files/index.ts";
+} from "../../sources/logs/index.ts";
 import {
   addLines,
   inSlices,

@@ -1,12 +1,7 @@
 import type { FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
-import {
-  beginsAsLog,
-  bytesLookedAt,
-  isLogOfRaft,
-  type LabLog,
-  type LineForm,
-} from "../../sources/files/index.ts";
+import { beginsAsLog, bytesLookedAt } from "../../sources/text/index.ts";
+import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
   mostBytes,
   fewestStatements,

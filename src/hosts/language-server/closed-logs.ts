@@ -1,14 +1,9 @@
 import { basename, join } from "node:path";
 import { setTimeout as startTimer } from "node:timers";
 import { setTimeout } from "node:timers/promises";
-import {
-  isNamedAsLog,
-  mayBeOfEarlierRun,
-  ofEarlierRuns,
-  logPartOf,
-  type LabLog,
-  type LabFolder,
-} from "../../sources/files/index.ts";
+import { isNamedAsLog, logPartOf } from "../../sources/text/index.ts";
+import { mayBeOfEarlierRun, ofEarlierRuns, type LabLog } from "../../sources/logs/index.ts";
+import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type Room } from "./closed-log.ts";
 import {
   logsOfNodeFolders,

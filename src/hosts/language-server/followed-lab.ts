@@ -4,10 +4,10 @@ import { setTimeout } from "node:timers/promises";
 import {
   copiesAmong,
   isSameOriginal,
-  LabFolder,
   type FileKind,
   type Problem,
-} from "../../sources/files/index.ts";
+} from "../../sources/text/index.ts";
+import { LabFolder } from "../../sources/files/index.ts";
 import { ClosedLogs } from "./closed-logs.ts";
 import {
   type FoundLines,

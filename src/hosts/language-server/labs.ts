@@ -1,5 +1,6 @@
 import type { Diagnostic } from "vscode-languageserver";
-import type { FileKind, FolderChecked } from "../../sources/files/index.ts";
+import type { FileKind } from "../../sources/text/index.ts";
+import type { FolderChecked } from "../../sources/files/index.ts";
 import { addressOfDocument, folderUri, pathOf, uriIn } from "./addresses.ts";
 import { FollowedLab, type Timing } from "./followed-lab.ts";
 import {

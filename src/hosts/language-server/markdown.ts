@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { HoverPart } from "../../sources/files/index.ts";
+import type { HoverPart } from "../../sources/text/index.ts";
 import { sectionText, visible } from "../../sources/files/node/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 

@@ -6,7 +6,7 @@ import {
   type Parsed,
   type Problem,
 } from "../../sources/scenario/index.ts";
-import { problemLimit } from "../../sources/files/index.ts";
+import { problemLimit } from "../../sources/text/index.ts";
 import { Slices, visible } from "../../sources/files/node/index.ts";
 
 /**

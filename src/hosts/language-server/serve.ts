@@ -15,12 +15,8 @@ import {
   type SemanticTokens,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import {
-  checkFolderRequest,
-  firstLookRequest,
-  type FileKind,
-  type FirstLook,
-} from "../../sources/files/index.ts";
+import { checkFolderRequest, firstLookRequest, type FirstLook } from "../../sources/files/index.ts";
+import type { FileKind } from "../../sources/text/index.ts";
 import { usualTiming, type Timing } from "./followed-lab.ts";
 import { Labs, type Editor, type Found } from "./labs.ts";
 import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";

@@ -1,9 +1,5 @@
-import {
-  problemLimit,
-  type LabFolder,
-  type Problem,
-  type RelatedPlace,
-} from "../../sources/files/index.ts";
+import { problemLimit, type Problem, type RelatedPlace } from "../../sources/text/index.ts";
+import type { LabFolder } from "../../sources/files/index.ts";
 
 /**
  * Chooses the problems that the editor shows if some logs of other programs are not open.

@@ -19,7 +19,7 @@ import type {
   Severity,
   Token,
   TokenKind,
-} from "../../sources/files/index.ts";
+} from "../../sources/text/index.ts";
 import { markdownOf, plainTextOf } from "./markdown.ts";
 import {
   noticeCodes,

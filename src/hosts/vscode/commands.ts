@@ -1,7 +1,7 @@
 import { clusterCommands } from "./cluster/commands.ts";
 import { logCommands, type LogState } from "./logs/commands.ts";
 import { markClass } from "./marking/mark-class.ts";
-import { followAccounts } from "./node-output/follow-accounts.ts";
+import { followAccounts } from "./node-output/show-node-output.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
 import { goToOwnCode } from "./own-nodes/go-to-own-code.ts";
 import type { Practice } from "./practice/practice.ts";

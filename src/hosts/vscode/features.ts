@@ -1,7 +1,7 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
-import { FollowView } from "./node-output/follow-view.ts";
+import { FollowView } from "./node-output/node-output-view.ts";
 import type { CourseTree } from "./practice/course-tree.ts";
 import { Practice } from "./practice/practice.ts";
 import { Recordings } from "./recording/recordings.ts";

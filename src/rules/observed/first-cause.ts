@@ -1,9 +1,9 @@
 import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
-import type { NodeNumber } from "./facts.ts";
+import type { NodeNumber } from "./model/facts.ts";
 import { observedRules } from "./observed-checker.ts";
-import { patience } from "./recent-past.ts";
+import { patience } from "./model/recent-past.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
 export interface Repeats {

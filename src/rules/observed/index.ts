@@ -10,7 +10,7 @@ export type {
   ServiceHappened,
   SnapshotDigest,
   TesterComplaint,
-} from "./facts.ts";
+} from "./model/facts.ts";
 export {
   firstCause,
   isOnlyEffect,
@@ -34,6 +34,6 @@ export type {
   ProgramFault,
   RestartFlaw,
   Wait,
-} from "./program-faults.ts";
-export type { LogOf } from "./rule.ts";
+} from "./model/program-faults.ts";
+export type { LogOf } from "./model/rule.ts";
 export { isAboutSafety } from "./safety.ts";

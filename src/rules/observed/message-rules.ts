@@ -1,23 +1,30 @@
-import { restartKeepsLog, restartKeepsTerm, voteRespectsAcknowledged } from "./acknowledged.ts";
+import {
+  restartKeepsLog,
+  restartKeepsTerm,
+  voteRespectsAcknowledged,
+} from "./replication/acknowledged.ts";
 import {
   logIsWhatWasAccepted,
   onlySuccessIsCounted,
   previousEntryIsChecked,
   requestDescribesOwnLog,
-} from "./appends.ts";
-import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
-import { observedCommittedStays } from "./committed-stays.ts";
-import { electionsAreApart } from "./complaints.ts";
-import { observedLogMatching } from "./logs.ts";
-import { previousEntryHasArrived } from "./previous-entry-arrived.ts";
-import type { ObservedRule } from "./rule.ts";
-import { majorityMakesLeader } from "./stalled-elections.ts";
+} from "./replication/appends.ts";
+import {
+  observedLeaderCommitsOwnTerm,
+  observedQuorumHoldsCommitted,
+} from "./replication/commits.ts";
+import { observedCommittedStays } from "./replication/committed-stays.ts";
+import { electionsAreApart } from "./progress/complaints.ts";
+import { observedLogMatching } from "./replication/logs.ts";
+import { previousEntryHasArrived } from "./replication/previous-entry-arrived.ts";
+import type { ObservedRule } from "./model/rule.ts";
+import { majorityMakesLeader } from "./progress/stalled-elections.ts";
 import {
   observedElectionSafety,
   observedLeaderElectedByQuorum,
   oldTermsAreRefused,
-} from "./terms.ts";
-import { candidateVotesForItself, observedOneVotePerTerm } from "./votes.ts";
+} from "./elections/terms.ts";
+import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/votes.ts";
 
 /**
  * The rules for nodes of which we see only the messages, causes first. Nothing shows what such a node saves or

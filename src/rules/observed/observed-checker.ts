@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
-import { observedAppliedInOrder } from "./applied-order.ts";
+import { observedAppliedInOrder } from "./replication/applied-order.ts";
 import {
   followerCommitsWhatMatches,
   logIsWhatWasAccepted,
@@ -8,54 +8,61 @@ import {
   onlySuccessIsCounted,
   previousEntryIsChecked,
   requestDescribesOwnLog,
-} from "./appends.ts";
-import { observedLeaderCommitsOwnTerm, observedQuorumHoldsCommitted } from "./commits.ts";
-import { commandIsAgreedOn, electionsAreApart, refusalHasReason } from "./complaints.ts";
-import { callFitsHandler, fieldsAreExported } from "./encoding.ts";
-import type { Fact } from "./facts.ts";
-import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./heartbeats.ts";
+} from "./replication/appends.ts";
+import {
+  observedLeaderCommitsOwnTerm,
+  observedQuorumHoldsCommitted,
+} from "./replication/commits.ts";
+import { commandIsAgreedOn, electionsAreApart, refusalHasReason } from "./progress/complaints.ts";
+import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
+import type { Fact } from "./model/facts.ts";
+import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./progress/heartbeats.ts";
 import {
   conflictIsRemoved,
   entriesAreSaved,
   lateRequestKeepsLog,
   observedLogMatching,
   observedStateMachineSafety,
-} from "./logs.ts";
-import { newerTermIsAdopted } from "./newer-terms.ts";
-import { oldRepliesAreDropped } from "./old-replies.ts";
-import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program.ts";
-import { upToDateLogGetsVote } from "./refused-votes.ts";
-import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./rule.ts";
+} from "./replication/logs.ts";
+import { newerTermIsAdopted } from "./progress/newer-terms.ts";
+import { oldRepliesAreDropped } from "./replication/old-replies.ts";
+import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program/program.ts";
+import { upToDateLogGetsVote } from "./elections/refused-votes.ts";
+import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./model/rule.ts";
 import {
   saveKeepsSnapshot,
   snapshotIsNewer,
   snapshotMatchesIndex,
   snapshotTrimsLog,
-} from "./snapshots.ts";
+} from "./progress/snapshots.ts";
 import {
   leaderSaysSo,
   majorityMakesLeader,
   refusalKeepsTimer,
   timeoutStartsElection,
   votesAreAskedAtOnce,
-} from "./stalled-elections.ts";
-import { committedIsApplied, majorityCommits, startedEntryIsSent } from "./stalled-entries.ts";
-import { nextIndexFindsMatch } from "./stalled-followers.ts";
-import { snapshotReachesFollower } from "./stalled-snapshots.ts";
-import { startReturnsIndex } from "./started-index.ts";
+} from "./progress/stalled-elections.ts";
+import {
+  committedIsApplied,
+  majorityCommits,
+  startedEntryIsSent,
+} from "./progress/stalled-entries.ts";
+import { nextIndexFindsMatch } from "./progress/stalled-followers.ts";
+import { snapshotReachesFollower } from "./progress/stalled-snapshots.ts";
+import { startReturnsIndex } from "./progress/started-index.ts";
 import {
   observedElectionSafety,
   observedLeaderElectedByQuorum,
   observedTermsNeverGoBack,
   oldTermsAreRefused,
-} from "./terms.ts";
-import { messagesAreFew } from "./traffic.ts";
+} from "./elections/terms.ts";
+import { messagesAreFew } from "./progress/traffic.ts";
 import {
   candidateVotesForItself,
   observedOneVotePerTerm,
   voteForUpToDateLog,
   voteIsSaved,
-} from "./votes.ts";
+} from "./elections/votes.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
 export const observedRules: readonly ObservedRule[] = [

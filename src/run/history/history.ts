@@ -31,7 +31,7 @@ import {
 import { Scene } from "./scene.ts";
 import { clusterCommit, standingOf, type Standing } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
-import { Tape, type Cut } from "./tape.ts";
+import { Tape, type Cut } from "./timeline.ts";
 
 export interface HistoryOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */

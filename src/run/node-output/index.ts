@@ -1,2 +1,2 @@
-export { Account, type Standing } from "./account.ts";
+export { Account, type Standing } from "./node-output.ts";
 export type { AccountLine, LineSign } from "./line.ts";

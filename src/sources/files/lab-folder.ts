@@ -1,27 +1,41 @@
 import { resultOf } from "../../cluster/index.ts";
 import { unreachable, type Log, type LogIndex } from "../../raft/index.ts";
-import { isUnknown } from "./accounts-rule.ts";
-import type { Fold, Hover, OutlineItem, Token } from "./answers.ts";
-import { beginsIn, logAfter } from "./log-begins.ts";
-import type { Witness } from "./commitment.ts";
-import { readDocument, type Document } from "./documents.ts";
-import { tellsOfRaft, type LabLog } from "./dialects/document.ts";
-import { isOfNode } from "./dialects/line-counts.ts";
-import type { LineForm } from "./dialects/line-form.ts";
-import { whatWasRead, type WhatWasRead } from "./dialects/what-was-read.ts";
-import { kindOf, mayBePrinted, nodeOf, type FileKind } from "./file-kind.ts";
-import { addressOfFile, type FolderView } from "./folder-view.ts";
-import { foldsOf } from "./folds.ts";
-import { hoverAt } from "./hover.ts";
-import { judge, type Judgement } from "./judgement.ts";
-import { logIn } from "./log-in.ts";
-import { isMembersFile } from "./members-file.ts";
-import { copiesAmong, originalName } from "./original-name.ts";
-import { outlineOf } from "./outline.ts";
-import type { Place, Position } from "./place.ts";
-import type { Problem } from "./problem.ts";
-import { nextPlace, placesOf } from "./same-entry.ts";
-import { tokensIn } from "./tokens.ts";
+import { isUnknown } from "./rules/node-output-rule.ts";
+import {
+  type Fold,
+  type Hover,
+  type OutlineItem,
+  type Token,
+  kindOf,
+  mayBePrinted,
+  nodeOf,
+  type FileKind,
+  copiesAmong,
+  originalName,
+  type Place,
+  type Position,
+  type Problem,
+} from "../text/index.ts";
+import { beginsIn, logAfter } from "./documents/log-begins.ts";
+import type { Witness } from "./rules/commitment.ts";
+import { readDocument, type Document } from "./documents/documents.ts";
+import {
+  tellsOfRaft,
+  type LabLog,
+  isOfNode,
+  type LineForm,
+  whatWasRead,
+  type WhatWasRead,
+} from "../logs/index.ts";
+import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
+import { foldsOf } from "./editor/folds.ts";
+import { hoverAt } from "./editor/hover.ts";
+import { judge, type Judgement } from "./rules/judgement.ts";
+import { logIn } from "./documents/log-in.ts";
+import { isMembersFile } from "./documents/members-file.ts";
+import { outlineOf } from "./editor/outline.ts";
+import { nextPlace, placesOf } from "./editor/same-entry.ts";
+import { tokensIn } from "./editor/tokens.ts";
 
 /** The log of one node, as its files show it. */
 export interface StoredLog {

@@ -1,8 +1,7 @@
 import { observedKinds } from "../../rules/checks/index.ts";
 import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
-import type { LabLog } from "./dialects/document.ts";
-import type { LineForm } from "./dialects/line-form.ts";
-import { runIn, type LoggedRun } from "./dialects/run.ts";
+import type { LabLog, LineForm } from "../logs/index.ts";
+import { runIn, type LoggedRun } from "./logged-run.ts";
 import { LabFolder } from "./lab-folder.ts";
 
 export interface LogsTask {

@@ -20,14 +20,14 @@ import {
 } from "../../raft/index.ts";
 import { book, type BookRule, type BookRuleId } from "../../rules/index.ts";
 import type { NodeHappening, TraceEvent } from "../../trace/index.ts";
-import { committedOnDisk } from "./account-facts.ts";
-import type { Witness } from "./commitment.ts";
-import type { AccountLine } from "./account-line.ts";
-import type { AccountDocument, LogDocument } from "./documents.ts";
-import { addressOfFile, type FolderView } from "./folder-view.ts";
+import { committedOnDisk } from "./node-output/output-facts.ts";
+import type { Witness } from "./rules/commitment.ts";
+import type { AccountLine } from "./node-output/output-line.ts";
+import type { AccountDocument, LogDocument } from "./documents/documents.ts";
+import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import type { LabFolder } from "./lab-folder.ts";
-import { logIn } from "./log-in.ts";
-import { endIndexOf } from "./log-shape.ts";
+import { logIn } from "./documents/log-in.ts";
+import { endIndexOf } from "./documents/log-shape.ts";
 
 /** The files of a folder as events of a trace. */
 interface ToldEvents {

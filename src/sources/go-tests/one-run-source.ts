@@ -2,10 +2,10 @@ import { observedKinds } from "../../rules/checks/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import type { RunInput, RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Builds } from "./builds.ts";
-import { recordTests } from "./record-tests.ts";
-import type { RecordedTests, RecordOptions } from "./recording.ts";
-import { seedText, type WholeSeed } from "./seed.ts";
+import type { Builds } from "./running/builds.ts";
+import { recordTests } from "./recording/record-tests.ts";
+import type { RecordedTests, RecordOptions } from "./request/recording.ts";
+import { seedText, type WholeSeed } from "./request/seed.ts";
 
 type OneRunOptions = Omit<RecordOptions, "onEvent" | "onFinding" | "rest" | "signal"> & {
   /** The names of the tests that `run` matches. The run has one of them as its title. */

@@ -3,12 +3,12 @@ import { exportedFinding, type ExportedFinding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { takeAll, type RunInput, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { Builds } from "./builds.ts";
+import { Builds } from "./running/builds.ts";
 import { DescribingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
-import { recordTests } from "./record-tests.ts";
-import { isWrong, type RecordedTests, type RecordOptions } from "./recording.ts";
-import type { Search, VirtualNews, VirtualOutcome } from "./search.ts";
-import type { Seed } from "./seed.ts";
+import { recordTests } from "./recording/record-tests.ts";
+import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
+import type { Search, VirtualNews, VirtualOutcome } from "./request/search.ts";
+import type { Seed } from "./request/seed.ts";
 import { virtualSource, type VirtualTask } from "./virtual-source.ts";
 
 export interface RecordingTask extends Pick<

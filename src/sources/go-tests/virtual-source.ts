@@ -1,16 +1,22 @@
 import type { RunInput, RunSource } from "../../run/index.ts";
-import { Builds } from "./builds.ts";
-import { goEnvironment } from "./go-environment.ts";
-import { labIn } from "./lab.ts";
+import { Builds } from "./running/builds.ts";
+import { goEnvironment } from "./running/go-environment.ts";
+import { labIn } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
-import { keepRun, keptRun } from "./past-runs.ts";
-import { isWrong, type RecordedTests, type RecordOptions } from "./recording.ts";
-import { replayNotice } from "./replay-notice.ts";
-import type { Search, SearchCount, VirtualNews, VirtualNotice, VirtualOutcome } from "./search.ts";
-import type { TriedSeed } from "./search-job.ts";
-import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search-seeds.ts";
-import type { Seed, WholeSeed } from "./seed.ts";
-import { Tally } from "./tally.ts";
+import { keepRun, keptRun } from "./search/past-runs.ts";
+import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
+import { replayNotice } from "./search/replay-notice.ts";
+import type {
+  Search,
+  SearchCount,
+  VirtualNews,
+  VirtualNotice,
+  VirtualOutcome,
+} from "./request/search.ts";
+import type { TriedSeed } from "./search/search-job.ts";
+import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search/search-seeds.ts";
+import type { Seed, WholeSeed } from "./request/seed.ts";
+import { Tally } from "./search/tally.ts";
 import {
   brokenRuleNotice,
   countedNotice,
@@ -20,8 +26,8 @@ import {
   otherGoNotice,
   realTimeNotice,
   seedPassedNotice,
-} from "./virtual-notices.ts";
-import { testsIn, wholeSeedOf } from "./virtual-program.ts";
+} from "./search/virtual-notices.ts";
+import { testsIn, wholeSeedOf } from "./running/virtual-program.ts";
 
 export interface VirtualTask extends Pick<
   RecordOptions,

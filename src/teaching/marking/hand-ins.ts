@@ -1,4 +1,5 @@
-import { isMembersFile, nodeOf } from "../../sources/files/index.ts";
+import { isMembersFile } from "../../sources/files/index.ts";
+import { nodeOf } from "../../sources/text/index.ts";
 import { isDocument, isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
 import type { Upload } from "./marked.ts";
 import { peopleIn } from "./person.ts";

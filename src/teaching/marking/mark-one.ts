@@ -1,4 +1,4 @@
-import type { LineForm } from "../../sources/files/index.ts";
+import type { LineForm } from "../../sources/logs/index.ts";
 import type { HandIn } from "./hand-ins.ts";
 import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
 import { traitsOf, type Traits } from "./likeness.ts";

@@ -6,7 +6,7 @@ import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns } from "./reigns.ts";
+import { drawReigns } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 import {
   copiesOf,

@@ -5,7 +5,7 @@ import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 import { Rehearsal } from "./rehearsal.ts";
-import { reachedIn, type DrawnReign } from "./reigns.ts";
+import { reachedIn, type DrawnReign } from "./leaderships.ts";
 import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
 import { whyVotes } from "./why-vote.ts";
 

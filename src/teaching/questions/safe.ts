@@ -7,7 +7,7 @@ import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns, reachedIn, type DrawnReign } from "./reigns.ts";
+import { drawReigns, reachedIn, type DrawnReign } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 import {
   entryNameOf,

@@ -8,7 +8,7 @@ import { mistakesBeside, nodeOption } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
-import { drawReigns, type DrawnReign } from "./reigns.ts";
+import { drawReigns, type DrawnReign } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 
 /**

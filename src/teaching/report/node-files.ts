@@ -3,7 +3,7 @@ import { slice, type LogIndex } from "../../raft/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { logLine, storageText } from "../../sources/live/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
-import { moreLinesText } from "./accounts.ts";
+import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
 import { listed } from "./names.ts";
 import type { Story } from "./story.ts";

@@ -1,10 +1,11 @@
 import type { Member } from "../../cluster/index.ts";
-import type { FolderView, LabFolder, Problem, Severity } from "../../sources/files/index.ts";
+import type { FolderView, LabFolder } from "../../sources/files/index.ts";
+import type { Problem, Severity } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
 import { lastIndex } from "../../raft/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
 import { logsCaption } from "./captions.ts";
-import { leadersInLogs, leadersTable, outputIn } from "./file-accounts.ts";
+import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
 import { historyOf } from "./file-story.ts";
 import type { Block, Report, Section, Table } from "./model.ts";
 import { filesIn, nameOfNode as nameOf } from "./node-files.ts";

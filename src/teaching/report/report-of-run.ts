@@ -24,7 +24,7 @@ import {
 import { storyOf } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
-import { RunAccounts } from "./told-accounts.ts";
+import { RunAccounts } from "./quoted-output.ts";
 import { tourSection } from "./tour-section.ts";
 
 /** A run, and the other data that its report needs. */

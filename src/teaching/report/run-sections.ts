@@ -12,7 +12,7 @@ import {
 import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
-import { outputIn, showsCrash } from "./file-accounts.ts";
+import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Section } from "./model.ts";
 import { comparisonsOf, type NodeFiles } from "./node-files.ts";
@@ -27,7 +27,7 @@ import {
   type Story,
 } from "./story.ts";
 import { electionsTable, entriesTable, membersTable } from "./tables.ts";
-import type { RunAccounts } from "./told-accounts.ts";
+import type { RunAccounts } from "./quoted-output.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** The data from which the sections of a run's report are made. */

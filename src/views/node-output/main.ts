@@ -1,7 +1,7 @@
 import { decodeFollowUpdate } from "./decode-update.ts";
 import { modelAfter, readArrangement, type Arrangement, type Model } from "./model.ts";
 import type { FollowCommand, FollowRequest } from "./protocol.ts";
-import { AccountsView } from "./view/accounts-view.ts";
+import { AccountsView } from "./view/node-output-view.ts";
 import { closedPage } from "./view/closed-page.ts";
 import { render } from "lit";
 

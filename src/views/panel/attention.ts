@@ -1,4 +1,4 @@
-import type { Picture } from "./protocol.ts";
+import type { Picture } from "./protocol/protocol.ts";
 
 /** The page stays lively for this long after news or an input. */
 const livelyMillis = 3000;

@@ -1,4 +1,4 @@
-import type { ClockPicture } from "./protocol.ts";
+import type { ClockPicture } from "./protocol/protocol.ts";
 
 /**
  * The page draws what happened this much real time ago. Updates that arrive unevenly, but within

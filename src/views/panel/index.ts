@@ -1,4 +1,10 @@
-export { decodePanelRequest } from "./decode-request.ts";
-export { causeLabel, causeText, diagnosisText, endingText, placeText } from "./diagnosis-words.ts";
-export type { PageOrder } from "./orders.ts";
-export * from "./protocol.ts";
+export { decodePanelRequest } from "./protocol/decode-request.ts";
+export {
+  causeLabel,
+  causeText,
+  diagnosisText,
+  endingText,
+  placeText,
+} from "./heads/diagnosis-words.ts";
+export type { PageOrder } from "./protocol/orders.ts";
+export * from "./protocol/protocol.ts";

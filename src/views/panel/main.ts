@@ -1,20 +1,20 @@
 import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
-import { decodePanelUpdate } from "./decode-update.ts";
+import { decodePanelUpdate } from "./protocol/decode-update.ts";
 import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type Model } from "./model.ts";
-import { decodePageOrder, type PageOrder } from "./orders.ts";
-import type { PanelRequest, Selection } from "./protocol.ts";
+import { decodePageOrder, type PageOrder } from "./protocol/orders.ts";
+import type { PanelRequest, Selection } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
 import { keepPlace, tellOfFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
 import { FailedView } from "./view/failed-view.ts";
-import { isMotionReduced } from "./view/motion.ts";
+import { isMotionReduced } from "./drawing/view/motion.ts";
 import { painted } from "./view/painter.ts";
 import { browserScreen } from "./view/screen.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
-import type { Surroundings } from "./view/view.ts";
+import type { Surroundings } from "./drawing/view/view.ts";
 
 /** The functions that VS Code gives to the page of a webview. */
 interface Host {

@@ -12,7 +12,7 @@ import {
   type Strings,
   type TapeChange,
   type TapePicture,
-} from "./protocol.ts";
+} from "./protocol/protocol.ts";
 
 /** All that the page knows. A part that an update does not change stays the same object. */
 export interface Model {

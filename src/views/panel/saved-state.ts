@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import type { Selection } from "./protocol.ts";
+import type { Selection } from "./protocol/protocol.ts";
 
 const state = v.object({
   selection: v.nullable(

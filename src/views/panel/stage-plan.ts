@@ -1,7 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
-import { mostSingleRows } from "./ledger-model.ts";
-import { ledgerHeight, ledgerShape, mostFullRows } from "./ledger-shape.ts";
-import { mostInRing } from "./ring-layout.ts";
+import { mostSingleRows } from "./log-table/model.ts";
+import { ledgerHeight, ledgerShape, mostFullRows } from "./log-table/shape.ts";
+import { mostInRing } from "./ring/ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node and its log must be visible. */
 export interface StagePlan {

@@ -4,10 +4,10 @@ import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { causeText, diagnosisText, placeText } from "../panel/index.ts";
 import { escapeMarkdown, timeText } from "../wording/index.ts";
-import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
-import { lineText, lookOf } from "./event-line.ts";
-import { messageFields } from "./message-text.ts";
-import { inNames, namesOf, type Words } from "./words.ts";
+import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
+import { lineText, lookOf } from "./panel/event-line.ts";
+import { messageFields } from "./sentences/message-text.ts";
+import { inNames, namesOf, type Words } from "./sentences/words.ts";
 
 /** How many characters an explanation may have. Users paste it into questions. */
 export const explanationLimit = 6000;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { run } from "../../../src/hosts/cli/run.ts";
-import { a, b, etcd, wins as winsOf } from "../../unit/sources/files/dialects/operations.ts";
+import { a, b, etcd, wins as winsOf } from "../../unit/sources/logs/operations.ts";
 
 const dialects = join(import.meta.dirname, "../../fixtures/dialects");
 

@@ -15,8 +15,8 @@ const vsce = join("node_modules", "@vscode", "vsce", "vsce");
 const shipped = [
   "dist/panel.js",
   "dist/panel.css",
-  "dist/follow.js",
-  "dist/follow.css",
+  "dist/node-output.js",
+  "dist/node-output.css",
   "dist/marks.css",
   "dist/checklist.js",
   "dist/checklist.css",

@@ -1,5 +1,5 @@
 import { commands, l10n, Location, Uri, window, workspace } from "vscode";
-import type { WhatWasRead } from "../../../sources/files/index.ts";
+import type { WhatWasRead } from "../../../sources/logs/index.ts";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";

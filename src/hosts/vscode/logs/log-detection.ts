@@ -9,7 +9,7 @@ import {
   type ExtensionContext,
   type TextDocument,
 } from "vscode";
-import { looksLike } from "../../../sources/files/index.ts";
+import { looksLike } from "../../../sources/text/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { isDetection, settingDefaults, type Detection } from "../ui/manifest.ts";
 import { choose } from "../ui/notifications.ts";

@@ -9,8 +9,8 @@ import {
   type FileDecoration,
   type FileDecorationProvider,
 } from "vscode";
+import { addressOf } from "../../../sources/text/index.ts";
 import {
-  addressOf,
   membersFileName,
   membersLengthLimit,
   namesByAddress,

@@ -2,13 +2,9 @@ import { FileType, l10n, Uri, ViewColumn, workspace, type TextDocument } from "v
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import {
-  isNamedAsLog,
-  logsSource,
-  tellsOfRaft,
-  type LabLog,
-  type LineForm,
-} from "../../../sources/files/index.ts";
+import { isNamedAsLog } from "../../../sources/text/index.ts";
+import { logsSource } from "../../../sources/files/index.ts";
+import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import { logsToPlay, noticeText } from "../../../sources/files/node/index.ts";
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";

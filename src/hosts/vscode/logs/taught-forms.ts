@@ -1,5 +1,5 @@
 import { l10n, Uri, workspace } from "vscode";
-import { tellsOfRaft, unreadIn, type LineForm } from "../../../sources/files/index.ts";
+import { tellsOfRaft, unreadIn, type LineForm } from "../../../sources/logs/index.ts";
 import { findLines, type FoundLines } from "../../../sources/files/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 

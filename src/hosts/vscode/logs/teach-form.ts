@@ -1,11 +1,11 @@
 import { l10n, Range, Uri, window, workspace } from "vscode";
 import {
   learnedLines,
-  mayBeLog,
   resultWith,
   type LearnedLine,
   type LineForm,
-} from "../../../sources/files/index.ts";
+} from "../../../sources/logs/index.ts";
+import { mayBeLog } from "../../../sources/text/index.ts";
 import {
   addLines,
   inSlices,

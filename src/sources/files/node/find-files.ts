@@ -2,16 +2,24 @@ import { createReadStream } from "node:fs";
 import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
-import { isLogOfRaft, type LabLog } from "../dialects/document.ts";
-import { isOfNode } from "../dialects/line-counts.ts";
-import type { LineForm } from "../dialects/line-form.ts";
-import { ofEarlierRuns } from "../dialects/rotated.ts";
-import { mayHoldOneNode, sideBySide } from "../dialects/side-by-side.ts";
-import { mayBePrinted } from "../file-kind.ts";
+import {
+  isLogOfRaft,
+  type LabLog,
+  isOfNode,
+  type LineForm,
+  ofEarlierRuns,
+  mayHoldOneNode,
+  sideBySide,
+} from "../../logs/index.ts";
+import {
+  mayBePrinted,
+  beginsAsLog,
+  bytesLookedAt,
+  isNamedAsLog,
+  isPassedOver,
+} from "../../text/index.ts";
 import { LabFolder } from "../lab-folder.ts";
-import { beginsAsLog, bytesLookedAt, isNamedAsLog } from "../log-names.ts";
-import { isMembersFile, membersFileName } from "../members-file.ts";
-import { isPassedOver } from "../original-name.ts";
+import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
   isOfLab,
   isOtherLog,

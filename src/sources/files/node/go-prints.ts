@@ -1,5 +1,5 @@
 import { closing, codeOnly } from "../../go-tests/index.ts";
-import { readTemplate } from "../index.ts";
+import { readTemplate } from "../../logs/index.ts";
 
 /** A call in a Go program that prints a line. */
 export interface GoPrint {

@@ -1,7 +1,8 @@
 import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
-import { copiesAmong, isMembersFile, kindOf, mayBeLog } from "../index.ts";
+import { copiesAmong, kindOf, mayBeLog } from "../../text/index.ts";
+import { isMembersFile } from "../index.ts";
 import type { Notice } from "./notice.ts";
 
 /** The result of reading one file of a lab. */

@@ -1,13 +1,20 @@
 import { lstat, open, type FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { KeptStatements } from "../dialects/kept-statements.ts";
-import type { LineForm } from "../dialects/line-form.ts";
-import { charactersAround, spanAround, type LineSpan } from "../dialects/line-span.ts";
-import { readStatement, tellingWords, unreadProgram } from "../dialects/read-line.ts";
-import type { LabLog } from "../dialects/document.ts";
-import { countLine, noLineCounts } from "../dialects/line-counts.ts";
-import type { PlacedStatement } from "../dialects/statement.ts";
+import {
+  KeptStatements,
+  type LineForm,
+  charactersAround,
+  spanAround,
+  type LineSpan,
+  readStatement,
+  tellingWords,
+  unreadProgram,
+  type LabLog,
+  countLine,
+  noLineCounts,
+  type PlacedStatement,
+} from "../../logs/index.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LogDecoder } from "./log-decoder.ts";

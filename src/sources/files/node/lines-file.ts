@@ -6,8 +6,8 @@ import {
   readTemplate,
   type LineForm,
   type Meaning,
-  type Range,
-} from "../index.ts";
+} from "../../logs/index.ts";
+import type { Range } from "../../text/index.ts";
 import { readLabFile } from "./lab-files.ts";
 
 /** The name of the file in which users describe the lines of their own logs. */

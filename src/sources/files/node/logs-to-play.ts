@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import type { LineForm } from "../dialects/line-form.ts";
-import { isNamedAsLog } from "../log-names.ts";
+import type { LineForm } from "../../logs/index.ts";
+import { isNamedAsLog } from "../../text/index.ts";
 import { findInFolder, findNamed, type FoundFiles } from "./find-files.ts";
 import { fewestStatements, type GoesOn } from "./lab-log-file.ts";
 import { Slices } from "./slices.ts";

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { counted, listed } from "../shown-text.ts";
+import { counted, listed } from "../../text/index.ts";
 import { visible } from "./texts.ts";
 
 /** The reason why a file of a lab is not read, or a remark about how it is stored. */

@@ -1,5 +1,4 @@
-import { fit, Effort } from "../dialects/line-template.ts";
-import { withoutColours } from "../dialects/unwrapped.ts";
+import { fit, Effort, withoutColours } from "../../logs/index.ts";
 import { printsBelow, type FoundPrint } from "./go-files.ts";
 import { looseTemplate } from "./go-prints.ts";
 

@@ -1,12 +1,8 @@
 import { readdir, realpath } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { textOfBytes } from "../../../cluster/index.ts";
-import { LogSample } from "../dialects/learning/log-sample.ts";
-import type { LineForm } from "../dialects/line-form.ts";
-import { spanAround } from "../dialects/line-span.ts";
-import { mayBePrinted } from "../file-kind.ts";
-import { beginsAsLog, logPartOf } from "../log-names.ts";
-import { isPassedOver } from "../original-name.ts";
+import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
+import { mayBePrinted, beginsAsLog, logPartOf, isPassedOver } from "../../text/index.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
 import { piecesOf, withFile } from "./lab-log-file.ts";

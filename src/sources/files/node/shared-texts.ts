@@ -1,4 +1,4 @@
-import type { Statement } from "../dialects/statement.ts";
+import type { Statement } from "../../logs/index.ts";
 
 /**
  * Lets the statements of a log share their names. The engine keeps a whole line in memory for as long as a

@@ -1,10 +1,14 @@
 import { basename } from "node:path";
-import { readByForm, type LineForm, type Meaning } from "../dialects/line-form.ts";
-import { readStatement } from "../dialects/read-line.ts";
-import type { Statement } from "../dialects/statement.ts";
-import { statementText } from "../dialects/statement-text.ts";
-import { readWording } from "../dialects/student-words.ts";
-import { meanings, neededPlace, readTemplate } from "../index.ts";
+import {
+  readByForm,
+  type LineForm,
+  type Meaning,
+  readStatement,
+  type Statement,
+  statementText,
+  readWording,
+} from "../../logs/index.ts";
+import { meanings, neededPlace, readTemplate } from "../../logs/index.ts";
 import type { FoundPrint } from "./go-files.ts";
 import { templateOf } from "./go-prints.ts";
 

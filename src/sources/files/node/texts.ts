@@ -1,4 +1,4 @@
-import type { Problem } from "../index.ts";
+import type { Problem } from "../../text/index.ts";
 
 // Text from files may contain control characters that reverse the text or move the cursor of a terminal. They
 // are written out, so that they have no effect.

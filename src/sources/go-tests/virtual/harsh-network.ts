@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOnly, functionsIn, Insertions } from "../go-source.ts";
-import type { Lab } from "../lab.ts";
+import { codeOnly, functionsIn, Insertions } from "../lab/go-source.ts";
+import type { Lab } from "../lab/lab.ts";
 import { goFile } from "./go-file.ts";
 
 export interface HarshNetwork {

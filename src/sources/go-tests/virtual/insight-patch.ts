@@ -1,9 +1,9 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { textOf } from "../go-package.ts";
-import { closing, codeOnly, functionsIn, Insertions, type GoFunction } from "../go-source.ts";
-import type { Lab } from "../lab.ts";
-import { isPersister } from "../service-calls.ts";
+import { textOf } from "../lab/go-package.ts";
+import { closing, codeOnly, functionsIn, Insertions, type GoFunction } from "../lab/go-source.ts";
+import type { Lab } from "../lab/lab.ts";
+import { isPersister } from "../instrument/service-calls.ts";
 import { goFile } from "./go-file.ts";
 
 /**

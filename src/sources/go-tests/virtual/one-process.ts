@@ -1,7 +1,7 @@
 import { join, posix } from "node:path";
-import { textOf } from "../go-package.ts";
-import { codeOnly } from "../go-source.ts";
-import type { Lab } from "../lab.ts";
+import { textOf } from "../lab/go-package.ts";
+import { codeOnly } from "../lab/go-source.ts";
+import type { Lab } from "../lab/lab.ts";
 import { goFile } from "./go-file.ts";
 
 /** Each `anchor` in the code of a file becomes `replacement`. Neither has a line break, so lines keep their numbers. */

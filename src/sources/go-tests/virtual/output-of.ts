@@ -1,4 +1,4 @@
-import { runProcess, type ProcessRun } from "../run-process.ts";
+import { runProcess, type ProcessRun } from "../lab/run-process.ts";
 
 /** Runs a program that prints little, and answers all that it has printed. */
 export async function outputOf(

@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { readPackage, textOf } from "../go-package.ts";
-import { closing, codeOnly, functionsIn, type GoFunction } from "../go-source.ts";
-import type { Lab } from "../lab.ts";
+import { readPackage, textOf } from "../lab/go-package.ts";
+import { closing, codeOnly, functionsIn, type GoFunction } from "../lab/go-source.ts";
+import type { Lab } from "../lab/lab.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
 /** A package variable that the student's code changes while a node runs. Places read like `raft.go:12`. */

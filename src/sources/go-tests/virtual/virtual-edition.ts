@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Lab } from "../lab.ts";
+import type { Lab } from "../lab/lab.ts";
 import { inOneProcess } from "./one-process.ts";
 import { sharedVariablesNotice } from "./package-variables.ts";
 

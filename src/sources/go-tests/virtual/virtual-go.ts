@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
-import type { Lab } from "../lab.ts";
+import type { Lab } from "../lab/lab.ts";
 import { keepingFolder, keepPatch, linkTo } from "./kept-patch.ts";
 import { MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";

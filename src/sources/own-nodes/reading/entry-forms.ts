@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { commandText, type Corrections } from "../../observed/index.ts";
+import { commandText, type Corrections } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { byName, integerOf, parsed, type Payload } from "./payload.ts";
 

@@ -1,4 +1,4 @@
-import type { MethodCorrection } from "../../observed/index.ts";
+import type { MethodCorrection } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { byName, integerOf, parsed, unwrapped, type Payload } from "./payload.ts";
 

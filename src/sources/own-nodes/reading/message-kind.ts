@@ -1,5 +1,5 @@
 import type { Request } from "../../../rules/observed/index.ts";
-import type { MethodCorrection } from "../../observed/index.ts";
+import type { MethodCorrection } from "../../translation/index.ts";
 import { fieldsOfMessage, type MessageFields } from "./message-fields.ts";
 import { byName, wordsOfIdentifier } from "./payload.ts";
 

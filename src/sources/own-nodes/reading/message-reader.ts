@@ -8,7 +8,7 @@ import {
   requestMessage,
   type Corrections,
   type MethodCorrection,
-} from "../../observed/index.ts";
+} from "../../translation/index.ts";
 import { Answers } from "./answers.ts";
 import { Exchanges } from "./exchanges.ts";
 import { FieldSets } from "./field-sets.ts";

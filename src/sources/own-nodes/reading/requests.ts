@@ -1,6 +1,6 @@
 import { unreachable, type Entry, type LogIndex, type Term } from "../../../raft/index.ts";
 import type { NodeNumber, Request } from "../../../rules/observed/index.ts";
-import type { Corrections } from "../../observed/index.ts";
+import type { Corrections } from "../../translation/index.ts";
 import { CommitCounting } from "./commit-counting.ts";
 import { EntryForms, type CarriedEntry } from "./entry-forms.ts";
 import type { Gap, Gaps } from "./gaps.ts";

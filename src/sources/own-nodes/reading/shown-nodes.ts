@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { NodeNumber, Reply } from "../../../rules/observed/index.ts";
-import { NodeStates, type ShownCall } from "../../observed/index.ts";
+import { NodeStates, type ShownCall } from "../../translation/index.ts";
 import { indexLimit } from "./requests.ts";
 import type { ReadRun } from "./seen.ts";
 

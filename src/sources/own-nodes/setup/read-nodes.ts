@@ -1,5 +1,5 @@
 import type { Node } from "jsonc-parser";
-import { jsonMembersOf, type TellMistake } from "../../observed/index.ts";
+import { jsonMembersOf, type TellMistake } from "../../translation/index.ts";
 import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
 import { nodeAddressIn } from "./node-address.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";

@@ -6,7 +6,7 @@ import {
   jsonTreeOf,
   jsonMembersOf,
   type TellMistake,
-} from "../../observed/index.ts";
+} from "../../translation/index.ts";
 import { commandLineOf } from "./command-words.ts";
 import { nodeSetupsIn } from "./read-nodes.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";

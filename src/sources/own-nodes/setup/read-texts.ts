@@ -1,5 +1,5 @@
 import type { Node } from "jsonc-parser";
-import { jsonMembersOf, type TellMistake } from "../../observed/index.ts";
+import { jsonMembersOf, type TellMistake } from "../../translation/index.ts";
 import { placeholderMistakeIn } from "./placeholders.ts";
 
 /** A text in the file. A number counts as its digits. `what` begins the sentence about a mistake. */

@@ -1,4 +1,4 @@
-import type { Corrections } from "../../observed/index.ts";
+import type { Corrections } from "../../translation/index.ts";
 
 /**
  * How a student's nodes are started: the content of `raft-nodes.jsonc`, or the flags of `raft-lab run`.

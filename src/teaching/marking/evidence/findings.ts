@@ -1,4 +1,6 @@
-import { leadershipsIn, type FolderView, type Problem } from "../../../sources/files/index.ts";
+import { leadershipsIn } from "../../../sources/logs/index.ts";
+import type { FolderView } from "../../../sources/files/index.ts";
+import type { Problem } from "../../../sources/text/index.ts";
 import { packedIn } from "./entries.ts";
 import { met, missed, untold, type Found } from "./found.ts";
 

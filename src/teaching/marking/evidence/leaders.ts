@@ -1,9 +1,5 @@
-import {
-  leadershipsIn,
-  type AccountDocument,
-  type FolderView,
-  type Reign,
-} from "../../../sources/files/index.ts";
+import { leadershipsIn, type Reign } from "../../../sources/logs/index.ts";
+import type { AccountDocument, FolderView } from "../../../sources/files/index.ts";
 import { met, missed, partly, untold, type Found, type FoundPlace } from "./found.ts";
 
 /** A node became leader, or crashed while it was leader. */

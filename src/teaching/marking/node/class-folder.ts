@@ -1,9 +1,9 @@
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { readRegular } from "../../../platform/node/index.ts";
-import { nodeOf } from "../../../sources/files/index.ts";
+import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
-import { isPassedOver } from "../../../sources/files/index.ts";
+import { isPassedOver } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
 import { isJson } from "../file-types.ts";
 import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";

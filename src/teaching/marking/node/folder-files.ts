@@ -2,7 +2,7 @@ import { constants } from "node:fs";
 import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { isPassedOver } from "../../../sources/files/index.ts";
+import { isPassedOver } from "../../../sources/text/index.ts";
 import type { Upload } from "../marked.ts";
 import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "../reading/held-file.ts";
 

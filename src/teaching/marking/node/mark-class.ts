@@ -2,7 +2,7 @@ import { realpath, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import type { Thread } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
-import type { LineForm } from "../../../sources/files/index.ts";
+import type { LineForm } from "../../../sources/logs/index.ts";
 import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
 import { isOwnPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";

@@ -1,5 +1,5 @@
 import { textOfBytes } from "../../../cluster/index.ts";
-import { nodeOf } from "../../../sources/files/index.ts";
+import { nodeOf } from "../../../sources/text/index.ts";
 import { isDocument } from "../file-types.ts";
 import { nameOf, Unreadable, type HeldFile } from "./held-file.ts";
 import { listed, type Listing, type Stored } from "./listing.ts";

@@ -1,4 +1,4 @@
-import { isPassedOver } from "../../../sources/files/index.ts";
+import { isPassedOver } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
 import type { Upload } from "../marked.ts";
 import { uploadedFiles, type PassedOver } from "../node/folder-files.ts";

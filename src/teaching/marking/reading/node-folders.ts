@@ -1,10 +1,10 @@
+import { isMembersFile } from "../../../sources/files/index.ts";
 import {
-  isMembersFile,
   isNamedAsLog,
   mayBeLog,
   mostBytesOfOtherName,
   nodeOf,
-} from "../../../sources/files/index.ts";
+} from "../../../sources/text/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../hand-ins.ts";
 import { folderOf, nameOf, type HeldFile } from "./held-file.ts";

@@ -1,14 +1,12 @@
 import { textOfBytes } from "../../../cluster/index.ts";
+import { beginsAsLog, copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
+import { LabFolder } from "../../../sources/files/index.ts";
 import {
-  beginsAsLog,
-  copiesAmong,
-  isNamedAsLog,
-  LabFolder,
   isLogOfRaft,
   ofEarlierRuns,
   sideBySide,
   type LineForm,
-} from "../../../sources/files/index.ts";
+} from "../../../sources/logs/index.ts";
 import { isOfLab, linesFileName, readLines } from "../../../sources/files/node/index.ts";
 import { openRunIn } from "../../../sources/saved/index.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";

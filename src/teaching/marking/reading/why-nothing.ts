@@ -1,4 +1,4 @@
-import { exampleNames, nodeOf } from "../../../sources/files/index.ts";
+import { exampleNames, nodeOf } from "../../../sources/text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
 import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
 import { nameOf, type HeldFile } from "./held-file.ts";

@@ -1,5 +1,5 @@
 import { textOfBytes } from "../../../cluster/index.ts";
-import { kindOf } from "../../../sources/files/index.ts";
+import { kindOf } from "../../../sources/text/index.ts";
 import {
   CannotUnpack,
   carriedFiles,

@@ -22,7 +22,7 @@ import {
 } from "../../../sources/saved/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
 import { readAnswersAt, type FoundAnswers } from "../../answers/node/index.ts";
-import { outputWithoutPaths } from "../file-accounts.ts";
+import { outputWithoutPaths } from "../file-output.ts";
 import type { RunToReport } from "../report-of-run.ts";
 
 /** The data from which a report can be made, or the reason why it cannot be made. */

@@ -1,12 +1,12 @@
 import { unreachable } from "../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
 import type { Model } from "../model.ts";
-import type { ClosedBecause } from "../protocol.ts";
+import type { ClosedBecause } from "../protocol/protocol.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
-import { html } from "./html.ts";
-import { circle } from "./shapes.ts";
-import { svg } from "./svg.ts";
-import type { Surroundings, View } from "./view.ts";
+import { html } from "../drawing/view/html.ts";
+import { circle } from "../drawing/view/shapes.ts";
+import { svg } from "../drawing/view/svg.ts";
+import type { Surroundings, View } from "../drawing/view/view.ts";
 
 /** What the page shows while there is no run. */
 export class ClosedView implements View {

@@ -1,6 +1,6 @@
-import type { Strings } from "../protocol.ts";
+import type { Strings } from "../protocol/protocol.ts";
 import { sayIn } from "../../wording/index.ts";
-import { html } from "./html.ts";
+import { html } from "../drawing/view/html.ts";
 
 /** Covers the page if something went wrong in it, so that the page is not just blank or frozen. */
 export class FailedView {

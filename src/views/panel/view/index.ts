@@ -1,13 +1,13 @@
 // What other code needs to draw the panel outside its page. A `document` must exist before this
 // file is loaded.
 export { sayIn, timeText, type Say } from "../../wording/index.ts";
-export { characterWidth, columnsThatFit, commandSize } from "../ledger-columns.ts";
-export { ledgerShape } from "../ledger-shape.ts";
+export { characterWidth, columnsThatFit, commandSize } from "../log-table/columns.ts";
+export { ledgerShape } from "../log-table/shape.ts";
 export { loading, modelAfter, type Model } from "../model.ts";
-export { strandsAround } from "../protocol.ts";
-export { nodeLabel } from "../node-look.ts";
-export { mostInRing } from "../ring-layout.ts";
-export type { Strand } from "../strand-paths.ts";
+export { strandsAround } from "../protocol/protocol.ts";
+export { nodeLabel } from "../cluster/node-look.ts";
+export { mostInRing } from "../ring/ring-layout.ts";
+export type { Strand } from "../timeline/message-paths.ts";
 export {
   firstZoom,
   lanePieces,
@@ -18,19 +18,26 @@ export {
   type LanePiece,
   type Scale,
   type Span,
-} from "../tape-model.ts";
-export { hatchPatterns } from "./hatch.ts";
-export { CellMark, ledgerHatch, type CellSize } from "./ledger-cell.ts";
-export { LedgerView } from "./ledger-view.ts";
-export { LegendView } from "./legend-view.ts";
-export { isMotionReduced } from "./motion.ts";
-export { BallotMark } from "./node-mark.ts";
-export { RingView } from "./ring-view.ts";
-export { crown, nodeClasses, NodeSign, roleShape, roomForName, type NodeLook } from "./shapes.ts";
-export { svg, termColour } from "./svg.ts";
-export { tapeHatch, TapeLanes } from "./tape-lanes.ts";
-export type { LanesScene } from "./tape-scene.ts";
-export { laneY, type TapeShape } from "./tape-shape.ts";
-export { StrandLayer, strandsOf } from "./tape-strands.ts";
-export { cutToFit, textWidth } from "./text-size.ts";
-export type { Surroundings } from "./view.ts";
+} from "../timeline/model.ts";
+export { hatchPatterns } from "../drawing/view/hatch.ts";
+export { CellMark, ledgerHatch, type CellSize } from "../log-table/view/cell.ts";
+export { LedgerView } from "../log-table/view/log-table-view.ts";
+export { LegendView } from "../ring/view/legend-view.ts";
+export { isMotionReduced } from "../drawing/view/motion.ts";
+export { BallotMark } from "../ring/view/node-mark.ts";
+export { RingView } from "../ring/view/ring-view.ts";
+export {
+  crown,
+  nodeClasses,
+  NodeSign,
+  roleShape,
+  roomForName,
+  type NodeLook,
+} from "../drawing/view/shapes.ts";
+export { svg, termColour } from "../drawing/view/svg.ts";
+export { tapeHatch, TapeLanes } from "../timeline/view/lanes.ts";
+export type { LanesScene } from "../timeline/view/scene.ts";
+export { laneY, type TapeShape } from "../timeline/view/shape.ts";
+export { StrandLayer, strandsOf } from "../timeline/view/messages.ts";
+export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
+export type { Surroundings } from "../drawing/view/view.ts";

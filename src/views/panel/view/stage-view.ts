@@ -1,21 +1,21 @@
 import type { Model } from "../model.ts";
 import { narrowBelow, stagePlan, type StagePlan } from "../stage-plan.ts";
-import { EventsView } from "./events-view.ts";
-import { GroupView } from "./group-view.ts";
-import { html } from "./html.ts";
-import { InspectorView } from "./inspector-view.ts";
-import { LedgerView } from "./ledger-view.ts";
-import { LegendView } from "./legend-view.ts";
-import { RingView } from "./ring-view.ts";
-import { say as tell } from "./svg.ts";
+import { EventsView } from "../events/view/events-view.ts";
+import { GroupView } from "../ring/view/group-view.ts";
+import { html } from "../drawing/view/html.ts";
+import { InspectorView } from "../inspector/view/inspector-view.ts";
+import { LedgerView } from "../log-table/view/log-table-view.ts";
+import { LegendView } from "../ring/view/legend-view.ts";
+import { RingView } from "../ring/view/ring-view.ts";
+import { say as tell } from "../drawing/view/svg.ts";
 import { sayIn } from "../../wording/index.ts";
-import { StatusView } from "./status-view.ts";
-import { TapeKey } from "./tape-key.ts";
-import { loadOf, tapeShape } from "./tape-shape.ts";
-import { TapeView } from "./tape-view.ts";
-import { ToolbarView } from "./toolbar-view.ts";
-import { TourView } from "./tour-view.ts";
-import type { Surroundings, View } from "./view.ts";
+import { StatusView } from "../toolbar/view/status-view.ts";
+import { TapeKey } from "../timeline/view/legend.ts";
+import { loadOf, tapeShape } from "../timeline/view/shape.ts";
+import { TapeView } from "../timeline/view/timeline-view.ts";
+import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
+import { TourView } from "../heads/view/tour-view.ts";
+import type { Surroundings, View } from "../drawing/view/view.ts";
 
 /** The least height of the picture in pixels, however low the page is. */
 const leastPicture = 60;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import type { HoverPart } from "../../../../src/sources/files/index.ts";
+import type { HoverPart } from "../../../../src/sources/text/index.ts";
 import { markdownOf, plainTextOf } from "../../../../src/hosts/language-server/markdown.ts";
 import { messageOf, visible } from "../../../../src/sources/files/node/texts.ts";
 import { codePoint } from "../../../support/code-point.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { onlyForOurNodes } from "../../../../src/views/panel/offered.ts";
+import { onlyForOurNodes } from "../../../../src/views/panel/cluster/offered.ts";
 import { holds, type ContextValues } from "./when-clause.ts";
 
 // Tests which commands the palette shows, by the clauses of package.json.

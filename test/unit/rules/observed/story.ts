@@ -9,7 +9,7 @@ import {
   type Reply,
   type Request,
 } from "../../../../src/rules/observed/index.ts";
-import { complaintsIn } from "../../../../src/sources/go-tests/tester-output.ts";
+import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 /** Facts with their times, in any order. */
 export type Story = readonly Fact[];

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { LabFolder, type Position, type Problem } from "../../../../src/sources/files/index.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
+import type { Position, Problem } from "../../../../src/sources/text/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { account, log, one, two } from "./lab.ts";

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { kindOf, LabFolder, type Problem } from "../../../../src/sources/files/index.ts";
+import { kindOf, type Problem } from "../../../../src/sources/text/index.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
 
 // Compares our findings in files of raftos with those of another script, which are stored beside
 // the files. That script serves only for this comparison.

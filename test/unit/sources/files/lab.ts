@@ -1,4 +1,5 @@
-import { LabFolder, type HoverPart, type Problem } from "../../../../src/sources/files/index.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
+import type { HoverPart, Problem } from "../../../../src/sources/text/index.ts";
 
 /** A folder of these files. */
 export function lab(files: Readonly<Record<string, string>>): LabFolder {

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { LabFolder, TokenKind } from "../../../../src/sources/files/index.ts";
-import { JsonScanner } from "../../../../src/sources/files/json-scanner.ts";
+import type { LabFolder } from "../../../../src/sources/files/index.ts";
+import type { TokenKind } from "../../../../src/sources/text/index.ts";
+import { JsonScanner } from "../../../../src/sources/files/documents/json-scanner.ts";
 import { account, lab, log, one, told, toldOfAll, two } from "./lab.ts";
 
 // Tests texts that look like a certain thing but may be something else.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { DisplayClock, drawnBehindMillis } from "../../../../src/views/panel/clock.ts";
-import type { ClockPicture } from "../../../../src/views/panel/protocol.ts";
+import type { ClockPicture } from "../../../../src/views/panel/protocol/protocol.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 
 const told = (time: number, more: Partial<ClockPicture> = {}): ClockPicture => ({

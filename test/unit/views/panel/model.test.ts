@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodePanelUpdate } from "../../../../src/views/panel/decode-update.ts";
+import { decodePanelUpdate } from "../../../../src/views/panel/protocol/decode-update.ts";
 import {
   loading,
   modelAfter,
   pictureAfter,
   type Model,
 } from "../../../../src/views/panel/model.ts";
-import { withEvent } from "../../../../src/views/panel/event-filter.ts";
-import type { EventLine, Picture } from "../../../../src/views/panel/protocol.ts";
+import { withEvent } from "../../../../src/views/panel/events/event-filter.ts";
+import type { EventLine, Picture } from "../../../../src/views/panel/protocol/protocol.ts";
 import { readSavedState } from "../../../../src/views/panel/saved-state.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 import { flight, node, picture } from "./pictures.ts";

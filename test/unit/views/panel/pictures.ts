@@ -1,4 +1,8 @@
-import type { FlightPicture, NodePicture, Picture } from "../../../../src/views/panel/protocol.ts";
+import type {
+  FlightPicture,
+  NodePicture,
+  Picture,
+} from "../../../../src/views/panel/protocol/protocol.ts";
 import { liveSource } from "../../../support/sources.ts";
 
 /** A follower of term 1 with an empty log. */

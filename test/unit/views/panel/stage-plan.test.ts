@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ledgerHeight, ledgerShape } from "../../../../src/views/panel/ledger-shape.ts";
-import { ringLayout } from "../../../../src/views/panel/ring-layout.ts";
+import { ledgerHeight, ledgerShape } from "../../../../src/views/panel/log-table/shape.ts";
+import { ringLayout } from "../../../../src/views/panel/ring/ring-layout.ts";
 import {
   narrowBelow,
   railWidth,
@@ -9,7 +9,7 @@ import {
   type StagePlan,
   type StageRoom,
 } from "../../../../src/views/panel/stage-plan.ts";
-import { tapeShape } from "../../../../src/views/panel/view/tape-shape.ts";
+import { tapeShape } from "../../../../src/views/panel/timeline/view/shape.ts";
 
 // The room that the page has for its parts. test/panel/sizes.test.ts measures the real page.
 

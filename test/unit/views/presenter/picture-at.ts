@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Selection } from "../../../../src/views/panel/index.ts";
-import { PanelSession } from "../../../../src/views/presenter/panel-session.ts";
+import { PanelSession } from "../../../../src/views/presenter/panel/panel-session.ts";
 import { liveSource } from "../../../support/sources.ts";
 import { historyOf, runOf } from "../../run/history/runs.ts";
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { leaderIn } from "../../../../../src/trace/index.ts";
-import { FollowLines } from "../../../../../src/views/presenter/follow-lines.ts";
+import { FollowLines } from "../../../../../src/views/presenter/node-output/output-lines.ts";
 import { until } from "../../../../support/until.ts";
 import { editorWith } from "./editor-with.ts";
 import { longTest } from "../../../../support/long-test.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { decodePanelUpdate } from "../../../../../src/views/panel/decode-update.ts";
+import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
 import { watchedSource } from "../../../../support/sources.ts";

@@ -5,7 +5,7 @@ import { tourRun } from "../../../../support/tour-run.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { PanelSession } = await import("../../../../../src/views/presenter/panel-session.ts");
+const { PanelSession } = await import("../../../../../src/views/presenter/panel/panel-session.ts");
 const { playOrPause } = await import("../../../../../src/hosts/vscode/timeline/panel-commands.ts");
 const { Tour } = await import("../../../../../src/hosts/vscode/tour/tour.ts");
 

@@ -12,7 +12,7 @@ import {
   viewAfter,
   type ClusterView,
 } from "../../../../../src/trace/index.ts";
-import { Bookmarks } from "../../../../../src/views/presenter/bookmarks.ts";
+import { Bookmarks } from "../../../../../src/views/presenter/panel/bookmarks.ts";
 import { inEnglish } from "../../../../../src/views/presenter/index.ts";
 import type { AllCommands } from "../../../../../src/hosts/vscode/commands.ts";
 import { vscodeCalls } from "../vscode-calls.ts";

@@ -3,11 +3,11 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { test, type TestContext } from "node:test";
-import { statementsIn } from "../../../../../src/sources/files/dialects/document.ts";
-import { readStatement } from "../../../../../src/sources/files/dialects/read-line.ts";
-import { noLines, readLines } from "../../../../../src/sources/files/lines.ts";
+import { statementsIn } from "../../../../../src/sources/logs/runs/document.ts";
+import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
+import { noLines, readLines } from "../../../../../src/sources/text/lines.ts";
 import { readLabLog, readPieces } from "../../../../../src/sources/files/node/index.ts";
-import { inShort } from "../dialects/log-text.ts";
+import { inShort } from "../../logs/log-text.ts";
 import { folderFor } from "../../live/folders.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { patchNetwork } from "../../../../../src/sources/go-tests/patch.ts";
+import { patchNetwork } from "../../../../../src/sources/go-tests/instrument/patch.ts";
 import {
   harshNetworkFor,
   withHarshFaults,

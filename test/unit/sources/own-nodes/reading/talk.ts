@@ -1,5 +1,5 @@
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { noCorrections } from "../../../../../src/sources/observed/index.ts";
+import { noCorrections } from "../../../../../src/sources/translation/index.ts";
 import { MessageReader } from "../../../../../src/sources/own-nodes/reading/index.ts";
 import type { ProjectCode } from "../../../../../src/sources/own-nodes/reading/project-code.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";

@@ -3,7 +3,7 @@ import type { TestContext } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Action } from "../../../../../src/cluster/index.ts";
 import { Run } from "../../../../../src/run/index.ts";
-import { noCorrections } from "../../../../../src/sources/observed/index.ts";
+import { noCorrections } from "../../../../../src/sources/translation/index.ts";
 import type { OwnNodesWarning } from "../../../../../src/sources/own-nodes/index.ts";
 import type {
   ProcessEnd,

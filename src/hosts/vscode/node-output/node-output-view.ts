@@ -1,0 +1,156 @@
+import {
+  commands,
+  l10n,
+  workspace,
+  type Disposable,
+  type ExtensionContext,
+  type LogOutputChannel,
+  type WebviewView,
+} from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import {
+  decodeFollowRequest,
+  type FollowRequest,
+  type FollowUpdate,
+  type NothingBecause,
+} from "../../../views/node-output/index.ts";
+import { FollowPump, FollowSession, type Followed } from "../../../views/presenter/index.ts";
+import type { Run } from "../../../run/index.ts";
+import type { Lab } from "../window/lab.ts";
+import { notify, offerOutput } from "../ui/notifications.ts";
+import type { ClusterPanel } from "../window/panel.ts";
+import { showPage } from "../ui/show-page.ts";
+
+/**
+ * The view below the editors that follows the accounts of all nodes side by side, like terminals with
+ * `tail -f`. It shows the same run and the same moment as the cluster panel.
+ */
+export class FollowView implements Disposable {
+  readonly #extension: ExtensionContext;
+  readonly #lab: Lab;
+  readonly #panel: ClusterPanel;
+  readonly #channel: LogOutputChannel;
+  readonly #disposables: Disposable[];
+  #view: WebviewView | undefined;
+  #pump: FollowPump | undefined;
+  #session: FollowSession | undefined;
+  /** The run that the session shows. */
+  #run: Run | undefined;
+
+  constructor(
+    extension: ExtensionContext,
+    lab: Lab,
+    panel: ClusterPanel,
+    channel: LogOutputChannel,
+  ) {
+    this.#extension = extension;
+    this.#lab = lab;
+    this.#panel = panel;
+    this.#channel = channel;
+    const ask = () => this.#pump?.ask();
+    this.#disposables = [lab.onDidHappen(ask), lab.onDidChange(ask), panel.onDidChange(ask)];
+  }
+
+  /** Shows the page in the view that VS Code has opened. */
+  adopt(view: WebviewView): void {
+    this.#view = view;
+    this.#pump?.dispose();
+    const pump = new FollowPump({
+      followed: () => this.#followed(),
+      closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: { ...l10n.bundle } }),
+      post: (update) => this.#post(update),
+      isVisible: () => view.visible,
+      failed: (error) => {
+        this.#channel.error(error instanceof Error ? error : String(error));
+        const text = l10n.t("The node output view stopped working. Close it and open it again.");
+        notify("error", text, [offerOutput()]);
+      },
+      now: () => performance.now(),
+    });
+    this.#pump = pump;
+    view.onDidChangeVisibility(() => pump.ask());
+    view.onDidDispose(() => {
+      pump.dispose();
+      if (this.#view === view) this.#view = undefined;
+    });
+    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, pump));
+    showPage(view.webview, this.#extension.extensionUri, {
+      script: "node-output.js",
+      style: "node-output.css",
+      title: l10n.t("Raft Node Output"),
+    });
+  }
+
+  dispose(): void {
+    this.#pump?.dispose();
+    for (const disposable of this.#disposables) disposable.dispose();
+  }
+
+  #followed(): Followed | undefined {
+    const { run } = this.#panel;
+    if (run !== this.#run) {
+      this.#run = run;
+      const hasOwnLines = run?.description.about?.kind === "ownNodes";
+      this.#session =
+        run &&
+        new FollowSession({
+          history: run.history,
+          members: run.members,
+          hasFiles: run === this.#lab.run && !hasOwnLines,
+          hasOwnLines,
+          strings: { ...l10n.bundle },
+        });
+    }
+    const look = this.#panel.session;
+    if (this.#session === undefined || look === undefined) return undefined;
+    const { seq, isPast, isPlaying, horizon } = look;
+    return { session: this.#session, moment: { seq, isPast }, isPlaying, horizon };
+  }
+
+  async #hear(raw: unknown, pump: FollowPump): Promise<void> {
+    const request = decodeFollowRequest(raw);
+    if (request === undefined) return;
+    this.#session?.hear(request);
+    if (request.kind === "ready") return pump.reset();
+    await this.#do(request);
+    pump.ask();
+  }
+
+  async #do(request: FollowRequest): Promise<void> {
+    switch (request.kind) {
+      case "travel":
+        // Open the panel, because the user must see the moment.
+        if (!this.#panel.isVisible) this.#panel.show();
+        this.#panel.session?.seek(request.seq + 1);
+        return this.#panel.refresh();
+      case "newest":
+        this.#panel.session?.goLive();
+        return this.#panel.refresh();
+      case "open":
+        await commands.executeCommand("raftLab.openNodeAccount", { node: request.node });
+        return;
+      case "run":
+        await commands.executeCommand(`raftLab.${request.command}`);
+        return;
+      case "ready":
+      case "look":
+        return;
+      default:
+        return unreachable(request);
+    }
+  }
+
+  async #post(update: FollowUpdate): Promise<void> {
+    try {
+      await this.#view?.webview.postMessage(update);
+    } catch {
+      // The view was closed meanwhile.
+    }
+  }
+
+  #whyClosed(): NothingBecause {
+    const { kind } = this.#lab.state;
+    if (kind === "starting" || kind === "stopping") return kind;
+    return workspace.isTrusted ? "noCluster" : "untrusted";
+  }
+}

@@ -1,0 +1,197 @@
+import type { Term } from "../../../raft/index.ts";
+import { TermVotes } from "../../checks/index.ts";
+import type { Clue } from "../../finding.ts";
+import type { Call, Fact, NodeNumber, SavedState } from "../model/facts.ts";
+import { loggedEntryText } from "../model/log-mistakes.ts";
+import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import {
+  callIn,
+  lastIndexOf,
+  lastTermOf,
+  type CallOf,
+  type ObservedRule,
+  type Watched,
+} from "../model/rule.ts";
+
+const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
+
+/**
+ * The call in which a node grants its vote. A request may arrive when its sender already leads the term. A
+ * vote then decides nothing, and many programs grant it because they keep the leader in votedFor.
+ */
+function voteIn(fact: Fact, cluster: Watched): CallOf<"RequestVote"> | undefined {
+  const call = callIn(fact, "answered", "RequestVote");
+  return call?.reply?.isGranted === true && !cluster.knowsAsLeader(call) ? call : undefined;
+}
+
+/**
+ * A granted reply is a vote in the term of the request. The check of a trace takes the term of the reply, but
+ * a student's reply may lack it, or carry the term that the node had before the request.
+ */
+export const observedOneVotePerTerm: ObservedRule = {
+  id: "one-vote-per-term",
+  watch(cluster) {
+    const votes = new TermVotes<Call>();
+    /** The nodes that have restarted since their last vote. */
+    const restarted = new Set<NodeNumber>();
+    return (fact, found) => {
+      if (fact.kind === "crashed") restarted.add(fact.node);
+      const call = voteIn(fact, cluster);
+      if (call === undefined) return;
+      const { from, to, method, request } = call;
+      const hasRestarted = restarted.delete(to);
+      const before = votes.otherVoteOf(to, request.term, from, call);
+      if (before === undefined) return;
+      const about = `${to} ${request.term}`;
+      const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}${hasRestarted ? ": it has forgotten its vote at a restart" : ""}`;
+      const mentions = ["votedFor"];
+      const clues: readonly Clue[] = hasRestarted
+        ? [
+            { kind: "restart", mentions },
+            { kind: "save", mentions },
+          ]
+        : [clearsVote, { kind: "handler", method, mentions }];
+      const because = [before.requestEvent, before.replyEvent];
+      found({ about, text, call, because, node: to, clues });
+    };
+  },
+};
+
+/**
+ * A candidate votes for itself, so it must not vote for another node in the same term. The finding is
+ * only a hint: some programs build the request late, and it may then name a term in which the node was no
+ * candidate.
+ */
+export const candidateVotesForItself: ObservedRule = {
+  id: "candidate-votes-for-itself",
+  watch(cluster) {
+    const votes = new Map<string, Call>();
+    const candidacies = new Map<string, Call>();
+    return (fact, found) => {
+      // What a node forgets at a restart is the subject of other rules.
+      if (fact.kind === "crashed")
+        for (const calls of [votes, candidacies]) {
+          for (const key of calls.keys()) if (key.startsWith(`${fact.node} `)) calls.delete(key);
+        }
+      const asked = callIn(fact, "called", "RequestVote");
+      const voted = voteIn(fact, cluster);
+      if (asked !== undefined) candidacies.set(`${asked.from} ${asked.request.term}`, asked);
+      if (voted !== undefined) votes.set(`${voted.to} ${voted.request.term}`, voted);
+      const call = asked ?? voted;
+      if (call === undefined) return;
+      const node = asked === undefined ? call.to : call.from;
+      const about = `${node} ${call.request.term}`;
+      const [vote, candidacy] = [votes.get(about), candidacies.get(about)];
+      if (vote === undefined || candidacy === undefined) return;
+      const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
+      const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
+      const { method } = call;
+      const clues = [
+        clearsVote,
+        { kind: "caller", method, mentions: ["votedFor", "currentTerm"] },
+        { kind: "handler", method, mentions: ["votedFor"] },
+      ] as const;
+      found({ about, text, call, because: [other], certainty: "likely", node, clues });
+    };
+  },
+};
+
+/**
+ * The numbers in a saved state have no names. But the term and the vote always have the same two places
+ * among them. So we look for two places that explain every vote so far. If no two places do, a vote was
+ * not saved.
+ */
+export const voteIsSaved: ObservedRule = {
+  id: "vote-is-saved",
+  watch(cluster) {
+    let places: readonly string[] | undefined;
+    const explained = new Set<NodeNumber>();
+    return (fact, found) => {
+      const call = voteIn(fact, cluster);
+      if (call === undefined || !cluster.hasSaved) return;
+      const { from, to, request } = call;
+      const states = cluster.statesDuring(call);
+      // With fewer than two numbers, the vote is saved in another form, which we cannot recognize.
+      if (states.some(({ numbers }) => numbers.length < 2)) return;
+      const here = new Set(states.flatMap((state) => placesOfVote(state, request.term, from)));
+      const left = places?.filter((place) => here.has(place)) ?? [...here];
+      if (left.length > 0) {
+        places = left;
+        explained.add(from);
+        return;
+      }
+      const numbers = states.at(-1)?.numbers;
+      const saved = numbers === undefined ? "nothing" : `only the numbers ${numbers.join(", ")}`;
+      const text = `node ${to} votes for ${from} in term ${request.term}, but does not save this vote: it has saved ${saved}, so after a crash it may vote again`;
+      // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
+      // hold the vote in another form, so the finding is then only a hint.
+      const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
+      const certainty = explained.size > 1 || isClear ? "proved" : "likely";
+      const because = [call.requestEvent];
+      const clues = [
+        { kind: "handler", method: call.method, mentions: ["votedFor", "CandidateId"] },
+        { kind: "save", mentions: ["votedFor", "Encode"] },
+      ] as const;
+      found({ about: `${to} ${request.term}`, text, call, because, certainty, node: to, clues });
+    };
+  },
+};
+
+/** All pairs of places in the state whose numbers are this term and this candidate. */
+function placesOfVote(
+  { numbers }: SavedState,
+  term: Term,
+  candidate: NodeNumber,
+): readonly string[] {
+  const placesOf = (wanted: number): readonly number[] => {
+    return numbers.flatMap((number, at) => (number === wanted ? [at] : []));
+  };
+  return placesOf(term).flatMap((at) => {
+    return placesOf(candidate).flatMap((other) => (other === at ? [] : [`${at} ${other}`]));
+  });
+}
+
+export const voteForUpToDateLog: ObservedRule = {
+  id: "vote-for-up-to-date-log",
+  watch(cluster) {
+    return (fact, found) => {
+      const call = voteIn(fact, cluster);
+      if (call === undefined) return;
+      const { from, to, method, request } = call;
+      const theirs = cluster.logs.candidacyIn(call);
+      const ends = voterEnds(call, cluster);
+      const own = ends.at(-1);
+      if (theirs === undefined || own === undefined) return;
+      if (!ends.every((end) => end !== undefined && isNewer(end, theirs))) return;
+      // The voter cannot know that a candidate with an empty log has named a wrong term.
+      if ((request.lastLogTerm ?? 0) > own.term) return;
+      const isShorter = own.term === theirs.term;
+      const field = isShorter ? "LastLogIndex" : "LastLogTerm";
+      const reason = isShorter
+        ? "with equal last terms, the longer log is newer"
+        : "the last terms decide before the lengths";
+      const isNamed = cluster.logs.claimIn(call) !== undefined;
+      const advice = isNamed ? reason : `${method} must carry LastLogIndex and LastLogTerm`;
+      const text = `node ${to} votes for ${from}, whose log ends with ${loggedEntryText(theirs)}, but its own log is newer: it ends with ${loggedEntryText(own)}; ${advice}`;
+      const clues = [{ kind: "handler", method, mentions: [field, "VoteGranted"] }] as const;
+      const because = [call.requestEvent];
+      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
+    };
+  },
+};
+
+/** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
+function voterEnds(call: Call, cluster: Watched): readonly (LogEnd | undefined)[] {
+  const saved = cluster.statesDuring(call).map(({ placed }) => {
+    return placed && { index: lastIndexOf(placed), term: lastTermOf(placed) };
+  });
+  if (saved.some((end) => end !== undefined)) return saved;
+  // A voter that has lost or kept the wrong entries may compare the logs rightly. Other rules name that.
+  const { hasRestarted, short, replaced } = cluster.logs.historyOf(call.to);
+  const log = cluster.logs.settled(call.to, call);
+  if (log === undefined || hasRestarted || !cluster.audit.isSound) return [];
+  if (replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least) return [];
+  const index = Math.min(log.least, short?.index ?? Infinity);
+  const term = log.termAt(index);
+  return term === undefined ? [] : [{ index, term }, log.oldestEnd];
+}

@@ -1,0 +1,336 @@
+import type { LogIndex } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { AppliedCommands } from "./applied-commands.ts";
+import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
+import { FirstEntries } from "./first-entries.ts";
+import {
+  appendedAgain,
+  appliedButLost,
+  isSameCommand,
+  missedEntry,
+  movedEntry,
+  shortList,
+  unsavedByLeader,
+  wrongEntrySent,
+  wrongLastEntry,
+  wrongLastIndex,
+  wrongRefusal,
+  wrongSuccess,
+  type LogMistake,
+  type ShownMistake,
+  type Suspect,
+} from "./log-mistakes.ts";
+import type { Panic } from "./program-faults.ts";
+import { endOf, isNewer, type LogEnd, type Stretch } from "./rebuilt-log.ts";
+import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
+
+/** A reply that contradicts the log, but may have a harmless reason. */
+interface Oddity {
+  readonly mistake: ShownMistake;
+  readonly prevLogIndex: LogIndex;
+  /** Whether the node has lost an entry. Otherwise it checks the previous entry wrongly. */
+  readonly isLoss: boolean;
+  count: number;
+}
+
+/** A wrong answer to a request explains a failed test only if the node has kept giving it, this often. */
+const leastRepeats = 3;
+
+/** At most this many applied entries wait for a handler to end. */
+const mostUnchecked = 100;
+
+/**
+ * Compares what each node sends, answers and applies with its rebuilt log. It keeps only the first
+ * contradiction: after that, the rebuilt logs are no longer the logs of the nodes.
+ */
+export class LogAudit {
+  readonly #logs: RebuiltLogs;
+  #mistake: ShownMistake | undefined;
+  readonly #oddities = new Map<NodeNumber, Oddity>();
+  /** Requests that are wrong only if their receiver takes them at their word. */
+  readonly #careless = new WeakMap<Call, ShownMistake>();
+  readonly #saved = new Map<NodeNumber, SavedState>();
+  readonly #savedAtCrash = new Map<NodeNumber, SavedState | undefined>();
+  readonly #lastApplied = new Map<NodeNumber, LogIndex>();
+  /** For each node that has crashed: the last entry that it had applied. */
+  readonly #appliedAtCrash = new Map<NodeNumber, LogIndex>();
+  readonly #lastSent = new Map<NodeNumber, TraceEvent | undefined>();
+  /** The highest leaderCommit that each node has heard. */
+  readonly #committed = new Map<NodeNumber, LogIndex>();
+  /** The last index that the newest leader has sent to any node. */
+  #reach: LogEnd = { index: 0, term: 0 };
+  readonly #firstEntries = new FirstEntries();
+  readonly #applied = new AppliedCommands();
+  /** A node may apply an entry before its reply shows that it has accepted the entry. */
+  #unchecked: readonly Extract<Fact, { readonly kind: "applied" }>[] = [];
+  /** A candidate seems to have lost the entries after `index`. If it still has them, its request was wrong. */
+  #otherwise: { readonly index: LogIndex; readonly mistake: ShownMistake } | undefined;
+  #survivesRepeats = false;
+  #survivesPlaceholder = false;
+  #hasSnapshots = false;
+  #hasSentEntries = false;
+  #hasAccepted = false;
+  #acceptsHeartbeats = false;
+  /** Some programs do not count empty entries in the indexes that they give to the tester. */
+  #hasEmptyEntries = false;
+  /** Whether the program counts its entries in a way that we do not understand. */
+  #isForeign = false;
+
+  constructor(logs: RebuiltLogs) {
+    this.#logs = logs;
+  }
+
+  /** Whether the rebuilt logs can still be taken for the logs of the nodes. */
+  get isSound(): boolean {
+    return this.#mistake === undefined && !this.#isForeign;
+  }
+
+  /** The first mistake of the test. It is complete only when the test has ended. */
+  get mistake(): ShownMistake | undefined {
+    if (this.#isForeign) return undefined;
+    const lasting = [...this.#oddities.values()].find((oddity) => {
+      return oddity.isLoss || oddity.count >= leastRepeats;
+    });
+    const misplaced = this.#hasEmptyEntries ? undefined : this.#firstEntries.mistake;
+    return misplaced ?? this.#mistake ?? lasting?.mistake;
+  }
+
+  /** Gets each fact before the rebuilt logs do. */
+  take(fact: Fact): void {
+    if (this.#otherwise !== undefined) this.#reconsider(fact, this.#otherwise);
+    if (!this.isSound) return;
+    if (fact.kind === "saved") this.#saved.set(fact.node, fact.state);
+    if (fact.kind === "applied") this.#lastApplied.set(fact.node, fact.index);
+    if (fact.kind === "crashed") this.#checkCrash(fact.node);
+    if (fact.kind === "snapshotTaken" || fact.kind === "restored") this.#hasSnapshots = true;
+    if (fact.kind === "started" && fact.isLeader)
+      this.#firstEntries.start(fact, this.#logs.of(fact.node));
+    if (fact.kind === "applied" && fact.isSummary !== true) {
+      this.#unchecked = [...this.#unchecked.slice(-mostUnchecked), fact];
+    }
+    if (this.#unchecked.length > 0) this.#checkUnchecked(fact.kind === "testEnded");
+    for (const fault of fact.kind === "testEnded" ? (fact.faults ?? []) : []) {
+      if (fault.kind === "panic") this.#checkPanic(fault);
+    }
+    if (fact.kind !== "called" && fact.kind !== "answered") return;
+    const { call } = fact;
+    const stretch = stretchIn(call);
+    if (fact.kind === "called" && call.request.kind === "RequestVote") this.#checkCandidate(call);
+    else if (stretch !== undefined && fact.kind === "called") this.#checkLeader(call, stretch);
+    else if (stretch !== undefined) this.#checkFollower(call, stretch);
+  }
+
+  /** A node that has committed its own entries may crash before any message shows that it has not saved them. */
+  #checkCrash(node: NodeNumber): void {
+    const saved = this.#saved.get(node);
+    this.#savedAtCrash.set(node, saved);
+    this.#appliedAtCrash.set(node, this.#lastApplied.get(node) ?? 0);
+    const log = this.#logs.of(node);
+    // After a snapshot, the indexes of a saved log are only a guess.
+    if (saved?.placed?.start !== 0 || this.#hasSnapshots || this.#logs.isChanging(node)) return;
+    const { length } = saved.placed.entries;
+    const isOwn = log.ownTerm !== undefined && log.termAt(length + 1) === log.ownTerm;
+    if (length >= log.promised || !isOwn) return;
+    this.#mistake ??= {
+      ...unsavedByLeader(node, length, log.promised),
+      at: this.#lastSent.get(node),
+    };
+  }
+
+  /** A follower that has dropped entries panics when it applies them, before any message can show the loss. */
+  #checkPanic({ node, length }: Panic): void {
+    if (length === undefined || this.#hasSnapshots) return;
+    // Each node that has got a request may be the one, if the stack does not tell.
+    const nodes = node === undefined ? [...this.#committed.keys()] : [node];
+    if (nodes.some((each) => this.#logs.isChanging(each))) return;
+    const [mistake] = nodes.flatMap((each) => shortList(this.#suspect(each), length) ?? []);
+    if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
+  }
+
+  #checkCandidate(call: Call): void {
+    const claim = this.#logs.claimIn(call);
+    if (claim === undefined) return;
+    if (this.#logs.settled(call.from, call)?.mayEndWith(claim) !== false) {
+      this.#checkRestarted(call, claim);
+      return;
+    }
+    const mistake = wrongLastEntry(this.#suspect(call.from), call, claim);
+    this.#mistake ??= { ...mistake, at: call.requestEvent };
+    if (claim.index >= this.#logs.of(call.from).least) return;
+    const otherwise = wrongLastIndex(this.#suspect(call.from), call);
+    this.#otherwise = { index: claim.index, mistake: { ...otherwise, at: call.requestEvent } };
+  }
+
+  /** If we cannot read a node's replies, only what it has applied shows which entries it had. */
+  #checkRestarted({ from, requestEvent }: Call, claim: LogEnd): void {
+    const applied = this.#appliedAtCrash.get(from) ?? 0;
+    if (claim.index >= applied || this.#hasSnapshots || this.#hasAccepted) return;
+    this.#mistake ??= { ...appliedButLost(from, claim.index, applied), at: requestEvent };
+  }
+
+  /** A node that names or accepts an entry as the previous one has not lost it. */
+  #reconsider(fact: Fact, { index, mistake }: { index: LogIndex; mistake: ShownMistake }): void {
+    if (fact.kind !== "called" && fact.kind !== "answered") return;
+    const { from, to, reply } = fact.call;
+    const stretch = stretchIn(fact.call);
+    if (stretch === undefined || (fact.kind === "called" ? from : to) !== mistake.node) return;
+    if (fact.kind === "answered" && reply?.isGranted !== true) return;
+    if (stretch.prevLogIndex > index) this.#mistake = mistake;
+    if (endOf(stretch) > index || fact.kind === "called") this.#otherwise = undefined;
+  }
+
+  #checkLeader(call: Call, stretch: Stretch): void {
+    const { term, prevLogIndex, entries } = stretch;
+    const at = call.requestEvent;
+    if (entries.length > 0) this.#lastSent.set(call.from, at);
+    const reach = { index: endOf(stretch), term };
+    if (isNewer(reach, this.#reach)) this.#reach = reach;
+    this.#hasSentEntries ||= entries.length > 0;
+    this.#hasEmptyEntries ||= entries.some((entry) => entry.kind !== "command" && entry.term > 0);
+    const log = this.#logs.settled(call.from, call);
+    if (log?.ownTerm !== term) return;
+    this.#firstEntries.send(call, stretch);
+    const lacked = log.firstLacked(stretch);
+    if (lacked !== undefined) {
+      // A leader cannot name the term of an entry that its snapshot has replaced.
+      if (entries.length === 0 && lacked.term === 0 && lacked.index <= log.promised) return;
+      const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, stretch, lacked), at };
+      const isFirst = log.most === 0 && lacked.index === prevLogIndex;
+      if (entries.length === 0 || isFirst) this.#careless.set(call, mistake);
+      else this.#mistake ??= mistake;
+      return;
+    }
+    const place = entries.findIndex((entry, each) => {
+      return !isSameCommand(entry, log.entryAt(prevLogIndex + 1 + each) ?? entry);
+    });
+    const entry = entries[place];
+    const moved =
+      entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + place, entry);
+    if (moved !== undefined) this.#mistake ??= { ...moved, at };
+  }
+
+  #checkFollower(call: Call, stretch: Stretch): void {
+    const { to, request, reply } = call;
+    const { term, prevLogIndex, prevLogTerm, entries } = stretch;
+    const committed = this.#committed.get(to) ?? 0;
+    const heard = request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0;
+    this.#committed.set(to, Math.max(committed, heard));
+    // A node that was killed replies with an empty message.
+    const isRefused = reply?.isGranted === false && reply.term === term;
+    const isAccepted = reply?.isGranted === true;
+    this.#hasAccepted ||= isAccepted;
+    const isEmpty = reply?.isGranted === false && reply.term === 0 && !this.#hasAccepted;
+    const careless = this.#careless.get(call);
+    if (careless !== undefined) {
+      if (isRefused) this.#mistake ??= careless;
+      // Leader and follower agree on an index for the empty log that is not 0.
+      else this.#isForeign = isAccepted && entries.length > 0;
+      return;
+    }
+    if (isAccepted) {
+      this.#settleOddity(to, stretch);
+      this.#checkCopies(call, stretch);
+    }
+    const log = this.#logs.settled(to, call);
+    if (log === undefined || prevLogTerm === undefined) return;
+    const previous = { index: prevLogIndex, term: prevLogTerm };
+    const shown = (mistake: LogMistake) => ({ ...mistake, at: call.replyEvent });
+    if (isAccepted && log.lacks(prevLogIndex, prevLogTerm)) {
+      const mistake = shown(wrongSuccess(this.#suspect(to), call, previous));
+      if (entries.length > 0) this.#mistake ??= mistake;
+      else this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
+    } else if (isEmpty && entries.length > 0 && log.holds(prevLogIndex, prevLogTerm)) {
+      const mistake = shown(wrongRefusal(this.#suspect(to), call, previous));
+      this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
+    } else if (isRefused && log.holds(prevLogIndex, prevLogTerm)) {
+      // Some followers never say success to a heartbeat.
+      if (entries.length === 0 && !this.#acceptsHeartbeats) return;
+      // Many followers refuse a request that begins before their commitIndex or their snapshot.
+      const isEarly = prevLogIndex < Math.min(committed, log.least);
+      const loss = isEarly ? undefined : missedEntry(this.#suspect(to), previous);
+      if (isEarly && this.#hasSnapshots) return;
+      const mistake = shown(loss ?? wrongRefusal(this.#suspect(to), call, previous));
+      this.#noteOddity(to, { mistake, prevLogIndex, isLoss: loss !== undefined, count: 1 });
+    }
+  }
+
+  /** A leader may hold a command twice. So a saved copy counts only beyond all that the leader has sent. */
+  #checkCopies(call: Call, stretch: Stretch): void {
+    const saved = this.#saved.get(call.to)?.placed;
+    const { term, prevLogIndex, entries } = stretch;
+    const [first] = entries;
+    if (saved?.start !== 0 || this.#hasSnapshots || first?.kind !== "command") return;
+    const { length } = saved.entries;
+    if (term !== this.#reach.term || saved.entries.at(-1)?.term !== term) return;
+    const [index, copy] = [prevLogIndex + 1, length - entries.length + 1];
+    if (length <= this.#reach.index || copy <= index) return;
+    if (![index, copy].every((each) => isSameCommand(first, saved.entries[each - 1]))) return;
+    const mistake = appendedAgain({ call, index }, `it has saved a copy as entry ${copy}`);
+    this.#mistake ??= { ...mistake, at: call.replyEvent };
+  }
+
+  #noteOddity(node: NodeNumber, oddity: Oddity): void {
+    const before = this.#oddities.get(node);
+    if (before === undefined || (oddity.isLoss && !before.isLoss)) this.#oddities.set(node, oddity);
+    else before.count++;
+  }
+
+  /** The node accepts a request, which shows whether its odd reply has done any harm. */
+  #settleOddity(node: NodeNumber, stretch: Stretch): void {
+    const { prevLogIndex, prevLogTerm, entries } = stretch;
+    const isMatch = this.#logs.of(node).holds(prevLogIndex, prevLogTerm ?? 0);
+    // Some followers say success only to a heartbeat that does not match, to make the leader read the reply.
+    this.#acceptsHeartbeats ||= entries.length === 0 && isMatch;
+    const oddity = this.#oddities.get(node);
+    if (oddity === undefined) return;
+    const hasEntry = isMatch && prevLogIndex >= oddity.prevLogIndex;
+    if (hasEntry || (!oddity.isLoss && entries.length > 0)) this.#oddities.delete(node);
+    // The leader had to send the entry again.
+    else if (oddity.isLoss && entries.length > 0 && endOf(stretch) >= oddity.prevLogIndex) {
+      this.#mistake ??= oddity.mistake;
+    }
+  }
+
+  #checkUnchecked(isEnd: boolean): void {
+    const facts = this.#unchecked;
+    const waits = (node: NodeNumber): boolean => !isEnd && this.#logs.isChanging(node);
+    this.#unchecked = facts.filter(({ node }) => waits(node));
+    for (const { node, index, command } of facts) {
+      if (!waits(node) && !this.#hasEmptyEntries) this.#checkApplied(node, index, command);
+    }
+  }
+
+  #checkApplied(node: NodeNumber, index: LogIndex, command: string): void {
+    // The entries travel in a form that we cannot read.
+    this.#isForeign ||= !this.#hasSentEntries && this.#logs.of(node).ownTerm === undefined;
+    const log = this.#logs.of(node);
+    const entry = index <= log.least ? log.entryAt(index) : undefined;
+    const wanted = entry?.kind === "command" ? entry.command : undefined;
+    const { repeated, withPlaceholder } = this.#logs.historyOf(node);
+    const { since = index } = repeated ?? {};
+    this.#survivesPlaceholder ||= wanted === command && withPlaceholder !== undefined;
+    this.#survivesRepeats ||= wanted === command && index > since;
+    const oddity = this.#oddities.get(node);
+    const hasEntry = wanted === command && !this.#logs.isChanging(node);
+    if (hasEntry && oddity?.prevLogIndex === index && oddity.isLoss) this.#oddities.delete(node);
+    const mistake = this.#applied.take(this.#suspect(node), index, command, wanted);
+    if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
+  }
+
+  #suspect(node: NodeNumber): Suspect {
+    const [log, history] = [this.#logs.of(node), this.#logs.historyOf(node)];
+    return {
+      node,
+      log,
+      history,
+      survivesRepeats: this.#survivesRepeats,
+      survivesPlaceholder: this.#survivesPlaceholder,
+      saved: this.#savedAtCrash.get(node),
+    };
+  }
+}
+
+/** An applied command or a panic is no message, so the reply of the handler that went wrong stands for it. */
+function shownByReply(mistake: LogMistake): ShownMistake {
+  return { ...mistake, at: mistake.call?.replyEvent };
+}

@@ -1,0 +1,400 @@
+import type { Entry, LogIndex } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { Clue } from "../../finding.ts";
+import type { Call, NodeNumber, SavedState } from "./facts.ts";
+import type { Handled, LogHistory } from "./log-history.ts";
+import type { LogEnd, RebuiltLog, Stretch } from "./rebuilt-log.ts";
+
+/** Why a node's messages contradict its rebuilt log. */
+export interface LogMistake {
+  readonly rule:
+    | "log-is-what-was-accepted"
+    | "log-survives-restart"
+    | "previous-entry-is-checked"
+    | "request-describes-own-log";
+  readonly node: NodeNumber;
+  readonly text: string;
+  /** The call that went wrong; null if no call did. */
+  readonly call: Call | null;
+  readonly clues: readonly Clue[];
+}
+
+/** A mistake, and the message that has revealed it. */
+export type ShownMistake = LogMistake & { readonly at: TraceEvent | undefined };
+
+/** A node at the moment when it contradicts its rebuilt log. */
+export interface Suspect {
+  readonly node: NodeNumber;
+  readonly log: RebuiltLog;
+  readonly history: LogHistory;
+  /** Whether any node has applied the right entries after a repeated request. */
+  readonly survivesRepeats: boolean;
+  /** Whether any node has applied the right entries after a request with the placeholder. */
+  readonly survivesPlaceholder: boolean;
+  /** What the node had saved when it last crashed. */
+  readonly saved: SavedState | undefined;
+}
+
+/** A candidate names an entry with which its log cannot end. */
+export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): LogMistake {
+  const { node, log, history } = suspect;
+  const { term } = call.request;
+  const shown = `it asks for votes in term ${term} with a log that ends with ${loggedEntryText(claim)}`;
+  const wrongTerm = wrongCandidacy(node, log, call, `LastLogTerm ${claim.term}`);
+  const wrongIndex = wrongLastIndex(suspect, call);
+  if (claim.term >= term) return wrongTerm;
+  if (claim.index >= log.least) {
+    const otherwise = claim.index > log.most ? wrongIndex : wrongTerm;
+    return extraEntry(suspect, claim, shown) ?? otherwise;
+  }
+  // An entry that another message has shown since is still there.
+  const isThere = history.shown > claim.index && history.short?.index !== claim.index;
+  if (isThere || log.lacks(claim.index, claim.term)) return wrongIndex;
+  const lost = lostEntry(suspect, claim.index + 1, shown);
+  if (lost === undefined || lost.rule === "log-survives-restart") return lost ?? wrongIndex;
+  const text =
+    history.short?.index === claim.index ? lost.text : `${lost.text}, or its LastLogIndex is wrong`;
+  return { ...lost, text, clues: [...lost.clues, ...wrongIndex.clues] };
+}
+
+/** A candidate names another index than that of its last entry. */
+export function wrongLastIndex({ node, log }: Suspect, call: Call): LogMistake {
+  const sent = "lastLogIndex" in call.request ? call.request.lastLogIndex : undefined;
+  return wrongCandidacy(node, log, call, `LastLogIndex ${sent}`);
+}
+
+function wrongCandidacy(node: NodeNumber, log: RebuiltLog, call: Call, field: string): LogMistake {
+  const own = log.oldestEnd === undefined ? `entry ${log.least}` : loggedEntryText(log.oldestEnd);
+  const end = log.end === undefined ? `reaches ${own}` : `ends with ${own}`;
+  const text = `node ${node} asks for votes in term ${call.request.term} with ${field}, but its log ${log.end?.index === 0 ? "is empty" : end}: the request must name the last entry of the log`;
+  return wrongRequest(node, call, text, field.split(" ", 1));
+}
+
+/** A leader names or sends an entry that its log cannot have. */
+export function wrongEntrySent(
+  suspect: Suspect,
+  call: Call,
+  { term, prevLogIndex, entries }: Stretch,
+  lacked: LogEnd,
+): LogMistake {
+  const { node, log } = suspect;
+  const { index } = lacked;
+  const held = log.termAt(index);
+  const sends = `node ${node} sends ${call.method} in term ${term}`;
+  const shown = `it sends ${loggedEntryText(lacked)} as the leader of term ${term}`;
+  const entry = entries[index - prevLogIndex - 1];
+  if (entry === undefined) {
+    const own =
+      index > log.most ? `its log ends with entry ${log.most}` : `that entry is of term ${held}`;
+    const text = `${sends} with PrevLogIndex ${index} and PrevLogTerm ${lacked.term}, but ${own}`;
+    const fields = index > log.most ? ["PrevLogIndex", "nextIndex"] : ["PrevLogTerm"];
+    const wrong = wrongRequest(node, call, text, fields);
+    if (lacked.term === term) return wrong;
+    const named = `it names ${loggedEntryText(lacked)} as the leader of term ${term}`;
+    return extraEntry(suspect, lacked, named) ?? wrong;
+  }
+  if (entry.kind === "noOp" && entry.term === 0) {
+    const text = `${sends} with an empty entry of term 0 as entry ${index}: the Entries must begin after PrevLogIndex ${prevLogIndex}, and leave out the placeholder`;
+    return wrongRequest(node, call, text, ["Entries", "nextIndex"]);
+  }
+  if (lacked.term === term && isSameCommand(entry, log.entryAt(index))) {
+    const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}: an entry keeps the term in which it was created`;
+    return wrongRequest(node, call, text, ["Entries", "Term", "currentTerm"]);
+  }
+  const kept = extraEntry(suspect, lacked, shown) ?? movedEntry(suspect, call, index, entry);
+  if (kept !== undefined) return kept;
+  if (index > log.most) {
+    const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}: a new entry gets the leader's currentTerm`;
+    const clues = [{ kind: "start", mentions: ["Term", "append"] }] as const;
+    return { rule: "request-describes-own-log", node, text, call, clues };
+  }
+  const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}: PrevLogIndex ${prevLogIndex} does not fit the entries, or the log has changed`;
+  return wrongRequest(node, call, text, ["PrevLogIndex", "Entries"]);
+}
+
+/** How far from its place we look for an entry that is sent or applied at a wrong index. */
+const farthestMove = 100;
+
+/** A leader sends an entry of its log at another index; undefined if its log has no such entry. */
+export function movedEntry(
+  { node, log }: Suspect,
+  call: Call,
+  index: LogIndex,
+  entry: Entry,
+): LogMistake | undefined {
+  const place = placeNear(index, (each) => {
+    return log.termAt(each) === entry.term && isSameCommand(entry, log.entryAt(each));
+  });
+  return place === undefined ? undefined : misplacedEntry(node, call, index, place);
+}
+
+/** A request puts the leader's entry `place` at `index`. */
+export function misplacedEntry(
+  node: NodeNumber,
+  call: Call,
+  index: LogIndex,
+  place: LogIndex,
+): LogMistake {
+  const text = `node ${node} sends its entry ${place} as entry ${index} in ${call.method}: PrevLogIndex must be the index just before the first of the Entries`;
+  return wrongRequest(node, call, text, ["PrevLogIndex", "nextIndex"]);
+}
+
+/** A follower says success, although its log lacks the entry before the new ones. */
+export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
+  const { node, log } = suspect;
+  const { index } = previous;
+  const isShort = index > log.most;
+  const isEmpty = call.request.kind === "AppendEntries" && call.request.entries.length === 0;
+  const own = isShort
+    ? `its log ends with entry ${log.most}`
+    : `its entry ${index} is of term ${log.termAt(index)}`;
+  const request = isEmpty ? "a heartbeat" : call.method;
+  const text = `node ${node} says success to ${request} from node ${call.from} with ${previousText(previous)}, but ${own}: it must refuse`;
+  const mentions = isShort ? ["PrevLogIndex", "len("] : ["PrevLogTerm", "PrevLogIndex"];
+  const wrong = wrongCheck(node, call, text, isEmpty ? ["len(args.Entries)", "Entries"] : mentions);
+  // Only a duplicate of the same term can pass for the previous entry.
+  const mayBeRepeated = isShort && log.termAt(log.most) === previous.term;
+  const shown = `it accepts ${previousText(previous)}`;
+  return (mayBeRepeated ? extraEntry(suspect, previous, shown) : undefined) ?? wrong;
+}
+
+/** A follower refuses, although its log has the entry before the new ones. */
+export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): LogMistake {
+  const reason = previous.index === 0 ? "every log matches there" : "its log has that entry";
+  const empty = call.reply?.term === 0 ? ", and fill in the reply that it is given" : "";
+  const text = `node ${node} refuses ${call.method} from node ${call.from} with ${previousText(previous)} again and again, but ${reason}: it must say success${empty}`;
+  return wrongCheck(node, call, text, ["PrevLogIndex", "PrevLogTerm", "Success"]);
+}
+
+/** Why a node refuses a request after an entry that it has accepted; undefined if its past gives no reason. */
+export function missedEntry(suspect: Suspect, previous: LogEnd): LogMistake | undefined {
+  const { log, history } = suspect;
+  const { index } = previous;
+  const shown = `it refuses ${previousText(previous)}`;
+  const { replaced, extended, short, hasRestarted } = history;
+  if (hasRestarted || index > (short?.index ?? index)) return lostEntry(suspect, index, shown);
+  if (extended === undefined || index < extended.first || index > extended.index) return undefined;
+  const { call } = extended;
+  const repeated =
+    suspect.survivesRepeats || replaced?.call === call ? undefined : history.repeated;
+  if (repeated !== undefined && log.termAt(index - repeated.count) !== previous.term) {
+    return appendedAgain(repeated, shown);
+  }
+  const lost = lostEntry(suspect, index, shown);
+  if (lost === undefined) return undefined;
+  if (replaced?.call === call) {
+    const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it has not replaced its entries with the new ones`;
+    return { ...lost, text };
+  }
+  if (history.shown === 0 && call.request.term === previous.term) {
+    // The node has never accepted a previous entry, so its check may be wrong instead.
+    const clues = [...lost.clues, handlerClue(call, ["PrevLogIndex", "PrevLogTerm"])];
+    return { ...lost, text: `${lost.text}, or it checks the previous entry wrongly`, clues };
+  }
+  if (call.request.term === previous.term) return lost;
+  return { ...lost, text: `${lost.text}, or has stored it with another term` };
+}
+
+/** Why a node has panicked at the end of a list of this length; undefined if the list need not be its log. */
+export function shortList(suspect: Suspect, length: number): LogMistake | undefined {
+  const { log, history } = suspect;
+  // The list may begin with a placeholder. Even if it does not, it lacks the entry `length` + 1.
+  if (length >= log.least || length < (history.extended?.first ?? Infinity) - 1) return undefined;
+  const shown = `it panics at the end of a list of length ${length}`;
+  return lostEntry(suspect, length + 1, shown);
+}
+
+/** A node applies another command than the one that it has accepted at this index. */
+export function wrongCommand(suspect: Suspect, index: LogIndex, command: string): LogMistake {
+  const { node, log, history } = suspect;
+  const { replaced, repeated, extended } = history;
+  const isIt = (entry: Entry | undefined) => entry?.kind === "command" && entry.command === command;
+  const shown = `it applies ${command} as entry ${index}`;
+  if (replaced !== undefined && isIt(replaced.removed[index - replaced.index])) {
+    return conflictKept(replaced, `${shown}, which is its old entry`);
+  }
+  const placeholder = command === "<nil>" ? placeholderStored(suspect, shown) : undefined;
+  if (placeholder !== undefined) return placeholder;
+  const place = placeNear(index, (each) => isIt(log.entryAt(each)));
+  if (repeated !== undefined && place !== undefined && place < index) {
+    return appendedAgain(repeated, `${shown}, which is entry ${place}`);
+  }
+  const own = log.entryAt(index);
+  const elsewhere = place === undefined ? "" : `, and ${command} as entry ${place}`;
+  const text = `node ${node} applies ${command} as entry ${index}, but its messages show ${own?.kind === "command" ? own.command : "no command"} there${elsewhere}: it stores or applies entries at the wrong index`;
+  const stores = extended === undefined ? [] : [handlerClue(extended.call, ["append(", "Entries"])];
+  const clues = [...stores, { kind: "apply", mentions: ["CommandIndex"] }] as const;
+  return { rule: "log-is-what-was-accepted", node, text, call: extended?.call ?? null, clues };
+}
+
+/** Why the log has an entry that it should lack; undefined if its past gives no reason. */
+function extraEntry(
+  suspect: Suspect,
+  { index, term }: LogEnd,
+  shown: string,
+): LogMistake | undefined {
+  const { log, history, survivesRepeats } = suspect;
+  const { replaced, repeated, extended, refused } = history;
+  if (replaced?.removed[index - replaced.index]?.term === term) {
+    return conflictKept(replaced, shown);
+  }
+  const placeholder =
+    index > log.most || term === 0 ? placeholderStored(suspect, shown) : undefined;
+  if (placeholder !== undefined) return placeholder;
+  const held = log.termAt(Math.min(index, log.most)) ?? term;
+  if (extended?.call.request.term === term && index <= log.most && held < term) {
+    const { call } = extended;
+    const text = `node ${call.to} takes entry ${index} of term ${held} from the leader of term ${term}, but later ${shown}: an entry must keep its own term`;
+    return wrongStore(call, text, ["Term", "Entries", "append("]);
+  }
+  const isShifted = term > 0 && term <= held && index - log.most <= (repeated?.count ?? 0);
+  if (
+    repeated !== undefined &&
+    !survivesRepeats &&
+    isShifted &&
+    (index > log.most || term < held)
+  ) {
+    return appendedAgain(repeated, `${shown}, although it has accepted only ${log.most} entries`);
+  }
+  if (refused?.index !== index || index <= log.most) return undefined;
+  const { call } = refused;
+  const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}: it stores the entries and does not say success`;
+  return wrongStore(call, text, ["Success"]);
+}
+
+/** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
+function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake | undefined {
+  const { short, extended, hasRestarted } = suspect.history;
+  if (hasRestarted) return lostAtRestart(suspect, index, shown);
+  if (short !== undefined && short.index < index) {
+    const { call } = short;
+    const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}: it has cut its log, although no entry conflicts`;
+    return wrongStore(call, text, ["[:", "PrevLogIndex"]);
+  }
+  if (extended === undefined) return undefined;
+  const { call, first, index: last } = extended;
+  const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
+  const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}: it has not stored entry ${index}`;
+  return wrongStore(call, text, ["append(", "Entries"]);
+}
+
+function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
+  const placed = saved?.placed;
+  const last = placed && placed.start + placed.entries.length;
+  const lost = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
+  const mistake = { rule: "log-survives-restart", node, call: null } as const;
+  const save = { kind: "save", mentions: ["Encode", "log"] } as const;
+  const read = { kind: "restart", mentions: ["Decode", "log"] } as const;
+  if (saved === undefined)
+    return { ...mistake, text: `${lost}: it has saved nothing`, clues: [save] };
+  if (last === undefined) {
+    return { ...mistake, text: `${lost}: it does not save or read its log`, clues: [save, read] };
+  }
+  if (last >= index) {
+    return {
+      ...mistake,
+      text: `${lost}: it has saved the log, but not read it back`,
+      clues: [read],
+    };
+  }
+  const start = { kind: "start", mentions: ["append("] } as const;
+  const text = `${lost}: it had saved only up to entry ${last}`;
+  return {
+    ...mistake,
+    text,
+    clues: log.termAt(index) === log.ownTerm ? [start, save] : [added, save],
+  };
+}
+
+/** A follower must save its log after these lines. */
+const added = { kind: "shape", shape: "entriesAdded" } as const;
+
+/** A leader has crashed with committed entries that it has not saved. */
+export function unsavedByLeader(
+  node: NodeNumber,
+  saved: LogIndex,
+  committed: LogIndex,
+): LogMistake {
+  const text = `node ${node} has committed up to entry ${committed} as a leader, but when it crashes it has saved only up to entry ${saved}: Start must save the entry that it appends`;
+  const clues = [{ kind: "start", mentions: ["append("] }] as const;
+  return { rule: "log-survives-restart", node, text, call: null, clues };
+}
+
+/** Some followers write the leader's placeholder over their own. Others append it, which shifts their log. */
+function placeholderStored(
+  { history: { withPlaceholder: call }, survivesPlaceholder }: Suspect,
+  shown: string,
+): LogMistake | undefined {
+  if (call === undefined || survivesPlaceholder) return undefined;
+  const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1. Node ${call.to} seems to store it as an entry, because later ${shown}: nextIndex must begin at the last index + 1, and never go below 1`;
+  // Many lines set nextIndex, and the messages do not show which one is wrong.
+  return wrongRequest(call.from, call, text, []);
+}
+
+/** A restarted candidate names a last entry before one that it has applied. */
+export function appliedButLost(node: NodeNumber, last: LogIndex, applied: LogIndex): LogMistake {
+  const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with a log that ends with entry ${last}: it must save its log after each change and read it back, unless only its LastLogIndex is wrong`;
+  const clues = [added, { kind: "save" }] as const;
+  return { rule: "log-survives-restart", node, text, call: null, clues };
+}
+
+function conflictKept({ call, index }: Handled, shown: string): LogMistake {
+  const text = `node ${call.to} says success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it must remove the conflicting entry and all that follow it`;
+  return wrongStore(call, text, ["[:", "Entries", "Term"]);
+}
+
+export function appendedAgain({ call, index }: Handled, shown: string): LogMistake {
+  const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}: it appends entries that its log already has`;
+  return wrongStore(call, text, ["append(", "Entries"]);
+}
+
+function wrongStore(call: Call, text: string, mentions: readonly string[]): LogMistake {
+  const clues = [handlerClue(call, mentions)];
+  return { rule: "log-is-what-was-accepted", node: call.to, text, call, clues };
+}
+
+function wrongCheck(
+  node: NodeNumber,
+  call: Call,
+  text: string,
+  mentions: readonly string[],
+): LogMistake {
+  const clues = [handlerClue(call, mentions)];
+  return { rule: "previous-entry-is-checked", node, text, call, clues };
+}
+
+function wrongRequest(
+  node: NodeNumber,
+  call: Call,
+  text: string,
+  mentions: readonly string[],
+): LogMistake {
+  const clues = [{ kind: "caller", method: call.method, mentions }] as const;
+  return { rule: "request-describes-own-log", node, text, call, clues };
+}
+
+function handlerClue({ method }: Call, mentions: readonly string[]): Clue {
+  return { kind: "handler", method, mentions };
+}
+
+/** The nearest other index that fits. */
+function placeNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogIndex | undefined {
+  for (let distance = 1; distance <= farthestMove; distance++) {
+    const place = [index - distance, index + distance].find(fits);
+    if (place !== undefined) return place;
+  }
+  return undefined;
+}
+
+export function isSameCommand(one: Entry, other: Entry | undefined): boolean {
+  if (one.kind !== "command" || other?.kind !== "command") return one.kind === other?.kind;
+  return one.command === other.command;
+}
+
+export function loggedEntryText({ index, term }: LogEnd): string {
+  return `entry ${index} of term ${term}`;
+}
+
+function previousText({ index, term }: LogEnd): string {
+  return `PrevLogIndex ${index} and PrevLogTerm ${term}`;
+}

@@ -1,0 +1,140 @@
+import { majorityOf, type Millis } from "../../../raft/index.ts";
+import type { Call, Fact, NodeNumber } from "./facts.ts";
+
+/** A call with the times of its steps. A time is undefined until the step happens. */
+export interface Exchange<OwnCall = Call> {
+  readonly call: OwnCall;
+  /** How often the tester had changed the network or the nodes when the call was sent. */
+  readonly era: number;
+  /** False if the link was cut or the receiver was down. */
+  readonly isReachable: boolean;
+  readonly sent: Millis;
+  arrived?: Millis;
+  answered?: Millis;
+  /** When the caller got the reply. */
+  heard?: Millis;
+  /** When the call returned, with or without a reply. */
+  ended?: Millis;
+}
+
+/** The last part of a test, in which the tester changed nothing and a majority was connected. */
+export interface Calm {
+  readonly from: Millis;
+  readonly until: Millis;
+  /** The nodes of that majority. */
+  readonly nodes: readonly NodeNumber[];
+  /** The calls that these nodes sent in this time, oldest first. */
+  readonly exchanges: readonly Exchange[];
+}
+
+/** A correct cluster may need this long to elect a leader and to commit an entry. */
+export const patience: Millis = 1000;
+
+/** We keep at most so many calls, and so many entries in them. */
+const most = { exchanges: 10_000, entries: 2_000_000 };
+
+/** The last calls of a test, and which nodes were connected. A test often fails long after its cause. */
+export class RecentPast {
+  #exchanges: Exchange[] = [];
+  #entries = 0;
+  /** Calls from before this time are forgotten. */
+  #known: Millis = 0;
+  readonly #open = new WeakMap<Call, Exchange>();
+  readonly #running = new Set<NodeNumber>();
+  readonly #cut = new Set<string>();
+  #members = 0;
+  #era = 0;
+  #changed: Millis = 0;
+  #calm: Omit<Calm, "exchanges"> | undefined;
+
+  /** Oldest first. */
+  get exchanges(): readonly Exchange[] {
+    return this.#exchanges;
+  }
+
+  /** Undefined until the test has ended, and also if it has not ended with such a time. */
+  get calm(): Calm | undefined {
+    if (this.#calm === undefined) return undefined;
+    const { until, nodes } = this.#calm;
+    const from = Math.max(this.#calm.from, this.#known);
+    const exchanges = this.#exchanges.filter(({ call, sent }) => {
+      return sent >= from && sent <= until && nodes.includes(call.from);
+    });
+    return { from, until, nodes, exchanges };
+  }
+
+  note(fact: Fact): void {
+    const { time } = fact;
+    switch (fact.kind) {
+      case "appeared":
+        this.#change(time, true);
+        this.#members = Math.max(this.#members, fact.members);
+        this.#running.add(fact.node);
+        return;
+      case "crashed":
+        this.#change(time, false);
+        this.#running.delete(fact.node);
+        return;
+      case "linkChanged":
+        this.#change(time, fact.isWhole);
+        if (fact.isWhole) this.#cut.delete(`${fact.from} ${fact.to}`);
+        else this.#cut.add(`${fact.from} ${fact.to}`);
+        return;
+      case "testEnded":
+        return this.#change(time, false);
+      case "called":
+        return this.#send(fact.call, time);
+      case "arrived":
+      case "answered":
+      case "returned": {
+        const exchange = this.#open.get(fact.call);
+        if (exchange === undefined) return;
+        exchange[fact.kind === "returned" ? "ended" : fact.kind] = time;
+        if (fact.kind === "returned" && fact.call.returned?.isOk === true) exchange.heard = time;
+        return;
+      }
+      default:
+    }
+  }
+
+  /**
+   * Some testers cut all links and stop all nodes before a failed test ends. So the last calm time stays
+   * the last one until the tester heals or starts something.
+   */
+  #change(time: Millis, isRepair: boolean): void {
+    if (isRepair) this.#calm = undefined;
+    else if (time - this.#changed >= patience) {
+      const nodes = this.#majority();
+      this.#calm = nodes && { from: this.#changed, until: time, nodes };
+    }
+    this.#changed = time;
+    this.#era++;
+  }
+
+  #majority(): readonly NodeNumber[] | undefined {
+    const running = [...this.#running].toSorted((one, other) => one - other);
+    const isLinked = (one: NodeNumber, other: NodeNumber) => {
+      return !this.#cut.has(`${one} ${other}`) && !this.#cut.has(`${other} ${one}`);
+    };
+    return running
+      .map((node) => running.filter((other) => isLinked(node, other)))
+      .filter((nodes) => nodes.length >= majorityOf(this.#members))
+      .find((nodes) => nodes.every((one) => nodes.every((other) => isLinked(one, other))));
+  }
+
+  #send(call: Call, sent: Millis): void {
+    const isReachable = this.#running.has(call.to) && !this.#cut.has(`${call.from} ${call.to}`);
+    const exchange = { call, era: this.#era, isReachable, sent };
+    this.#open.set(call, exchange);
+    this.#exchanges.push(exchange);
+    this.#entries += entriesIn(exchange);
+    if (this.#exchanges.length <= most.exchanges && this.#entries <= most.entries) return;
+    this.#exchanges = this.#exchanges.slice(Math.ceil(this.#exchanges.length / 4));
+    this.#entries = this.#exchanges.reduce((sum, each) => sum + entriesIn(each), 0);
+    this.#known = this.#exchanges[0]?.sent ?? sent;
+  }
+}
+
+function entriesIn({ call: { request } }: Exchange): number {
+  return request.kind === "AppendEntries" ? request.entries.length : 0;
+}

@@ -1,0 +1,203 @@
+import type { LogIndex, Millis } from "../../../raft/index.ts";
+import type { Fact, NodeNumber } from "../model/facts.ts";
+import { patience } from "../model/recent-past.ts";
+import { remembered } from "../model/remembered.ts";
+import {
+  callIn,
+  type CallOf,
+  type ObservedRule,
+  type ObservedViolation,
+  type Watched,
+} from "../model/rule.ts";
+import { complains, exchangesOf } from "./stall.ts";
+
+/**
+ * A save without the snapshot erases it. That is reported if the test fails after the node has missed the
+ * snapshot. Until then, the node may save it again.
+ */
+export const saveKeepsSnapshot: ObservedRule = {
+  id: "save-keeps-snapshot",
+  watch({ services }) {
+    const erased = new Map<NodeNumber, ObservedViolation>();
+    let missed: ObservedViolation | undefined;
+    const miss = (node: NodeNumber, effect: string): void => {
+      const cause = erased.get(node);
+      if (cause !== undefined) missed ??= { ...cause, text: `${cause.text}; ${effect}` };
+    };
+    return (fact, found, at) => {
+      if (fact.kind === "snapshotSaved") {
+        const { node, snapshot } = fact;
+        const index = services.savedIndexOf(node);
+        if (snapshot.size > 0) erased.delete(node);
+        else if (index > 0) {
+          const text = `node ${node} saves its state with an empty snapshot, which erases its saved snapshot up to entry ${index}: every save must pass the current snapshot`;
+          const clues = [{ kind: "save", mentions: ["nil", "Save"] }] as const;
+          erased.set(node, { about: "", text, call: null, node, at, clues });
+        }
+      }
+      if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
+      const sent = callIn(fact, "called", "InstallSnapshot");
+      if (sent?.request.size === 0) miss(sent.from, `the node later sends an empty ${sent.method}`);
+      if (fact.kind === "testEnded" && fact.hasFailed && missed !== undefined) found(missed);
+    };
+  },
+};
+
+/** A node applies a snapshot whose data the service has not made for that index. */
+export const snapshotMatchesIndex: ObservedRule = {
+  id: "snapshot-matches-index",
+  watch(cluster) {
+    /** The size of a snapshot that a service has made for each index. */
+    const sizes = remembered<LogIndex, number>();
+    let first: ObservedViolation | undefined;
+    return (fact, found, at) => {
+      if (fact.kind === "snapshotTaken") sizes.set(fact.index, fact.snapshot.size);
+      if (fact.kind === "restored" && fact.snapshot !== undefined) {
+        const indexes = cluster.services.indexesOf(fact.snapshot);
+        const isEmptied = fact.snapshot.size === 0 && sizes.get(fact.index) !== undefined;
+        const isKnown = indexes.length > 0 || isEmptied;
+        if (isKnown && !indexes.includes(fact.index)) {
+          first ??= { ...mismatch(fact, indexes.at(-1), sizes.get(fact.index), cluster), at };
+        }
+      }
+      // A service of the student's own may ignore the index or the data. The lab's tester does not.
+      if (first !== undefined && complains(fact, "badSnapshot", "applyOrder")) found(first);
+    };
+  },
+};
+
+/** `own` is the index for which the applied data was made; undefined if it is empty. */
+function mismatch(
+  { node, index, snapshot }: Extract<Fact, { readonly kind: "restored" }>,
+  own: LogIndex | undefined,
+  rightSize: number | undefined,
+  cluster: Watched,
+): ObservedViolation {
+  const data = own === undefined ? "no data" : `the data of the snapshot up to entry ${own}`;
+  const call = rightSize === undefined ? undefined : lastInstall(node, index, cluster);
+  if (call === undefined) {
+    const text = `node ${node} applies a snapshot with SnapshotIndex ${index}, but with ${data}`;
+    const clues = [{ kind: "apply", mentions: ["SnapshotIndex", "Snapshot"] }] as const;
+    return { about: "", text, call: null, node, clues };
+  }
+  const { from, method, request, requestEvent } = call;
+  const blame = { about: "", call, because: [requestEvent] };
+  if (request.size === snapshot?.size && request.size !== rightSize) {
+    const text = `node ${from} sends ${method} with LastIncludedIndex ${index}, but with ${data}, and node ${node} applies it: the index and the data must be of the same snapshot, also after a restart`;
+    const clues = [
+      { kind: "caller", method, mentions: ["Data", "Snapshot"] },
+      { kind: "restart", mentions: ["ReadSnapshot"] },
+    ] as const;
+    return { ...blame, text, node: from, clues };
+  }
+  const isOwn = own !== undefined && own <= cluster.services.of(node).snapshotIndex;
+  const applied = isOwn ? `its own snapshot, which ends with entry ${own}` : data;
+  const text = `node ${node} receives the snapshot up to entry ${index} from node ${from}, but under this index it applies ${applied}: it must apply the data of the request`;
+  const clues = [
+    { kind: "handler", method, mentions: ["Snapshot:", "Data", "snapshot"] },
+    { kind: "apply", mentions: ["Snapshot:"] },
+  ] as const;
+  return { ...blame, text, node, clues };
+}
+
+/** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */
+function lastInstall(node: NodeNumber, index: LogIndex, { past }: Watched) {
+  const calls = exchangesOf(past.exchanges, "InstallSnapshot")
+    .filter(({ call, arrived }) => call.to === node && arrived !== undefined)
+    .map(({ call }) => call);
+  const named = calls.findLast(({ request }) => request.lastIncludedIndex === index);
+  return named ?? calls.findLast(({ request }) => (request.lastIncludedIndex ?? index) >= index);
+}
+
+/**
+ * A node applies a snapshot that takes its service back. The tester allows that if the node then applies
+ * all later entries again, so it is reported only if the test fails before the node has done so.
+ */
+export const snapshotIsNewer: ObservedRule = {
+  id: "snapshot-is-newer",
+  watch({ services }) {
+    /** The last request to each node for each index, and whether the node had applied that index by then. */
+    const requests = new Map<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>();
+    const setbacks = new Map<NodeNumber, Setback>();
+    return (fact, found, at) => {
+      const call = callIn(fact, "arrived", "InstallSnapshot");
+      const brought = call?.request.lastIncludedIndex;
+      if (call !== undefined && brought !== undefined) {
+        const isOld = brought <= services.of(call.to).lastApplied;
+        requests.set(`${call.to} ${brought}`, { call, isOld });
+        const [oldest = ""] = requests.keys();
+        if (requests.size > mostRequests) requests.delete(oldest);
+      }
+      if (fact.kind === "restored") {
+        const { node, index, time } = fact;
+        const { lastApplied } = services.of(node);
+        const request = requests.get(`${node} ${index}`);
+        if (index >= lastApplied) setbacks.delete(node);
+        else if (request !== undefined) {
+          const violation = { ...setback(request, index, lastApplied), at };
+          setbacks.set(node, { violation, lastApplied, time });
+        }
+      }
+      if (fact.kind === "snapshotDeclined" || fact.kind === "appeared") setbacks.delete(fact.node);
+      if (fact.kind === "applied" && fact.index === setbacks.get(fact.node)?.lastApplied) {
+        if (fact.index === services.of(fact.node).lastApplied + 1) setbacks.delete(fact.node);
+      }
+      if (fact.kind !== "testEnded") return;
+      const order = fact.complaints.find((each) => each.kind === "applyOrder");
+      for (const [node, { violation, lastApplied, time }] of setbacks) {
+        const isStuck = fact.time - time >= patience && services.of(node).lastApplied < lastApplied;
+        if (order?.node === node) found(violation);
+        else if (isStuck && complains(fact, "noAgreement"))
+          found({ ...violation, certainty: "likely" });
+      }
+    };
+  },
+};
+
+/** A node applies a snapshot soon after it has arrived, so we keep only the last requests. */
+const mostRequests = 100;
+
+interface Setback {
+  readonly violation: ObservedViolation;
+  /** What the node had applied before the snapshot. */
+  readonly lastApplied: LogIndex;
+  readonly time: Millis;
+}
+
+function setback(
+  { call, isOld }: { readonly call: CallOf<"InstallSnapshot">; readonly isOld: boolean },
+  index: LogIndex,
+  lastApplied: LogIndex,
+): ObservedViolation {
+  const { to: node, from, method, requestEvent } = call;
+  const back = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
+  const text = isOld
+    ? `${back}: ${method} must ignore a snapshot that is not newer than commitIndex`
+    : `${back}: later entries have overtaken the snapshot on the way to applyCh, so one goroutine must send both`;
+  const handles = { kind: "handler", method, mentions: ["LastIncludedIndex"] } as const;
+  const applies = { kind: "apply", mentions: ["SnapshotValid"] } as const;
+  const clues = isOld ? [handles] : [applies, handles];
+  return { about: `${node}`, text, call, node, because: [requestEvent], clues };
+}
+
+/** If the tester complains that the saved state is too large, names a node that keeps replaced entries. */
+export const snapshotTrimsLog: ObservedRule = {
+  id: "snapshot-trims-log",
+  watch(cluster) {
+    /** The indexes of the last two calls of Snapshot. The node may still be working on the last one. */
+    const taken = new Map<NodeNumber, readonly LogIndex[]>();
+    return (fact, found) => {
+      if (fact.kind === "snapshotTaken") {
+        taken.set(fact.node, [...(taken.get(fact.node) ?? []).slice(-1), fact.index]);
+      }
+      if (!complains(fact, "logTooLarge")) return;
+      for (const [node, [before = 0, index]] of taken) {
+        const log = cluster.savedBy(node)?.placed;
+        if (index === undefined || log === undefined || log.start + 1 >= before) continue;
+        const text = `node ${node} was told to take a snapshot up to entry ${index}, but its saved log still begins with entry ${log.start + 1}: Snapshot must keep only the entries after the index, and save the log`;
+        const clues = [{ kind: "snapshot", mentions: [":]", "[:", "log"] }] as const;
+        found({ about: "", text, call: null, node, clues, certainty: "likely" });
+      }
+    };
+  },
+};

@@ -1,0 +1,113 @@
+import type { Millis, Term } from "../../../raft/index.ts";
+import type { Fact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
+import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
+import type { CallOf, ObservedRule, ObservedViolation, Watched } from "../model/rule.ts";
+
+/** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */
+export type Explanation = (
+  calm: Calm,
+  cluster: Watched,
+  complaints: readonly TesterComplaint[],
+) => Omit<ObservedViolation, "about" | "certainty"> | undefined;
+
+/**
+ * A rule that looks at the end of a test that has failed with one of these complaints. Its finding is a
+ * hint, because a busy machine can slow down a correct program, too.
+ */
+export function stallRule(
+  id: ObservedRule["id"],
+  kinds: readonly TesterComplaint["kind"][],
+  explain: Explanation,
+): ObservedRule {
+  return {
+    id,
+    watch: (cluster) => (fact, found) => {
+      if (fact.kind !== "testEnded" || !complains(fact, ...kinds)) return;
+      const { calm } = cluster.past;
+      if (calm === undefined || hasStuckNode(calm, cluster)) return;
+      const cause = explain(calm, cluster, fact.complaints);
+      if (cause !== undefined) found({ about: "", certainty: "likely", ...cause });
+    },
+  };
+}
+
+/** Whether the fact ends a test with one of these complaints. */
+export function complains(fact: Fact, ...kinds: readonly TesterComplaint["kind"][]): boolean {
+  return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
+}
+
+/** A node whose handlers do not return is in a deadlock, and that explains all that it fails to do. */
+function hasStuckNode({ nodes, from, until }: Calm, cluster: Watched): boolean {
+  return cluster.past.exchanges.some(({ call, arrived = until, answered }) => {
+    const isStuck = answered === undefined && arrived >= from && until - arrived >= patience;
+    return isStuck && nodes.includes(call.to);
+  });
+}
+
+/** The connected nodes that have not applied the tester's last command. */
+export function lacking({ nodes }: Calm, cluster: Watched): readonly NodeNumber[] {
+  return nodes.filter((node) => !cluster.services.hasAppliedLastCommand(node));
+}
+
+export type ExchangeOf<K extends Request["kind"]> = Exchange<CallOf<K>>;
+
+export function exchangesOf<K extends Request["kind"]>(
+  exchanges: readonly Exchange[],
+  ...kinds: readonly K[]
+): readonly ExchangeOf<K>[] {
+  const wanted: readonly string[] = kinds;
+  return exchanges.filter((each): each is ExchangeOf<K> => wanted.includes(each.call.request.kind));
+}
+
+/** The calls of one node in one term, oldest first. */
+export interface Tenure<K extends Request["kind"]> {
+  readonly node: NodeNumber;
+  readonly term: Term;
+  readonly first: ExchangeOf<K>;
+  readonly exchanges: readonly ExchangeOf<K>[];
+}
+
+/** Groups the calls of these kinds by their sender and term, in the order of their first calls. */
+export function tenuresIn<K extends Request["kind"]>(
+  exchanges: readonly Exchange[],
+  ...kinds: readonly K[]
+): readonly Tenure<K>[] {
+  const tenures = new Map<string, Tenure<K> & { exchanges: ExchangeOf<K>[] }>();
+  for (const first of exchangesOf(exchanges, ...kinds)) {
+    const [node, { term }] = [first.call.from, first.call.request];
+    const tenure = tenures.get(`${node} ${term}`) ?? { node, term, first, exchanges: [] };
+    tenures.set(`${node} ${term}`, tenure);
+    tenure.exchanges.push(first);
+  }
+  return [...tenures.values()];
+}
+
+/** When the node began a newer term, or was told of one; infinity if neither happened. */
+export function endOfTerm(node: NodeNumber, term: Term, cluster: Watched): Millis {
+  let end = Number.POSITIVE_INFINITY;
+  for (const { call, sent, arrived = end, heard = end } of cluster.past.exchanges) {
+    if (sent >= end) break;
+    if (call.from === node && (call.reply?.term ?? 0) > term) end = Math.min(end, heard);
+    if (call.request.kind === "PreVote" || call.request.term <= term) continue;
+    if (call.from === node) end = Math.min(end, sent);
+    if (call.to === node) end = Math.min(end, arrived);
+  }
+  return end;
+}
+
+/** The nodes that could not answer these calls, and whose calls had not returned at that time. */
+export function awaitedIn(exchanges: readonly Exchange[], time: Millis): readonly NodeNumber[] {
+  const open = exchanges.filter(({ isReachable, sent, ended = time }) => {
+    return !isReachable && sent < time && ended >= time;
+  });
+  return [...new Set(open.map(({ call }) => call.to))].toSorted((one, other) => one - other);
+}
+
+export function observedNodesText(nodes: readonly NodeNumber[]): string {
+  if (nodes.length === 1) return `node ${nodes[0]}`;
+  return `nodes ${nodes.slice(0, -1).join(", ")} and ${nodes.at(-1)}`;
+}
+
+export function durationText(duration: Millis): string {
+  return duration < 1000 ? `${Math.round(duration)} ms` : `${Math.round(duration / 100) / 10} s`;
+}

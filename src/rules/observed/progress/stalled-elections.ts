@@ -1,0 +1,204 @@
+import { majorityOf, type Millis } from "../../../raft/index.ts";
+import type { NodeNumber } from "../model/facts.ts";
+import { isNewer } from "../model/rebuilt-log.ts";
+import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
+import { counted, type Watched } from "../model/rule.ts";
+import {
+  awaitedIn,
+  durationText,
+  endOfTerm,
+  exchangesOf,
+  observedNodesText,
+  stallRule,
+  tenuresIn,
+  type ExchangeOf,
+  type Tenure,
+} from "./stall.ts";
+
+const timer = ["election", "timeout", "timer"];
+
+/** A new leader may send its first heartbeat only at its next tick, which comes within this time. */
+const longestTick: Millis = 120;
+
+/** A candidate gets the votes of a majority, and has time to lead, but never sends AppendEntries. */
+export const majorityMakesLeader = stallRule(
+  "majority-makes-leader",
+  ["noLeader", "noAgreement"],
+  (calm, cluster, complaints) => {
+    const wins = tenuresIn(calm.exchanges, "RequestVote").flatMap((candidacy) => {
+      return unusedWin(candidacy, calm, cluster) ?? [];
+    });
+    // If a candidate did not lead although all its calls had returned, it does not wait for any node.
+    const win = wins.find(({ awaited }) => awaited.length === 0) ?? wins[0];
+    if (win === undefined || (wins.length < 2 && win.idle < patience)) return undefined;
+    if (win.awaited.length === 0 && hasLeader(calm)) return undefined;
+    const { node, term, votes, awaited, idle, last } = win;
+    const { call } = last;
+    const has = `node ${node} has ${votes} of ${cluster.members} votes in term ${term}, its own included`;
+    const isLeader =
+      !complaints.some(({ kind }) => kind === "noLeader") &&
+      cluster.services.lastStarts.some((start) => start.node === node && start.time >= calm.from);
+    const blame = { call, node, at: call.replyEvent };
+    if (isLeader) {
+      const text = `${has}, but sends no AppendEntries for ${durationText(idle)}: a new leader must send heartbeats at once`;
+      const mentions = ["heartbeat", "leader"];
+      return { ...blame, text, clues: [{ kind: "caller", method: call.method, mentions }] };
+    }
+    const text =
+      awaited.length > 0
+        ? `${has}, but does not lead: a majority has answered, but the candidate still waits for ${observedNodesText(awaited)}, which the tester has cut off. It must count each vote when it arrives`
+        : `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
+    const mentions = [...(awaited.length > 0 ? ["Wait(", "<-"] : []), "/2", "granted"];
+    return { ...blame, text, clues: [{ kind: "caller", method: call.method, mentions }] };
+  },
+);
+
+function unusedWin({ node, term, exchanges }: Tenure<"RequestVote">, calm: Calm, cluster: Watched) {
+  const end = Math.min(endOfTerm(node, term, cluster), calm.until);
+  const granted = exchanges
+    .filter(({ call, heard = end }) => call.reply?.isGranted === true && heard < end)
+    .toSorted((one, other) => (one.heard ?? 0) - (other.heard ?? 0));
+  const voters = [...new Set(granted.map(({ call }) => call.to))];
+  const last = granted.find(({ call }) => call.to === voters[majorityOf(cluster.members) - 2]);
+  if (last?.heard === undefined || end - last.heard < longestTick) return undefined;
+  const hasLed = exchangesOf(calm.exchanges, "AppendEntries", "InstallSnapshot").some(
+    ({ call }) => call.from === node && call.request.term === term,
+  );
+  if (hasLed) return undefined;
+  const awaited = awaitedIn(exchanges, end - longestTick);
+  return { node, term, last, awaited, votes: voters.length + 1, idle: end - last.heard };
+}
+
+/** Whether a leader was still sending at the end. */
+function hasLeader({ exchanges, until }: Calm): boolean {
+  return exchangesOf(exchanges, "AppendEntries").some(({ sent }) => until - sent < patience);
+}
+
+/** A candidate asks one node after the other, and so never gets past a node that cannot answer. */
+export const votesAreAskedAtOnce = stallRule(
+  "votes-are-asked-at-once",
+  ["noLeader", "noAgreement"],
+  (calm, cluster) => {
+    const blocked = tenuresIn(calm.exchanges, "RequestVote").flatMap(
+      ({ node, term, exchanges }) => {
+        const end = Math.min(endOfTerm(node, term, cluster), calm.until);
+        const last = exchanges.findLast(({ sent }) => sent < end);
+        if (last === undefined || last.isReachable) return [];
+        const waited = Math.min(last.ended ?? end, end) - last.sent;
+        const asked = exchanges.filter(({ sent }) => sent < end).map(({ call }) => call.to);
+        const left = calm.nodes.filter((other) => other !== node && !asked.includes(other));
+        return left.length > 0 && waited >= longestTick ? [{ ...last, left, waited }] : [];
+      },
+    );
+    const [first] = blocked;
+    if (first === undefined || (blocked.length < 2 && first.waited < patience)) return undefined;
+    const { call, left, waited } = first;
+    const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile: each call of ${call.method} needs a goroutine of its own`;
+    const clues = [{ kind: "caller", method: call.method }] as const;
+    return { text, call, node: call.from, at: call.requestEvent, clues };
+  },
+);
+
+/** The other nodes time out so often while a node refuses them, before we call its own timer too late. */
+const leastRefusals = 4;
+
+/** A node refuses one candidate after the other, and its own election timeout never comes. */
+export const refusalKeepsTimer = stallRule(
+  "refusal-keeps-timer",
+  ["noLeader", "noAgreement"],
+  (calm, cluster) => {
+    const passive = calm.nodes.flatMap((node) => {
+      const refused = longestRefusing(node, calm);
+      const terms = new Set(refused.map(({ call }) => call.request.term));
+      const duration = (refused.at(-1)?.sent ?? 0) - (refused[0]?.sent ?? 0);
+      const isLong = duration >= Math.max(patience, (calm.until - calm.from) / 3);
+      return terms.size >= leastRefusals && isLong ? [{ node, refused, duration }] : [];
+    });
+    const [first] = passive;
+    const call = first?.refused[0]?.call;
+    if (first === undefined || call === undefined) return undefined;
+    const { node, refused, duration } = first;
+    const isAhead = refused.every((each) => hasNewerLog(each, cluster));
+    const who = isAhead
+      ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
+      : `no node leads, but node ${node} never starts an election`;
+    const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
+    const mentions = ["reset", ...timer, "time.Now", "<-"];
+    const clues = [{ kind: "handler", method: call.method, mentions }] as const;
+    return { text, call, node, at: call.replyEvent, clues };
+  },
+);
+
+/** The longest series of votes that the node refused while nothing else could reset its election timer. */
+function longestRefusing(node: NodeNumber, calm: Calm): readonly ExchangeOf<"RequestVote">[] {
+  let [longest, series]: [Exchange[], Exchange[]] = [[], []];
+  for (const exchange of calm.exchanges) {
+    const { from, to, request, reply } = exchange.call;
+    if (from !== node && (to !== node || reply === undefined)) continue;
+    if (from !== node && request.kind === "PreVote") continue;
+    if (from !== node && request.kind === "RequestVote" && reply?.isGranted === false) {
+      series.push(exchange);
+      if (series.length > longest.length) longest = series;
+    } else series = [];
+  }
+  return exchangesOf(longest, "RequestVote");
+}
+
+function hasNewerLog({ call }: ExchangeOf<"RequestVote">, { logs }: Watched): boolean {
+  const [own, theirs] = [logs.of(call.to).oldestEnd, logs.candidacyIn(call)];
+  return own !== undefined && theirs !== undefined && isNewer(own, theirs);
+}
+
+/** The connected nodes send nothing for a long time: no leader is heard, and no election begins. */
+export const timeoutStartsElection = stallRule(
+  "timeout-starts-election",
+  ["noLeader", "noAgreement"],
+  (calm, cluster) => {
+    const last = calm.exchanges.at(-1);
+    const silence = calm.until - (last?.sent ?? calm.from);
+    if (silence < Math.max(1.5 * patience, (calm.until - calm.from) / 3)) return undefined;
+    const asked = exchangesOf(cluster.past.exchanges, "RequestVote").at(-1)?.call;
+    const clues = [
+      { kind: "caller", method: asked?.method ?? "RequestVote", mentions: timer },
+    ] as const;
+    const long = durationText(silence);
+    if (last?.call.request.kind === "RequestVote") {
+      const { call } = last;
+      const text = `node ${call.from} asks for votes in term ${call.request.term}, and then no node sends anything for ${long}: a candidate that has not won must start a new election when its timeout passes again`;
+      return { text, call, node: call.from, at: call.requestEvent, clues };
+    }
+    const nodes = calm.nodes.filter((node) => node !== last?.call.from);
+    const text = `${observedNodesText(nodes)} ${nodes.length === 1 ? "hears" : "hear"} from no leader for ${long}, but no node starts an election: the election timeout never leads to a call of RequestVote`;
+    return { text, call: null, node: nodes[0] ?? 0, clues };
+  },
+);
+
+/** One node sends heartbeats all the time, but tells the tester that it does not lead. */
+export const leaderSaysSo = stallRule(
+  "leader-says-so",
+  ["noLeader", "noAgreement"],
+  (calm, { services }, complaints) => {
+    const reign = tenuresIn(calm.exchanges, "AppendEntries").at(-1);
+    const last = reign?.exchanges.findLast(({ call }) => call.reply?.term === reign.term);
+    if (reign === undefined || last === undefined) return undefined;
+    const { node, term, first } = reign;
+    const duration = last.sent - first.sent;
+    if (duration < 1.5 * patience || calm.until - last.sent > patience / 2) return undefined;
+    const leads = `node ${node} has sent ${last.call.method} in term ${term} for ${durationText(duration)}`;
+    const blame = { call: null, node, at: last.call.requestEvent };
+    if (complaints.some(({ kind }) => kind === "noLeader")) {
+      const text = `${leads}, but its GetState does not say that it is the leader`;
+      return {
+        ...blame,
+        text,
+        clues: [{ kind: "handler", method: "GetState", mentions: ["leader"] }],
+      };
+    }
+    const { refused = 0 } = services.of(node);
+    const hasAccepted = services.lastStarts.some(({ time }) => time > first.sent);
+    if (hasAccepted || refused < first.sent + patience || refused > last.sent + patience / 2)
+      return undefined;
+    const text = `${leads}, but its Start says that it is not the leader`;
+    return { ...blame, text, clues: [{ kind: "start", mentions: ["leader"] }] };
+  },
+);

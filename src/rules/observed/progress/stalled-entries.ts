@@ -1,0 +1,195 @@
+import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
+import type { NodeNumber } from "../model/facts.ts";
+import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
+import { hasTakenEntries } from "./refusals.ts";
+import type { Watched } from "../model/rule.ts";
+import type { Start } from "../model/services.ts";
+import {
+  durationText,
+  exchangesOf,
+  lacking,
+  observedNodesText,
+  stallRule,
+  tenuresIn,
+  type ExchangeOf,
+  type Explanation,
+  type Tenure,
+} from "./stall.ts";
+
+type Append = ExchangeOf<"AppendEntries">;
+
+/** One step of an entry, such as sending or applying it, takes a correct node far less than this. */
+const longestStep: Millis = 0.7 * patience;
+
+/** The last index that the request vouches for; 0 if its place in the log is not known. */
+function lastIndexIn({ call: { request } }: Append): LogIndex {
+  return request.prevLogIndex === undefined ? 0 : request.prevLogIndex + request.entries.length;
+}
+
+/** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
+export const startedEntryIsSent = stallRule(
+  "started-entry-is-sent",
+  ["noAgreement"],
+  (calm, cluster) =>
+    cluster.services.lastStarts
+      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm)))
+      .find(Boolean),
+);
+
+function unsent(start: Start, follower: NodeNumber, calm: Calm): ReturnType<Explanation> {
+  const { node, term, index, command, time } = start;
+  const sent = calm.exchanges.filter(({ call }) => {
+    return call.from === node && call.to === follower && call.request.term === term;
+  });
+  const answered = exchangesOf(sent, "AppendEntries").filter((each) => {
+    return each.sent >= time && each.call.reply !== undefined;
+  });
+  const last = answered.at(-1);
+  if (last?.call.reply?.isGranted !== true || sent.some((each) => mayCarry(each, index)))
+    return undefined;
+  const { call } = last;
+  const duration = last.sent - Math.max(time, calm.from);
+  // The follower may have got the entry before the calm time.
+  const mayHold = time < calm.from && (call.request.prevLogIndex ?? index) >= index;
+  if (mayHold || duration < longestStep) return undefined;
+  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${whatIsSent(answered)}`;
+  const clues = [
+    { kind: "caller", method: call.method, mentions: ["Entries", "nextIndex"] },
+    { kind: "start", mentions: ["append"] },
+  ] as const;
+  return { text, call, node, at: call.requestEvent, clues };
+}
+
+function mayCarry({ call: { request } }: Exchange, index: LogIndex): boolean {
+  if (request.kind === "InstallSnapshot") return (request.lastIncludedIndex ?? index) >= index;
+  if (request.kind !== "AppendEntries" || request.entries.length === 0) return false;
+  return (request.prevLogIndex ?? index) + request.entries.length >= index;
+}
+
+/** What the follower has accepted in place of the entry. */
+function whatIsSent(appends: readonly Append[]): string {
+  const last = appends.at(-1)?.call.request;
+  if (last?.prevLogIndex === undefined) return "";
+  if (last.entries.length === 0) return `; its PrevLogIndex is ${last.prevLogIndex}`;
+  const first = appends.find(hasTakenEntries)?.call.request.prevLogIndex;
+  return first === last.prevLogIndex
+    ? `. PrevLogIndex stays at ${first}, although the follower accepts the entries after it: a success must raise nextIndex`
+    : `. PrevLogIndex only went from ${first} to ${last.prevLogIndex}: a request must carry all entries from nextIndex on`;
+}
+
+/** The leader has heard that a majority holds an entry of its own term, but its leaderCommit stays below. */
+export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (calm, cluster) => {
+  if (lacking(calm, cluster).length === 0) return undefined;
+  const stuck = tenuresIn(calm.exchanges, "AppendEntries")
+    .flatMap((reign) => uncommittedIn(reign, cluster) ?? [])
+    .at(-1);
+  if (stuck === undefined) return undefined;
+  const { node, index, holders, commit, duration, last } = stuck;
+  const { call } = last;
+  const { method } = call;
+  const blame = { call, node, at: call.requestEvent };
+  const stays = `its LeaderCommit stays at ${commit} for ${durationText(duration)}`;
+  if (cluster.services.of(node).lastApplied >= index) {
+    const text = `node ${node} has committed and applied entry ${index}, but ${stays}: each ${method} must carry the leader's commitIndex`;
+    return { ...blame, text, clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }] };
+  }
+  const all = Array.from({ length: cluster.members }, (_, each) => each);
+  const others = all.filter((each) => !holders.includes(each));
+  const holds = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
+  const commits = { kind: "commit", mentions: ["/2", "matchIndex"] } as const;
+  if (others.length > 0 && hasOnlyCommittedWithAll(cluster, stuck)) {
+    const text = `a majority has answered, but the leader waits for ${observedNodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
+    const waits = { kind: "caller", method, mentions: ["Wait(", "matchIndex"] } as const;
+    return { ...blame, text, clues: [commits, waits] };
+  }
+  const text = `${holds}: a successful reply must raise matchIndex, and a majority of matchIndex must raise commitIndex`;
+  const raises = { kind: "caller", method, mentions: ["matchIndex"] } as const;
+  return { ...blame, text, clues: [{ kind: "shape", shape: "majorityTest" }, commits, raises] };
+});
+
+function uncommittedIn({ node, term, exchanges }: Tenure<"AppendEntries">, cluster: Watched) {
+  const commits = exchanges.map(({ call }) => call.request.leaderCommit);
+  const last = exchanges.at(-1);
+  if (last === undefined || commits.includes(undefined)) return undefined;
+  const commit = Math.max(...commits.map((each) => each ?? 0));
+  const accepted = exchanges.filter((each) => {
+    const { request, reply } = each.call;
+    const isOwn = request.entries.at(-1)?.term === term && lastIndexIn(each) > commit;
+    return (
+      isOwn && reply?.isGranted === true && (each.heard ?? Infinity) <= last.sent - longestStep
+    );
+  });
+  const index = Math.min(...accepted.map(lastIndexIn));
+  const holders = [...new Set([node, ...accepted.map(({ call }) => call.to)])];
+  const needed = holders[majorityOf(cluster.members) - 1];
+  const heard = accepted.find(({ call }) => call.to === needed)?.heard;
+  if (heard === undefined) return undefined;
+  const sorted = holders.toSorted((one, other) => one - other);
+  return { node, index, commit, holders: sorted, duration: last.sent - heard, last };
+}
+
+/** Whether leaders have committed entries in this test, but none while as few nodes were answering. */
+function hasOnlyCommittedWithAll(
+  cluster: Watched,
+  { commit, holders }: { readonly commit: LogIndex; readonly holders: readonly NodeNumber[] },
+): boolean {
+  const carriers = exchangesOf(cluster.past.exchanges, "AppendEntries").filter((each) => {
+    const isAccepted = each.call.reply?.isGranted === true;
+    return isAccepted && each.call.request.entries.length > 0 && lastIndexIn(each) >= commit;
+  });
+  const nodes = new Set(carriers.flatMap(({ call }) => [call.from, call.to]));
+  return commit === 0 || nodes.size > holders.length;
+}
+
+/** A node knows that an entry is committed, and holds it, but does not apply it. */
+export const committedIsApplied = stallRule(
+  "committed-is-applied",
+  ["noAgreement"],
+  (calm, cluster) => {
+    const { services } = cluster;
+    const wanted = Math.min(...services.lastStarts.map(({ index }) => index));
+    const appends = exchangesOf(calm.exchanges, "AppendEntries");
+    const idle = lacking(calm, cluster).flatMap((node) => {
+      const { lastApplied } = services.of(node);
+      const least = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
+      const told = appends.filter((each) => commitKnownTo(node, each) >= least);
+      const [first] = told;
+      if (first === undefined || calm.until - first.sent < longestStep) return [];
+      return [{ node, lastApplied, first, told }];
+    });
+    // If the leader does not apply either, the cause is not in the follower's handler.
+    const stuck = idle.find(({ node, first }) => first.call.from === node) ?? idle[0];
+    if (stuck === undefined) return undefined;
+    const { node, lastApplied, first, told } = stuck;
+    const { call } = first;
+    const index = commitKnownTo(node, first);
+    const nothing =
+      call.from === node
+        ? "it sends no entry on applyCh with CommandValid set"
+        : "it applies nothing";
+    const applied = lastApplied === 0 ? nothing : `it applies nothing after entry ${lastApplied}`;
+    const but = `but in ${durationText(calm.until - first.sent)} ${applied}`;
+    const applies = { kind: "apply", mentions: ["lastApplied", "commitIndex"] } as const;
+    if (call.from === node) {
+      const text = `node ${node} leads, and sends LeaderCommit ${index}, ${but}`;
+      return { text, call: null, node, at: call.requestEvent, clues: [applies] };
+    }
+    const isHeartbeat = told.every((each) => each.call.request.entries.length === 0);
+    const advice = isHeartbeat ? ": a request without entries must raise commitIndex, too" : "";
+    const text = `node ${node} holds entry ${index}, and accepts ${call.method} with LeaderCommit ${call.request.leaderCommit}, ${but}${advice}`;
+    const handles = {
+      kind: "handler",
+      method: call.method,
+      mentions: ["commitIndex", "LeaderCommit"],
+    } as const;
+    return { text, call, node, at: call.replyEvent, clues: [handles, applies] };
+  },
+);
+
+/** Up to which index the call proves to the node that its entries are committed. */
+function commitKnownTo(node: NodeNumber, append: Append): LogIndex {
+  const { from, to, request, reply } = append.call;
+  const { leaderCommit = 0 } = request;
+  if (from === node) return leaderCommit;
+  return to === node && reply?.isGranted === true ? Math.min(leaderCommit, lastIndexIn(append)) : 0;
+}

@@ -1,0 +1,123 @@
+import type { LogIndex, Millis } from "../../../raft/index.ts";
+import type { NodeNumber } from "../model/facts.ts";
+import { patience, type Calm } from "../model/recent-past.ts";
+import { counted, type Watched } from "../model/rule.ts";
+import { hasTakenEntries, refusalsIn, type Refusal } from "./refusals.ts";
+import { durationText, endOfTerm, lacking, stallRule, tenuresIn } from "./stall.ts";
+
+/** The time in which a follower refused all entries of one leader. */
+interface Lag {
+  readonly leader: NodeNumber;
+  readonly follower: NodeNumber;
+  readonly duration: Millis;
+  readonly refusals: readonly Refusal[];
+  /** The prevLogIndex of the request that the follower accepted in the end, if it did. */
+  readonly match: LogIndex | undefined;
+  /** Whether the leader was still in office at the end, so that the logs are still as they were. */
+  readonly isLast: boolean;
+}
+
+/** A leader may need a few tries to find where the logs match, and may repeat a request meanwhile. */
+const leastTries = 5;
+
+/** The lags that took much of the time, of followers that lack the last command. The longest comes first. */
+function lagsIn(calm: Calm, cluster: Watched): readonly Lag[] {
+  const lags = tenuresIn(calm.exchanges, "AppendEntries").flatMap((reign) => {
+    const { node: leader, term } = reign;
+    const end = Math.min(endOfTerm(leader, term, cluster), calm.until);
+    return lacking(calm, cluster).flatMap((follower) => {
+      const sent = reign.exchanges.filter(({ call }) => call.to === follower);
+      const refusals = refusalsIn(sent, cluster);
+      const [first, last] = [refusals[0], refusals.at(-1)];
+      if (first === undefined || last === undefined || refusals.length < leastTries) return [];
+      const done = sent.find((each) => hasTakenEntries(each) && each.sent > last.sent);
+      const duration = (done?.sent ?? Math.min(end, last.sent + patience / 2)) - first.sent;
+      const match = done?.call.request.prevLogIndex;
+      return [{ leader, follower, duration, refusals, match, isLast: end === calm.until }];
+    });
+  });
+  const least = Math.max(patience, (calm.until - calm.from) / 5);
+  return lags
+    .filter(({ duration, match }) => duration >= (match === undefined ? least : 2.5 * least))
+    .toSorted((one, other) => other.duration - one.duration);
+}
+
+/** A follower refuses AppendEntries again and again, and the leader does not find where the logs match. */
+export const nextIndexFindsMatch = stallRule(
+  "next-index-finds-match",
+  ["noAgreement"],
+  (calm, cluster) => {
+    const [lag] = lagsIn(calm, cluster);
+    const [first, last] = [lag?.refusals[0], lag?.refusals.at(-1)];
+    if (lag === undefined || first === undefined || last === undefined) return undefined;
+    const { leader, follower, refusals, duration } = lag;
+    const { call } = last;
+    const { method } = call;
+    const indexes = refusals.map(({ index }) => index);
+    const lowest = Math.min(...indexes);
+    const match = lag.match ?? (lag.isLast ? lastMatch(leader, follower, cluster) : undefined);
+    const refuses = `node ${follower} refuses ${method} of node ${leader} ${counted(refusals.length, "time")}`;
+    const blame = { call, at: first.call.replyEvent, because: [call.replyEvent] };
+    const late = indexes.slice(-leastTries);
+    if (lag.match === undefined && late.every((index) => index <= (match ?? 0))) {
+      const why = whyItMatches(last.index, follower, cluster);
+      const text = `${refuses}, in the end with PrevLogIndex ${last.index}, although ${why}`;
+      const clues = [
+        { kind: "handler", method, mentions: ["PrevLogTerm", "PrevLogIndex"] },
+        { kind: "caller", method, mentions: ["PrevLogTerm"] },
+      ] as const;
+      return { ...blame, text, node: follower, clues };
+    }
+    const goal = match === undefined || match >= lowest ? "" : `, and must reach ${match}`;
+    const text = `${refuses}: in ${durationText(duration)} PrevLogIndex ${courseOf(indexes, goal)}`;
+    const clues = [
+      { kind: "reply", method, mentions: ["nextIndex"] },
+      { kind: "handler", method, mentions: ["conflict", "XIndex", "PrevLogIndex"] },
+    ] as const;
+    return { ...blame, text, node: leader, clues };
+  },
+);
+
+function whyItMatches(index: LogIndex, follower: NodeNumber, { services }: Watched): string {
+  if (index <= 0) return "every log matches before its first entry";
+  const isInSnapshot = index <= services.of(follower).snapshotIndex;
+  return `${isInSnapshot ? "its snapshot" : "its log"} holds that entry of the leader`;
+}
+
+/** How the prevLogIndex of the refused requests has moved, and what is wrong with that. */
+function courseOf(indexes: readonly LogIndex[], goal: string): string {
+  const [first = 0, last = 0] = [indexes[0], indexes.at(-1)];
+  const steps = indexes.slice(1).map((index, at) => index - (indexes[at] ?? index));
+  const late = indexes.slice(Math.floor(indexes.length / 2));
+  if (late.every((index) => index === last)) {
+    const course =
+      first === last ? `stays at ${last}` : `went from ${first} to ${last}, stays there`;
+    return `${course}${goal}. After a refusal, the leader must lower nextIndex`;
+  }
+  const [ups, downs] = [steps.filter((step) => step > 0), steps.filter((step) => step < 0)];
+  if (downs.length === 0) {
+    return `went up from ${first} to ${last}${goal}. A refusal must lower nextIndex, and only a success may raise it`;
+  }
+  // Goroutines send out of order, so a falling index may rise now and then.
+  if (last >= first || ups.length > downs.length / 3 || new Set(late).has(first)) {
+    return `goes back and forth between ${Math.max(...indexes)} and ${Math.min(...indexes)}${goal}. Something raises nextIndex again before the logs match`;
+  }
+  const step = Math.max(1, Math.round((first - last) / downs.length));
+  return `went from ${first} to ${last}${goal}. nextIndex goes back by only ${step} for each reply: the follower must tell the leader where the conflicting term begins, or where its log ends`;
+}
+
+/** The last index at which two logs have the same term; undefined if we do not know them well enough. */
+function lastMatch(one: NodeNumber, other: NodeNumber, cluster: Watched): LogIndex | undefined {
+  const [rebuilt, theirRebuilt] = [cluster.logs.of(one), cluster.logs.of(other)];
+  const sure = rebuilt.matchWith(theirRebuilt);
+  const next = rebuilt.termAt(sure + 1);
+  if (next !== undefined && theirRebuilt.lacks(sure + 1, next)) return sure;
+  const [own, theirs] = [cluster.logOf(one), cluster.logOf(other)];
+  if (!cluster.hasSaved || own === undefined || theirs === undefined) return undefined;
+  for (let index = Math.min(own.lastIndex, theirs.lastIndex); index > 0; index--) {
+    const [term, theirTerm] = [own.entryAt(index)?.term, theirs.entryAt(index)?.term];
+    if (term === undefined || theirTerm === undefined) return undefined;
+    if (term === theirTerm) return index;
+  }
+  return 0;
+}

@@ -1,0 +1,88 @@
+import type { NodeNumber } from "../model/facts.ts";
+import { patience, type Calm } from "../model/recent-past.ts";
+import { hasTakenEntries, refusalsIn } from "./refusals.ts";
+import type { Watched } from "../model/rule.ts";
+import { durationText, exchangesOf, lacking, stallRule, type Explanation } from "./stall.ts";
+
+/** A leader may repeat a snapshot a few times, until it hears the reply. */
+const leastRepeats = 5;
+
+/** A follower needs entries that the leader has replaced by a snapshot, and does not get past them. */
+export const snapshotReachesFollower = stallRule(
+  "snapshot-reaches-follower",
+  ["noAgreement"],
+  (calm, cluster) =>
+    lacking(calm, cluster)
+      .map((follower) => repeated(follower, calm, cluster) ?? neverSent(follower, calm, cluster))
+      .find(Boolean),
+);
+
+function repeated(
+  follower: NodeNumber,
+  { exchanges }: Calm,
+  cluster: Watched,
+): ReturnType<Explanation> {
+  const received = exchanges.filter(({ call }) => call.to === follower);
+  const snapshots = exchangesOf(received, "InstallSnapshot").filter(({ call, heard }) => {
+    return heard !== undefined && (call.reply?.term ?? 0) <= call.request.term;
+  });
+  const last = snapshots.at(-1);
+  const index = last?.call.request.lastIncludedIndex;
+  const same = snapshots.filter(({ call }) => call.request.lastIncludedIndex === index);
+  const [first] = same;
+  if (last === undefined || index === undefined || first?.heard === undefined) return undefined;
+  const since = first.heard + patience / 10;
+  const later = exchangesOf(received, "AppendEntries").filter(({ sent }) => sent > since);
+  const duration = last.sent - first.sent;
+  if (same.length < leastRepeats || duration < patience || later.some(hasTakenEntries))
+    return undefined;
+  const { call } = first;
+  const { from, method } = call;
+  const again = `node ${follower} gets the snapshot up to entry ${index} ${same.length} times in ${durationText(duration)}`;
+  const claim = exchangesOf(exchanges, "RequestVote").find(({ call: asked, sent }) => {
+    return asked.from === follower && sent > since && (asked.request.lastLogIndex ?? index) < index;
+  })?.call.request.lastLogIndex;
+  const isRefused = refusalsIn(later, cluster).some((refusal) => refusal.index === index);
+  const blame = { call, at: call.replyEvent };
+  if (isRefused || claim !== undefined) {
+    const sign = isRefused
+      ? `refuses PrevLogIndex ${index}`
+      : `says that its log ends with entry ${claim}`;
+    const text = `${again}, but still ${sign}: ${method} must make the log continue after entry ${index}, with the index and the term of the snapshot`;
+    const clues = [{ kind: "handler", method, mentions: ["lastIncluded", "log"] }] as const;
+    return { ...blame, text, node: follower, clues };
+  }
+  const text = `${again}, but never the entries after it: after the reply, node ${from} must set nextIndex to ${index + 1}`;
+  const clues = [{ kind: "reply", method, mentions: ["nextIndex", "matchIndex"] }] as const;
+  return { ...blame, text, node: from, clues };
+}
+
+function neverSent(follower: NodeNumber, calm: Calm, cluster: Watched): ReturnType<Explanation> {
+  const led = exchangesOf(calm.exchanges, "AppendEntries").filter(
+    ({ call }) => call.from !== follower,
+  );
+  const [first, last] = [led[0], led.at(-1)];
+  if (first === undefined || last === undefined || last.sent - first.sent < patience)
+    return undefined;
+  const received = calm.exchanges.filter(({ call }) => call.to === follower);
+  const appends = exchangesOf(received, "AppendEntries");
+  if (exchangesOf(received, "InstallSnapshot").length > 0 || appends.some(hasTakenEntries))
+    return undefined;
+  const refusals = refusalsIn(appends, cluster);
+  const { call } = refusals.at(-1) ?? last;
+  const { from: leader, method } = call;
+  const [{ snapshotIndex }, { lastApplied }] = [
+    cluster.services.of(leader),
+    cluster.services.of(follower),
+  ];
+  if (lastApplied >= snapshotIndex) return undefined;
+  // The leader has gone back as far as its log reaches. It is then refused there, or it sends nothing more.
+  const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= leastRepeats;
+  const silence = last.sent - (appends.at(-1) ?? first).sent;
+  if (!isAtStart && silence < patience) return undefined;
+  const text = `node ${follower} has applied only up to entry ${lastApplied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;
+  const clues = [
+    { kind: "caller", method, mentions: ["snapshot", "lastIncluded", "nextIndex"] },
+  ] as const;
+  return { text, call, node: leader, at: call.requestEvent, clues };
+}

@@ -1,0 +1,127 @@
+import type { LogIndex } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
+import type { ObservedRule, ObservedViolation, Watched } from "../model/rule.ts";
+import type { Start } from "../model/services.ts";
+import { complains } from "./stall.ts";
+
+/** What became of a command. The tester may submit it several times, and then it has several indexes. */
+interface Fate {
+  readonly starts: (Start & { readonly at: TraceEvent })[];
+  /** The indexes at which a node that has accepted the command has applied it. */
+  readonly applied: Map<LogIndex, NodeNumber>;
+}
+
+/** The test fails soon after a wrong index, so we keep only the last commands. */
+const mostCommands = 200;
+
+/** A node may apply a command before `Start` returns. We look for it among this many applied commands. */
+const mostEarly = 8;
+
+const starts = { kind: "start", mentions: ["index", "return"] } as const;
+
+/** If the tester misses a command at the index that `Start` returned, says where the command really is. */
+export const startReturnsIndex: ObservedRule = {
+  id: "start-returns-index",
+  watch(cluster) {
+    const fates = new Map<string, Fate>();
+    /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
+    const early = new Map<NodeNumber, readonly Pick<Start, "command" | "index">[]>();
+    return (fact, found, at) => {
+      if (fact.kind === "started" && fact.isLeader) {
+        const fate: Fate = fates.get(fact.command) ?? { starts: [], applied: new Map() };
+        fates.set(fact.command, fate);
+        fate.starts.push({ ...fact, at });
+        for (const { command, index } of early.get(fact.node) ?? []) {
+          if (command === fact.command) fate.applied.set(index, fact.node);
+        }
+        early.delete(fact.node);
+        const [oldest = ""] = fates.keys();
+        if (fates.size > mostCommands) fates.delete(oldest);
+      }
+      if (fact.kind === "applied") {
+        const fate = fates.get(fact.command);
+        const isOwn = fate?.starts.some(({ node }) => node === fact.node) === true;
+        if (isOwn) fate.applied.set(fact.index, fact.node);
+        if (fate === undefined) {
+          early.set(fact.node, [...(early.get(fact.node) ?? []).slice(1 - mostEarly), fact]);
+        }
+      }
+      if (fact.kind !== "testEnded" || !complains(fact, "wrongIndex", "noAgreement")) return;
+      const all = [...fates.values()];
+      const named = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
+      const suspects = named === null ? all : all.slice(-1);
+      const violation =
+        suspects.map((fate) => misplaced(fate, all, cluster)).find(Boolean) ??
+        unexpected(fact.complaints, all, cluster);
+      if (violation !== undefined) found(violation);
+    };
+  },
+};
+
+/** The node has applied the command at an index that no call of `Start` has returned for it. */
+function misplaced(
+  fate: Fate,
+  all: readonly Fate[],
+  cluster: Watched,
+): ObservedViolation | undefined {
+  const [applied, node] =
+    [...fate.applied].find(([index]) => fate.starts.every((each) => each.index !== index)) ?? [];
+  const start = fate.starts
+    .filter((each) => each.node === node)
+    .toSorted((one, other) => distance(one, applied) - distance(other, applied))[0];
+  if (start === undefined || applied === undefined) return undefined;
+  const { command, index, term, at } = start;
+  const holds = (place: LogIndex): boolean => {
+    const entry = cluster.logOf(start.node)?.entryAt(place);
+    return entry?.kind === "command" && entry.command === command;
+  };
+  const blame = { about: "", call: null, node: start.node, at, certainty: "likely" } as const;
+  const returns = `Start on node ${node} returns index ${index} for the command ${command}`;
+  // Some programs leave their empty entries out of the indexes that the tester sees.
+  const isHidden = (_: unknown, before: number) =>
+    cluster.logOf(start.node)?.entryAt(before + 1)?.kind === "noOp";
+  if (holds(index) && !holds(applied) && !Array.from({ length: index }).some(isHidden)) {
+    const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
+    return { ...blame, text, clues: [{ kind: "apply", mentions: ["CommandIndex"] }] };
+  }
+  // If the command is at both indexes, `Start` was right, and the second entry is a copy.
+  if (fate.starts.length === 1 && fate.applied.has(index)) return undefined;
+  const twin = all
+    .flatMap((each) => (each === fate ? [] : each.starts))
+    .find((each) => each.node === node && each.term === term && each.index === index);
+  const why =
+    twin === undefined
+      ? ""
+      : `; it has returned the same index for ${twin.command}, so it must append the entry and read its index under one lock`;
+  const text = `${returns}, but the node ${holds(applied) ? "stores and applies" : "applies"} it as entry ${applied}${why}`;
+  return { ...blame, text, clues: [starts] };
+}
+
+function distance({ index }: Start, applied = 0): number {
+  return Math.abs(index - applied);
+}
+
+/** `Start` and the applied entries agree with each other, but the tester counts differently. */
+function unexpected(
+  complaints: readonly TesterComplaint[],
+  all: readonly Fate[],
+  cluster: Watched,
+): ObservedViolation | undefined {
+  const indexes = complaints.find((each) => each.kind === "wrongIndex")?.indexes;
+  const start = all.at(-1)?.starts.at(-1);
+  if (indexes === undefined || start?.index !== indexes.got) return undefined;
+  const { node, command, index, at } = start;
+  const returns = `Start on node ${node} returns index ${index} for the command ${command}, but the tester expects ${indexes.expected}`;
+  const blame = { about: "", call: null, node, at, certainty: "likely" } as const;
+  if (cluster.logOf(node)?.entryAt(indexes.expected)?.kind === "noOp") {
+    const text = `${returns}: an entry without a command has that index, and the tester does not allow such entries`;
+    const clues = [
+      { kind: "shape", shape: "noOpAdded" },
+      { kind: "caller", method: "RequestVote", mentions: ["noOp", "Command: nil", "append("] },
+    ] as const;
+    return { ...blame, text, clues };
+  }
+  if (indexes.expected !== 1) return undefined;
+  return { ...blame, text: `${returns}: the first entry must have the index 1`, clues: [starts] };
+}

@@ -1,0 +1,82 @@
+import type { LogIndex, Millis } from "../../../raft/index.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import { counted, placedAppendIn, type ObservedRule } from "../model/rule.ts";
+import { complains } from "./stall.ts";
+
+/** The calls of one method that one node has made. */
+interface Traffic {
+  readonly call: Call;
+  readonly receivers: Set<NodeNumber>;
+  readonly from: Millis;
+  until: Millis;
+  count: number;
+  heartbeats: number;
+}
+
+/** If the tester complains about too many RPCs or bytes, says which node sent the most, and which calls. */
+export const messagesAreFew: ObservedRule = {
+  id: "messages-are-few",
+  watch() {
+    const sent = new Map<string, Traffic>();
+    /** For each leader, follower and term: the last index for which the leader has got a success. */
+    const matched = new Map<string, LogIndex>();
+    const entries = { sent: 0, needless: 0 };
+    return (fact, found) => {
+      if (fact.kind === "called") note(sent, fact.call, fact.time);
+      const append = placedAppendIn(fact, "called") ?? placedAppendIn(fact, "returned");
+      if (append !== undefined) {
+        const { from, to, request, reply, returned } = append;
+        const link = `${from} ${to} ${request.term}`;
+        const [match, { length }] = [matched.get(link) ?? 0, request.entries];
+        if (fact.kind === "called") {
+          entries.sent += length;
+          entries.needless += Math.min(length, Math.max(match - request.prevLogIndex, 0));
+        } else if (returned?.isOk === true && reply?.isGranted === true) {
+          matched.set(link, Math.max(match, request.prevLogIndex + length));
+        }
+      }
+      if (!complains(fact, "tooManyMessages", "tooManyBytes")) return;
+      const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
+      if (most === undefined) return;
+      const { call, count, heartbeats } = most;
+      const advice = adviceOnRate(most);
+      // A leader that repeats what its followers have needs too many bytes at any rate of heartbeats.
+      const explainsBytes = advice !== "" && entries.needless <= entries.sent / 2;
+      if (complains(fact, "tooManyBytes") && !explainsBytes) return;
+      const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
+      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}${advice}`;
+      const clues = [
+        { kind: "caller", method: call.method, mentions: ["Sleep", "heartbeat"] },
+      ] as const;
+      found({ about: "", text, call, certainty: "likely", node: call.from, clues });
+    };
+  },
+};
+
+function note(sent: Map<string, Traffic>, call: Call, time: Millis): void {
+  const about = `${call.from} ${call.method}`;
+  let traffic = sent.get(about);
+  if (traffic === undefined) {
+    traffic = { call, receivers: new Set(), from: time, until: time, count: 0, heartbeats: 0 };
+    sent.set(about, traffic);
+  }
+  traffic.receivers.add(call.to);
+  traffic.until = time;
+  traffic.count++;
+  if (call.request.kind === "AppendEntries" && call.request.entries.length === 0) {
+    traffic.heartbeats++;
+  }
+}
+
+/** Fewer heartbeats may be a short burst, and are too small to exceed the tester's limits. */
+const leastHeartbeats = 100;
+
+/** Many solutions pass with two or three times the ten heartbeats a second that the lab allows. */
+const highestRate = 40;
+
+/** The end of the sentence; empty unless heartbeats come far too often. */
+function adviceOnRate({ receivers, from, until, heartbeats }: Traffic): string {
+  const rate = Math.round((1000 * heartbeats) / receivers.size / Math.max(until - from, 1));
+  if (heartbeats < leastHeartbeats || rate <= highestRate) return "";
+  return `. Each follower gets about ${rate} heartbeats a second, but the lab allows ten: the leader must wait longer between them`;
+}

@@ -1,9 +1,0 @@
-import { Recent } from "../checks/index.ts";
-
-/** The lab's longest tests apply some thousand entries. */
-export const mostRemembered = 20_000;
-
-/** A map for what a rule notes about each entry or snapshot of a test. It forgets the oldest ones. */
-export function remembered<Key, Value>(): Recent<Key, Value> {
-  return new Recent(mostRemembered);
-}

@@ -1,0 +1,133 @@
+import type { Term } from "../../../raft/index.ts";
+import type { Clue } from "../../finding.ts";
+import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
+import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import { loggedEntryText } from "../model/log-mistakes.ts";
+import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
+import { callIn, placedAppendIn, type ObservedRule, type Watched } from "../model/rule.ts";
+
+// These rules hold a node to what it has said in its messages. They need no saved state.
+
+const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
+
+const mustSave =
+  "Raft works only if a node saves its term, its vote and its log, and reads them when it starts";
+
+export const restartKeepsTerm: ObservedRule = {
+  id: "terms-never-go-back",
+  watch(cluster) {
+    const terms = new Map<NodeNumber, Term>();
+    return (fact, found) => {
+      if (fact.kind === "appeared") terms.set(fact.node, cluster.termOf(fact.node));
+      if (fact.kind !== "called" && fact.kind !== "answered") return;
+      const { call } = fact;
+      const { request, reply } = call;
+      const node = fact.kind === "called" ? call.from : call.to;
+      const term = terms.get(node) ?? 0;
+      if (term === 0 || request.kind === "PreVote") return;
+      const hasForgotten =
+        fact.kind === "called"
+          ? request.kind === "RequestVote" && request.term <= term
+          : reply?.isGranted === true && Math.max(request.term, reply.term ?? 0) < term;
+      if (!hasForgotten) return;
+      const act = fact.kind === "called" ? "asks for votes in" : `accepts ${call.method} of`;
+      const text = `node ${node} was in term ${term}, and after its restart it ${act} term ${request.term}: it has forgotten its term. ${mustSave}`;
+      found({ about: `${node}`, text, call, node, clues: restartClues });
+    };
+  },
+};
+
+/** A hint, because a node may have another reason to refuse, or may compare logs wrongly. */
+export const restartKeepsLog: ObservedRule = {
+  id: "log-survives-restart",
+  watch(cluster) {
+    const votes = new OlderVotes(cluster);
+    return (fact, found) => {
+      const older = votes.take(fact);
+      const loss =
+        older === undefined
+          ? lossIn(fact, votes.logs)
+          : { ...older, node: older.call.to, act: "it votes for a log without that entry" };
+      if (loss === undefined || !votes.logs.of(loss.node).hasRestarted) return;
+      const { node, call, held, act } = loss;
+      const text = `node ${node} had entry ${held.index}, but after its restart ${act}: it seems to have started without its log. ${mustSave}`;
+      found({ about: `${node}`, text, call, node, certainty: "likely", clues: restartClues });
+    };
+  },
+};
+
+/** A message that shows that its sender lacks an entry that it has held. */
+function lossIn(fact: Fact, logs: AcknowledgedLogs) {
+  const asked = callIn(fact, "called", "RequestVote");
+  if (asked !== undefined) {
+    const { acknowledged, committed } = logs.of(asked.from);
+    const index = Math.max(committed, acknowledged?.end.index ?? 0);
+    // Some candidates name one entry too few, so only an empty log counts.
+    if (index < 2 || asked.request.lastLogIndex !== 0) return undefined;
+    const act = "it asks for votes with an empty log";
+    return { node: asked.from, call: asked, held: { index }, act };
+  }
+  const call = placedAppendIn(fact, "answered");
+  if (call?.reply?.isGranted !== false || call.reply.term !== call.request.term) return undefined;
+  const { prevLogIndex: index, term } = call.request;
+  const { acknowledged, committed, leaderTerm } = logs.of(call.to);
+  const least = Math.max(committed, acknowledged?.end.index ?? 0);
+  if (index === 0 || index > least || term < leaderTerm) return undefined;
+  return { node: call.to, call, held: { index }, act: "it refuses what follows that entry" };
+}
+
+export const voteRespectsAcknowledged: ObservedRule = {
+  id: "vote-for-up-to-date-log",
+  watch(cluster) {
+    const votes = new OlderVotes(cluster);
+    return (fact, found) => {
+      const older = votes.take(fact);
+      if (older === undefined || votes.logs.of(older.call.to).hasRestarted) return;
+      const { call, held, theirs, acknowledged } = older;
+      const { from, to, method, request } = call;
+      const log =
+        theirs.index === 0 ? "is empty" : `goes no further than ${loggedEntryText(theirs)}`;
+      const facts = `node ${to} votes for ${from} in term ${request.term}, whose log ${log}, but it has acknowledged ${loggedEntryText(held)} itself`;
+      const mayBeCut = (acknowledged.shorter ?? Infinity) <= theirs.index;
+      const text = mayBeCut
+        ? `${facts}: either it does not compare the logs, or a late ${acknowledged.call.method} has made it remove entries that did not conflict`
+        : `${facts}: a voter must refuse a log that is older than its own`;
+      const handlers = mayBeCut ? [method, acknowledged.call.method] : [method];
+      const clues = handlers.map((each) => ({ kind: "handler", method: each }) as const);
+      const because = [acknowledged.call.replyEvent, call.requestEvent];
+      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
+    };
+  },
+};
+
+interface OlderVote {
+  readonly call: Call;
+  readonly acknowledged: Acknowledgement;
+  readonly held: LogEnd;
+  readonly theirs: LogEnd;
+}
+
+/** Finds the votes for a log that is older than the voter has acknowledged. */
+class OlderVotes {
+  readonly logs = new AcknowledgedLogs();
+  readonly #cluster: Watched;
+  /** What the voter had acknowledged before we gave it the request. */
+  readonly #before = new WeakMap<Call, Acknowledgement | undefined>();
+
+  constructor(cluster: Watched) {
+    this.#cluster = cluster;
+  }
+
+  take(fact: Fact): OlderVote | undefined {
+    this.logs.take(fact);
+    const arrived = callIn(fact, "arrived", "RequestVote");
+    if (arrived !== undefined) this.#before.set(arrived, this.logs.of(arrived.to).acknowledged);
+    const call = callIn(fact, "answered", "RequestVote");
+    if (call?.reply?.isGranted !== true || this.#cluster.knowsAsLeader(call)) return undefined;
+    const acknowledged = this.#before.get(call);
+    // A later leader may have changed the log while the request waited.
+    if (acknowledged?.call.request.term !== this.logs.of(call.to).leaderTerm) return undefined;
+    const [held, theirs] = [acknowledged.end, this.logs.candidacyIn(call)];
+    return isNewer(held, theirs) ? { call, acknowledged, held, theirs } : undefined;
+  }
+}

@@ -1,0 +1,130 @@
+import type { LogIndex } from "../../../raft/index.ts";
+import type { NodeNumber } from "../model/facts.ts";
+import { callIn, type ObservedRule, type ObservedViolation, type Watched } from "../model/rule.ts";
+
+/** What a node has done since it started. */
+interface Life {
+  /** What it applied last. */
+  last: "nothing" | "entry" | "snapshot";
+  /** The index of its newest snapshot before it crashed; 0 in its first life. */
+  readonly oldSnapshot: LogIndex;
+  /** The last snapshot that InstallSnapshot has brought. */
+  received?: { readonly index: LogIndex; readonly method: string };
+}
+
+type Break = Pick<ObservedViolation, "text" | "clues">;
+
+/** We keep only so many breaks of the order. The tester ends the test at the first one that it minds. */
+const mostBreaks = 200;
+
+/**
+ * Some editions of the tester let a node apply an entry again, and a service may ignore old entries. So
+ * only the break about which the tester complains is reported. The tester of a lab on top of Raft does not
+ * see the order. If its test fails, a command that was skipped is a hint.
+ */
+export const observedAppliedInOrder: ObservedRule = {
+  id: "applied-in-order",
+  watch(cluster) {
+    const lives = new Map<NodeNumber, Life>();
+    const breaks = new Map<string, { violation: ObservedViolation; isInSnapshot: boolean }>();
+    let skipped: ObservedViolation | undefined;
+    return (fact, found, at) => {
+      if (fact.kind === "appeared") {
+        const oldSnapshot = cluster.services.of(fact.node).snapshotIndex;
+        lives.set(fact.node, { last: "nothing", oldSnapshot });
+      }
+      const call = callIn(fact, "arrived", "InstallSnapshot");
+      const receiver = call && lives.get(call.to);
+      if (receiver !== undefined && call?.request.lastIncludedIndex !== undefined) {
+        receiver.received = { index: call.request.lastIncludedIndex, method: call.method };
+      }
+      if (fact.kind === "applied" || fact.kind === "restored") {
+        const { node, index } = fact;
+        const life = lives.get(node);
+        if (life === undefined) return;
+        const { lastApplied } = cluster.services.of(node);
+        if (fact.kind === "applied" && index !== lastApplied + 1) {
+          const about = `${node} ${index}`;
+          const violation = { about, call: null, node, at, ...breakOf(node, index, life, cluster) };
+          if (fact.isSummary === true && skipsCommand(node, index, life, cluster)) {
+            skipped ??= { ...violation, certainty: "likely" };
+          }
+          breaks.set(about, {
+            violation,
+            isInSnapshot: life.last !== "entry" && index <= lastApplied,
+          });
+          const [oldest = ""] = breaks.keys();
+          if (breaks.size > mostBreaks) breaks.delete(oldest);
+        }
+        life.last = fact.kind === "applied" ? "entry" : "snapshot";
+      }
+      if (fact.kind !== "testEnded") return;
+      if (fact.hasFailed && skipped !== undefined) found(skipped);
+      for (const complaint of fact.complaints) {
+        if (complaint.kind !== "applyOrder" && complaint.kind !== "otherCommand") continue;
+        const { violation, isInSnapshot } =
+          breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
+        // A node that applies an index from inside its snapshot takes the command from another place.
+        const isCause = complaint.kind === "applyOrder" || isInSnapshot === true;
+        if (violation !== undefined && isCause) found(violation);
+      }
+    };
+  },
+};
+
+/** Until 2020, a snapshot goes to the service in a form of the student's own, which we do not see. */
+function skipsCommand(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched): boolean {
+  const next = cluster.services.of(node).lastApplied + 1;
+  if (life.last !== "entry" || index <= next || (life.received?.index ?? 0) >= next) return false;
+  return cluster.logOf(node)?.entryAt(next)?.kind === "command";
+}
+
+const applies = { kind: "apply", mentions: ["lastApplied"] } as const;
+const overtakes = [
+  { kind: "shape", shape: "goroutineForEntries" },
+  { kind: "apply", mentions: ["go rf.", "lastApplied", "CommandIndex"] },
+] as const;
+const everyEntry =
+  "one goroutine alone must send on applyCh, and it must send every entry from lastApplied + 1 to commitIndex";
+
+function breakOf(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched): Break {
+  const { lastApplied } = cluster.services.of(node);
+  const { last, received } = life;
+  if (received !== undefined && received.index > lastApplied && received.index === index - 1) {
+    const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received: the snapshot must go to applyCh first, with SnapshotValid set`;
+    const mentions = ["SnapshotValid", "lastApplied"];
+    return { text, clues: [{ kind: "handler", method: received.method, mentions }, applies] };
+  }
+  if (last === "nothing") return firstBreakOf(node, index, lastApplied, life);
+  if (last === "snapshot") {
+    const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}: the snapshot must set lastApplied to ${lastApplied}, and no entry from before it may still be on the way to applyCh`;
+    const method = received?.method ?? "InstallSnapshot";
+    const handles = { kind: "handler", method, mentions: ["lastApplied"] } as const;
+    return { text, clues: [applies, handles] };
+  }
+  const after = `node ${node} applies entry ${index} right after entry ${lastApplied}`;
+  if (index <= lastApplied) {
+    const text = `${after}, so for the second time: lastApplied goes back, or two goroutines send on applyCh`;
+    return { text, clues: [applies] };
+  }
+  const text =
+    cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp"
+      ? `${after}, and leaves out the empty entry ${lastApplied + 1}: the tester expects every index`
+      : `${after}, without entry ${lastApplied + 1}: ${everyEntry}`;
+  return { text, clues: overtakes };
+}
+
+/** `saved` is the last index of the snapshot with which the node has started. */
+function firstBreakOf(node: NodeNumber, index: LogIndex, saved: LogIndex, life: Life): Break {
+  if (life.oldSnapshot > saved && index > saved) {
+    const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
+    const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}: the snapshot up to entry ${life.oldSnapshot} must be saved together with the trimmed log`;
+    return { text, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };
+  }
+  if (saved > 0) {
+    const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first: after a restart, lastApplied and commitIndex must begin at ${saved}`;
+    return { text, clues: [{ kind: "restart", mentions: ["lastApplied", "lastIncluded"] }] };
+  }
+  const text = `node ${node} applies entry ${index} first, but must begin with entry 1: ${everyEntry}`;
+  return { text, clues: [...overtakes, { kind: "restart", mentions: ["lastApplied"] }] };
+}

@@ -1,0 +1,45 @@
+import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import { placedAppendIn, type ObservedRule } from "../model/rule.ts";
+
+/**
+ * A follower accepts entries, although it has never got or sent the entry before them. It is a hint, because a
+ * program may give the fields of its messages a meaning of its own.
+ */
+export const previousEntryHasArrived: ObservedRule = {
+  id: "previous-entry-is-checked",
+  watch() {
+    /** For each entry, by its term and index: the nodes that have got or sent it, with a bit for each. */
+    const holders = new Map<Term, Map<LogIndex, number>>();
+    /** These nodes have got a snapshot, or entries whose place is not known. */
+    const unknown = new Set<NodeNumber>();
+    const hold = (node: NodeNumber, { request }: Call): void => {
+      if (request.kind === "InstallSnapshot") unknown.add(node);
+      if (request.kind !== "AppendEntries" || request.entries.length === 0) return;
+      if (request.prevLogIndex === undefined) return void unknown.add(node);
+      for (const [at, { term }] of request.entries.entries()) {
+        const index = request.prevLogIndex + 1 + at;
+        const ofTerm = holders.get(term) ?? new Map<LogIndex, number>();
+        holders.set(term, ofTerm.set(index, (ofTerm.get(index) ?? 0) | (1 << node)));
+      }
+    };
+    return (fact, found) => {
+      if (fact.kind === "called") hold(fact.call.from, fact.call);
+      if (fact.kind === "arrived") hold(fact.call.to, fact.call);
+      const call = placedAppendIn(fact, "answered");
+      // Many followers say success to a heartbeat without looking at their log.
+      if (call?.reply?.isGranted !== true || call.request.entries.length === 0) return;
+      const { from, to, method, request } = call;
+      const { prevLogIndex: index, prevLogTerm: term } = request;
+      // An entry that nobody has sent may be from an earlier run, and any node may have it on its disk.
+      const nodes = term === undefined ? undefined : holders.get(term)?.get(index);
+      if (nodes === undefined || (nodes & (1 << to)) !== 0 || unknown.has(to)) return;
+      const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry: it must check prevLogIndex and prevLogTerm, and refuse`;
+      const clues = [
+        { kind: "handler", method, mentions: ["PrevLogTerm", "PrevLogIndex"] },
+      ] as const;
+      const because = [call.requestEvent];
+      found({ about: `${to} ${term}`, text, call, because, node: to, certainty: "likely", clues });
+    };
+  },
+};

@@ -1,0 +1,146 @@
+import { unreachable } from "../../../raft/index.ts";
+import { factsOf, type AccountFacts } from "../node-output/output-facts.ts";
+import { readAccountLine, type AccountLine } from "../node-output/output-line.ts";
+import {
+  statementsIn,
+  unreadIn,
+  type LabLog,
+  type LineForm,
+  linesInSpan,
+  readStatement,
+  type Statement,
+} from "../../logs/index.ts";
+import { type FileKind, noLines, readLines, type Lines } from "../../text/index.ts";
+import { shapeOf, type LogShape } from "./log-shape.ts";
+import { LogLineReader, type LogLine } from "./log-line.ts";
+import { readMembers } from "./members-file.ts";
+import { readObjectFile, storageIn, type ObjectFile, type Storage } from "./object-file.ts";
+
+/** A file of a folder after it was read. A document never changes: an edit makes a new one. */
+export type Document =
+  | LogDocument
+  | AccountDocument
+  | StorageDocument
+  | StateDocument
+  | MembersDocument
+  | LabLog
+  | OtherDocument;
+
+export interface LogDocument {
+  readonly kind: "log";
+  readonly file: string;
+  /** The node that wrote the file, as a user sees it: `127.0.0.1_8000`. */
+  readonly node: string;
+  readonly text: string;
+  readonly lines: Lines<LogLine>;
+  readonly shape: LogShape;
+}
+
+export interface AccountDocument {
+  readonly kind: "account";
+  readonly file: string;
+  readonly node: string;
+  readonly text: string;
+  readonly lines: Lines<AccountLine>;
+  readonly facts: AccountFacts;
+}
+
+export interface StorageDocument {
+  readonly kind: "storage";
+  readonly file: string;
+  readonly node: string;
+  readonly text: string;
+  readonly object: ObjectFile;
+  /** Undefined if the file has no valid term, or an invalid vote. */
+  readonly storage: Storage | undefined;
+}
+
+export interface StateDocument {
+  readonly kind: "stateMachine";
+  readonly file: string;
+  readonly node: string;
+  readonly text: string;
+  readonly object: ObjectFile;
+}
+
+/** `cluster.json`, which tells the address of each node's name. */
+export interface MembersDocument {
+  readonly kind: "members";
+  readonly file: string;
+  readonly text: string;
+  readonly addresses: ReadonlyMap<string, string>;
+  /** Tells at which character the text stops being JSON, if it does. */
+  readonly object: ObjectFile;
+}
+
+/** A file about which Raft Lab has nothing to say: a trace, or a file that does not belong to a lab. */
+export interface OtherDocument {
+  readonly kind: "other";
+  readonly file: string;
+  readonly text: string;
+}
+
+export interface FileToRead {
+  readonly file: string;
+  readonly kind: FileKind | "members" | null;
+  readonly node: string;
+  readonly text: string;
+}
+
+/**
+ * Reads a file. `before` is the file as it was read last time: unchanged lines are not read again. Each step
+ * takes some milliseconds.
+ */
+export function* readDocument(
+  { file, kind, node, text }: FileToRead,
+  before: Document | undefined,
+  forms: readonly LineForm[],
+): Generator<void, Document> {
+  switch (kind) {
+    case "log": {
+      const earlier = before?.kind === "log" ? before.lines : noLines<LogLine>();
+      const reader = new LogLineReader();
+      const lines = yield* readLines(earlier, text, (...place) => reader.read(...place));
+      return { kind, file, node, text, lines, shape: shapeOf(lines.lines) };
+    }
+    case "account": {
+      const earlier = before?.kind === "account" ? before.lines : noLines<AccountLine>();
+      const lines = yield* readLines(earlier, text, readAccountLine);
+      // A last line without a newline may be incomplete, so it is not used yet.
+      const told = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
+      return { kind, file, node, text, lines, facts: factsOf(told) };
+    }
+    case "storage": {
+      const object = readObjectFile(text);
+      return { kind, file, node, text, object, storage: storageIn(text, object) };
+    }
+    case "stateMachine":
+      return { kind, file, node, text, object: readObjectFile(text) };
+    case "members":
+      return { kind, file, text, addresses: readMembers(text), object: readObjectFile(text) };
+    case "labLog": {
+      const isSame = before?.kind === "labLog" && before.forms === forms;
+      const earlier = (isSame ? before.lines : null) ?? noLines<Statement | null>();
+      const lines = yield* readLines(
+        earlier,
+        text,
+        (...place) => readStatement(...place, forms),
+        linesInSpan,
+      );
+      return {
+        kind,
+        file,
+        statements: statementsIn(lines),
+        lines,
+        forms,
+        unread: unreadIn(text),
+        counts: null,
+      };
+    }
+    case "wire":
+    case null:
+      return { kind: "other", file, text };
+    default:
+      return unreachable(kind);
+  }
+}

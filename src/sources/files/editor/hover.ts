@@ -1,0 +1,253 @@
+import { unreachable } from "../../../raft/index.ts";
+import {
+  type Hover,
+  type HoverPart,
+  type Position,
+  counted,
+  listed,
+  shownText,
+} from "../../text/index.ts";
+import { accountHover } from "./node-output-hover.ts";
+import { howText } from "../rules/committed-rule.ts";
+import { hoverOfLabLog } from "../../logs/index.ts";
+import type {
+  Document,
+  LogDocument,
+  StateDocument,
+  StorageDocument,
+} from "../documents/documents.ts";
+import { addressText, nodeText, ownerOf, type FolderView } from "../documents/folder-view.ts";
+import type { Judgement } from "../rules/judgement.ts";
+import { entryOf } from "../documents/log-shape.ts";
+import { wholeLine } from "../rules/log-lines-rule.ts";
+import { offsetAt, rangeIn } from "../documents/object-file.ts";
+import { commandText } from "./outline.ts";
+import { standingOf } from "../rules/standing.ts";
+
+type Line = readonly HoverPart[];
+
+/** The hover for a place in a file; null if there is nothing to tell. */
+export function hoverAt(document: Document, place: Position, judgement: Judgement): Hover | null {
+  switch (document.kind) {
+    case "log":
+      return entryHover(document, place.line, judgement);
+    case "account":
+      return accountHover(document, place.line, judgement);
+    case "storage":
+      return storageHover(document, place, judgement.view);
+    case "stateMachine":
+      return stateHover(document, place, judgement);
+    case "labLog":
+      return hoverOfLabLog(document, place.line, judgement.labLogs);
+    case "members":
+    case "other":
+      return null;
+    default:
+      return unreachable(document);
+  }
+}
+
+function entryHover(document: LogDocument, line: number, judgement: Judgement): Hover | null {
+  const entry = document.shape.entries[line];
+  if (entry === undefined) return null;
+  const index = document.shape.firstIndex + line;
+  const command = shownText(commandText(document, line), 200);
+  const isNoOp = entry.writes.length === 0;
+  const owner = ownerOf(judgement.view, document);
+  return {
+    range: wholeLine(document, line),
+    lines: [
+      [
+        text(
+          `Entry ${index} of term ${entry.term}${owner === undefined ? "" : `, in ${owner}'s log`}`,
+        ),
+      ],
+      isNoOp
+        ? [
+            text(
+              "A no-op entry. A new leader appends one, so that it can commit the entries from earlier terms. ",
+            ),
+            section("8"),
+          ]
+        : [text("Sets "), { kind: "code", text: command }],
+      ...whereElse(document, index, judgement).map((each) => [text(each)]),
+      standingLine(document, index, judgement),
+    ],
+  };
+}
+
+/**
+ * Tells which other nodes hold the same entry, which hold another entry at its index, and which hold none.
+ */
+function whereElse(
+  log: LogDocument,
+  index: number,
+  { comparison, view }: Judgement,
+): readonly string[] {
+  const entry = entryOf(log.shape, index);
+  const others = comparison.logs.filter((other) => other !== log);
+  if (entry === undefined || others.length === 0) return [];
+  const same: string[] = [];
+  const different: string[] = [];
+  const missing: string[] = [];
+  for (const other of others) {
+    const node = nodeText(view, other);
+    const theirs = entryOf(other.shape, index);
+    if (theirs === undefined) missing.push(node);
+    else if (theirs.term === entry.term && theirs.hash === entry.hash) same.push(node);
+    else if (theirs.term === entry.term) different.push(`${node} (different command)`);
+    else different.push(`${node} (term ${theirs.term})`);
+  }
+  return [
+    same.length > 0 ? `Same entry on ${listed(same)}.` : "",
+    different.length > 0 ? `Different entry on ${listed(different)}.` : "",
+    missing.length > 0 ? `Not on ${listed(missing)}.` : "",
+  ].filter((each) => each !== "");
+}
+
+function standingLine(log: LogDocument, index: number, judgement: Judgement): Line {
+  const known = judgement.commitment.known.get(log);
+  const standing = standingOf(log, index, judgement);
+  switch (standing) {
+    case "committed": {
+      const { witness } = known ?? {};
+      const how =
+        witness === undefined
+          ? ""
+          : `, as ${nodeText(judgement.view, witness.log)} shows: ${howText(witness)}. `;
+      return [text(`Committed${how}`), section("5.3")];
+    }
+    case "stale":
+      return [
+        text("A different entry is committed at this index, so a leader will overwrite this one. "),
+        section("5.3"),
+      ];
+    case "conflict":
+      return [
+        text(
+          "The files do not show that it is committed, and another log has a different entry here. The next leader's entry will win. ",
+        ),
+        section("5.3"),
+      ];
+    case "uncommitted":
+    case "unknown":
+      return [text(copiesText(log, index, judgement)), section("5.4.2")];
+    default:
+      return unreachable(standing);
+  }
+}
+
+/**
+ * Tells how many nodes hold the entry. An entry can stand on a majority of the nodes and still not be
+ * committed.
+ */
+function copiesText(log: LogDocument, index: number, { comparison }: Judgement): string {
+  const entry = entryOf(log.shape, index);
+  const { logs } = comparison;
+  const count = logs.filter(({ shape }) => {
+    const theirs = entryOf(shape, index);
+    return theirs?.term === entry?.term && theirs?.hash === entry?.hash;
+  }).length;
+  const copies = `In ${count} of ${counted(logs.length, "log", "logs")} in this folder. The files do not show that it is committed. `;
+  return count * 2 > logs.length
+    ? `${copies}An entry from an earlier term can be stored on a majority and still be overwritten. `
+    : copies;
+}
+
+function storageHover(document: StorageDocument, place: Position, view: FolderView): Hover | null {
+  const { text: content, storage } = document;
+  if (storage === undefined) return null;
+  const node = ownerOf(view, document) ?? "this node";
+  const { term, termAt, votedFor, votedForAt } = storage;
+  const isVote =
+    votedForAt !== termAt && offsetAt(content, place) >= offsetAt(content, votedForAt.start);
+  if (!isVote) {
+    return {
+      range: termAt,
+      lines: [
+        [
+          text(`currentTerm: the latest term that ${node} has seen is ${term}. `),
+          section("Figure 2"),
+        ],
+        [text("A node that was down or cut off may be in an older term than the others.")],
+      ],
+    };
+  }
+  const vote: Line =
+    votedFor === null
+      ? [
+          text(
+            `votedFor: ${node} has no vote saved for term ${term}. Raftos forgets its vote when it starts or steps down. `,
+          ),
+        ]
+      : [
+          text(`votedFor: in term ${term}, ${node} voted for `),
+          {
+            kind: view.shownNames.has(votedFor) ? "text" : "code",
+            text: addressText(view, votedFor),
+          },
+          text(". "),
+        ];
+  return {
+    range: votedForAt,
+    lines: [
+      [...vote, section("Figure 2")],
+      [text("This vote does not show who leads: the majority may have voted differently.")],
+    ],
+  };
+}
+
+function stateHover(document: StateDocument, place: Position, judgement: Judgement): Hover | null {
+  const { file, node, text: content, object } = document;
+  if (object.kind !== "object") return null;
+  const offset = offsetAt(content, place);
+  const found = [...object.members].find(
+    ([, { keyStart, valueEnd }]) => offset >= keyStart && offset <= valueEnd,
+  );
+  const explained = judgement.explanations.get(file);
+  const log = judgement.view.logOf.get(node);
+  const owner = ownerOf(judgement.view, document);
+  const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
+  if (explained !== undefined && log !== undefined) {
+    const { least, most } = explained;
+    const upTo = least === most ? `${least}` : `${least} to ${most}`;
+    lines.push([
+      text(
+        `The state after applying the first ${upTo} of ${counted(log.shape.entries.length, "entry", "entries")} in the log. `,
+      ),
+      section("5.3"),
+    ]);
+  }
+  if (found === undefined)
+    return lines.length === 0 ? null : { range: rangeIn(content, 0, content.length), lines };
+  const [name, member] = found;
+  const wrote = explained === undefined ? undefined : lastWriter(log, name, explained.least);
+  if (wrote !== undefined)
+    lines.unshift([text(`Set by entry ${wrote.index} of term ${wrote.term}.`)]);
+  return lines.length === 0
+    ? null
+    : { range: rangeIn(content, member.keyStart, member.valueEnd), lines };
+}
+
+/** The last entry that sets `name`, among the first `count` entries of the log. */
+function lastWriter(
+  log: LogDocument | undefined,
+  name: number,
+  count: number,
+): { readonly index: number; readonly term: number } | undefined {
+  if (log === undefined) return undefined;
+  for (let at = count - 1; at >= 0; at--) {
+    const entry = log.shape.entries[at];
+    if (entry?.writes.some((each, place) => place % 2 === 0 && each === name) !== true) continue;
+    return { index: log.shape.firstIndex + at, term: entry.term };
+  }
+  return undefined;
+}
+
+function text(words: string): HoverPart {
+  return { kind: "text", text: words };
+}
+
+function section(name: string): HoverPart {
+  return { kind: "section", section: name };
+}

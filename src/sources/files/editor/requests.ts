@@ -1,0 +1,34 @@
+import type { WhatWasRead } from "../../logs/index.ts";
+
+// Requests from the extension to its language server that the protocol does not have. Each side checks the
+// data that it receives.
+
+/** Judges all files of a folder, also those that are not open. From then on their problems are shown. */
+export const checkFolderRequest = "raftLab/checkFolder";
+
+export interface CheckFolderParameters {
+  /** The URI of the folder. */
+  readonly folder: string;
+}
+
+/** The answer to `checkFolderRequest`. */
+export interface FolderChecked {
+  /** The number of files that Raft Lab can judge. */
+  readonly files: number;
+  readonly errors: number;
+  readonly warnings: number;
+  /** Missing if the folder has no printed logs. */
+  readonly read?: WhatWasRead;
+  /** The files that seem to be logs, but in which too little is understood. Missing if there are none. */
+  readonly skipped?: readonly string[];
+}
+
+/** Judges the beginning and the last test of a long log, before the editor sends the whole log. */
+export const firstLookRequest = "raftLab/firstLook";
+
+export interface FirstLook {
+  readonly uri: string;
+  readonly languageId: string;
+  /** The text that `firstLookAt` makes; null if the log was closed before the editor sent all of it. */
+  readonly text: string | null;
+}

@@ -1,0 +1,75 @@
+import { unreachable } from "../../../raft/index.ts";
+import { placeIn, receivesOf, sendOf } from "../../logs/index.ts";
+import type { Document } from "../documents/documents.ts";
+import type { Judgement } from "../rules/judgement.ts";
+import { entryOf } from "../documents/log-shape.ts";
+import { wholeLine } from "../rules/log-lines-rule.ts";
+import { rangeAt } from "../rules/logs-rule.ts";
+import type { Place, Position } from "../../text/index.ts";
+
+/**
+ * Takes the index of the entry in this line, and finds the entry at that index in every log. In the log of
+ * another program: finds the line that sends a message and the lines that receive it.
+ */
+export function placesOf(
+  document: Document,
+  place: Position,
+  { comparison, labLogs }: Judgement,
+): readonly Place[] {
+  if (document.kind === "labLog") {
+    const at = { log: document, line: place.line };
+    const send = sendOf(at, labLogs) ?? at;
+    const receives = receivesOf(send, labLogs);
+    return receives.length === 0 ? [] : [send, ...receives].map(placeIn);
+  }
+  const index = indexAt(document, place);
+  if (index === null) return [];
+  return comparison.logs
+    .filter(({ shape }) => entryOf(shape, index) !== undefined)
+    .map((log) => ({ file: log.file, range: rangeAt(log, index, wholeLine) }));
+}
+
+/**
+ * The entry at the same index in the next log, in the order of the nodes' names. From an account: the entry
+ * in the first log. In the log of another program: the line that sends the message which this line receives.
+ */
+export function nextPlace(document: Document, place: Position, judgement: Judgement): Place | null {
+  if (document.kind === "labLog") {
+    const send = sendOf({ log: document, line: place.line }, judgement.labLogs);
+    return send && placeIn(send);
+  }
+  const places = placesOf(document, place, judgement);
+  const own = places.findIndex(({ file }) => file === document.file);
+  const next = places[(own + 1) % Math.max(1, places.length)];
+  return next === undefined || next.file === document.file ? null : next;
+}
+
+/** The index of the entry that a line contains or tells about. */
+export function indexAt(document: Document, { line }: Position): number | null {
+  if (document.kind === "log") {
+    const { shape } = document;
+    return shape.entries[line] === undefined ? null : shape.firstIndex + line;
+  }
+  if (document.kind !== "account") return null;
+  const said = document.lines.lines[line]?.said;
+  if (said === undefined) return null;
+  switch (said.kind) {
+    case "committed":
+      return said.index;
+    case "drops":
+      return said.from;
+    case "stores":
+      return said.last;
+    case "leader":
+    case "leads":
+    case "votes":
+    case "wrote":
+    case "started":
+    case "stopped":
+    case "logBegins":
+    case "other":
+      return null;
+    default:
+      return unreachable(said);
+  }
+}

@@ -1,0 +1,45 @@
+import type { Finding } from "../../rules/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import type { LabFolder } from "./lab-folder.ts";
+import type { Place } from "../text/index.ts";
+import { clustersInSteps, traceOf, type LoggedTrace } from "../logs/index.ts";
+
+/** The run that the logs of a folder describe, with the errors that were found in it. */
+export interface LoggedRun extends LoggedTrace {
+  readonly findings: readonly Finding[];
+}
+
+/** Makes a run from the logs of a folder. Each step takes a few milliseconds. */
+export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
+  yield* folder.judgeInSteps();
+  const trace = yield* traceOf(yield* clustersInSteps(folder.view().labLogs));
+  const events = new Map<string, TraceEvent>();
+  for (const [seq, statement] of trace.lines.entries()) {
+    const key = statement && keyOf(statement.log.file, statement.line);
+    // A line can have several events: a node enters a new term and then votes. The last event is the one that
+    // the line is about.
+    const event = trace.events[seq];
+    if (key !== undefined && event !== undefined) events.set(key, event);
+  }
+  yield;
+  const findings: Finding[] = [];
+  const eventAt = ({ file, range }: Place) => events.get(keyOf(file, range.start.line));
+  for (const { severity, ...problem } of [...folder.allProblems().values()].flat()) {
+    const blamed = eventAt(problem.at);
+    if (severity !== "error" || blamed === undefined) continue;
+    const proof = [blamed, ...problem.because.flatMap((place) => eventAt(place) ?? [])];
+    // The editor underlines the line to blame, which may be the first of two leaders. The panel must show the
+    // moment in which both lead.
+    const at = proof.reduce((last, each) => (each.seq > last.seq ? each : last));
+    findings.push({ ...problem, at, because: proof.filter((each) => each !== at) });
+  }
+  return {
+    events: trace.events,
+    lines: trace.lines,
+    findings: findings.toSorted((one, other) => one.at.seq - other.at.seq),
+  };
+}
+
+function keyOf(file: string, line: number): string {
+  return `${line} ${file}`;
+}

@@ -1,0 +1,112 @@
+import { committedOnDisk } from "../node-output/output-facts.ts";
+import { commonEnd } from "./comparison.ts";
+import type { LogDocument } from "../documents/documents.ts";
+import { logOfName, type FolderView } from "../documents/folder-view.ts";
+import { entryOf } from "../documents/log-shape.ts";
+import { rangeInLine, type Place } from "../../text/index.ts";
+import type { Explained } from "../documents/state-from-log.ts";
+import { wholeRange } from "../documents/object-file.ts";
+
+/** Evidence that a node knew the first entries of its own log to be committed. */
+export interface Witness {
+  readonly log: LogDocument;
+  /** The last entry that the node knew to be committed. */
+  readonly index: number;
+  /** The node knew this in this term or earlier; null if its files do not show the term. */
+  readonly term: number | null;
+  readonly how: "stateMachine" | "account";
+  readonly place: Place;
+}
+
+/** The committed entries of each log, as far as the files show them, and the nodes that knew them. */
+export interface Commitment {
+  readonly witnesses: readonly Witness[];
+  readonly known: ReadonlyMap<LogDocument, KnownCommitted>;
+}
+
+export interface KnownCommitted {
+  readonly index: number;
+  readonly witness: Witness;
+}
+
+/** For each state file: how many entries of its node's log give this state; undefined if no number does. */
+export type Explanations = ReadonlyMap<string, Explained | undefined>;
+
+export function commitmentOf(view: FolderView, explanations: Explanations): Commitment {
+  const witnesses = [...stateWitnesses(view, explanations), ...accountWitnesses(view)].toSorted(
+    (one, other) => other.index - one.index,
+  );
+  const known = new Map<LogDocument, KnownCommitted>();
+  for (const log of view.logs) {
+    for (const witness of witnesses) {
+      const index = known.get(log)?.index ?? 0;
+      if (witness.index <= index) break;
+      // The committed entries are the beginning of the witness's log. This log holds them, too, as far as
+      // both logs agree.
+      const agreed = log === witness.log ? witness.index : agreedUpTo(log, witness.log);
+      const upTo = Math.min(witness.index, agreed);
+      if (upTo > index) known.set(log, { index: upTo, witness });
+    }
+  }
+  return { witnesses, known };
+}
+
+/**
+ * The last entry up to which two logs are surely the same. If one log begins later than the other, the
+ * entries before its beginning cannot be compared. They are surely the same only if both logs share a later
+ * entry (§5.3).
+ */
+function agreedUpTo(one: LogDocument, other: LogDocument): number {
+  const first = Math.max(one.shape.firstIndex, other.shape.firstIndex);
+  const end = commonEnd(one, other);
+  return end > first || one.shape.firstIndex === other.shape.firstIndex ? end - 1 : 0;
+}
+
+function stateWitnesses(view: FolderView, explanations: Explanations): readonly Witness[] {
+  return view.states.flatMap(({ file, node, text }) => {
+    const explained = explanations.get(file);
+    const log = view.logOf.get(node);
+    // The node applied these entries to reach its state, and a node applies only committed entries.
+    if (explained === undefined || log === undefined || explained.least === 0) return [];
+    const index = log.shape.firstIndex + explained.least - 1;
+    const place = { file, range: wholeRange(text) };
+    return [{ log, index, term: termKnown(view, log), how: "stateMachine", place } as const];
+  });
+}
+
+function accountWitnesses(view: FolderView): readonly Witness[] {
+  return view.accounts.flatMap(({ file, node, facts, lines }) => {
+    const { committed } = facts;
+    if (committed === null) return [];
+    const own = logOfName(view, node);
+    const log = own ?? anyLogWith(view, committed.index);
+    if (log === undefined) return [];
+    const entries = own === undefined ? 0 : own.shape.firstIndex + own.shape.entries.length - 1;
+    const index = committedOnDisk(committed, facts.replacements, entries);
+    if (index === 0) return [];
+    const range = rangeInLine(committed.line, 0, lines.lines[committed.line]?.length ?? 0);
+    const { term } = committed;
+    return [{ log, index, term, how: "account", place: { file, range } } as const];
+  });
+}
+
+/**
+ * Finds a log for an account whose own log is not known. Any log that reaches the index will do, if all such
+ * logs are the same up to there. The folder must hold at least one log for each account: a missing log could
+ * differ.
+ */
+function anyLogWith(view: FolderView, index: number): LogDocument | undefined {
+  if (view.logs.length < view.accounts.length) return undefined;
+  const [first, ...others] = view.logs.filter((log) => entryOf(log.shape, index) !== undefined);
+  if (first === undefined) return undefined;
+  return others.every((other) => commonEnd(first, other) > index) ? first : undefined;
+}
+
+/**
+ * The newest term that the node's files show. What the node knew to be committed was committed in this term
+ * or earlier. Null without a `.storage`, because the log alone may not show the newest term.
+ */
+function termKnown(view: FolderView, { node, shape }: LogDocument): number | null {
+  const storage = view.storageOf.get(node)?.storage;
+  return storage === undefined ? null : Math.max(storage.term, shape.lastTerm);
+}

@@ -1,0 +1,97 @@
+import type { Commitment, Witness } from "./commitment.ts";
+import { commonEnd } from "./comparison.ts";
+import type { AccountDocument, LogDocument } from "../documents/documents.ts";
+import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
+import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { entryOf } from "../documents/log-shape.ts";
+import { wholeLine } from "./log-lines-rule.ts";
+import { rangeAt } from "./logs-rule.ts";
+
+const lost: ProblemKind = { rule: "committed-stays", severity: "error" };
+const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error" };
+
+/**
+ * §5.4: a committed entry stays. Another node may hold another entry at that index, because it lags behind.
+ * Only two cases break the rule: the other node knew its own entry to be committed, or a leader of a later
+ * term made the other entry. A leader of a later term must have had the committed entry.
+ */
+export function judgeCommitted(view: FolderView, commitment: Commitment, found: Findings): void {
+  for (const account of view.accounts) {
+    judgeDrops(account, found);
+    judgeFalls(account, found);
+  }
+  for (const witness of commitment.witnesses) {
+    for (const log of view.logs) {
+      if (log !== witness.log) judgeLog(witness, log, { view, commitment }, found);
+    }
+  }
+}
+
+function judgeDrops({ file, lines, facts }: AccountDocument, found: Findings): void {
+  for (const { line, committedLine } of facts.droppedCommitted) {
+    const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
+    found.add(file, lost, () => ({
+      range: rangeOf(line),
+      text: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied. Delete only an entry that conflicts with the leader's, and those that follow it.",
+      because: [
+        { file, range: rangeOf(committedLine), message: "Here its commit index included them." },
+      ],
+    }));
+  }
+}
+
+/** Figure 2: the commit index never decreases while a node runs. */
+function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): void {
+  for (const { line, before } of facts.commitFalls) {
+    const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
+    found.add(file, falling, () => ({
+      range: rangeOf(line),
+      text: `The node's commit index was ${before.index}, and is now lower. It must never decrease while the node runs: adopt leaderCommit only if it is larger.`,
+      because: [
+        {
+          file,
+          range: rangeOf(before.line),
+          message: `Here the commit index was ${before.index}.`,
+        },
+      ],
+    }));
+  }
+}
+
+function judgeLog(
+  witness: Witness,
+  log: LogDocument,
+  { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },
+  found: Findings,
+): void {
+  const index = commonEnd(log, witness.log);
+  if (index > witness.index) return;
+  const [ours, theirs] = [entryOf(log.shape, index), entryOf(witness.log.shape, index)];
+  // Two different commands of the same term are reported by the rule of log matching, not here.
+  if (ours === undefined || theirs === undefined || ours.term === theirs.term) return;
+  const rival = commitment.witnesses.find((each) => each.log === log && each.index >= index);
+  const isLater = witness.term !== null && ours.term > witness.term;
+  if (rival === undefined && !isLater) return;
+  const reason =
+    rival === undefined
+      ? `The leader of term ${ours.term} was elected later, so it should have had that entry. Do nodes refuse to vote for a candidate whose log is less up to date?`
+      : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
+  found.add(log.file, lost, () => ({
+    range: wholeLine(log, index - log.shape.firstIndex),
+    text: `${nodeText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
+    because: [
+      {
+        file: witness.log.file,
+        range: rangeAt(witness.log, index, wholeLine),
+        message: `The committed entry ${index} of term ${theirs.term}.`,
+      },
+      { ...witness.place, message: "This shows that it was committed." },
+    ],
+  }));
+}
+
+export function howText({ how, index }: Witness): string {
+  return how === "account"
+    ? `its output says that all entries up to ${index} are committed`
+    : `it has applied the entries up to ${index}`;
+}

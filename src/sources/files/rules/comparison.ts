@@ -1,0 +1,210 @@
+import type { LogDocument } from "../documents/documents.ts";
+import { endIndexOf, entryOf } from "../documents/log-shape.ts";
+
+/** All logs, compared index by index. */
+export interface Comparison {
+  /** Ordered by the names of the nodes. */
+  readonly logs: readonly LogDocument[];
+  /**
+   * The indexes at which logs hold different entries, in order. A log without an entry there does not count.
+   */
+  readonly differences: readonly Difference[];
+  /** Pairs of logs that differ at one entry and share a later one. Raft rules that out (§5.3). */
+  readonly reunions: readonly Reunion[];
+}
+
+export interface Difference {
+  readonly index: number;
+  /** The different entries at this index, the newest term first, each with the logs that hold it. */
+  readonly versions: readonly Version[];
+}
+
+export interface Version {
+  readonly term: number;
+  readonly hash: number;
+  readonly logs: readonly LogDocument[];
+}
+
+/** Two logs hold an entry of the same index and term, though an earlier entry differs. */
+export interface Reunion {
+  readonly index: number;
+  readonly term: number;
+  readonly logs: readonly [LogDocument, LogDocument];
+  /** The first index at which the two logs differ. */
+  readonly differAt: number;
+}
+
+/**
+ * Compares all logs, some thousand indexes in each step. The time grows with the number of logs times their
+ * length: where all logs agree, an index needs one comparison of numbers for each log.
+ */
+export function* compareLogs(documents: readonly LogDocument[]): Generator<void, Comparison> {
+  const logs = documents
+    .filter(({ shape }) => !shape.isPacked)
+    .toSorted((one, other) => (one.node < other.node ? -1 : 1));
+  const differences: Difference[] = [];
+  const reunions = new Reunions(logs);
+  let visits = 0;
+  for (const { from, to } of stretchesOf(logs)) {
+    for (let index = from; index < to; index++) {
+      visits += logs.length;
+      if (!allAgree(logs, index)) {
+        const versions = versionsAt(logs, index);
+        differences.push({ index, versions });
+        reunions.look(index);
+        reunions.differ(versions);
+        visits += logs.length * costOfDifference;
+      } else if (reunions.mayCome) {
+        reunions.look(index);
+        visits += logs.length * costOfLook;
+      }
+      if (visits > visitsInStep) {
+        visits = 0;
+        yield;
+      }
+    }
+  }
+  return { logs, differences, reunions: reunions.found };
+}
+
+const visitsInStep = 100_000;
+const costOfDifference = 100;
+const costOfLook = 10;
+
+interface Stretch {
+  readonly from: number;
+  /** The first index after the stretch. */
+  readonly to: number;
+}
+
+/**
+ * The stretches cover each index at which a log has an entry, and each only once. They leave out indexes that
+ * no log holds: the gap between two logs can be wide.
+ */
+function stretchesOf(logs: readonly LogDocument[]): readonly Stretch[] {
+  const stretches: Stretch[] = [];
+  let reached = 0;
+  const shapes = logs.map(({ shape }) => shape);
+  for (const shape of shapes.toSorted((one, other) => one.firstIndex - other.firstIndex)) {
+    const from = Math.max(reached, shape.firstIndex);
+    reached = Math.max(from, endIndexOf(shape));
+    if (reached > from) stretches.push({ from, to: reached });
+  }
+  return stretches;
+}
+
+/** The first index at which the two logs hold different entries, or at which one of them ends. */
+export function commonEnd({ shape: one }: LogDocument, { shape: other }: LogDocument): number {
+  const end = Math.min(endIndexOf(one), endIndexOf(other));
+  let index = Math.max(one.firstIndex, other.firstIndex);
+  for (; index < end; index++) {
+    const [ours, theirs] = [entryOf(one, index), entryOf(other, index)];
+    if (ours?.term !== theirs?.term || ours?.hash !== theirs?.hash) break;
+  }
+  return index;
+}
+
+function allAgree(logs: readonly LogDocument[], index: number): boolean {
+  let term = 0;
+  let hash = 0;
+  for (const { shape } of logs) {
+    const entry = entryOf(shape, index);
+    if (entry === undefined) continue;
+    if (term === 0) {
+      term = entry.term;
+      hash = entry.hash;
+    } else if (entry.term !== term || entry.hash !== hash) return false;
+  }
+  return true;
+}
+
+function versionsAt(logs: readonly LogDocument[], index: number): readonly Version[] {
+  const versions: { term: number; hash: number; logs: LogDocument[] }[] = [];
+  for (const log of logs) {
+    const entry = entryOf(log.shape, index);
+    if (entry === undefined) continue;
+    const { term, hash } = entry;
+    // There are only a few versions, so a search through all of them is faster than a map.
+    const version = versions.find((each) => each.hash === hash && each.term === term);
+    if (version === undefined) versions.push({ term, hash, logs: [log] });
+    else version.logs.push(log);
+  }
+  return versions.toSorted((one, other) => other.term - one.term);
+}
+
+/**
+ * Finds pairs of logs that share an entry after they differed. Two logs differ only where both hold an entry:
+ * an entry that one of them lacks proves nothing.
+ */
+class Reunions {
+  readonly found: Reunion[] = [];
+  readonly #logs: readonly LogDocument[];
+  readonly #numbers: ReadonlyMap<LogDocument, number>;
+  /** The stage of each pair of logs, a value of `pair`. `#placeOf` gives the pair's place in this array. */
+  readonly #pairs: Uint8Array;
+  /** The number of pairs that have differed and are not reported yet. */
+  #parted = 0;
+
+  constructor(logs: readonly LogDocument[]) {
+    this.#logs = logs;
+    this.#numbers = new Map(logs.map((log, number) => [log, number]));
+    this.#pairs = new Uint8Array(logs.length * logs.length);
+  }
+
+  get mayCome(): boolean {
+    return this.#parted > 0;
+  }
+
+  /** Records that these logs hold different entries at the same index. */
+  differ(versions: readonly Version[]): void {
+    const numbers = versions.map(({ logs }) => logs.map((log) => this.#numbers.get(log) ?? 0));
+    for (const [at, one] of versions.entries()) {
+      for (const [count, other] of versions.slice(at + 1).entries()) {
+        // Two commands of the same term are reported as a problem of their own. What follows from them is not
+        // reported again.
+        const stage = one.term === other.term ? pair.told : pair.parted;
+        for (const ours of numbers[at] ?? []) {
+          for (const theirs of numbers[at + 1 + count] ?? []) this.#advance(ours, theirs, stage);
+        }
+      }
+    }
+  }
+
+  /** Finds logs that differed before, but hold an entry of the same term at this index. */
+  look(index: number): void {
+    const firsts: { readonly number: number; readonly term: number }[] = [];
+    for (const [number, { shape }] of this.#logs.entries()) {
+      const term = entryOf(shape, index)?.term;
+      if (term === undefined) continue;
+      const first = firsts.find((each) => each.term === term);
+      if (first === undefined) firsts.push({ number, term });
+      else if (this.#pairs[this.#placeOf(first.number, number)] === pair.parted) {
+        this.#advance(first.number, number, pair.told);
+        this.#tell(index, term, first.number, number);
+      }
+    }
+  }
+
+  #tell(index: number, term: number, first: number, second: number): void {
+    const [one, other] = [this.#logs[first], this.#logs[second]];
+    if (one === undefined || other === undefined) return;
+    this.found.push({ index, term, logs: [one, other], differAt: commonEnd(one, other) });
+  }
+
+  /** Moves a pair of logs to a later stage, and never back to an earlier one. */
+  #advance(one: number, other: number, stage: number): void {
+    const place = this.#placeOf(one, other);
+    const before = this.#pairs[place] ?? 0;
+    if (stage <= before) return;
+    this.#pairs[place] = stage;
+    if (before === pair.parted) this.#parted--;
+    if (stage === pair.parted) this.#parted++;
+  }
+
+  #placeOf(one: number, other: number): number {
+    return Math.min(one, other) * this.#logs.length + Math.max(one, other);
+  }
+}
+
+/** The stages of a pair of logs: they have not differed yet, they have differed, the problem is reported. */
+const pair = { together: 0, parted: 1, told: 2 } as const;

@@ -1,0 +1,74 @@
+import { judgeAccounts } from "./node-output-rule.ts";
+import { commitmentOf, type Commitment, type Explanations } from "./commitment.ts";
+import { judgeCommitted } from "./committed-rule.ts";
+import { compareLogs, type Comparison, type Difference } from "./comparison.ts";
+import { clustersInSteps, judgeLabLogs, type LabLogs } from "../../logs/index.ts";
+import type { Document } from "../documents/documents.ts";
+import { Findings, type Problem } from "../../text/index.ts";
+import { ownerOf, viewOf, type FolderView } from "../documents/folder-view.ts";
+import { judgeLines } from "./log-lines-rule.ts";
+import { judgeLogs } from "./logs-rule.ts";
+import { judgeMembers } from "./members-rule.ts";
+import { explainStates, judgeState, judgeStorage } from "./state-rule.ts";
+
+/** All that the present files of a folder show. */
+export interface Judgement {
+  readonly view: FolderView;
+  readonly labLogs: LabLogs;
+  readonly comparison: Comparison;
+  readonly differences: ReadonlyMap<number, Difference>;
+  readonly explanations: Explanations;
+  readonly commitment: Commitment;
+  readonly problems: ReadonlyMap<string, readonly Problem[]>;
+}
+
+/**
+ * Judges the files of a folder. Each step takes some milliseconds. `before` is the last judgement: its
+ * results are used again for files that have not changed.
+ */
+export function* judge(
+  documents: readonly Document[],
+  before: Judgement | undefined,
+): Generator<void, Judgement> {
+  const view = viewOf(documents);
+  const found = new Findings(ownersIn(view));
+  for (const log of view.logs) {
+    judgeLines(log, found);
+    yield;
+  }
+  const comparison = yield* compareLogs(view.logs);
+  const explanations = yield* explainStates(view, before);
+  const commitment = commitmentOf(view, explanations);
+  yield;
+  const known = { explanations, commitment };
+  yield* judgeLogs(comparison, { view, commitment }, found);
+  yield;
+  judgeCommitted(view, commitment, found);
+  yield;
+  for (const storage of view.storages) judgeStorage(storage, view, found);
+  for (const state of view.states) yield* judgeState(state, view, known, found);
+  judgeMembers(view, found);
+  judgeAccounts(view, found);
+  yield;
+  const clusters = yield* clustersInSteps(view.labLogs);
+  yield* judgeLabLogs(view.labLogs, clusters, found);
+  return {
+    view,
+    labLogs: { logs: view.labLogs, clusters },
+    comparison,
+    differences: new Map(comparison.differences.map((each) => [each.index, each])),
+    explanations,
+    commitment,
+    problems: new Map(documents.map(({ file }) => [file, found.of(file)])),
+  };
+}
+
+/** The name of the node behind each file that is named after an address, if `cluster.json` gives it. */
+function ownersIn(view: FolderView): ReadonlyMap<string, string> {
+  return new Map(
+    [...view.logs, ...view.storages, ...view.states].flatMap((document) => {
+      const owner = ownerOf(view, document);
+      return owner === undefined ? [] : [[document.file, owner]];
+    }),
+  );
+}

@@ -1,0 +1,172 @@
+import type { LogDocument } from "../documents/documents.ts";
+import {
+  type Findings,
+  type ProblemKind,
+  firstColumn,
+  rangeInLine,
+  type Range,
+} from "../../text/index.ts";
+import type { EntryLine, LogLine } from "../documents/log-line.ts";
+
+const kinds = {
+  malformed: { rule: "malformed-line", severity: "error" },
+  torn: { rule: "torn-line", severity: "error" },
+  unended: { rule: "missing-final-newline", severity: "information" },
+  long: { rule: "long-line", severity: "information" },
+  packed: { rule: "messagepack", severity: "error" },
+  odd: { rule: "odd-number", severity: "information" },
+  falling: { rule: "terms-in-order", severity: "error" },
+  gap: { rule: "index-gap", severity: "error" },
+} as const satisfies Record<string, ProblemKind>;
+
+/** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
+export function judgeLines(document: LogDocument, found: Findings): void {
+  const { file, lines, shape } = document;
+  if (shape.isPacked) {
+    found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), text: packedText }));
+    return;
+  }
+  const [first] = lines.lines;
+  if (first !== undefined && first.kind !== "entry" && isNoLog(document)) {
+    found.add(file, kinds.malformed, () => ({
+      range: wholeLine(document, 0),
+      text: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs. Line 1 ${first.reason}. ${entryForm}`,
+    }));
+    return;
+  }
+  let before: { readonly line: number; readonly entry: EntryLine } | undefined;
+  for (const [line, read] of lines.lines.entries()) {
+    if (read.kind !== "entry") {
+      judgeBroken(document, line, read, found);
+      continue;
+    }
+    if (!read.isStrict) {
+      found.add(file, kinds.odd, () => ({
+        range: commandRange(document, line, read),
+        text: `Line ${line + 1} contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.`,
+      }));
+    }
+    if (before !== undefined) judgePair(document, { line, entry: read, before }, found);
+    before = { line, entry: read };
+  }
+  const last = lines.lines.length - 1;
+  if (!lines.isEnded && lines.lines[last]?.kind === "entry") {
+    found.add(file, kinds.unended, () => ({
+      range: lineEnd(document, last),
+      text: "Add a newline after the last line. Without it the next entry would be written onto this line, and neither could be read.",
+    }));
+  }
+}
+
+/**
+ * True if the file is no log at all: it has more than two lines, and none of them is an entry. In a shorter
+ * file, the lines may be the broken lines of a short log.
+ */
+function isNoLog({ lines: { lines } }: LogDocument): boolean {
+  return lines.length > 2 && lines.every(({ kind }) => kind !== "entry" && kind !== "long");
+}
+
+const entryForm = 'An entry is one line: {"term": 1, "command": {"NAME": VALUE}}.';
+
+const packedText =
+  "This log is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.";
+
+interface Pair {
+  readonly line: number;
+  readonly entry: EntryLine;
+  readonly before: { readonly line: number; readonly entry: EntryLine };
+}
+
+function judgePair(document: LogDocument, { line, entry, before }: Pair, found: Findings): void {
+  const { file } = document;
+  const termFell = entry.term < before.entry.term;
+  const isGap =
+    entry.index !== null &&
+    before.entry.index !== null &&
+    entry.index !== before.entry.index + (line - before.line);
+  if (termFell) {
+    found.add(file, kinds.falling, () => ({
+      range: termRange(document, line, entry),
+      text: `The term decreases from ${before.entry.term} to ${entry.term}, but terms in a log never decrease: a leader appends only entries of its own term, and a node rejects leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
+      because: [
+        {
+          file,
+          range: termRange(document, before.line, before.entry),
+          message: `The previous entry has term ${before.entry.term}.`,
+        },
+      ],
+    }));
+  }
+  if (isGap) {
+    found.add(file, kinds.gap, () => ({
+      range: wholeLine(document, line),
+      text: `Index ${entry.index} follows index ${before.entry.index}. A log has no gaps: a follower must reject AppendEntries if it has no entry at prevLogIndex.`,
+    }));
+  }
+}
+
+function judgeBroken(
+  document: LogDocument,
+  line: number,
+  read: Exclude<LogLine, EntryLine>,
+  found: Findings,
+): void {
+  const { file, lines } = document;
+  const isLast = line === lines.lines.length - 1 && !lines.isEnded;
+  const start = firstColumn(document.text, line);
+  const range = rangeInLine(line, start + read.start, start + read.end);
+  switch (read.kind) {
+    case "long":
+      found.add(file, kinds.long, () => ({
+        range: rangeInLine(line, 0, 80),
+        text: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read. Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.`,
+      }));
+      return;
+    case "cut":
+      if (isLast) {
+        found.add(file, kinds.torn, () => ({
+          range,
+          text: `The last line is incomplete: the node was stopped while writing it, or is still writing. If it stays that way, delete line ${line + 1}, or raftos will not start from this log. A leader that has the entry will send it again.`,
+        }));
+        return;
+      }
+      break;
+    case "blank":
+    case "malformed":
+    case "messagePack":
+      break;
+  }
+  const advice =
+    read.kind === "blank"
+      ? "Raftos will not start from a log with a blank line: delete it."
+      : entryForm;
+  const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
+  found.add(file, kinds.malformed, () => ({
+    range,
+    text: `Line ${line + 1} ${read.reason}. ${advice}${compared}`,
+  }));
+}
+
+const notCompared = " The entries after it are not compared with the other logs until you fix it.";
+
+/** The last character of a line. It marks that something is missing after the line. */
+function lineEnd(document: LogDocument, line: number): Range {
+  const { start, end } = wholeLine(document, line);
+  return rangeInLine(line, Math.max(start.character, end.character - 1), end.character);
+}
+
+/** The whole line, to mark a problem that concerns all of it. */
+export function wholeLine({ text, lines }: LogDocument, line: number): Range {
+  const start = firstColumn(text, line);
+  return rangeInLine(line, start, start + (lines.lines[line]?.length ?? 0));
+}
+
+export function termRange({ text }: LogDocument, line: number, entry: EntryLine): Range {
+  const start = firstColumn(text, line);
+  return rangeInLine(line, start + entry.termStart, start + entry.termEnd);
+}
+
+export function commandRange({ text }: LogDocument, line: number, entry: EntryLine): Range {
+  const start = firstColumn(text, line);
+  return rangeInLine(line, start + entry.commandStart, start + entry.commandEnd);
+}

@@ -1,0 +1,160 @@
+import type { Commitment } from "./commitment.ts";
+import type { Comparison, Difference, Reunion, Version } from "./comparison.ts";
+import type { LogDocument } from "../documents/documents.ts";
+import {
+  type Findings,
+  type ProblemKind,
+  type Range,
+  type RelatedPlace,
+  listed,
+} from "../../text/index.ts";
+import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { entryOf } from "../documents/log-shape.ts";
+import { commandRange, termRange, wholeLine } from "./log-lines-rule.ts";
+
+const kinds = {
+  matching: { rule: "log-matching", severity: "error" },
+  diverge: { rule: "logs-diverge", severity: "warning" },
+} as const satisfies Record<string, ProblemKind>;
+
+interface Known {
+  readonly view: FolderView;
+  readonly commitment: Commitment;
+}
+
+/** Reports where the logs of a folder contradict each other. Each log that takes part gets the problem. */
+export function* judgeLogs(
+  comparison: Comparison,
+  known: Known,
+  found: Findings,
+): Generator<void, void> {
+  for (const [at, difference] of comparison.differences.entries()) {
+    if (at % differencesInStep === differencesInStep - 1) yield;
+    for (const version of difference.versions) {
+      for (const log of version.logs) {
+        judgeEntry({ difference, version, log }, known, found);
+      }
+    }
+  }
+  for (const reunion of comparison.reunions) judgeReunion(reunion, known.view, found);
+}
+
+const differencesInStep = 500;
+
+interface Held {
+  readonly difference: Difference;
+  readonly version: Version;
+  readonly log: LogDocument;
+}
+
+function judgeEntry(held: Held, { view, commitment }: Known, found: Findings): void {
+  const { difference, version, log } = held;
+  const { index, versions } = difference;
+  const sameTerm = versions.filter((each) => each !== version && each.term === version.term);
+  const otherTerms = versions.filter((each) => each.term !== version.term);
+  if (sameTerm.length > 0) {
+    found.add(log.file, kinds.matching, () => ({
+      range: rangeAt(log, index, commandRange),
+      text: `Entry ${index} of term ${version.term} has a different command on ${nodesOf(sameTerm, view)}, but a leader creates at most one entry at an index in its term and never changes it. Look for two leaders in term ${version.term}, an edited log, or files from two different runs in this folder.`,
+      because: relatedTo(sameTerm, index, view),
+    }));
+  }
+  if (otherTerms.length > 0) {
+    found.add(log.file, kinds.diverge, () => ({
+      range: rangeAt(log, index, wholeLine),
+      text: `Entry ${index} has term ${version.term} here${alsoOn(held, view)}, but ${versionsText(otherTerms, view)}. ${meaningOf(held, commitment)}`,
+      because: relatedTo(otherTerms, index, view),
+    }));
+  }
+}
+
+function judgeReunion(
+  { index, term, logs, differAt }: Reunion,
+  view: FolderView,
+  found: Findings,
+): void {
+  for (const [at, log] of logs.entries()) {
+    const other = logs[1 - at];
+    if (other === undefined) continue;
+    found.add(log.file, kinds.matching, () => ({
+      range: rangeAt(log, index, termRange),
+      text: `This log and the log of ${nodeText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}. Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.`,
+      because: [
+        {
+          file: log.file,
+          range: rangeAt(log, differAt, wholeLine),
+          message: "The logs differ here.",
+        },
+        {
+          file: other.file,
+          range: rangeAt(other, differAt, wholeLine),
+          message: `Entry ${differAt} on ${nodeText(view, other)}.`,
+        },
+      ],
+    }));
+  }
+}
+
+/** Tells what will happen to an entry that differs from the entries of other nodes. */
+function meaningOf({ difference, version, log }: Held, commitment: Commitment): string {
+  const { index, versions } = difference;
+  const isCommitted = (each: LogDocument) => (commitment.known.get(each)?.index ?? 0) >= index;
+  if (isCommitted(log)) {
+    return "This entry is committed, so it stays, and a leader will overwrite the others.";
+  }
+  const committed = versions.find((each) => each !== version && each.logs.some(isCommitted));
+  if (committed !== undefined) {
+    return `The entry of term ${committed.term} is committed, so this one never was, and a leader will overwrite it.`;
+  }
+  return "Uncommitted entries may differ for a while: the next leader forces every log to match its own.";
+}
+
+function alsoOn({ version, log }: Held, view: FolderView): string {
+  const others = version.logs.filter((each) => each !== log);
+  return others.length === 0 ? "" : ` and on ${namesOf(others, view)}`;
+}
+
+function versionsText(versions: readonly Version[], view: FolderView): string {
+  return listed(versions.map(({ term, logs }) => `term ${term} on ${namesOf(logs, view)}`));
+}
+
+function nodesOf(versions: readonly Version[], view: FolderView): string {
+  return namesOf(
+    versions.flatMap(({ logs }) => logs),
+    view,
+  );
+}
+
+function namesOf(logs: readonly LogDocument[], view: FolderView): string {
+  return listed(logs.map((log) => nodeText(view, log)));
+}
+
+const relatedLimit = 9;
+
+function relatedTo(
+  versions: readonly Version[],
+  index: number,
+  view: FolderView,
+): readonly RelatedPlace[] {
+  return versions
+    .flatMap(({ term, logs }) => logs.map((log) => ({ term, log })))
+    .slice(0, relatedLimit)
+    .map(({ term, log }) => ({
+      file: log.file,
+      range: rangeAt(log, index, wholeLine),
+      message: `Entry ${index} of term ${term} on ${nodeText(view, log)}.`,
+    }));
+}
+
+type RangeOfEntry = typeof commandRange;
+
+/** The place of the entry at an index, or of the part of it that `part` chooses. */
+export function rangeAt(
+  log: LogDocument,
+  index: number,
+  part: RangeOfEntry | typeof wholeLine,
+): Range {
+  const line = index - log.shape.firstIndex;
+  const entry = entryOf(log.shape, index);
+  return entry === undefined ? wholeLine(log, line) : part(log, line, entry);
+}

@@ -1,0 +1,193 @@
+import { TermLeaders, TermVotes } from "../../../rules/checks/index.ts";
+import type { Vote } from "../node-output/output-facts.ts";
+import type { AccountDocument, StorageDocument } from "../documents/documents.ts";
+import {
+  type Findings,
+  type ProblemKind,
+  rangeInLine,
+  type Range,
+  shownText,
+} from "../../text/index.ts";
+import { addressOfFile, addressText, type FolderView } from "../documents/folder-view.ts";
+
+const kinds = {
+  twoLeaders: { rule: "election-safety", severity: "error" },
+  twoVotes: { rule: "one-vote-per-term", severity: "error" },
+  perhapsTwoVotes: { rule: "one-vote-per-term", severity: "information", certainty: "likely" },
+  unknown: { rule: "unknown-lines", severity: "information" },
+  falling: { rule: "terms-never-go-back", severity: "error" },
+} as const satisfies Record<string, ProblemKind>;
+
+/**
+ * Reports what the accounts prove, each by itself and all together. Lines without a term prove nothing: the
+ * scripts of the lab print what a node believed some seconds ago.
+ *
+ * An account proves more than the log of another program (`dialects/`): every line has the node's true term,
+ * and every restart is told. So a falling term is an error here, unless a restart explains it.
+ */
+export function judgeAccounts(view: FolderView, found: Findings): void {
+  judgeLeaders(view, found);
+  judgeBeliefs(view, found);
+  for (const account of view.accounts) {
+    if (isUnknown(account)) tellUnknown(account, found);
+    judgeTerms(account, found);
+    judgeVotes(account, view, found);
+  }
+}
+
+/** True if the file holds text, but Raft Lab can read none of its lines. */
+export function isUnknown({ text, lines }: AccountDocument): boolean {
+  return (
+    lines.lines.every(({ term, said }) => term === null && said.kind === "other") && /\S/.test(text)
+  );
+}
+
+function tellUnknown(account: AccountDocument, found: Findings): void {
+  const count = account.lines.lines.length;
+  const lines =
+    count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
+  found.add(account.file, kinds.unknown, () => ({
+    range: lineRange(account, 0),
+    text: `${lines} in a format that Raft Lab does not know, so this file was not checked. If your own program printed them, you can teach Raft Lab their wording.`,
+  }));
+}
+
+/** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
+function judgeLeaders({ accounts }: FolderView, found: Findings): void {
+  const leaders = new TermLeaders<readonly [account: AccountDocument, line: number]>();
+  for (const account of accounts) {
+    for (const [term, line] of account.facts.ledAt) {
+      const first = leaders.rivalOf(account.node, term, [account, line]);
+      if (first === undefined) continue;
+      const [other, otherLine] = first;
+      tellLeaders(account, line, [other, otherLine], found);
+      tellLeaders(other, otherLine, [account, line], found);
+    }
+  }
+}
+
+/** Reports the problem in the first account, with a link to the line in the other account. */
+function tellLeaders(
+  account: AccountDocument,
+  line: number,
+  [other, otherLine]: readonly [AccountDocument, number],
+  found: Findings,
+): void {
+  const term = account.lines.lines[line]?.term ?? 0;
+  found.add(account.file, kinds.twoLeaders, () => ({
+    range: lineRange(account, line),
+    text: `${account.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
+    because: [
+      {
+        file: other.file,
+        range: lineRange(other, otherLine),
+        message: `${other.node} as leader of term ${term}.`,
+      },
+    ],
+  }));
+}
+
+/**
+ * A follower names the node that sent it AppendEntries in this term. If followers name two leaders in one
+ * term, that term had two leaders (§5.2).
+ */
+function judgeBeliefs(view: FolderView, found: Findings): void {
+  interface Believed {
+    readonly account: AccountDocument;
+    readonly address: string;
+    readonly line: number;
+  }
+  const believed = new TermLeaders<Believed>();
+  for (const account of view.accounts) {
+    for (const { term, address, line } of account.facts.beliefs) {
+      const first = believed.rivalOf(address, term, { account, address, line });
+      if (first === undefined) continue;
+      found.add(account.file, kinds.twoLeaders, () => ({
+        range: lineRange(account, line),
+        text: `In term ${term}, ${account.node} followed ${addressText(view, address)}, but ${first.account.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
+        because: [
+          {
+            file: first.account.file,
+            range: lineRange(first.account, first.line),
+            message: `The other leader of term ${term}.`,
+          },
+        ],
+      }));
+    }
+  }
+}
+
+function judgeTerms(account: AccountDocument, found: Findings): void {
+  for (const { line, from } of account.facts.termFalls) {
+    const told = account.lines.lines[line];
+    found.add(account.file, kinds.falling, () => ({
+      range: told === undefined ? lineRange(account, line) : spanRange(line, told.termAt),
+      text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases. A node adopts a term only if it is newer than its own, and rejects messages from older terms.`,
+    }));
+  }
+}
+
+/** §5.2: a node votes for at most one candidate in a term. */
+function judgeVotes(account: AccountDocument, view: FolderView, found: Findings): void {
+  const votes = new TermVotes<Vote>();
+  const lastOf = new Map<number, Vote>();
+  for (const vote of account.facts.votes) {
+    const first = votes.otherVoteOf(account.node, vote.term, vote.candidate, vote);
+    if (first !== undefined) tellVotes(account, first, vote, found);
+    lastOf.set(vote.term, vote);
+  }
+  const address = view.addresses.get(account.node);
+  const saved = view.storages.find((storage) => addressOfFile(storage) === address);
+  if (address === undefined || saved?.storage === undefined) return;
+  const { term, votedFor } = saved.storage;
+  const vote = lastOf.get(term);
+  if (vote === undefined || votedFor === null) return;
+  const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
+  if (candidate === undefined || candidate === votedFor) return;
+  tellSaved(account, vote, saved, view, found);
+}
+
+function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: Findings): void {
+  const { node, file } = account;
+  // A correct node saves its vote before it sends it. So a vote that a crash lost was never sent, and the
+  // node may vote again after its restart.
+  const isSure = first.life === second.life;
+  const both = `${node} votes for ${shownText(second.candidate)} in term ${second.term}, after it voted for ${shownText(first.candidate)}.`;
+  const meaning = isSure
+    ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
+    : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
+  found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
+    range: lineRange(account, second.line),
+    text: `${both} ${meaning}`,
+    because: [{ file, range: lineRange(account, first.line), message: "Its first vote." }],
+  }));
+}
+
+function tellSaved(
+  account: AccountDocument,
+  vote: Vote,
+  { file, storage }: StorageDocument,
+  view: FolderView,
+  found: Findings,
+): void {
+  if (storage === undefined) return;
+  found.add(file, kinds.twoVotes, () => ({
+    range: storage.votedForAt,
+    text: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
+    because: [
+      {
+        file: account.file,
+        range: lineRange(account, vote.line),
+        message: "The vote in the node's output.",
+      },
+    ],
+  }));
+}
+
+function lineRange({ lines }: AccountDocument, line: number): Range {
+  return rangeInLine(line, 0, lines.lines[line]?.length ?? 0);
+}
+
+function spanRange(line: number, { start, end }: { readonly start: number; readonly end: number }) {
+  return rangeInLine(line, start, end);
+}

@@ -1,0 +1,238 @@
+import { unreachable } from "../../../raft/index.ts";
+import { isReplay, explain, type Explained } from "../documents/state-from-log.ts";
+import type { Commitment, Explanations } from "./commitment.ts";
+import type { LogDocument, StateDocument, StorageDocument } from "../documents/documents.ts";
+import {
+  type Findings,
+  type ProblemKind,
+  rangeInLine,
+  type Range,
+  type RelatedPlace,
+  counted,
+  listed,
+} from "../../text/index.ts";
+import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { termRange, wholeLine } from "./log-lines-rule.ts";
+import { positionAt, rangeIn, wholeRange, type ObjectFile } from "../documents/object-file.ts";
+
+const kinds = {
+  empty: { rule: "empty-file", severity: "error" },
+  perhapsEmpty: { rule: "empty-file", severity: "information", certainty: "likely" },
+  emptyStorage: { rule: "empty-storage", severity: "error" },
+  malformed: { rule: "malformed-file", severity: "error" },
+  packed: { rule: "messagepack", severity: "error" },
+  odd: { rule: "odd-number", severity: "information" },
+  long: { rule: "long-line", severity: "information" },
+  behind: { rule: "storage-behind-log", severity: "error" },
+  notFromLog: { rule: "state-not-from-log", severity: "error" },
+  replay: { rule: "state-not-from-log", severity: "information" },
+} as const satisfies Record<string, ProblemKind>;
+
+/** Reports what is wrong in a `.storage`, by itself and compared with the log of its node. */
+export function judgeStorage(document: StorageDocument, view: FolderView, found: Findings): void {
+  const { file, text, object, storage } = document;
+  if (object.kind === "empty") {
+    found.add(file, kinds.emptyStorage, () => ({
+      range: wholeRange(text),
+      text: "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term. Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
+    }));
+    return;
+  }
+  judgeObject(document, 'It should hold {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
+  if (object.kind === "object" && storage === undefined) {
+    found.add(file, kinds.malformed, () => ({
+      range: wholeRange(text),
+      text: 'This is not a raftos storage file. It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
+    }));
+  }
+  const log = view.logOf.get(document.node);
+  if (storage === undefined || log === undefined) return;
+  const { lastTerm, lastTermLine } = log.shape;
+  if (storage.term >= lastTerm) return;
+  found.add(file, kinds.behind, () => ({
+    range: storage.termAt,
+    text: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}. A node must save a new term before it accepts entries from that term. Otherwise, after a restart, it could vote twice in the same term.`,
+    because: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
+  }));
+}
+
+interface ExplainedBefore {
+  readonly view: FolderView;
+  readonly explanations: Explanations;
+}
+
+/**
+ * Finds how many entries of its node's log give each state. Skips a state if that log is missing or does not
+ * begin with entry 1. If both files are unchanged since `before`, the earlier result is used again.
+ */
+export function* explainStates(
+  view: FolderView,
+  before: ExplainedBefore | undefined,
+): Generator<void, Explanations> {
+  const explanations = new Map<string, Explained | undefined>();
+  for (const state of view.states) {
+    const { file, node, object } = state;
+    const log = view.logOf.get(node);
+    if (object.kind !== "object" || log === undefined || log.shape.firstIndex !== 1) continue;
+    if (before?.view.stateOf.get(node) === state && before.view.logOf.get(node) === log) {
+      explanations.set(file, before.explanations.get(file));
+      continue;
+    }
+    explanations.set(file, explain(object.members, log.shape.entries));
+    yield;
+  }
+  return explanations;
+}
+
+/** What all files together show about the applied and committed entries. */
+interface Known {
+  readonly explanations: Explanations;
+  readonly commitment: Commitment;
+}
+
+/** Reports what is wrong in a `.state_machine`, by itself and compared with the logs. */
+export function* judgeState(
+  document: StateDocument,
+  view: FolderView,
+  { explanations, commitment }: Known,
+  found: Findings,
+): Generator<void, void> {
+  const { file, node, text, object } = document;
+  const log = view.logOf.get(node);
+  if (object.kind === "empty") {
+    judgeEmptyState(document, log, commitment, found);
+    return;
+  }
+  judgeObject(document, 'It should hold {"NAME": VALUE, …}.', found);
+  const isJudged = explanations.has(file) && explanations.get(file) === undefined;
+  if (object.kind !== "object" || log === undefined || !isJudged || !log.shape.isWhole) return;
+
+  if (isReplay(object.members, log.shape.entries)) {
+    found.add(file, kinds.replay, () => ({
+      range: wholeRange(text),
+      text: `Applying this node's log from the start never gives this state. Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.`,
+    }));
+    return;
+  }
+  const related: RelatedPlace[] = [];
+  for (const other of view.logs) {
+    yield;
+    const explained =
+      other === log || other.shape.firstIndex !== 1
+        ? undefined
+        : explain(object.members, other.shape.entries);
+    if (explained === undefined) continue;
+    related.push(lineOf(other, explained.most - 1, explanation(other, explained, view)));
+  }
+  const entries = counted(log.shape.entries.length, "entry", "entries");
+  const others = otherLogsText(
+    view.logs.filter((each) => related.some(({ file: name }) => name === each.file)),
+    view,
+  );
+  found.add(file, kinds.notFromLog, () => ({
+    range: wholeRange(text),
+    text: `Applying this node's log (${entries}) from the start never gives this state. A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
+    because: related,
+  }));
+}
+
+function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
+  if (logs.length === 0) return "";
+  const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
+  return ` ${those} of ${listed(logs.map((log) => nodeText(view, log)))} ${verb} give this state, so this node seems to have applied entries that are now missing from its log.`;
+}
+
+function judgeEmptyState(
+  { file, text }: StateDocument,
+  log: LogDocument | undefined,
+  commitment: Commitment,
+  found: Findings,
+): void {
+  // An empty file is not always an error: a leader of raftos also leaves one if it is asked for a value
+  // before any entry is applied.
+  const count = log?.shape.entries.length ?? 0;
+  if (log === undefined || count === 0) return;
+  const isSure = count > 1 || commitment.known.has(log);
+  found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
+    range: wholeRange(text),
+    text: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}. Raftos empties the file before it writes to it, so a crash in between leaves it empty. The node rebuilds it from the log when it starts.`,
+    because: [lineOf(log, count - 1, "The last entry of the log.")],
+  }));
+}
+
+interface ObjectDocument {
+  readonly file: string;
+  readonly text: string;
+  readonly object: ObjectFile;
+}
+
+function judgeObject({ file, text, object }: ObjectDocument, form: string, found: Findings): void {
+  switch (object.kind) {
+    case "object":
+      if (object.isStrict) return;
+      found.add(file, kinds.odd, () => ({
+        range: wholeRange(text),
+        text: "This file contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the file. Submit an ordinary number or a string instead.",
+      }));
+      return;
+    case "empty":
+      return;
+    case "messagePack":
+      found.add(file, kinds.packed, () => ({
+        range: wholeRange(text),
+        text: "This file is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
+      }));
+      return;
+    case "long":
+      found.add(file, kinds.long, () => ({
+        range: rangeInLine(0, 0, 80),
+        text: `This file has ${text.length} characters, too many for Raft Lab to read.`,
+      }));
+      return;
+    case "cut":
+      malformed(
+        file,
+        rangeAtEnd(text),
+        `This file is incomplete: the node was stopped while writing it, or is still writing. ${form}`,
+        found,
+      );
+      return;
+    case "bad":
+      malformed(
+        file,
+        rangeIn(text, object.at, object.at + 1),
+        `This file is not valid JSON at this point. ${form}`,
+        found,
+      );
+      return;
+    case "notAnObject":
+      malformed(file, wholeRange(text), `This file is not a JSON object. ${form}`, found);
+      return;
+    default:
+      unreachable(object);
+  }
+}
+
+function malformed(file: string, range: Range, text: string, found: Findings): void {
+  found.add(file, kinds.malformed, () => ({ range, text }));
+}
+
+function rangeAtEnd(text: string): Range {
+  const end = positionAt(text, text.length);
+  return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
+}
+
+function explanation(log: LogDocument, { least, most }: Explained, view: FolderView): string {
+  const node = nodeText(view, log);
+  const last = log.shape.firstIndex + most - 1;
+  return least === most
+    ? `Applying the log of ${node} up to entry ${last} gives this state.`
+    : `Applying the log of ${node} up to any entry from ${least} to ${last} gives this state.`;
+}
+
+function lineOf(log: LogDocument, line: number, message: string): RelatedPlace {
+  const entry = log.shape.entries[line];
+  const at = Math.max(0, line);
+  const range = entry === undefined ? wholeLine(log, at) : termRange(log, at, entry);
+  return { file: log.file, range, message };
+}

@@ -1,0 +1,211 @@
+import { book, exportedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
+import {
+  firstCause,
+  isOnlyEffect,
+  isPanicOnIndex,
+  repeatsIn,
+} from "../../../rules/observed/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { showsLowIndex } from "./index-origins.ts";
+import { LastEvents, numberOf } from "./last-events.ts";
+import { QuotedVariables } from "./quoted-variables.ts";
+import type { Symptom } from "./mistake.ts";
+import { Slips, type Circumstances, type FoundSlip } from "./mistakes.ts";
+import { distinctPlaces, placeAt, sourcePlacesOf } from "./source-places.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import { complaintsIn, withoutLogged } from "../output/tester-output.ts";
+
+interface FollowedTest {
+  readonly began: Extract<TraceEvent, { readonly kind: "testBegan" }>;
+  readonly events: LastEvents;
+  readonly findings: Finding[];
+  /** What the variables were at each finding, if the recording has them. */
+  readonly quotes: Map<Finding, string>;
+  /** The variables of the leaders at the end. */
+  lastQuotes: readonly string[];
+  ended: Extract<TraceEvent, { readonly kind: "testEnded" }> | undefined;
+  /** The moment after the last message of the test, as a number of events. */
+  lastMoment: number;
+  /** Whether a follower has accepted an AppendEntries. */
+  hasSuccess: boolean;
+}
+
+/** Follows the events and findings of a recording, and makes one diagnosis for each failed test. */
+export class Diagnoses {
+  readonly #code: StudentCode;
+  readonly #slips: Slips;
+  readonly #withService: StudentCode | undefined;
+  readonly #tests: FollowedTest[] = [];
+  readonly #variables = new QuotedVariables();
+
+  /** `code` is the student's Raft. In a lab on top of Raft, `withService` also has the service. */
+  constructor(code: StudentCode, withService?: StudentCode) {
+    this.#code = code;
+    this.#slips = new Slips(code);
+    this.#withService = withService;
+  }
+
+  take(event: TraceEvent): void {
+    if (event.kind === "testBegan") {
+      const events = new LastEvents(event.time);
+      const lastMoment = event.seq + 1;
+      const fresh = { findings: [], ended: undefined, hasSuccess: false };
+      const quotes = { quotes: new Map(), lastQuotes: [] };
+      this.#tests.push({ began: event, events, lastMoment, ...fresh, ...quotes });
+    }
+    const test = this.#tests.at(-1);
+    if (test === undefined || test.ended !== undefined) return;
+    test.events.take(event);
+    this.#variables.take(event);
+    if (event.kind === "sent" || event.kind === "received") test.lastMoment = event.seq + 1;
+    if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
+      test.hasSuccess ||= event.message.outcome.success;
+    }
+    if (event.kind !== "testEnded") return;
+    test.ended = event;
+    test.lastQuotes = this.#variables.ofLeaders(test.lastMoment);
+  }
+
+  /** Keeps a finding for the diagnosis of its test. Returns it with its places in the student's source. */
+  note(found: Finding): Finding {
+    const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
+    const placed = { ...found, places: sourcePlacesOf(found, this.#code, this.#withService) };
+    const isOpen = test !== undefined && !isExplained(found, test);
+    const slip = isOpen ? this.#slips.behind(symptomsOf(found), circumstancesOf(test)) : undefined;
+    const finding = slip ? withSlip(placed, slip) : placed;
+    test?.findings.push(finding);
+    const quote = this.#variables.about(found);
+    if (quote !== undefined) test?.quotes.set(finding, quote);
+    return finding;
+  }
+
+  /**
+   * `failed` has the tests that have failed according to Go. The recording may lack some of them, and Go may
+   * fail a test after its end. `verdictOf` has the tester's words about these.
+   */
+  list(
+    failed: ReadonlySet<string>,
+    verdictOf: (test: string) => string | undefined,
+  ): readonly Diagnosis[] {
+    const diagnoses = new Map<string, Diagnosis>();
+    for (const test of this.#tests) {
+      const { began, ended } = test;
+      if (ended?.outcome !== "failed" && !failed.has(began.name)) continue;
+      const complaint = ended?.outcome === "failed" ? ended.text : verdictOf(began.name);
+      // A test may make several clusters, one after the other. The last one ends it.
+      const diagnosis = diagnosisOf(test, withoutLogged(complaint ?? ""));
+      diagnoses.set(
+        began.name,
+        diagnosis.cause === null ? this.#guessed(diagnosis, test) : diagnosis,
+      );
+    }
+    for (const test of failed) {
+      if (diagnoses.has(test)) continue;
+      const complaint = withoutLogged(verdictOf(test) ?? "");
+      diagnoses.set(test, { test, cause: null, seq: 0, complaint, lastEvents: [] });
+    }
+    return [...diagnoses.values()];
+  }
+
+  /** A diagnosis for each test that has broken a rule, if the tester has had no complaint that counts. */
+  ofBrokenRules(): readonly Diagnosis[] {
+    return this.#tests.flatMap((test) => {
+      const proved = test.findings.filter(({ certainty }) => certainty === "proved");
+      // A hint is the cause only if it explains a panic. Nothing else has failed that it could explain.
+      const suspects = proved.some(isPanicOnIndex) ? test.findings : proved;
+      const cause = firstCause(suspects, test.events.restarts) ?? proved[0];
+      return cause === undefined ? [] : [diagnosisOf(test, "", cause)];
+    });
+  }
+
+  /** No finding explains the failure. A slip in the source may, if it fits the tester's complaint. */
+  #guessed(unknown: Diagnosis, test: FollowedTest): Diagnosis {
+    // The test of a service may as well fail because of the service.
+    const complaints = this.#withService === undefined ? complaintsIn(unknown.complaint) : [];
+    const symptoms = complaints.map(({ kind }) => kind);
+    const slip = this.#slips.behind(symptoms, circumstancesOf(test));
+    if (slip === undefined) return unknown;
+    const cause = {
+      check: slip.rule,
+      text: `the recording does not show the cause, so this is a guess from the source: ${slip.text}`,
+      isHint: true,
+      section: book[slip.rule].section,
+      method: null,
+      node: null,
+      seconds: ((test.ended ?? test.began).time - test.began.time) / 1000,
+      repeats: 0,
+      places: placesOf(slip),
+    };
+    return { ...unknown, cause, lastEvents: [] };
+  }
+}
+
+/** Many slips could lead to an effect. None is worth a guess if the recording shows a cause. */
+function isExplained(finding: Finding, { findings, events }: FollowedTest): boolean {
+  const cause = isOnlyEffect(finding) ? firstCause(findings, events.restarts) : undefined;
+  return cause?.certainty === "proved" && !isOnlyEffect(cause);
+}
+
+function symptomsOf(finding: Finding): readonly Symptom[] {
+  const isOfVote = /vote/i.test(finding.method ?? "");
+  if (finding.rule === "request-describes-own-log" && isOfVote) return ["wrongCandidacy"];
+  if (!isPanicOnIndex(finding)) return finding.rule === null ? [] : [finding.rule];
+  if (showsLowIndex(finding.text)) return ["badIndex", "lowIndex"];
+  // A panic of the student's own may not say which way the index is wrong.
+  const isHigh = /with (?:length|capacity)/.test(finding.text);
+  return isHigh ? ["badIndex", "highIndex"] : ["badIndex", "lowIndex", "highIndex"];
+}
+
+function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
+  return new Set([
+    ...(events.restarts.size > 0 ? (["restart"] as const) : []),
+    ...(events.hasSnapshot ? (["snapshot"] as const) : []),
+    ...(hasSuccess ? (["success"] as const) : []),
+  ]);
+}
+
+/** The lines of a stack stay first. So does the rule's own line, unless the slip is a better line near it. */
+function withSlip(finding: Finding, slip: FoundSlip): Finding {
+  const { text, places: own = [] } = finding;
+  const places = slip.isSufficient && slip.rule === finding.rule ? [] : own;
+  const isBetter =
+    slip.rule === finding.rule && slip.statements[0]?.owner.name === places[0]?.function;
+  const first = places.filter(({ precision }, at) => {
+    return precision === "exact" || (at === 0 && precision === "probable" && !isBetter);
+  });
+  return {
+    ...finding,
+    text: `${text}. A guess from the source: ${slip.text}`,
+    places: distinctPlaces([...first, ...placesOf(slip), ...places]),
+  };
+}
+
+function placesOf({ statements }: FoundSlip) {
+  return statements.map(({ owner, line }) => placeAt(owner, line, "probable"));
+}
+
+function diagnosisOf(
+  test: FollowedTest,
+  complaint: string,
+  finding = firstCause(test.findings, test.events.restarts),
+): Diagnosis {
+  const { began, events, findings, lastMoment } = test;
+  if (finding === undefined) {
+    const lastEvents = [...events.sentences, ...test.lastQuotes];
+    const wrong = findings.find(({ certainty }) => certainty === "proved");
+    const seq = wrong === undefined ? lastMoment : wrong.at.seq + 1;
+    return { test: began.name, cause: null, seq, complaint, lastEvents };
+  }
+  const { at, code, places = [] } = finding;
+  const alike = findings.filter((each) => each.code === code && each !== finding);
+  const quote = test.quotes.get(finding);
+  const cause = {
+    ...exportedFinding(finding),
+    ...(quote !== undefined && { text: `${finding.text}. ${quote}` }),
+    node: finding.node ?? (at.kind === "sent" ? numberOf(at.node) : null),
+    seconds: (at.time - began.time) / 1000,
+    repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,
+    places,
+  };
+  return { test: began.name, cause, seq: at.seq + 1, complaint, lastEvents: [] };
+}

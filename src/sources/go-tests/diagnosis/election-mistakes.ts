@@ -1,0 +1,210 @@
+import { ofNoLeader, ofStuckEntry, ofWrongEntry, type Slip } from "./mistake.ts";
+import {
+  anyMatches,
+  conditionsOf,
+  statementsAfter,
+  statementsBefore,
+  goStatementsIn,
+  statementsInside,
+  statementsOf,
+  withCalled,
+  type Statement,
+} from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+
+const comparesLastTerm =
+  /\.lastlogterm(?:[<>]|[=!]=)|(?:[<>]=?|[=!]=)(?!rf\.)\w{1,20}\.lastlogterm/;
+const comparesLastIndex = /\.lastlogindex[<>]|[<>]=?\w{1,20}\.lastlogindex/;
+
+const isOwnTerm = /^rf\.(?:current|cur)?term$/;
+const stepsDown = /follow|state|role|status|leader\b|<-/;
+
+/** Mistakes in terms, votes and elections. */
+export const electionSlips: readonly Slip[] = [
+  {
+    rule: "newer-term-is-adopted",
+    symptoms: [...ofNoLeader, "refusal-has-reason", "heartbeat-resets-timer", "leaderChanges"],
+    text: "is empty, so it answers every call with zeros",
+    find: (code) =>
+      code.functions
+        .filter(({ name, code: body }) => {
+          return /^(?:RequestVote|AppendEntries)$/.test(name) && body.trim() === "{";
+        })
+        .filter(({ name }) =>
+          goStatementsIn(code).some(({ line }) => line.text.includes(`.${name}"`)),
+        )
+        .flatMap((owner) => statementsOf(owner).slice(0, 1)),
+  },
+  {
+    rule: "newer-term-is-adopted",
+    symptoms: ["noLeader", "elections-are-apart"],
+    text: "can refuse a request and return before it has taken over the newer term",
+    find: (code) =>
+      goStatementsIn(code).filter((each) => {
+        if (!/^if.{0,200}\.lastlog(?:index|term)/.test(each.words)) return false;
+        const adopts = ({ words }: Statement) =>
+          /^if (?:\w+\.term>rf\.|rf\.\w+<\w+\.term\b)/.test(words);
+        return (
+          anyMatches(statementsInside(each), /^return\b/) &&
+          !withCalled(statementsBefore(each).slice(1), code).some(({ target }) =>
+            isOwnTerm.test(target),
+          ) &&
+          statementsAfter(each).some(adopts)
+        );
+      }),
+  },
+  {
+    rule: "majority-makes-leader",
+    symptoms: ofNoLeader,
+    text: "waits for all replies before it counts the votes, but the call to a node that is cut off returns only after seconds",
+    find: (code) => waitsAfter(/requestvote/, code).filter(countsAfterwards),
+  },
+  {
+    rule: "timeout-starts-election",
+    symptoms: ["noLeader"],
+    isSufficient: true,
+    text: "waits for more replies than there are other nodes, so it waits for ever after an election that it has lost",
+    find: (code) => goStatementsIn(code).filter(awaitsTooMany),
+  },
+  {
+    rule: "majority-commits",
+    symptoms: ["noAgreement", "leader-sends-heartbeats", "leaderChanges"],
+    text: "waits for the replies of all followers, but the call to a node that is cut off returns only after seconds",
+    find: (code) => waitsAfter(/appendentr/, code).filter(({ owner }) => !/vote/i.test(owner.code)),
+  },
+  {
+    rule: "up-to-date-log-gets-vote",
+    symptoms: [...ofNoLeader, ...ofWrongEntry, "vote-for-up-to-date-log", "refusal-has-reason"],
+    text: "compares the lengths of the logs even if their last terms differ. The length may count only if the last terms are equal",
+    find: (code) =>
+      goStatementsIn(code).filter((each) => {
+        if (!comparesLastIndex.test(each.words)) return false;
+        const parts = statementsOf(each.owner).flatMap(({ words }) => words.split(/&&|\|\|/));
+        const [only = "", ...others] = parts.filter((part) => comparesLastTerm.test(part));
+        return /[<>]/.test(only) && others.length === 0 && each.words.includes(only);
+      }),
+  },
+  {
+    rule: "refusal-has-reason",
+    symptoms: ["noLeader"],
+    text: "takes over a newer term, but keeps the vote of the old term",
+    find: (code) =>
+      adoptionsWithout(/vote\w{0,4}[=,(]/, code).filter((each) => {
+        return /vote/i.test(each.owner.name) && !anyMatches(statementsBefore(each), /votefor=[^=]/);
+      }),
+  },
+  {
+    rule: "leader-elected-by-quorum",
+    symptoms: ["election-safety", "newer-term-is-adopted", "leaderChanges"],
+    text: "takes over a newer term, but does not become a follower",
+    find: (code) =>
+      adoptionsWithout(stepsDown, code).filter((each) => {
+        // A node that hears from a leader may become a follower further down, in any term.
+        return /vote/i.test(each.owner.name) || !anyMatches(statementsAfter(each), stepsDown);
+      }),
+  },
+  {
+    rule: "vote-for-up-to-date-log",
+    symptoms: [
+      ...ofNoLeader,
+      ...ofWrongEntry,
+      "wrongCandidacy",
+      "up-to-date-log-gets-vote",
+      "refusal-has-reason",
+    ],
+    text: "seems to use the wrong variable: LastLogIndex and LastLogTerm describe the last entry of the log",
+    find: (code) =>
+      goStatementsIn(code).filter(
+        (each) => confusesVariables(each) && each.words.includes("lastlog"),
+      ),
+  },
+  {
+    rule: "request-describes-own-log",
+    symptoms: [...ofStuckEntry, ...ofWrongEntry, "badIndex", "previous-entry-is-checked"],
+    text: "seems to use the wrong variable: the term of an entry is neither its index nor currentTerm",
+    find: (code) =>
+      goStatementsIn(code).filter(
+        (each) => confusesVariables(each) && !each.words.includes("lastlog"),
+      ),
+  },
+];
+
+/** The lines that wait for a WaitGroup after the function has made these calls. */
+function waitsAfter(method: RegExp, code: StudentCode): readonly Statement[] {
+  return goStatementsIn(code).filter((each) => {
+    const group = /^([\w.]+)\.wait\(\)$/.exec(each.words)?.[1];
+    if (group === undefined) return false;
+    // A goroutine that does nothing but wait holds up nobody.
+    const isAside = statementsBefore(each).at(-1)?.words === "go func(){";
+    if (isAside && !countsAfterwards(each)) return false;
+    const before = statementsBefore(each).slice(1);
+    const calls = withCalled(before, code).filter(({ words }) => words.includes(".call("));
+    return (
+      before.some(({ words }) => words.startsWith(`${group}.add(`)) &&
+      calls.some(({ line }) => method.test(line.text.toLowerCase()))
+    );
+  });
+}
+
+/** Whether the line begins a loop that receives a vote in each round, and has more rounds than senders. */
+function awaitsTooMany(head: Statement): boolean {
+  const bound = /^for \w{1,20}:=0;\w{1,20}(<=?)len\(rf\.peers\);/.exec(head.words)?.[1];
+  if (bound === undefined) return false;
+  const inside = statementsInside(head);
+  const channel = /=<-(\w{1,40})$/.exec(inside[0]?.words ?? "")?.[1];
+  // A loop with a way out for a lost election need not reach its last round.
+  const exits = inside.filter(({ words }) => /^(?:return|break|goto)\b/.test(words));
+  if (channel === undefined || exits.length > 1 || !/vote/i.test(head.owner.code)) return false;
+  const all = statementsOf(head.owner);
+  const sends = all.filter(({ words }) => words.startsWith(`${channel}<-`));
+  if (sends.length === 0 || anyMatches(all, /\bclose\(/)) return false;
+  return (
+    bound === "<=" ||
+    sends.every((send) => anyMatches(conditionsOf(send), /^if \w{1,20}!=rf\.me\{/))
+  );
+}
+
+function countsAfterwards(wait: Statement): boolean {
+  const [head] = conditionsOf(wait);
+  const rest = head === undefined ? statementsAfter(wait) : statementsInside(head);
+  const later = rest.filter(({ line }) => line.number > wait.line.number);
+  return anyMatches(later, /\/2\b|\*2\b|\b2\*|majority|quorum/);
+}
+
+/** The lines that take over a newer term, unless the code that runs with them matches the pattern. */
+function adoptionsWithout(pattern: RegExp, code: StudentCode): readonly Statement[] {
+  return goStatementsIn(code).filter((each) => {
+    if (!isOwnTerm.test(each.target) || !/^\w+\.term$/.test(each.value)) {
+      return false;
+    }
+    const heads = conditionsOf(each);
+    const [head] = heads;
+    if (head === undefined || !/term[<>](?!=)/.test(head.words)) return false;
+    const always = statementsOf(each.owner)
+      .slice(1)
+      .filter((other) => conditionsOf(other).every((outer) => heads.includes(outer)))
+      .filter(({ words }) => !/^(?:if|\}else)\b/.test(words));
+    return !anyMatches(withCalled([...statementsInside(head), ...always], code), pattern);
+  });
+}
+
+const wrongPairs: readonly (readonly [RegExp, RegExp])[] = [
+  [/^(?!rf\.)(?:\w+\.)?(?:last|prev)logterm$/, /^rf\.currentterm$/],
+  [/^(?:args\.|req\.)?lastlogindex$/, /^rf\.commitindex$/],
+  [/^[\w.]+(?:log|current|include|\.)term$/, /^[\w.]+(?:log|commit|include)index(?:\(\))?$/],
+  [/^[\w.]+(?:log|commit|include)index$/, /^[\w.]+(?:log|current|include)term(?:\(\))?$/],
+];
+
+function confusesVariables({ words, target, value }: Statement): boolean {
+  const comparisons = words
+    .replace(/^\}?(?:else )?if ?|\{$/g, "")
+    .split(/&&|\|\|/)
+    .map((part) => part.replace(/^\(/, "").split(/[<>]=?|[=!]=/))
+    .filter((sides) => sides.length === 2)
+    .flatMap((sides) => [sides, sides.toReversed()])
+    // A local variable with such a name is about the node's own log.
+    .filter(([side = ""]) => side.includes("."));
+  return [[target, value], ...comparisons].some(([one = "", other = ""]) => {
+    return wrongPairs.some(([left, right]) => left.test(one) && right.test(other));
+  });
+}

@@ -1,0 +1,52 @@
+import type { BookRuleId } from "../../../rules/index.ts";
+import type { TesterComplaint } from "../../../rules/observed/index.ts";
+import type { Statement } from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+
+/** What a run has shown: a broken rule, a complaint of the tester, or a panic on an index. That index may be too low or too high. `wrongCandidacy`: a request for votes describes its log wrongly. */
+export type Symptom =
+  | BookRuleId
+  | TesterComplaint["kind"]
+  | "badIndex"
+  | "lowIndex"
+  | "highIndex"
+  | "wrongCandidacy";
+
+/**
+ * A well-known mistake that can be seen in the source. Names alone show it, so it is only ever a guess, and
+ * it is mentioned only if the run has one of its symptoms.
+ */
+export interface Slip {
+  /** The rule that such code breaks. */
+  readonly rule: Extract<Symptom, BookRuleId>;
+  /** Its other symptoms. */
+  readonly symptoms: readonly Symptom[];
+  /** It does no harm until all of these have happened in the test. `success` is an accepted AppendEntries. */
+  readonly needs?: readonly ("restart" | "snapshot" | "success")[];
+  /** It explains its rule so fully that the rule's own guesses at lines are left out. */
+  readonly isSufficient?: true;
+  /** What the first of the lines does wrong. The name of its function comes before these words. */
+  readonly text: string;
+  find(code: StudentCode): readonly Statement[];
+}
+
+export const ofNoLeader: readonly Symptom[] = [
+  "noLeader",
+  "noAgreement",
+  "elections-are-apart",
+  "timeout-starts-election",
+];
+
+export const ofWrongEntry: readonly Symptom[] = [
+  "otherCommand",
+  "state-machine-safety",
+  "log-matching",
+];
+
+export const ofStuckEntry: readonly Symptom[] = [
+  "noAgreement",
+  "next-index-finds-match",
+  "started-entry-is-sent",
+  "majority-commits",
+  "committed-is-applied",
+];

@@ -1,0 +1,95 @@
+import type { NodeId } from "../../../raft/index.ts";
+import type { Finding } from "../../../rules/index.ts";
+import type { NodeNumber } from "../../../rules/observed/index.ts";
+import {
+  recogniseVariables,
+  variablesAfter,
+  type RecognisedVariables,
+  type TraceEvent,
+  type Variables,
+} from "../../../trace/index.ts";
+import { idOf } from "../../translation/index.ts";
+import { numberOf } from "./last-events.ts";
+
+const quotable = ["nextIndex", "matchIndex", "commitIndex", "lastApplied"] as const;
+type Quotable = (typeof quotable)[number];
+
+/** A rule may notice a mistake some time after it was made. So many states of each node are kept for that. */
+const keptStates = 1000;
+
+interface State {
+  /** The event after which the node had these variables. */
+  readonly seq: number;
+  readonly variables: Variables;
+}
+
+/** Follows the variables of the nodes, and quotes those that a diagnosis is about. It judges nothing. */
+export class QuotedVariables {
+  /** The newest state comes last. */
+  readonly #states = new Map<NodeId, State[]>();
+
+  take(event: TraceEvent): void {
+    const { kind, seq, node } = event;
+    if (kind === "testBegan") this.#states.clear();
+    if (kind !== "variablesChanged" && kind !== "appeared" && kind !== "crashed") return;
+    const states = this.#states.get(node) ?? [];
+    const before = states.at(-1)?.variables ?? none;
+    const variables = kind === "variablesChanged" ? variablesAfter(before, event.changes) : none;
+    states.push({ seq, variables });
+    this.#states.set(node, states.length > 2 * keptStates ? states.slice(-keptStates) : states);
+  }
+
+  /** A sentence without its full stop; undefined if the finding is about no variable that we know. */
+  about({ text, clues = [], node, at }: Finding): string | undefined {
+    const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
+    if (id === undefined) return undefined;
+    const mentions = clues.flatMap((clue) => ("mentions" in clue ? (clue.mentions ?? []) : []));
+    const meant = quotable.filter((name) => text.includes(name) || mentions.includes(name));
+    const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
+    return values && `Just before that, on node ${numberOf(id)}, ${values}`;
+  }
+
+  /** A sentence about each leader after this number of events. */
+  ofLeaders(count: number): readonly string[] {
+    return [...this.#states.keys()].flatMap((id) => {
+      const known = this.#at(id, count - 1);
+      const values = known.role?.value === "leader" ? valuesText(known, quotable) : undefined;
+      return values === undefined ? [] : [`at the end, on node ${numberOf(id)}, ${values}`];
+    });
+  }
+
+  #at(id: NodeId, seq: number): RecognisedVariables {
+    const state = this.#states.get(id)?.findLast((each) => each.seq <= seq);
+    return recogniseVariables(state?.variables ?? none);
+  }
+}
+
+const none: Variables = new Map();
+
+/** The other end of the message, if the event sends one from the node or to it. */
+function peerOf(id: NodeId, event: TraceEvent): NodeNumber | undefined {
+  if (event.kind !== "sent") return undefined;
+  const { from, to } = event.message;
+  if (from === id) return numberOf(to);
+  return to === id ? numberOf(from) : undefined;
+}
+
+/** The values are the program's own, so that the student finds them in a print. */
+function valuesText(
+  known: RecognisedVariables,
+  meant: readonly Quotable[],
+  peer?: NodeNumber,
+): string | undefined {
+  const isLeader = (known.role?.value ?? "leader") === "leader";
+  const parts = meant.flatMap((meaning) => {
+    const { name, value } = known[meaning] ?? {};
+    if (value === undefined) return [];
+    if (typeof value === "number") return [`${name} was ${value}`];
+    if (!isLeader) return [];
+    // All of matchIndex decides what is committed.
+    const own = peer === undefined || meaning === "matchIndex" ? undefined : value[peer];
+    if (own !== undefined) return [`${name} for node ${peer} was ${own}`];
+    return [`${name} was [${value.join(", ")}]`];
+  });
+  return parts.length === 0 ? undefined : new Intl.ListFormat("en-GB").format(parts);
+}

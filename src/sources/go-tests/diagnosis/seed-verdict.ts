@@ -1,0 +1,42 @@
+import type { Finding } from "../../../rules/index.ts";
+import { isAboutSafety } from "../../../rules/observed/index.ts";
+import type { Diagnoses } from "./diagnoses.ts";
+import type { RecordedTests } from "../request/recording.ts";
+import type { RunnableSeed, Seed } from "../request/seed.ts";
+import { isUnsafeVerdict, type TesterOutput } from "../output/tester-output.ts";
+
+/**
+ * The result of a seed as a search judges it. A broken rule gets a diagnosis even if the tester has passed the
+ * run. A tester that has only given up under harsh faults has found nothing.
+ */
+export function verdictOnSeed(
+  { test, faults }: RunnableSeed,
+  recorded: RecordedTests,
+  output: TesterOutput,
+  diagnoses: Diagnoses,
+): RecordedTests {
+  const { exitCode, findings } = recorded;
+  if (exitCode === null) return recorded;
+  const isOnlyLate = hasGivenUp(test, faults, output) && !findings.some(isFaultOfProgram);
+  if (exitCode !== 0 && !isOnlyLate) return recorded;
+  const tests = recorded.tests.map((each) => {
+    return each.outcome === "failed" ? ({ ...each, outcome: "unfinished" } as const) : each;
+  });
+  return { ...recorded, exitCode: 0, tests, diagnoses: diagnoses.ofBrokenRules() };
+}
+
+/** A panic, a hang or a data race fails a test under any faults. Only these findings have a line of a stack. */
+function isFaultOfProgram({ certainty, clues = [] }: Finding): boolean {
+  return certainty === "proved" && clues.some(({ kind }) => kind === "line");
+}
+
+/** Whether a finding is reported. Under harsh faults a correct Raft may make no progress, so only safety is. */
+export function isReported(finding: Finding, faults: Seed["faults"]): boolean {
+  return faults === "own" || isAboutSafety(finding);
+}
+
+/** Whether a test has failed only because harsh faults have kept it from making progress. */
+export function hasGivenUp(test: string, faults: Seed["faults"], output: TesterOutput): boolean {
+  const words = [output.verdictOf(test) ?? "", output.lastWords];
+  return faults === "harsh" && !words.some((each) => isUnsafeVerdict(each));
+}

@@ -1,0 +1,202 @@
+import type { Clue, Finding, SourcePlace } from "../../../rules/index.ts";
+import { isPanicOnIndex } from "../../../rules/observed/index.ts";
+import { restOfBlock } from "../lab/code-blocks.ts";
+import { anchorOf, callLineIn, otherRequestsIn, scopeOf, type JobClue } from "./code-jobs.ts";
+import { indexOriginsOf, showsLowIndex } from "./index-origins.ts";
+import { linesShaped, type ShapeClue } from "./code-shapes.ts";
+import { changesVariable, plainCode, goStatementsIn, statementsOf } from "../lab/statements.ts";
+import type { StudentCode, StudentFunction, StudentLine } from "../lab/student-code.ts";
+
+/** A line loses this part of its score for each call that lies between it and the job's own function. */
+const lossPerCall = 0.15;
+
+/** A long function may do several jobs. A line that is further than this from the job's own line counts half. */
+const nearLines = 12;
+
+/** If more lines than this fit equally well, a guess among them would probably be wrong. */
+const mostEqual = 3;
+
+/** A student may have made one mistake in several places. More places than this are not read. */
+const mostShaped = 3;
+
+const mostPlaces = 4;
+
+/** A line that only makes room for numbers computes none of them. */
+const isAllocation = /make\(\[\]int/;
+
+const longestCode = 160;
+
+/**
+ * The lines of the student's source that a finding is about, the most important first. We guess only among
+ * the lines of Raft, which are in `code`. A stack may name any line of `withService`.
+ */
+export function sourcePlacesOf(
+  finding: Finding,
+  code: StudentCode,
+  withService = code,
+): readonly SourcePlace[] {
+  const placesFor = (some: readonly Clue[]) =>
+    some.flatMap((clue) => {
+      if (clue.kind === "shape") return shapedPlaces(clue, code);
+      return clue.kind === "line" ? namedPlace(clue, withService) : likelyPlaces(clue, code);
+    });
+  // A rule that gives an empty list knows that the call is not to blame.
+  if (finding.clues?.length === 0) return [];
+  const clues = finding.clues ?? [];
+  // A vote that is cleared within its term explains a second vote, so the other lines about votes are sound.
+  const cleared = placesFor(clues.filter(isAboutClearedVote));
+  const found = cleared.length > 0 ? cleared : placesFor(clues);
+  const places = found.length > 0 ? found : placesFor(cluesInCall(finding));
+  return distinctPlaces([...places, ...originsOf(finding, places, code)]);
+}
+
+function isAboutClearedVote(clue: Clue): boolean {
+  return clue.kind === "shape" && clue.shape === "voteClearedInTerm";
+}
+
+/** Leaves out the places that add nothing to an earlier one, and guesses that nobody would read. */
+export function distinctPlaces(places: readonly SourcePlace[]): readonly SourcePlace[] {
+  return places
+    .filter((place, at) => !places.slice(0, at).some((each) => covers(each, place)))
+    .filter(({ precision }, at) => at < mostPlaces || precision === "exact");
+}
+
+/** The line that panics on an index is rarely the one that has computed it. */
+function originsOf(
+  finding: Finding,
+  places: readonly SourcePlace[],
+  code: StudentCode,
+): readonly SourcePlace[] {
+  // If the list is empty, no index would have been right.
+  if (!isPanicOnIndex(finding) || /\[0\] with length 0/.test(finding.text)) return [];
+  const stack = goStatementsIn(code).filter(({ owner, line }) => {
+    return places.some((place) => place.file === owner.file && place.line === line.number);
+  });
+  const isTooLow = showsLowIndex(finding.text);
+  return indexOriginsOf(stack, isTooLow, code).map(({ owner, line }) => {
+    return placeAt(owner, line, "probable");
+  });
+}
+
+/** A mistake that shows in a reply was made by the handler, and one that shows in a request by its sender. */
+function cluesInCall({ method, at }: Finding): readonly Clue[] {
+  if (method === undefined) return [];
+  const isRequest = at.kind === "sent" && !at.message.kind.endsWith("Reply");
+  const isReply = at.kind === "sent" && !isRequest;
+  return [{ kind: isReply ? "handler" : "caller", method }];
+}
+
+function covers(place: SourcePlace, later: SourcePlace): boolean {
+  if (place.file !== later.file) return false;
+  return later.precision === "function"
+    ? place.function === later.function
+    : place.line === later.line;
+}
+
+/** A stack has whole paths, which may lead through links. So the name of the file decides. */
+function namedPlace(
+  { file: path, line: number, isGuess = false }: Extract<Clue, { readonly kind: "line" }>,
+  code: StudentCode,
+): SourcePlace {
+  const [folder, name = ""] = `/${path}`.split(/[\\/]/).slice(-2);
+  const precision = isGuess ? "probable" : "exact";
+  // Raft and the service on top of it may have files of the same name.
+  const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
+  for (const owner of code.functions.filter((each) => each.file === file)) {
+    const line = owner.lines.find((each) => each.number === number);
+    if (line !== undefined) return placeAt(owner, line, precision);
+  }
+  return {
+    file,
+    line: number,
+    precision,
+    function: "",
+    code: shortened(code.textAt(file, number)),
+  };
+}
+
+function shapedPlaces(clue: ShapeClue, code: StudentCode): readonly SourcePlace[] {
+  const lines = linesShaped(clue, code).slice(0, mostShaped);
+  return lines.map(({ owner, line }) => placeAt(owner, line, "probable"));
+}
+
+function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] {
+  const scope = scopeOf(clue, code);
+  const words = (clue.mentions ?? []).map(plainCode);
+  const anchor = anchorOf(clue);
+  const callIn = (owner: StudentFunction) =>
+    clue.kind === "reply" ? callLineIn(owner, clue.method, code) : undefined;
+  const scored = [...scope].flatMap(([owner, distance]) => {
+    const anchors = owner.lines.filter((line) => anchor?.test(line.code) === true);
+    const call = callIn(owner);
+    const lines = call === undefined ? owner.lines.slice(1) : restOfBlock(owner, call);
+    const foreign = otherRequestsIn(owner, clue, code);
+    return lines
+      .filter((line) => !foreign.includes(line))
+      .map((line) => {
+        const isNear = ({ number }: StudentLine) => Math.abs(number - line.number) <= nearLines;
+        const share = anchor === undefined || anchors.some(isNear) ? 1 : 0.5;
+        const fit = scoreOf(plainCode(line.code), words) * (isAllocation.test(line.code) ? 0.5 : 1);
+        const score = fit * share * (1 - lossPerCall) ** distance;
+        return { owner, line, score };
+      });
+  });
+  const most = scored.reduce((highest, { score }) => Math.max(highest, score), 0);
+  const tied = scored.filter(({ score }) => score === most && score > 0);
+  // Of lines that fit equally well, one that changes the node is more suspect than one that only reads.
+  const changing = tied.filter(({ line }) => /^\w+\.[\w.[\]]+ ?=[^=]/.test(line.code.trim()));
+  const equal = changing.length > 0 ? changing : tied;
+  const [best] = equal;
+  if (best !== undefined && equal.length <= mostEqual) {
+    // If the best line changes the variable that the clue is about, its neighbours that do so are as likely.
+    const [variable = ""] = words;
+    const changes = statementsOf(best.owner).filter((each) => {
+      return (
+        changesVariable(each, variable) &&
+        !isAllocation.test(each.line.code) &&
+        scored.some(({ line }) => line === each.line)
+      );
+    });
+    const isChange = changes.some(({ line }) => line === best.line);
+    const others = isChange && changes.length <= mostEqual ? changes : [];
+    const places = [...equal, ...others].map(({ owner, line }) => placeAt(owner, line, "probable"));
+    const isAboutTime = words.includes("sleep") || words.includes("rand");
+    return isAboutTime ? [...places, ...durationsIn(best.line, code)] : places;
+  }
+  const [owner] = best === undefined ? scope.keys() : [best.owner];
+  const call = owner && callIn(owner);
+  if (owner !== undefined && call !== undefined) return [placeAt(owner, call, "probable")];
+  const head = owner?.lines[0];
+  return owner && head ? [placeAt(owner, head, "function")] : [];
+}
+
+/** A wrong duration is mended where its constant is declared. */
+function durationsIn(line: StudentLine, code: StudentCode): readonly SourcePlace[] {
+  const names = line.code.match(/(?<![\w.])\w+/g) ?? [];
+  return names
+    .filter((name) => /heart|time[or_]|interval|elect|tick|period/i.test(name))
+    .flatMap((name) => code.declarationOf(name) ?? [])
+    .map((at) => namedPlace({ kind: "line", ...at, isGuess: true }, code));
+}
+
+/** Earlier words count more. A line that changes a variable counts a little more than one that reads it. */
+function scoreOf(line: string, words: readonly string[]): number {
+  const change = line.search(/[^=!<>:]=[^=]|\+\+|--/);
+  return words.reduce((score, word, at) => {
+    const found = line.indexOf(word);
+    if (found === -1) return score;
+    return score + (found <= change ? 1.1 : 1) / (1 + at / 2);
+  }, 0);
+}
+
+export function placeAt(
+  { file, name }: StudentFunction,
+  { number, text }: StudentLine,
+  precision: SourcePlace["precision"],
+): SourcePlace {
+  return { file, line: number, precision, function: name, code: shortened(text) };
+}
+
+function shortened(text: string): string {
+  return text.length > longestCode ? `${text.slice(0, longestCode)}…` : text;
+}

@@ -1,0 +1,292 @@
+import type { RestartFlaw } from "../../../rules/observed/index.ts";
+import { restartFlawIn } from "../faults/restart-flaws.ts";
+import { ofStuckEntry, ofWrongEntry, type Slip, type Symptom } from "./mistake.ts";
+import {
+  anyMatches,
+  changesVariable,
+  conditionsOf,
+  plainCode,
+  statementsAfter,
+  statementsBefore,
+  goStatementsIn,
+  statementsOf,
+  withCalled,
+  type Statement,
+} from "../lab/statements.ts";
+import type { StudentCode, StudentFunction } from "../lab/student-code.ts";
+
+const ofLostVote: readonly Symptom[] = [
+  "terms-never-go-back",
+  "one-vote-per-term",
+  "vote-is-saved",
+];
+const ofLostLog: readonly Symptom[] = [
+  ...ofWrongEntry,
+  "entries-are-saved",
+  "log-survives-restart",
+];
+const ofOldEntry: readonly Symptom[] = ["lowIndex", "applyOrder", "applied-in-order"];
+
+/** The finding about a panic names these mistakes by itself. */
+const ofLostOffset: readonly Symptom[] = [
+  ...ofStuckEntry,
+  ...ofLostLog,
+  "applyOrder",
+  "request-describes-own-log",
+  "snapshot-reaches-follower",
+  "start-returns-index",
+];
+
+/** Mistakes in saving the state, and in snapshots. */
+export const stateSlips: readonly Slip[] = [
+  {
+    rule: "log-survives-restart",
+    symptoms: [...ofLostVote, ...ofLostLog, "noAgreement"],
+    needs: ["restart"],
+    text: "is still empty, so a node forgets its term, its vote and its log when it restarts",
+    find(code) {
+      const all = goStatementsIn(code);
+      if (anyMatches(all, /\.decode\(|unmarshal/)) return [];
+      const name = anyMatches(all, /\.save\w{0,20}\(/) ? /^readPersist$/ : /^(?:readP|p)ersist$/;
+      return named(name, code).filter(({ words }) => words.startsWith("func"));
+    },
+  },
+  {
+    rule: "log-survives-restart",
+    symptoms: [...ofLostVote, ...ofLostLog, "noAgreement", "noLeader", "badIndex"],
+    needs: ["restart"],
+    text: "decodes the values in another order than they were encoded",
+    find: misread,
+  },
+  {
+    rule: "log-survives-restart",
+    symptoms: [...ofLostVote, ...ofLostLog, "noAgreement", "badIndex"],
+    needs: ["restart"],
+    text: "overwrites what readPersist has restored. First values must be set before the saved state is read",
+    find(code) {
+      const read = named(/^Make$/, code).find(({ words }) => words.includes("readpersist("));
+      return (read === undefined ? [] : statementsAfter(read)).filter((each) => {
+        const isFirstValue = /^(?:0$|-1$|make\(|\[\]|append\(rf\.log,)/.test(each.value);
+        const isSaved = /^rf\.(?:currentterm|votefor|log)$/.test(each.target);
+        return isSaved && isFirstValue && conditionsOf(each).length === 0;
+      });
+    },
+  },
+  {
+    rule: "applied-in-order",
+    symptoms: ofLostOffset,
+    needs: ["restart", "snapshot"],
+    text: "does not save the last index of the snapshot, so all indexes are wrong after a restart",
+    find: (code) => flawedLines("unsaved", code),
+  },
+  {
+    rule: "applied-in-order",
+    symptoms: ofLostOffset,
+    needs: ["restart", "snapshot"],
+    text: "overwrites an index that readPersist has restored from the snapshot",
+    find: (code) => flawedLines("overwritten", code),
+  },
+  {
+    rule: "request-describes-own-log",
+    symptoms: [
+      ...ofStuckEntry,
+      ...ofWrongEntry,
+      ...ofOldEntry,
+      "badIndex",
+      "wrongIndex",
+      "wrongCandidacy",
+      "start-returns-index",
+      "snapshot-reaches-follower",
+      "previous-entry-is-checked",
+      "vote-for-up-to-date-log",
+      "up-to-date-log-gets-vote",
+    ],
+    needs: ["snapshot"],
+    text: "takes a position in the slice of the log for an index, but after a snapshot they differ",
+    find: withoutOffset,
+  },
+  {
+    rule: "applied-in-order",
+    symptoms: [...ofOldEntry, "committed-is-applied", "noAgreement"],
+    needs: ["restart", "snapshot"],
+    text: "leaves lastApplied at 0 after a restart, but it must begin at the last index of the snapshot",
+    find(code) {
+      const starting = withCalled(named(/^Make$/, code).filter(isInline), code);
+      if (starting.some(raisesLastApplied) || catchesUp(code)) return [];
+      const inMake = starting.filter(({ owner }) => owner.name === "Make");
+      const zero = inMake.filter(({ target }) => target.endsWith("lastapplied"));
+      return [...zero, ...inMake.filter(({ words }) => words.includes("readpersist("))];
+    },
+  },
+  {
+    rule: "applied-in-order",
+    symptoms: [...ofOldEntry, "committed-is-applied"],
+    needs: ["snapshot"],
+    text: "installs a snapshot, but does not raise lastApplied to its last index",
+    find(code) {
+      const installing = withCalled(installers(code), code);
+      return installing.some(raisesLastApplied) || catchesUp(code) ? [] : installations(code);
+    },
+  },
+  {
+    rule: "snapshot-is-newer",
+    symptoms: ofOldEntry,
+    needs: ["snapshot"],
+    text: "installs a snapshot without checking that it is newer than what the node has",
+    find(code) {
+      const isChecked = withCalled(installers(code), code).some(({ words }) => {
+        const compares = /[<>](?!-)/.test(words) && !words.startsWith("for");
+        return compares && /include|snap/.test(words) && !/len(?:gth)?\(|lastlog/.test(words);
+      });
+      return isChecked ? [] : installations(code).filter(({ owner }) => /^[A-Z]/.test(owner.name));
+    },
+  },
+  {
+    rule: "entries-are-saved",
+    symptoms: [...ofLostLog, "noAgreement"],
+    needs: ["restart"],
+    text: "changes the log, and nothing seems to save it afterwards",
+    find: (code) => unsaved(/^rf\.log$/, code),
+  },
+  {
+    rule: "vote-is-saved",
+    symptoms: ofLostVote,
+    needs: ["restart"],
+    text: "changes the term or the vote, and nothing seems to save it afterwards",
+    find: (code) => unsaved(/^rf\.(?:currentterm|votefor)$/, code),
+  },
+];
+
+function named(pattern: RegExp, code: StudentCode): readonly Statement[] {
+  return code.functions.filter(({ name }) => pattern.test(name)).flatMap(statementsOf);
+}
+
+function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly Statement[] {
+  const flaw = restartFlawIn(code);
+  if (flaw?.kind !== kind) return [];
+  return goStatementsIn(code).filter(({ owner, line }) => {
+    return owner.file === flaw.at.file && line.number === flaw.at.line;
+  });
+}
+
+function isInline({ words }: Statement): boolean {
+  return !words.startsWith("go ");
+}
+
+function installers(code: StudentCode): readonly Statement[] {
+  return named(/^(?!send|call)\w{0,20}InstallSnap/i, code);
+}
+
+/** The line in which the handler takes over the index of a snapshot. */
+function installations(code: StudentCode): readonly Statement[] {
+  return installers(code)
+    .filter(({ target, value }) => {
+      return target.startsWith("rf.") && /^(?!rf\.)\w+\.lastincludeindex$/.test(value);
+    })
+    .slice(0, 1);
+}
+
+function raisesLastApplied(statement: Statement): boolean {
+  const { target, value } = statement;
+  const changes = changesVariable(statement, "appl") || target.includes("lastappl");
+  return changes && !/^(?:0|-1)$|^make|cond|applych/.test(value) && !statement.words.includes("++");
+}
+
+/** Whether other code may move lastApplied to the snapshot, such as the code that applies entries. */
+function catchesUp(code: StudentCode): boolean {
+  const others = code.functions.filter(({ name }) => !/InstallSnap|^Snapshot$/.test(name));
+  const hasSetter = goStatementsIn(code).some((each) => {
+    const { owner, target, value } = each;
+    if (target !== "rf.lastapplied" || owner.name === "Snapshot") return false;
+    const isReturned = statementsBefore(each).some(({ words }) => {
+      const [names = "", call = ""] = words.split(":=");
+      return names.split(",").includes(value) && /^rf\.\w+\(/.test(call);
+    });
+    return isReturned || owner.parameters.some(({ name }) => plainCode(name) === value);
+  });
+  return (
+    hasSetter ||
+    !anyMatches(goStatementsIn(code), /rf\.lastapplied/) ||
+    others.flatMap(statementsOf).some(({ words }) => {
+      const isMoved =
+        /lastapplied[=<](?!=?rf\.commit)|>=?rf\.lastapplied|max\(rf\.lastapplied/.test(words);
+      return isMoved && /include|snap|first|base|start|offset|log\[0\]/.test(words);
+    })
+  );
+}
+
+const saves = /persist\w{0,20}\(|\.save\w{0,20}\(/;
+
+function unsaved(field: RegExp, code: StudentCode): readonly Statement[] {
+  if (!anyMatches(goStatementsIn(code), /\.encode\(/)) return [];
+  const node = code.functions.find(({ name }) => name === "GetState")?.type ?? "Raft";
+  const savesIn = (lines: readonly Statement[]) => anyMatches(withCalled(lines, code), saves);
+  const isSavedAbove = (owner: StudentFunction, depth: number): boolean =>
+    code.callersOf(owner).some((caller) => {
+      const lines = statementsOf(caller).slice(1);
+      const call = lines.find(({ line }) => line.code.includes(`${owner.name}(`));
+      if (call !== undefined && !isInline(call)) return false;
+      return anyMatches(lines, saves) || (depth > 0 && isSavedAbove(caller, depth - 1));
+    });
+  return goStatementsIn(code).filter((each) => {
+    const { owner, target, words } = each;
+    if (!field.test(target || words.replace(/\+\+$|\+=1$/, ""))) return false;
+    // Make has no receiver, and a log of its own type leaves the saving to the node.
+    if (owner.type !== node || owner.code.includes(".Decode(")) return false;
+    const deferred = statementsOf(owner).some((other) => other.words.startsWith("defer func"));
+    const own = statementsOf(owner).filter((other) => deferred || other.words.startsWith("defer"));
+    return !savesIn([...own, ...statementsAfter(each)]) && !isSavedAbove(owner, 1);
+  });
+}
+
+/** The first Decode that reads another field than the Encode in its place has written, and that Encode. */
+function misread(code: StudentCode): readonly Statement[] {
+  const argumentsOf = (call: RegExp) =>
+    goStatementsIn(code).flatMap((at) => {
+      return [...at.words.matchAll(call)].map(([, name = ""]) => ({ at, name }));
+    });
+  const writes = argumentsOf(/\.encode\(&?([\w.]{1,60})/g);
+  const reads = argumentsOf(/\.decode\(&?([\w.]{1,60})/g).map(({ at, name }) => {
+    const kept = statementsOf(at.owner).find(({ value }) => value === name);
+    return { at, name: kept?.target ?? name };
+  });
+  const ofOne = <Each extends { at: Statement }>(all: readonly Each[], owner: StudentFunction) =>
+    all.filter(({ at }) => at.owner === owner);
+  const reader = reads.find(({ at }) => at.owner.name === "readPersist") ?? reads[0];
+  if (reader === undefined) return [];
+  const read = ofOne(reads, reader.at.owner);
+  return [...new Set(writes.map(({ at }) => at.owner))].flatMap((writer) => {
+    const written = ofOne(writes, writer);
+    if (!read.every(({ name }) => written.some((each) => each.name === name))) return [];
+    const place = read.findIndex(({ name }, at) => name !== written[at]?.name);
+    return [read[place], written[place]].flatMap((each) => each?.at ?? []);
+  });
+}
+
+const indexes =
+  /\b\w{1,20}\.(?:prevlogindex|lastlogindex|leadercommit)|rf\.(?:commitindex|lastapplied|nextindex\[\w{1,20}\])/g;
+
+/** Whether an index, written `@` here, is a position in the log, or meets its length `#` with no offset. */
+function mixesPositions(words: string): boolean {
+  const short = words.replaceAll(indexes, "@").replaceAll(/len\(rf\.log\)(?:[+-]1)?/g, "#");
+  return [
+    /rf\.log\[:?@(?:[+-]1)?:?\]/,
+    /(?:if |&&|\|\||min\()(?:@(?:[<>]=?|,)#|#(?:[<>]=?|,)@)[{&|)]/,
+    /^(?:@|lastlogindex)[:=]#,?$/,
+  ].some((pattern) => pattern.test(short));
+}
+
+/** A program that does this more often counts its indexes from the snapshot on purpose. */
+const mostMixed = 4;
+
+function withoutOffset(code: StudentCode): readonly Statement[] {
+  const trims = withCalled(named(/^Snapshot$/, code), code).some(
+    ({ target }) => target === "rf.log",
+  );
+  const mixed = goStatementsIn(code).filter(({ owner, words, target, value }) => {
+    const isReturned =
+      owner.name === "Start" && target === "index" && /^len\(rf\.log\)(?:-1)?$/.test(value);
+    return owner.name !== "Make" && (isReturned || mixesPositions(words));
+  });
+  return trims && mixed.length <= mostMixed ? mixed : [];
+}

@@ -1,0 +1,85 @@
+import type { CodeLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
+import { closing } from "../lab/go-source.ts";
+import type { Frame } from "../output/goroutines.ts";
+import { lineAt, type GoFile } from "./stack-source.ts";
+
+/** The mistake behind a panic in the lab's network; undefined for other panics. */
+export function encodingFaultIn(
+  message: string,
+  frames: readonly Frame[],
+  files: readonly GoFile[],
+): Misfit | HiddenFields | undefined {
+  const empty = /^gob: type \w+\.(\w+) has no exported fields$/.exec(message)?.[1];
+  if (empty !== undefined) {
+    const hidden = hiddenFieldsOf(empty, files);
+    return hidden && { ...hidden, hasPanicked: true };
+  }
+  const [, passed, taken] = /^reflect: Call using (\S+) as type (\S+)$/.exec(message) ?? [];
+  const caller = frames.find(({ name }) => !/^(?:reflect\.|runtime\.|panic$)/.test(name));
+  if (passed === undefined || taken === undefined) return undefined;
+  if (caller?.name.endsWith(".dispatch") !== true) return undefined;
+  const types = { passed: withoutPackage(passed), taken: withoutPackage(taken) };
+  return { kind: "misfit", types, at: onlyCallTaking(types.taken, files) };
+}
+
+/** The lab's network ends the program without a stack if it cannot write into the reply. */
+export function replyByValueIn(lines: readonly string[]): Misfit | undefined {
+  const words = "decode reply: gob: attempt to decode into a non-pointer";
+  if (!lines.some((line) => line.includes(words))) return undefined;
+  return { kind: "misfit", types: undefined, at: undefined };
+}
+
+/** The fields in lower case of a struct; undefined if it has none, or is not the student's. */
+export function hiddenFieldsOf(type: string, files: readonly GoFile[]): HiddenFields | undefined {
+  const [struct, other] = files
+    .filter(({ isStudents }) => isStudents)
+    .flatMap((file) => {
+      return [...file.code.matchAll(/\btype[ \t]+(\w+)[ \t]+struct[ \t]*\{/g)]
+        .filter((head) => head[1] === type)
+        .map((head) => fieldsIn(file, head.index + head[0].length));
+    });
+  // Raft and the service on top of it may have structs of the same name.
+  if (struct === undefined || other !== undefined) return undefined;
+  const fields = struct.filter(({ name }) => /^[a-z]/.test(name));
+  return fields.length === 0
+    ? undefined
+    : { kind: "hiddenFields", type, fields, hasPanicked: false };
+}
+
+/** The fields of the struct whose body begins at this offset. */
+function fieldsIn(file: GoFile, body: number): readonly CodeLine[] {
+  const first = lineAt(file, body).line;
+  const lines = file.code.slice(body, closing(file.code, body - 1)).split("\n");
+  return lines.flatMap((line, at) => {
+    // In `term, index int`, each name but the last one ends with a comma.
+    const words = line.replaceAll(",", ", ").trim().split(/\s+/);
+    const last = words.findIndex((word) => !word.endsWith(","));
+    const names = last === words.length - 1 ? [] : words.slice(0, last + 1);
+    return names.map((name) => ({
+      name: name.replace(",", ""),
+      file: file.path,
+      line: first + at,
+    }));
+  });
+}
+
+function withoutPackage(type: string): string {
+  return type.replace(/^(\*?)\w+\./, "$1");
+}
+
+/** The call of a handler that takes this type; undefined if there are several. */
+function onlyCallTaking(type: string, files: readonly GoFile[]): CodeLine | undefined {
+  const own = files.filter(({ isStudents }) => isStudents);
+  const handlers = own
+    .flatMap(({ functions }) => functions)
+    .filter(({ parameters }) => parameters[0]?.type === type)
+    .map(({ name }) => name);
+  const [call, other] = own.flatMap((file) => {
+    return [...file.text.matchAll(/\.Call\("\w+\.(\w+)"/g)]
+      .filter(
+        (found) => handlers.includes(found[1] ?? "") && file.code.startsWith(".Call(", found.index),
+      )
+      .map(({ index }) => lineAt(file, index));
+  });
+  return other === undefined ? call : undefined;
+}

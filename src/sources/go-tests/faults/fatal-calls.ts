@@ -1,0 +1,46 @@
+import type { CodeLine } from "../../../rules/observed/index.ts";
+import { lineAt, type GoFile } from "./stack-source.ts";
+
+/**
+ * Finds the student's call of `log.Fatal` that has ended the program. Go prints no stack then, so we look for
+ * the call's text in the last lines of the output. Undefined if the text is the tester's, or nobody's.
+ */
+export function fatalCallIn(
+  lines: readonly string[],
+  files: readonly GoFile[],
+): { readonly message: string; readonly at: CodeLine } | undefined {
+  const calls = files.flatMap((file) => callsIn(file));
+  for (const line of lines.toReversed()) {
+    // The package log puts the time and perhaps the place before the text.
+    const message = line.replace(/^[\d/:. ]*/, "").replace(/^[\w/.-]+:\d+: /, "");
+    const [best, second] = calls
+      .filter(({ pieces }) => fits(pieces, message))
+      .toSorted((one, other) => other.length - one.length);
+    if (best === undefined) continue;
+    if (!best.file.isStudents || second?.length === best.length) return undefined;
+    return { message: message.trim(), at: lineAt(best.file, best.at) };
+  }
+  return undefined;
+}
+
+/** A shorter text could be part of any line. */
+const shortestText = 8;
+
+function callsIn(file: GoFile) {
+  return [...file.code.matchAll(/\blog\.Fatal(?:f|ln)?\(/g)].flatMap((found) => {
+    const rest = file.text.slice(found.index + found[0].length).trimStart();
+    const format = /^"((?:[^"\\\n]|\\.)*)"/.exec(rest)?.[1] ?? "";
+    const pieces = format.split(/%[-+#.\d]{0,8}\w|\\./).map((piece) => piece.trim());
+    const { length } = pieces.join("");
+    return length < shortestText ? [] : [{ file, at: found.index, pieces, length }];
+  });
+}
+
+function fits([first = "", ...pieces]: readonly string[], message: string): boolean {
+  let at = message.startsWith(first) ? first.length : -1;
+  for (const piece of pieces) {
+    const found = at === -1 ? -1 : message.indexOf(piece, at);
+    at = found === -1 ? -1 : found + piece.length;
+  }
+  return at !== -1;
+}

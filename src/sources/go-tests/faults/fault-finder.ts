@@ -1,0 +1,174 @@
+import type { Access, EndlessLoop, Panic, ProgramFault } from "../../../rules/observed/index.ts";
+import type { ObservedFact } from "../../translation/index.ts";
+import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
+import { fatalCallIn } from "./fatal-calls.ts";
+import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
+import type { Frame } from "../output/goroutines.ts";
+import { HangWatch, type Sight } from "./hang-watch.ts";
+import { StackSource } from "./stack-source.ts";
+import { LogBeginnings } from "./log-beginnings.ts";
+import { restartFlawIn } from "./restart-flaws.ts";
+import { StudentCode } from "../lab/student-code.ts";
+import { standstillIn } from "../output/standstill.ts";
+
+/** Finds the hangs, panics and data races of each test, in the recording and in the output. */
+export class FaultFinder {
+  readonly #code: StackSource;
+  readonly #reports = new GoReports();
+  /** The pairs of lines whose race is already reported in this test. */
+  readonly #races = new Set<string>();
+  /** Undefined between two tests. */
+  #watch: HangWatch | undefined;
+  #beginnings = new LogBeginnings();
+
+  constructor(code = new StackSource()) {
+    this.#code = code;
+  }
+
+  /** A finder for another group of the same tests. It gets no output, so it finds only hangs. */
+  forOtherGroup(): FaultFinder {
+    return new FaultFinder(this.#code);
+  }
+
+  /** Whether a node hangs, and the test will not end by itself. */
+  get isHopeless(): boolean {
+    return this.#watch?.isHopeless ?? false;
+  }
+
+  read(output: string): void {
+    this.#reports.add(output);
+  }
+
+  see(sight: Sight): void {
+    this.#watch?.see(sight);
+  }
+
+  take(fact: ObservedFact): void {
+    if (fact.kind === "testBegan") {
+      this.#watch = new HangWatch(this.#code);
+      this.#beginnings = new LogBeginnings();
+      this.#races.clear();
+    }
+    this.#beginnings.take(fact);
+    this.#watch?.take(fact);
+  }
+
+  /** The faults of the test that ends now. `wasCutShort` is true if the program ended in the middle of it. */
+  end(test: string, { isLast = false, wasCutShort = false } = {}): readonly ProgramFault[] {
+    const reports = this.#reports.takeFor(test, isLast);
+    const faults = reports.flatMap((report) => this.#faultOf(report) ?? []);
+    const hang = this.#watch?.hang;
+    const standstill = wasCutShort ? standstillIn(this.#reports.lastLines) : undefined;
+    const loop = standstill?.kind === "endless loop" ? this.#loopIn(standstill.frames) : undefined;
+    const wasEnded = this.isHopeless || standstill !== undefined;
+    const hasExited = wasCutShort && !wasEnded && !reports.some(({ kind }) => kind === "panic");
+    const fatal = hasExited ? fatalCallIn(this.#reports.lastLines, this.#code.files) : undefined;
+    const misfit = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
+    const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
+      return hiddenFieldsOf(type, this.#code.files) ?? [];
+    });
+    this.#watch = undefined;
+    return [
+      ...(loop === undefined ? [] : [loop]),
+      ...(hang === undefined ? [] : [hang]),
+      ...faults,
+      ...(fatal === undefined ? [] : [{ kind: "exit", ...fatal } as const]),
+      ...(misfit === undefined ? [] : [misfit]),
+      ...hidden,
+    ];
+  }
+
+  #loopIn(frames: readonly Frame[]): EndlessLoop | undefined {
+    const own = this.#code.own(frames);
+    const [top] = own;
+    if (top === undefined) return undefined;
+    // The goroutine may have been stopped in an inner loop, or in a helper that the loop calls.
+    const around = own.flatMap((frame) => {
+      const loops = this.#code.loopsOf(frame).filter(({ lastLine }) => frame.line <= lastLine);
+      const begun = loops.filter(({ head }) => head.line <= frame.line).toReversed();
+      // If it was stopped at the very beginning of a loop, Go names a line before that loop.
+      return begun.length === 0 && frame === top ? loops.slice(0, 1) : begun;
+    });
+    const loop = around.find(({ isCounted }) => !isCounted) ?? around[0];
+    const at = loop?.head ?? this.#code.lineOf(top);
+    return { kind: "endlessLoop", node: this.#watch?.nodeIn(own), at };
+  }
+
+  #faultOf(report: GoReport): ProgramFault | undefined {
+    if (report.kind === "panic") {
+      const { message, frames } = report;
+      return encodingFaultIn(message, frames, this.#code.files) ?? this.#panicOf(message, frames);
+    }
+    if (report.accesses.every(({ frames }) => this.#code.own(frames).length === 0))
+      return undefined;
+    const [one, other] = report.accesses.map((access) => this.#accessOf(access));
+    if (one === undefined || other === undefined) return undefined;
+    const pair = [one, other]
+      .map(({ at }) => `${at.file}:${at.line}`)
+      .toSorted()
+      .join();
+    if (this.#races.has(pair)) return undefined;
+    this.#races.add(pair);
+    return { kind: "race", accesses: [one, other] };
+  }
+
+  #accessOf({ isWrite, frames }: GoAccess): Access | undefined {
+    const [own] = this.#code.own(frames);
+    const frame = own ?? frames.find(({ name }) => !name.startsWith("runtime."));
+    if (frame === undefined) return undefined;
+    const lacksLock = own !== undefined && !this.#code.mayHoldLock(frames);
+    return { at: this.#code.lineOf(frame), isWrite, lacksLock };
+  }
+
+  get #restartFlaw(): Panic["restartFlaw"] {
+    const own = this.#code.files.filter(({ isStudents }) => isStudents);
+    return restartFlawIn(new StudentCode(new Map(own.map(({ path, text }) => [path, text]))));
+  }
+
+  #panicOf(message: string, stack: readonly Frame[]): Panic | undefined {
+    // Above the innermost panic are the deferred calls that it has run.
+    const frames = stack.slice(stack.findLastIndex(({ name }) => name === "panic") + 1);
+    const own = this.#code.own(frames);
+    const [top] = own;
+    if (top === undefined) return undefined;
+    const node = this.#watch?.nodeIn(own);
+    const long = own.findIndex((frame, depth) => {
+      const { length: lines } = this.#code.functionOf(frame).split("\n");
+      return depth === mostHelpers || lines > longestHelper;
+    });
+    const callers = own.slice(1, long === -1 ? own.length : long + 1);
+    const isLog = /log|entr/i.test(this.#code.statementOf(top));
+    const position = isLog ? /out of range \[:?(-\d{1,15})/.exec(message)?.[1] : undefined;
+    const length = isLog ? /\[\d{1,15}\] with length (\d{1,15})/.exec(message)?.[1] : undefined;
+    const snapshot = node === undefined ? 0 : this.#beginnings.snapshotOf(node);
+    // If the stack does not show the node, a position of -1 may as well come from an empty log.
+    const isShortened =
+      node === undefined ? this.#beginnings.hasSnapshots && position !== "-1" : snapshot > 0;
+    const isBeforeLog = position !== undefined && isShortened;
+    const restartFlaw = hasOtherCause.test(message) ? undefined : this.#restartFlaw;
+    return {
+      kind: "panic",
+      node,
+      message: message.replace(/^runtime error: /, ""),
+      at: this.#code.lineOf(top),
+      callers: callers.map((frame) => this.#code.lineOf(frame)),
+      snapshot,
+      isBeforeLog,
+      ...(length !== undefined && { length: Number(length) }),
+      ...(restartFlaw !== undefined && { restartFlaw }),
+      missed:
+        isBeforeLog && node !== undefined
+          ? this.#beginnings.indexAt(node, Number(position))
+          : undefined,
+    };
+  }
+}
+
+/** No wrong index leads to these panics. */
+const hasOtherCause = /\bnil\b|channel|mutex|WaitGroup|concurrent map|interface conversion/i;
+
+/** A function of this many lines only looks something up, so its caller has probably made the mistake. */
+const longestHelper = 12;
+
+/** A panic is followed through at most this many helpers. */
+const mostHelpers = 3;

@@ -1,0 +1,156 @@
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { readPackage } from "../lab/go-package.ts";
+import { codeOnly } from "../lab/go-source.ts";
+import type { Lab } from "../lab/lab.ts";
+import {
+  patchHarness,
+  patchNetwork,
+  patchPersister,
+  patchRaft,
+  patchService,
+  type Patched,
+} from "./patch.ts";
+import { persisterFieldIn } from "./service-calls.ts";
+
+export interface Overlay {
+  /** The file for `go build -overlay`; undefined if nothing can be recorded and Go needs no overlay. */
+  readonly path: string | undefined;
+  /** Says what the recording lacks, in one sentence for each thing. */
+  readonly missing: readonly string[];
+}
+
+/**
+ * Copies the lab's own files into `folder` and adds the recorder to the copies. Also writes the overlay
+ * file, which tells Go to build the copies. The student's files do not change.
+ */
+export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
+  const network = join(lab.root, "labrpc", "labrpc.go");
+  const patched = new Map<string, Patched>();
+  patched.set(network, patchNetwork(await readFile(network, "utf8")));
+  if (patched.get(network)?.text === undefined) {
+    const path = await writePlainOverlay(lab, folder);
+    return { path, missing: patched.get(network)?.missing ?? [] };
+  }
+  const missing: string[] = [];
+  for (const path of [
+    join(lab.raftFolder, "persister.go"),
+    join(lab.root, "tester1", "persister.go"),
+  ]) {
+    const text = await readFile(path, "utf8").catch(() => undefined);
+    if (text !== undefined) patched.set(path, patchPersister(text, lab.module));
+  }
+  if (![...patched].some(([path, { text }]) => path !== network && text !== undefined)) {
+    missing.push(
+      "Saved state is not recorded: persister.go has no Save method that takes it as []byte.",
+    );
+  }
+  if (lab.raftFolder !== lab.folder) {
+    missing.push(...(await addService(patched, lab)));
+    return { path: await write(patched, lab, folder), missing };
+  }
+  const names = (await readdir(lab.folder)).filter((name) => name.endsWith(".go"));
+  for (const name of names.filter((each) => each !== "persister.go")) {
+    const path = join(lab.folder, name);
+    const text = await readFile(path, "utf8");
+    if (isOfTester(name, text)) patched.set(path, patchHarness(text, lab.module));
+  }
+  await addRaft(patched, lab.folder, lab.module);
+  return { path: await write(patched, lab, folder), missing: [...missing, ...told(patched)] };
+}
+
+/** Writes the overlay with which the lab builds without the recorder; undefined if it needs none. */
+export async function writePlainOverlay(lab: Lab, folder: string): Promise<string | undefined> {
+  return lab.goMod === undefined ? undefined : await write(new Map(), lab, folder);
+}
+
+/** Adds the files of a lab on top of Raft, and those of its Raft. Returns what the recording lacks. */
+async function addService(patched: Map<string, Patched>, lab: Lab): Promise<readonly string[]> {
+  const field = persisterFieldIn(codeOnly((await readPackage(lab.raftFolder)).text));
+  for (const folder of [...lab.serviceFolders, lab.raftFolder]) {
+    const ownField = folder === lab.raftFolder ? field : undefined;
+    const paths = (await readdir(folder)).map((name) => join(folder, name));
+    for (const path of paths.filter((each) => each.endsWith(".go") && !patched.has(each))) {
+      patched.set(path, patchService(await readFile(path, "utf8"), lab.module, ownField));
+    }
+  }
+  const all = [...patched.values()];
+  const has = (call: string) => all.some(({ text }) => text?.includes(`raftlab.${call}(`));
+  if (!has("RaftLabMember")) {
+    return ["No node is recorded: the function Make of your Raft lacks the lab's parameters."];
+  }
+  const missing = all.flatMap((each) => each.missing);
+  if (!has("RaftLabMake")) {
+    missing.push("Applied entries and hangs are not recorded: no struct Raft has a persister.");
+  } else if (!has("RaftLabReceive")) {
+    missing.push(
+      "Applied entries are not recorded: Raft Lab does not find where your service reads applyCh.",
+    );
+  }
+  return missing;
+}
+
+/** Adds the student's files in the folder of Raft, if the service calls one of their functions. */
+async function addRaft(patched: Map<string, Patched>, folder: string, module: string) {
+  const names = (await readdir(folder)).filter((name) => /(?<!_test)\.go$/.test(name));
+  const paths = names.map((name) => join(folder, name));
+  const texts = await Promise.all(paths.map((path) => readFile(path, "utf8")));
+  const field = texts.map((text) => persisterFieldIn(codeOnly(text))).find(Boolean);
+  if (field === undefined) return;
+  for (const [at, path] of paths.entries()) {
+    if (patched.get(path)?.text !== undefined) continue;
+    patched.set(path, patchRaft(texts[at] ?? "", module, field));
+  }
+}
+
+/**
+ * Whether a file belongs to the tester. The student writes raft.go. The tester's files lie beside it, and
+ * use testing.T or a channel of ApplyMsg; any other file is the student's own.
+ */
+function isOfTester(name: string, text: string): boolean {
+  return name !== "raft.go" && /\*testing\.T\b|\bchan (?:\w+\.)?ApplyMsg\b/.test(text);
+}
+
+async function write(
+  patched: ReadonlyMap<string, Patched>,
+  lab: Lab,
+  folder: string,
+): Promise<string> {
+  const replaced: Record<string, string> = {};
+  let count = 0;
+  for (const [path, { text }] of patched) {
+    if (text === undefined) continue;
+    const copy = join(folder, `${count++}.go`);
+    await writeFile(copy, text);
+    replaced[path] = copy;
+  }
+  if (lab.goMod !== undefined) {
+    // Go would take a file named go.mod for a module in the temporary folder.
+    const copy = join(folder, "module");
+    await writeFile(copy, lab.goMod);
+    replaced[join(lab.root, "go.mod")] = copy;
+  }
+  const overlay = join(folder, "overlay.json");
+  await writeFile(overlay, JSON.stringify({ Replace: replaced }));
+  return overlay;
+}
+
+function told(patched: ReadonlyMap<string, Patched>): readonly string[] {
+  const texts = [...patched.values()].map(({ text }) => text ?? "");
+  const has = (call: string): boolean => texts.some((text) => text.includes(`raftlab.${call}(`));
+  const missing = [...patched.values()].flatMap((each) => each.missing);
+  if (!has("RaftLabApply")) {
+    missing.push("Applied entries are not recorded: the tester has no loop over applyCh.");
+  }
+  if (!has("RaftLabStart")) {
+    missing.push(
+      "Calls of Start are not recorded: no struct Raft has both a persister and the lab's method Start.",
+    );
+  }
+  if (!has("RaftLabMade")) {
+    missing.push(
+      "Make is not recorded, so a node that hangs may go unnoticed: no function Make has the lab's parameters and makes a struct Raft with a persister.",
+    );
+  }
+  return missing;
+}

@@ -1,0 +1,24 @@
+import { framesIn, type Frame } from "./goroutines.ts";
+
+/** Why virtual time has ended a test that could not go on. `go/runtime/standstill.go` prints it. */
+export interface Standstill {
+  readonly kind: "deadlock" | "endless loop" | "too many goroutines";
+  /** Such as `deadlock: the test has waited for 35 s`. */
+  readonly words: string;
+  /** The stack of the test that waits, or of the goroutine that loops; empty if Go could not get it. */
+  readonly frames: readonly Frame[];
+}
+
+const kinds = ["deadlock", "endless loop", "too many goroutines"] as const;
+const speaker = "Raft Lab: ";
+
+/** Finds the report in the last lines of a program's output; undefined if the program has ended otherwise. */
+export function standstillIn(lines: readonly string[]): Standstill | undefined {
+  const kindOf = (line: string) => kinds.find((kind) => line.startsWith(`${speaker}${kind}: `));
+  const at = lines.findLastIndex((line) => kindOf(line) !== undefined);
+  const line = lines[at]?.trimEnd() ?? "";
+  const kind = kindOf(line);
+  if (kind === undefined) return undefined;
+  const words = line.slice(speaker.length).replace(/\.$/, "");
+  return { kind, words, frames: framesIn(lines.slice(at + 1)) };
+}

@@ -1,0 +1,183 @@
+import { mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, relative, sep } from "node:path";
+import type { Finding } from "../../../rules/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { findCorrections } from "../../translation/index.ts";
+import { Builds } from "../running/builds.ts";
+import { Diagnoses } from "../diagnosis/diagnoses.ts";
+import { FaultFinder } from "../faults/fault-finder.ts";
+import { followFile } from "./follow-file.ts";
+import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
+import { readStackSource } from "../faults/stack-source.ts";
+import { labIn, type Lab } from "../lab/lab.ts";
+import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
+import { recordingName, runTests, type Order, type Ran } from "../running/run-tests.ts";
+import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
+import { readerFor } from "./service-reader.ts";
+import { readStudentCode } from "../lab/student-code.ts";
+import { runProgram } from "../running/test-program.ts";
+import { TesterOutput } from "../output/tester-output.ts";
+import { runSeed } from "../running/virtual-program.ts";
+
+/** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
+const largestRecording = 1024 * 1024 * 1024;
+
+/** It stands in place of the tester's own words. */
+const hangVerdict = "a hanging node, so Raft Lab stopped it and ran no later test";
+
+/**
+ * Runs tests of the lab with `go test`, and records what happens in them. It writes only to a temporary
+ * folder, which it removes at the end. The student's folder does not change.
+ *
+ * Tests that run again and again start sooner with `builds`, which keeps what Go has built.
+ */
+export async function recordTests(options: RecordOptions, builds?: Builds): Promise<RecordedTests> {
+  const lab = await labIn(options.folder);
+  const { seed } = options;
+  const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-record-")));
+  const own = seed === undefined ? undefined : new Builds();
+  try {
+    const settings = await goEnvironment({ ...options, folder: lab.folder });
+    const { environment: ofGo } = settings;
+    const start = await starterFor(lab, folder, { ...options, environment: ofGo }, builds ?? own);
+    const recording = join(folder, recordingName);
+    await writeFile(recording, "");
+    const output = new TesterOutput();
+    const tests = new TestList();
+    const findings: Finding[] = [];
+    const code = await readStudentCode([lab.raftFolder], lab.folder);
+    const withService =
+      lab.serviceFolders.length === 0
+        ? undefined
+        : await readStudentCode([lab.raftFolder, ...lab.serviceFolders], lab.folder);
+    const diagnoses = new Diagnoses(code, withService);
+    const faults = new FaultFinder(await readStackSource(lab));
+    const reader = readerFor(lab, options.group, {
+      faults,
+      source: {
+        raft: code,
+        all: withService ?? code,
+        tests: relative(lab.root, lab.folder).replaceAll(sep, "/"),
+      },
+      onEvent: (event) => {
+        tests.take(event);
+        diagnoses.take(event);
+        options.onEvent?.(event);
+      },
+      onFinding: (found) => {
+        if (!isReported(found, seed?.faults ?? "own")) return;
+        const finding = diagnoses.note(found);
+        findings.push(finding);
+        options.onFinding?.(finding);
+      },
+      verdictOf: (test) => output.verdictOf(test),
+      corrections: await findCorrections(lab.folder),
+    });
+    let isOver = false;
+    // If we cannot read the recording, we stop the tests, because nobody can use their result.
+    const stopping = new AbortController();
+    const signals = [stopping.signal, ...(options.signal === undefined ? [] : [options.signal])];
+    const environment = {
+      ...settings.environment,
+      RAFTLAB_RECORDING: recording,
+      RAFTLAB_LIMIT: String(options.largestRecording ?? largestRecording),
+    };
+    const onOutput = (text: string) => {
+      output.add(text);
+      faults.read(text);
+      options.onOutput?.(text);
+    };
+    const signal = AbortSignal.any(signals);
+    const run = start({ go: options.go, environment, signal, onOutput }).finally(() => {
+      isOver = true;
+    });
+    const reading = followFile(
+      recording,
+      () => isOver,
+      (piece) => reader.take(piece),
+      (isIdle) => {
+        // The trace of a seed must not depend on how fast we read. Its program ends by itself if a node hangs.
+        if (seed !== undefined) return;
+        if (isIdle) reader.flush();
+        // Only now have we read everything, so the node that hangs belongs to the test that is running.
+        if (reader.isHopeless) stopping.abort(hangVerdict);
+      },
+      options.rest,
+    ).finally(() => stopping.abort());
+    // Wait for both, even if one of them fails: after this, the folder is removed.
+    await Promise.allSettled([run, reading]);
+    const { exitCode: ownCode, missing } = await run;
+    await reading;
+    const hasHung = ownCode === null && signal.reason === hangVerdict;
+    if (hasHung) onOutput(`The test ended with ${hangVerdict}.\n`);
+    const exitCode = hasHung ? 1 : ownCode;
+    const lastWords = hasHung ? hangVerdict : output.lastWords;
+    reader.end(exitCode === null || exitCode === 0 ? null : lastWords);
+    const recorded = {
+      exitCode,
+      tests: tests.list(output.failed),
+      messages: reader.messages,
+      missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
+      findings,
+      diagnoses: diagnoses.list(output.failed, (test) => output.verdictOf(test)),
+    };
+    return seed === undefined ? recorded : verdictOnSeed(seed, recorded, output, diagnoses);
+  } finally {
+    await own?.close();
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Builds what can be built in advance, and answers how the tests are started. */
+async function starterFor(
+  lab: Lab,
+  folder: string,
+  options: RecordOptions,
+  builds: Builds | undefined,
+): Promise<(order: Order) => Promise<Ran>> {
+  const { seed } = options;
+  if (seed === undefined) {
+    const program = await builds?.programFor(lab, options);
+    return (order) =>
+      program === undefined
+        ? runTests(lab, folder, options, order)
+        : runProgram(program, lab, folder, order);
+  }
+  const build = await builds?.virtualFor(lab, options);
+  if (build?.kind !== "ready") {
+    throw new Error(build?.kind === "unavailable" ? build.why : "the tests cannot be built");
+  }
+  return async (order) => {
+    const environment = { RAFTLAB_INSIGHT: "1", ...order.environment };
+    const ran = await runSeed(build.program, lab, seed, folder, { ...order, environment });
+    options.onSchedule?.(ran.schedule);
+    return ran;
+  };
+}
+
+/** The tests in the trace, and how each one ended. */
+class TestList {
+  readonly #tests: { name: string; outcome: RecordedTest["outcome"]; from: number; to: number }[] =
+    [];
+
+  take(event: TraceEvent): void {
+    const last = this.#tests.at(-1);
+    if (last?.outcome === "unfinished") last.to = event.time;
+    if (event.kind === "testBegan") {
+      const { name, time } = event;
+      this.#tests.push({ name, outcome: "unfinished", from: time, to: time });
+    }
+    if (event.kind === "testEnded" && last !== undefined) last.outcome = event.outcome;
+  }
+
+  /**
+   * The tests with their outcomes. A test counts as failed if Go says so, because Go may find a data race
+   * only after the test has ended.
+   */
+  list(failed: ReadonlySet<string>): readonly RecordedTest[] {
+    return this.#tests.map(({ name, outcome, from, to }) => {
+      return { name, outcome: failed.has(name) ? "failed" : outcome, millis: to - from };
+    });
+  }
+}

@@ -1,0 +1,237 @@
+import type { Millis } from "../../../raft/index.ts";
+import type { Finding } from "../../../rules/index.ts";
+import { ObservedChecker, type ProgramFault } from "../../../rules/observed/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import {
+  TraceWriter,
+  type Corrections,
+  type Insight,
+  type ObservedFact,
+  type ObservedState,
+} from "../../translation/index.ts";
+import { FaultFinder } from "../faults/fault-finder.ts";
+import type { Sight } from "../faults/hang-watch.ts";
+import { InsightReader, type InsightSource } from "../records/insight-reader.ts";
+import { isRawInsight } from "../records/insight-records.ts";
+import { Interpreter } from "../records/interpreter.ts";
+import { RecordDecoder, type RawRecord } from "../records/records.ts";
+import { complaintsIn } from "../output/tester-output.ts";
+
+export interface ReaderOptions {
+  readonly onEvent: (event: TraceEvent) => void;
+  readonly onFinding: (finding: Finding) => void;
+  /** What the tester printed about a failed test; undefined if it has not printed it yet. */
+  readonly verdictOf: (test: string) => string | undefined;
+  readonly corrections?: Corrections;
+  readonly source?: InsightSource;
+  /** Finds hangs, panics and data races. The caller gives it the output of the tests. */
+  readonly faults?: FaultFinder;
+  /**
+   * True for a lab on top of Raft. Its clients send the same command several times. Its tester's complaints
+   * are about the service, even if they have the words of the Raft lab's tester.
+   */
+  readonly isOfService?: boolean;
+}
+
+/**
+ * The trace event of a sent message must say when the message arrives, but the recording shows the arrival
+ * only later. So we hold each fact back until the recording is this much further. The tester's network
+ * delays a request by less than that.
+ */
+const lookahead: Millis = 40;
+
+/** Go reports a panic or a data race only after the end of the test. So that end is held back this long. */
+const aftermath: Millis = 100;
+
+interface Seen {
+  readonly kind: "insight";
+  readonly insight: Insight;
+}
+
+/** Reads a recording piece by piece while the tests write it, and reports events and findings at once. */
+export class RecordingReader {
+  readonly #options: ReaderOptions;
+  readonly #decoder = new RecordDecoder();
+  readonly #interpreter: Interpreter;
+  readonly #insight: InsightReader;
+  readonly #writer: TraceWriter;
+  readonly #rules: ObservedChecker;
+  readonly #faults: FaultFinder;
+  /** The test that is running. */
+  #test: string | null = null;
+  #isDamaged = false;
+  #isFull = false;
+  readonly #unjudged = new Set<string>();
+  #waiting: (ObservedFact | ((Sight | Seen) & { readonly time: Millis }))[] = [];
+  /** How many of the facts in `#waiting` have been passed on. */
+  #told = 0;
+
+  constructor(options: ReaderOptions) {
+    this.#options = options;
+    this.#interpreter = new Interpreter(options.corrections);
+    this.#insight = new InsightReader(options.source);
+    this.#faults = options.faults ?? new FaultFinder();
+    this.#writer = new TraceWriter(options.onEvent, options.isOfService);
+    this.#rules = new ObservedChecker(options.onFinding, (node) => this.#writer.logOf(node));
+  }
+
+  get messages(): number {
+    return this.#interpreter.messages;
+  }
+
+  /** False if the recording has reached its size limit, or is damaged. */
+  get isWhole(): boolean {
+    return !this.#isFull && !this.#isDamaged;
+  }
+
+  /** Whether a node hangs, and the test will not end by itself. */
+  get isHopeless(): boolean {
+    return this.#faults.isHopeless;
+  }
+
+  /** What we could not understand in the recording, as sentences for the user. */
+  get missing(): readonly string[] {
+    const damage = "The recording is damaged, perhaps by a full disk. The rest is not shown.";
+    return [
+      ...this.#interpreter.missing,
+      ...this.#insight.missing,
+      ...(this.#isDamaged ? [damage] : []),
+    ];
+  }
+
+  /** Why the rules have got some saved states without their logs, as sentences for the user. */
+  get unjudged(): readonly string[] {
+    return [...this.#unjudged];
+  }
+
+  /** Yields after each record, so that the caller can pause. */
+  *take(piece: Buffer): Generator<void, void> {
+    for (const record of this.#recordsIn(piece)) {
+      this.takeRecord(record);
+      yield;
+    }
+  }
+
+  takeRecord(record: RawRecord): void {
+    this.#isFull ||= record.kind === "full";
+    this.#waiting.push(...this.#interpreter.take(record));
+    if (record.kind === "made" || record.kind === "stacks") {
+      this.#waiting.push({ ...record, time: this.#interpreter.time });
+    }
+    const insight = isRawInsight(record) && this.#insight.take(record, this.#interpreter);
+    if (insight) this.#waiting.push({ kind: "insight", insight, time: this.#interpreter.time });
+    this.#tell((this.#waiting.at(-1)?.time ?? 0) - lookahead);
+  }
+
+  /**
+   * After a damaged record, the rest of the recording cannot be read. The test goes on, and its result is
+   * still reported.
+   */
+  *#recordsIn(piece: Buffer): Generator<RawRecord, void> {
+    if (this.#isDamaged) return;
+    const records = this.#decoder.take(piece);
+    for (;;) {
+      let next;
+      try {
+        next = records.next();
+      } catch {
+        this.#isDamaged = true;
+        return;
+      }
+      if (next.done === true) return;
+      yield next.value;
+    }
+  }
+
+  /**
+   * Passes on all facts that wait, with as much as we know so far. Called when no record has come
+   * for a while.
+   */
+  flush(): void {
+    this.#tell(Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Called when the tests are over. If `go test` has failed, `words` is the last thing that the program
+   * printed, and a test that has not ended counts as failed. Otherwise `words` is null.
+   */
+  end(words: string | null): void {
+    this.#tell(Number.POSITIVE_INFINITY, true);
+    if (words === null || this.#test === null) return;
+    const [time, name] = [this.#writer.lastTime, this.#test];
+    const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
+    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...this.#verdict(words) });
+  }
+
+  #take(fact: ObservedFact): void {
+    if (fact.kind === "testBegan") this.#test = fact.name;
+    if (fact.kind === "testEnded") this.#test = null;
+    this.#writer.take(fact);
+    if (fact.kind === "saved") this.#noteUnjudged(fact.state);
+    this.#faults.take(fact);
+    const event = eventOf(fact) ?? this.#writer.last;
+    if (event !== undefined) this.#rules.take(fact, event);
+  }
+
+  /** The nodes of a test that is over may still print. */
+  #show(insight: Insight, time: Millis): void {
+    if (this.#test !== null) this.#writer.show(insight, time);
+  }
+
+  #noteUnjudged({ log, placed }: ObservedState): void {
+    if (placed !== undefined || log?.length === 0) return;
+    this.#unjudged.add(
+      log === undefined
+        ? "Raft Lab has found no log in some saved states, so the rules about saved entries did not judge them."
+        : "Raft Lab cannot tell at which index some saved logs begin, so the rules about saved entries did not judge them.",
+    );
+  }
+
+  #tell(until: Millis, isEnd = false): void {
+    for (; this.#told < this.#waiting.length; this.#told++) {
+      const fact = this.#waiting[this.#told];
+      if (fact === undefined || fact.time > until) break;
+      if (fact.kind === "made" || fact.kind === "stacks") this.#faults.see(fact);
+      else if (fact.kind === "insight") this.#show(fact.insight, fact.time);
+      else if (fact.kind !== "testEnded") this.#take(fact);
+      else if (!this.#tellEnd(fact, isEnd)) break;
+    }
+    if (this.#told < mostTold && this.#told < this.#waiting.length) return;
+    this.#waiting = this.#waiting.slice(this.#told);
+    this.#told = 0;
+  }
+
+  /** Passes on the end of a test. Returns false if Go may still print something about the test. */
+  #tellEnd(fact: Extract<ObservedFact, { readonly kind: "testEnded" }>, isEnd: boolean): boolean {
+    if (!isEnd && (this.#waiting.at(-1)?.time ?? 0) < fact.time + aftermath) return false;
+    const text = this.#options.verdictOf(fact.name);
+    // The tester prints the reason a moment after the test has ended.
+    if (!isEnd && fact.hasFailed && text === undefined) return false;
+    const isLast =
+      isEnd && !this.#waiting.slice(this.#told).some(({ kind }) => kind === "testBegan");
+    const faults = this.#faults.end(fact.name, { isLast });
+    // If the goroutine of the test panics, Go ends the test before it counts it as failed.
+    const hasFailed = fact.hasFailed || faults.some(isPanic);
+    this.#take({ ...fact, hasFailed, faults, ...this.#verdict(hasFailed ? (text ?? "") : "") });
+    return true;
+  }
+
+  #verdict(text: string) {
+    return { text, complaints: this.#options.isOfService === true ? [] : complaintsIn(text) };
+  }
+}
+
+/**
+ * Facts that were passed on are removed only from time to time, because each removal copies all facts
+ * that still wait.
+ */
+const mostTold = 1024;
+
+function isPanic(fault: ProgramFault): boolean {
+  return fault.kind === "panic" || (fault.kind === "hiddenFields" && fault.hasPanicked);
+}
+
+function eventOf(fact: ObservedFact): TraceEvent | undefined {
+  if (fact.kind === "called") return fact.call.requestEvent;
+  return fact.kind === "answered" ? fact.call.replyEvent : undefined;
+}

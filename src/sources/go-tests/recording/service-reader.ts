@@ -1,0 +1,178 @@
+import type { Finding } from "../../../rules/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { FaultFinder } from "../faults/fault-finder.ts";
+import { Groups } from "../records/groups.ts";
+import type { Lab } from "../lab/lab.ts";
+import { isRawInsight } from "../records/insight-records.ts";
+import { RecordingReader, type ReaderOptions } from "./recording-reader.ts";
+import type { RawRecord } from "../records/records.ts";
+
+const limits =
+  "In a lab on top of Raft, Raft Lab checks your Raft, and notices if your service hangs or panics. It does not check what your service answers.";
+
+/** The reader that fits the lab. In a sharded lab, `group` makes the trace; the first one by default. */
+export function readerFor(
+  lab: Lab,
+  group: string | undefined,
+  options: ReaderOptions & { readonly faults: FaultFinder },
+): RecordingReader {
+  if (lab.raftFolder === lab.folder) return new RecordingReader(options);
+  const [first] = lab.groups;
+  return new ServiceReader(options, first && (group ?? first));
+}
+
+/**
+ * Reads the recording of a lab on top of Raft. The events of one group make the trace. Each other group has
+ * a reader of its own, which only reports findings.
+ */
+export class ServiceReader extends RecordingReader {
+  readonly #common: Pick<ReaderOptions, "corrections" | "verdictOf">;
+  readonly #faults: FaultFinder;
+  readonly #shown: string | undefined;
+  readonly #others: OtherFindings;
+  readonly #names = new Set<string>();
+  readonly #missing = new Set<string>();
+  /** Undefined before the first test. */
+  #test: { readonly began: RawRecord; readonly groups: Groups } | undefined;
+  #tests = 0;
+  #readers = new Map<string, RecordingReader>();
+  #otherMessages = 0;
+
+  /** `shown` is the group for the trace; undefined if the lab has only one. */
+  constructor(
+    options: ReaderOptions & { readonly faults: FaultFinder },
+    shown: string | undefined,
+  ) {
+    const others = new OtherFindings(options.onFinding);
+    super({
+      ...options,
+      isOfService: true,
+      onEvent: (event) => {
+        options.onEvent(event);
+        others.follow(event);
+      },
+      onFinding: (found) => options.onFinding(shown === undefined ? found : named(found, shown)),
+    });
+    const { corrections, verdictOf } = options;
+    this.#common = { verdictOf, ...(corrections && { corrections }) };
+    [this.#shown, this.#others, this.#faults] = [shown, others, options.faults];
+  }
+
+  override get messages(): number {
+    return super.messages + this.#otherMessages;
+  }
+
+  override get isHopeless(): boolean {
+    return super.isHopeless || [...this.#readers.values()].some((reader) => reader.isHopeless);
+  }
+
+  override get missing(): readonly string[] {
+    if (this.#tests === 0) return super.missing;
+    const gaps = [...super.missing, ...this.unjudged, ...this.#missing];
+    return [...new Set([...gaps, limits, ...this.#groupsText()])];
+  }
+
+  override takeRecord(record: RawRecord): void {
+    if (record.kind === "network") {
+      this.#endOthers(null);
+      const groups = new Groups(this.#shown ?? "", this.#shown !== undefined);
+      this.#test = { began: record, groups };
+      this.#tests++;
+    }
+    if (record.kind === "network" || record.kind === "testEnded" || record.kind === "full") {
+      for (const reader of this.#readers.values()) reader.takeRecord(record);
+      return super.takeRecord(record);
+    }
+    if (this.#test === undefined) return;
+    const { process, micros } = record;
+    for (const { group, happening } of this.#test.groups.take(record)) {
+      const isInsight = isRawInsight(happening);
+      if (!isInsight) this.#names.add(group);
+      const own = { ...happening, process, micros };
+      if (group === (this.#shown ?? "")) super.takeRecord(own);
+      else if (!isInsight) this.#readerOf(group, this.#test.began).takeRecord(own);
+    }
+  }
+
+  override flush(): void {
+    super.flush();
+    for (const reader of this.#readers.values()) reader.flush();
+  }
+
+  override end(words: string | null): void {
+    this.#endOthers(words);
+    super.end(words);
+  }
+
+  #readerOf(group: string, began: RawRecord): RecordingReader {
+    const known = this.#readers.get(group);
+    if (known !== undefined) return known;
+    const test = this.#tests;
+    const reader = new RecordingReader({
+      ...this.#common,
+      isOfService: true,
+      faults: this.#faults.forOtherGroup(),
+      onEvent() {},
+      onFinding: (found) => this.#others.add(named(found, group), test),
+    });
+    reader.takeRecord(began);
+    this.#readers.set(group, reader);
+    return reader;
+  }
+
+  #endOthers(words: string | null): void {
+    for (const reader of this.#readers.values()) {
+      reader.end(words);
+      this.#otherMessages += reader.messages;
+      for (const sentence of reader.unjudged) this.#missing.add(sentence);
+    }
+    this.#readers = new Map();
+    for (const group of this.#test?.groups.remade ?? []) {
+      this.#missing.add(
+        `The tester made group ${group} again, with empty disks. The rest of that test does not check this group.`,
+      );
+    }
+  }
+
+  #groupsText(): readonly string[] {
+    if (this.#shown === undefined) return [];
+    const all = `These groups were checked: ${[...this.#names].join(", ") || "none"}.`;
+    return this.#names.has(this.#shown)
+      ? [`The run shows group ${this.#shown}. ${all}`]
+      : [`The run shows no node, because the tests have no group ${this.#shown}. ${all}`];
+  }
+}
+
+function named(finding: Finding, group: string): Finding {
+  // A panic or a data race whose node is not known may be in any group.
+  if (finding.node === undefined && finding.clues?.[0]?.kind === "line") return finding;
+  return { ...finding, text: `Group ${group}: ${finding.text}` };
+}
+
+/** The trace lacks the events of the other groups. So their findings move to its newest event in their test. */
+class OtherFindings {
+  readonly #onFinding: (finding: Finding) => void;
+  #waiting: readonly { readonly finding: Finding; readonly test: number }[] = [];
+  #last: TraceEvent | undefined;
+  #tests = 0;
+
+  constructor(onFinding: (finding: Finding) => void) {
+    this.#onFinding = onFinding;
+  }
+
+  follow(event: TraceEvent): void {
+    this.#last = event;
+    if (event.kind !== "testBegan") return;
+    this.#tests++;
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    for (const { finding, test } of waiting) this.add(finding, test);
+  }
+
+  /** `test` counts the tests from 1. */
+  add(finding: Finding, test: number): void {
+    if (this.#last !== undefined && test <= this.#tests) {
+      this.#onFinding({ ...finding, at: this.#last, because: [] });
+    } else this.#waiting = [...this.#waiting, { finding, test }];
+  }
+}

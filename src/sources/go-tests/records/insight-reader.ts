@@ -1,0 +1,114 @@
+import { posix } from "node:path";
+import { stripVTControlCharacters } from "node:util";
+import { unreachable } from "../../../raft/index.ts";
+import type { NodeNumber } from "../../../rules/observed/index.ts";
+import type { IndexCounting, Insight } from "../../translation/index.ts";
+import { ConstantNames } from "./constant-names.ts";
+import type { CodeLine, RawInsight } from "./insight-records.ts";
+import { StudentCode, type StudentFunction } from "../lab/student-code.ts";
+
+/** The source that names the values of variables and the lines that print. */
+export interface InsightSource {
+  readonly raft: StudentCode;
+  /** In a lab on top of Raft, this has the service, too. */
+  readonly all: StudentCode;
+  /** The path to the folder of the tests, from the folder that holds the lab's packages. */
+  readonly tests: string;
+}
+
+interface Cluster {
+  readonly counting: IndexCounting;
+  isRunning(node: NodeNumber): boolean;
+}
+
+const noCode = new StudentCode(new Map());
+
+/** Puts the prints and the variables of a recording into the student's words. */
+export class InsightReader {
+  readonly #source: InsightSource;
+  readonly #missing: string[] = [];
+  /** Whether each line that has printed only passes a text on. */
+  readonly #isWrapper = new Map<string, boolean>();
+  #names: ConstantNames | undefined;
+
+  constructor(source: InsightSource = { raft: noCode, all: noCode, tests: "" }) {
+    this.#source = source;
+  }
+
+  /** The limits that were reached, as sentences for the user. */
+  get missing(): readonly string[] {
+    return this.#missing;
+  }
+
+  take(record: RawInsight, cluster: Cluster): Insight | undefined {
+    switch (record.kind) {
+      case "printed": {
+        const { node } = record;
+        const [text, place] = [plainText(record.text), this.#placeOf(record.callers)];
+        if (text === "" || place === undefined) return undefined;
+        const isLeftOver = record.isLeftOver || (node !== null && !cluster.isRunning(node));
+        return { kind: "printed", node, isLeftOver, text, ...place };
+      }
+      case "changed": {
+        const { node, values } = record;
+        if (!cluster.isRunning(node)) return undefined;
+        const names = (this.#names ??= new ConstantNames(this.#source.raft.code));
+        // A variable may go and come in one record, if two roles have a field of one name.
+        const texts = new Map(values.map((value) => [value.name, names.textOf(value)]));
+        const changes = [...texts].map(([name, text]) => [name, text || null] as const);
+        return { kind: "variablesChanged", node, changes, counting: cluster.counting };
+      }
+      case "limit": {
+        const count = record.count.toLocaleString("en-US");
+        this.#missing.push(
+          record.of === "prints"
+            ? `The run shows only the first ${count} prints. The output has them all.`
+            : `The run shows only the first ${count} changes of your variables, and no variables after them.`,
+        );
+        return record.of === "prints" ? undefined : { kind: "variablesEnded" };
+      }
+      default:
+        return unreachable(record);
+    }
+  }
+
+  /** The innermost line that does more than pass a text on. */
+  #placeOf(callers: readonly CodeLine[]): CodeLine | undefined {
+    const { tests } = this.#source;
+    const places = callers.map(({ file, line }) => {
+      return { file: posix.relative(`/${tests}`, `/${file}`), line };
+    });
+    return places.find((place) => !this.#passesOn(place)) ?? places[0];
+  }
+
+  #passesOn({ file, line }: CodeLine): boolean {
+    const key = `${file}:${line}`;
+    let isWrapper = this.#isWrapper.get(key);
+    if (isWrapper === undefined) {
+      const { files, functions } = this.#source.all;
+      const owner = functions.find((each) => {
+        return each.file === file && each.lines.some(({ number }) => number === line);
+      });
+      // Another package, such as a logger or labgob, prints on behalf of its caller.
+      const isForeign = file.includes("/") && !files.includes(file) && !file.includes("/tester1/");
+      isWrapper = isForeign || (owner !== undefined && isPrinter(owner));
+      this.#isWrapper.set(key, isWrapper);
+    }
+    return isWrapper;
+  }
+}
+
+/** Whether a function is like `DPrintf`: it takes any values, or it takes a text and has the name of a printer. */
+function isPrinter({ name, parameters }: StudentFunction): boolean {
+  const types = parameters.map(({ type }) => type);
+  if (types.some((type) => /^\.\.\. ?(?:interface|any$|string$)/.test(type))) return true;
+  if (name === "Write") return types.join() === "[]byte";
+  return types.includes("string") && /print|debug|trace|info|warn|log|say|assert/i.test(name);
+}
+
+/** Without colours, and without the date that Go's package `log` puts first: the event has its moment. */
+function plainText(text: string): string {
+  return stripVTControlCharacters(text)
+    .replace(/^(?:\d{4}\/\d\d\/\d\d )?(?:\d\d:\d\d:\d\d(?:\.\d{6})? )?/, "")
+    .trimEnd();
+}

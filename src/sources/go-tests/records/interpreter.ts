@@ -1,0 +1,263 @@
+import { unreachable, type Millis } from "../../../raft/index.ts";
+import {
+  Conventions,
+  isFields,
+  noCorrections,
+  type IndexCounting,
+  type ObservedCall,
+  type ObservedFact,
+  type ObservedHappened,
+} from "../../translation/index.ts";
+import { GobDecoder } from "./gob.ts";
+import type { RawRecord } from "./records.ts";
+import { numberIn, Wiring } from "./wiring.ts";
+
+interface OpenCall {
+  readonly call: ObservedCall;
+  /** The life of each node when the call was sent. A node begins a new life each time it starts. */
+  readonly lives: { readonly from: number; readonly to: number };
+}
+
+/** Turns records into facts. It finds out which node calls which, and gives the calls the paper's names. */
+export class Interpreter {
+  readonly #gob = new GobDecoder();
+  readonly #missing = new Set<string>();
+  readonly #conventions: Conventions;
+  #wiring = new Wiring();
+  #calls = new Map<number, OpenCall>();
+  /** The number of each node's life. It is negative while the node is down. */
+  #lives = new Map<number, number>();
+  /**
+   * True once a `node` record has come. Then these records say when a node starts, and calls of
+   * AddServer do not.
+   */
+  #knowsNodes = false;
+  #tester: number | undefined;
+  #start: number | undefined;
+  #time: Millis = 0;
+  #messages = 0;
+
+  constructor(corrections = noCorrections) {
+    this.#conventions = new Conventions(corrections);
+  }
+
+  /** How many requests nodes have sent to each other. */
+  get messages(): number {
+    return this.#messages;
+  }
+
+  /** The time of the last record. */
+  get time(): Millis {
+    return this.#time;
+  }
+
+  /** What we could not understand in the records, as sentences for the user. */
+  get missing(): readonly string[] {
+    return [...this.#missing, ...this.#conventions.missing];
+  }
+
+  get counting(): IndexCounting {
+    return this.#conventions.counting;
+  }
+
+  isRunning(node: number): boolean {
+    return this.#lifeOf(node) > 0;
+  }
+
+  take(record: RawRecord): readonly ObservedFact[] {
+    this.#start ??= record.micros;
+    // Time must not go back, but several processes write records, and the wall clock may be set back.
+    this.#time = Math.max(this.#time, (record.micros - this.#start) / 1000);
+    const time = this.#time;
+    return this.#happened(record).map((happened) => {
+      // Most facts are about calls, and a spread takes much longer.
+      if ("call" in happened) return { time, kind: happened.kind, call: happened.call };
+      return { time, ...happened };
+    });
+  }
+
+  #happened(record: RawRecord): readonly ObservedHappened[] {
+    switch (record.kind) {
+      case "network":
+        // Since 2026 each server is a process of its own and makes a network, too. Only the tester's
+        // network connects the nodes, so we ignore the others.
+        this.#tester ??= record.process;
+        return record.process === this.#tester ? this.#begin(record.test) : [];
+      case "testEnded":
+        return [
+          {
+            kind: "testEnded",
+            name: record.test,
+            hasFailed: record.hasFailed,
+            text: "",
+            complaints: [],
+          },
+        ];
+      case "control":
+        if (record.process !== this.#tester) return [];
+        return this.#control(record.method, record.values);
+      case "node":
+        this.#knowsNodes = true;
+        this.#wiring.own(record.node, record.ends);
+        return this.#appear(record.node, record.ends.length);
+      case "member":
+        // `Groups` turns this record into a `node` record.
+        return [];
+      case "call":
+        return record.process === this.#tester ? this.#call(record) : [];
+      case "arrived":
+      case "answered":
+      case "returned":
+        return record.process === this.#tester ? this.#follow(record) : [];
+      case "service":
+        return this.#lifeOf(record.happened.node) > 0 ? [record.happened] : [];
+      case "saved": {
+        const { node, data } = record;
+        if (this.#lifeOf(node) <= 0) return [];
+        const state = this.#conventions.state(this.#gob.values(data) ?? [], data.stream);
+        return [{ kind: "saved", node, state }];
+      }
+      case "applied": {
+        const { node, index, command, snapshot } = record;
+        if (this.#lifeOf(node) <= 0) return [];
+        if (command !== null && record.isSummary === true) {
+          return [{ kind: "applied", node, index, command, isSummary: true }];
+        }
+        if (command !== null) this.#conventions.counting.applied(node, index, command);
+        else if (snapshot !== null) this.#conventions.counting.restored(node, snapshot.index);
+        if (command !== null) return [{ kind: "applied", node, index, command }];
+        return snapshot === null ? [] : [{ kind: "restored", node, ...snapshot }];
+      }
+      case "made":
+      case "stacks":
+      case "printed":
+      case "changed":
+      case "limit":
+        return [];
+      case "full":
+        this.#missing.add(
+          "The recording reached its size limit. It does not show what happened after that.",
+        );
+        return [];
+      default:
+        return unreachable(record);
+    }
+  }
+
+  #begin(name: string): readonly ObservedHappened[] {
+    this.#gob.forget();
+    this.#conventions.beginTest();
+    this.#wiring = new Wiring();
+    this.#calls = new Map();
+    this.#lives = new Map();
+    return [{ kind: "testBegan", name }];
+  }
+
+  #control(
+    method: string,
+    [first = "", second = ""]: readonly string[],
+  ): readonly ObservedHappened[] {
+    switch (method) {
+      case "Connect":
+        this.#wiring.connect(first, second);
+        return [];
+      case "Enable": {
+        const isWhole = second === "true";
+        const link = this.#wiring.enable(first, isWhole);
+        return link === undefined ? [] : [{ kind: "linkChanged", ...link, isWhole }];
+      }
+      case "AddServer": {
+        const node = numberIn(first);
+        if (node === undefined) return [];
+        this.#wiring.add(node);
+        if (this.#knowsNodes) return [];
+        return this.#appear(node, this.#wiring.ownFresh(node));
+      }
+      case "DeleteServer": {
+        const node = numberIn(first);
+        if (node === undefined) return [];
+        this.#wiring.remove(node);
+        return this.#crash(node);
+      }
+      default:
+        return [];
+    }
+  }
+
+  #appear(node: number, members: number): readonly ObservedHappened[] {
+    const crashed = this.#crash(node);
+    this.#lives.set(node, 1 - this.#lifeOf(node));
+    return [...crashed, { kind: "appeared", node, members }];
+  }
+
+  #crash(node: number): readonly ObservedHappened[] {
+    const life = this.#lifeOf(node);
+    if (life <= 0) return [];
+    this.#lives.set(node, -life);
+    return [{ kind: "crashed", node }];
+  }
+
+  #lifeOf(node: number): number {
+    return this.#lives.get(node) ?? 0;
+  }
+
+  #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly ObservedHappened[] {
+    const route = this.#wiring.route(record.end);
+    if (route === undefined || route.from === route.to) return [];
+    // A crashed node may still run for a moment, but no other node receives its calls.
+    if (this.#lifeOf(route.from) < 0) return [];
+    const [value] = this.#gob.values(record.data) ?? [];
+    const values = isFields(value) ? value : {};
+    const method = record.method.slice(record.method.lastIndexOf(".") + 1);
+    const { from, to, barrier } = route;
+    const read = this.#conventions.request({ from, to, method }, values, record.data.stream);
+    this.#messages++;
+    if (read === undefined) return [];
+    const { request, shown } = read;
+    const call: ObservedCall = {
+      from,
+      to,
+      barrier,
+      method,
+      sent: this.#time,
+      values,
+      request,
+      shown,
+    };
+    const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
+    this.#calls.set(record.id, { call, lives });
+    return [{ kind: "called", call }];
+  }
+
+  #follow(
+    record: Extract<RawRecord, { readonly kind: "arrived" | "answered" | "returned" }>,
+  ): readonly ObservedHappened[] {
+    const open = this.#calls.get(record.id);
+    if (open === undefined) return [];
+    const { call, lives } = open;
+    // A handler may still run after its node has crashed. Its answer no longer counts.
+    const isGone = this.#lifeOf(call.to) !== lives.to;
+    switch (record.kind) {
+      case "arrived":
+        if (isGone) return [];
+        call.arrived = this.#time;
+        break;
+      case "answered": {
+        if (isGone) return [];
+        call.answered = this.#time;
+        const [values] = this.#gob.values(record.data) ?? [];
+        if (record.isOk && isFields(values)) {
+          const { term, isGranted } = this.#conventions.reply(call, values);
+          call.reply = { values, term, isGranted };
+        }
+        break;
+      }
+      case "returned": {
+        const isHeard = record.isOk && this.#lifeOf(call.from) === lives.from;
+        call.returned = { time: this.#time, isOk: isHeard };
+        this.#calls.delete(record.id);
+      }
+    }
+    return [{ kind: record.kind, call }];
+  }
+}

@@ -1,0 +1,96 @@
+import { mkdtemp, realpath, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Lab } from "../lab/lab.ts";
+import type { RecordOptions } from "../request/recording.ts";
+import { sourcesOf, stateOf } from "./sources.ts";
+import { buildTests, type TestProgram } from "./test-program.ts";
+import { buildVirtual, type VirtualBuild } from "./virtual-program.ts";
+
+interface Build {
+  /** The parameters that the tests were built for. */
+  readonly key: string;
+  readonly sources: readonly string[];
+  /** The state of the sources before Go read them. */
+  readonly state: string;
+  /** Undefined if `go test` must build and run the tests itself. */
+  readonly program: TestProgram | undefined;
+}
+
+/**
+ * Keeps the tests that Go has built, because Go links them anew each time `go test` runs. If a source file
+ * has changed, the next run gets a new build. Call `close` after the last run.
+ */
+export class Builds {
+  #latest: Promise<Build | undefined> = Promise.resolve(undefined);
+  #folders: readonly string[] = [];
+  readonly #virtual = new Map<string, Promise<VirtualBuild>>();
+  readonly #virtualFolders: string[] = [];
+
+  /** The tests as their source is now. Undefined if `go test` must build and run them itself. */
+  async programFor(lab: Lab, options: RecordOptions): Promise<TestProgram | undefined> {
+    // Without a shell, we cannot keep what Go builds.
+    if (process.platform === "win32") return undefined;
+    // Runs that begin together wait for the same build.
+    const next = this.#latest.then((latest) => this.#next(latest, lab, options));
+    this.#latest = next.catch(() => undefined);
+    return (await next)?.program;
+  }
+
+  /**
+   * The tests for virtual time, as their source was at the first call. A later change must not count: the seed
+   * that a search has found fails only in the program of that search.
+   */
+  virtualFor(lab: Lab, options: RecordOptions): Promise<VirtualBuild> {
+    const key = JSON.stringify([lab.folder, options.go, options.isRace === true]);
+    const build = this.#virtual.get(key) ?? this.#buildVirtual(lab, options);
+    this.#virtual.set(key, build);
+    return build;
+  }
+
+  /** Removes the programs. */
+  async close(): Promise<void> {
+    await Promise.allSettled([this.#latest, ...this.#virtual.values()]);
+    await this.#keep([]);
+    await removeAll(this.#virtualFolders);
+  }
+
+  async #buildVirtual(lab: Lab, options: RecordOptions): Promise<VirtualBuild> {
+    const folder = await newFolder();
+    this.#virtualFolders.push(folder);
+    return buildVirtual(lab, folder, options);
+  }
+
+  async #next(
+    latest: Build | undefined,
+    lab: Lab,
+    options: RecordOptions,
+  ): Promise<Build | undefined> {
+    const { environment = {}, go, isRace, run, signal } = options;
+    const key = JSON.stringify([lab, environment, go, isRace, run]);
+    if (latest?.key === key && latest.state === (await stateOf(latest.sources))) return latest;
+    const order = { environment, go, signal, onOutput() {} };
+    const sources = await sourcesOf(lab, order);
+    if (sources === undefined) return undefined;
+    const state = await stateOf(sources);
+    const folder = await newFolder();
+    // A run may be about to start the program of the build before.
+    await this.#keep([...this.#folders.slice(-1), folder]);
+    const program = await buildTests(lab, folder, options, order);
+    return signal?.aborted === true ? undefined : { key, sources, state, program };
+  }
+
+  async #keep(folders: readonly string[]): Promise<void> {
+    const old = this.#folders.filter((folder) => !folders.includes(folder));
+    this.#folders = folders;
+    await removeAll(old);
+  }
+}
+
+async function newFolder(): Promise<string> {
+  return realpath(await mkdtemp(join(tmpdir(), "raft-lab-build-")));
+}
+
+async function removeAll(folders: readonly string[]): Promise<void> {
+  await Promise.all(folders.map((folder) => rm(folder, { recursive: true, force: true })));
+}

@@ -1,0 +1,104 @@
+import { stat } from "node:fs/promises";
+import { join } from "node:path";
+import { BuildErrors } from "../output/build-errors.ts";
+import type { Lab } from "../lab/lab.ts";
+import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
+import type { RecordOptions } from "../request/recording.ts";
+import { runProcess, type ProcessRun } from "../lab/run-process.ts";
+import { prepareServers } from "./server-processes.ts";
+
+/** The name of the recording, which the tests write into the temporary folder. */
+export const recordingName = "recording";
+
+export type Order = Pick<ProcessRun, "environment" | "signal"> & {
+  /** The path of the program `go`. */
+  readonly go: string;
+  readonly onOutput: (text: string) => void;
+};
+
+export interface Ran {
+  readonly exitCode: number | null;
+  /** Says what the recording lacks and why, in one sentence for each thing. */
+  readonly missing: readonly string[];
+}
+
+/** Runs the tests with the recorder. If they cannot be built with it, runs them again without it. */
+export async function runTests(
+  lab: Lab,
+  folder: string,
+  options: RecordOptions,
+  order: Order,
+): Promise<Ran> {
+  const { path: overlay, missing } = await writeOverlay(lab, folder);
+  const errors = new BuildErrors(order.onOutput);
+  const onOutput = (text: string): void => errors.take(text);
+  const exitCode = await runOnce(lab, folder, options, overlay, { ...order, onOutput });
+  const isBuilt = errors.text === "" || (await stat(join(folder, recordingName))).size > 0;
+  if (isBuilt || overlay === undefined || exitCode === null || exitCode === 0) {
+    errors.tell();
+    return { exitCode, missing };
+  }
+  const own = new BuildErrors(order.onOutput);
+  const onOwnOutput = (text: string): void => own.take(text);
+  const again = await runOnce(lab, folder, options, await writePlainOverlay(lab, folder), {
+    ...order,
+    onOutput: onOwnOutput,
+  });
+  own.tell();
+  // If the build also fails without the recorder, the mistake is the student's own. Go has printed it.
+  if (own.text !== "") return { exitCode: again, missing };
+  const [, reason = ""] = errors.text.split("\n");
+  const why = `this lab cannot be built with the recorder in it (${reason})`;
+  return { exitCode: again, missing: [...missing, `Nothing is recorded: ${why}.`] };
+}
+
+async function runOnce(
+  lab: Lab,
+  folder: string,
+  options: RecordOptions,
+  overlay: string | undefined,
+  order: Order,
+): Promise<number | null> {
+  const flags = buildFlags(options, overlay);
+  if (lab.shape === "oneProcess") return goTest(lab, options, flags, order);
+  const servers = await prepareServers(lab, folder);
+  const built = await runGo(["build", ...flags, ...servers.build], lab.root, order);
+  if (built !== 0) return built;
+  return goTest(lab, options, [...flags, ...servers.test], order);
+}
+
+/** The flags with which Go builds the tests and the servers. */
+export function buildFlags({ isRace = false }: RecordOptions, overlay: string | undefined) {
+  return [
+    // Nobody debugs this program, and without debug information it is linked sooner.
+    "-ldflags=-w",
+    ...(isRace ? ["-race"] : []),
+    ...(overlay === undefined ? [] : ["-overlay", overlay]),
+  ];
+}
+
+/** Runs `go test`, and answers its exit code; null if it was stopped. */
+export function goTest(
+  lab: Lab,
+  { run }: RecordOptions,
+  flags: readonly string[],
+  order: Order,
+): Promise<number | null> {
+  const environment = { ...order.environment, ...lab.environment };
+  // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
+  const vet = lab.edition === 2018 ? ["-vet=off"] : [];
+  // Without `-count=1`, Go may show an old result from its cache and record nothing.
+  return runGo(["test", "-count=1", "-run", run, ...vet, ...flags], lab.folder, {
+    ...order,
+    environment,
+  });
+}
+
+export async function runGo(
+  parameters: readonly string[],
+  folder: string,
+  { go, ...order }: Order,
+): Promise<number | null> {
+  const ended = await runProcess({ ...order, program: go, parameters, folder });
+  return ended?.code ?? null;
+}

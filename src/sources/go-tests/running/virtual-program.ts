@@ -1,0 +1,179 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { basename, join, posix, relative, sep } from "node:path";
+import type { Lab } from "../lab/lab.ts";
+import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
+import type { RecordOptions } from "../request/recording.ts";
+import { runProcess } from "../lab/run-process.ts";
+import { buildFlags, runGo, type Order, type Ran } from "./run-tests.ts";
+import { identityMark, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
+import { runProgram, type TestProgram } from "./test-program.ts";
+import {
+  goFile,
+  harshNetworkFor,
+  insightFor,
+  virtualEditionFor,
+  virtualGoFor,
+} from "../virtual/index.ts";
+
+/** All tests of a lab, built with the recorder for virtual time. */
+export interface VirtualProgram extends Pick<TestProgram, "missing" | "packageName" | "path"> {
+  /** As in a seed. */
+  readonly identity: string;
+  /** False if the lab's network cannot have them. */
+  readonly hasHarshFaults: boolean;
+  /** The variables that it needs in each run. */
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+export type VirtualBuild =
+  /** `notices` name the package variables that the nodes share only in virtual time. */
+  | {
+      readonly kind: "ready";
+      readonly program: VirtualProgram;
+      readonly notices: readonly string[];
+    }
+  /** `why` is one sentence. */
+  | { readonly kind: "unavailable"; readonly why: string }
+  /** The student's code cannot be built at all, or the build was stopped. */
+  | { readonly kind: "failed" };
+
+/** Builds the tests for virtual time into `folder`. */
+export async function buildVirtual(
+  lab: Lab,
+  folder: string,
+  options: RecordOptions,
+): Promise<VirtualBuild> {
+  const { go, isRace, environment, signal, onBuilding } = options;
+  const edition = await virtualEditionFor(lab, folder);
+  if (edition.kind === "unavailable") return edition;
+  const found = await virtualGoFor({
+    go,
+    lab,
+    isRace,
+    environment,
+    signal,
+    onProgress: onBuilding,
+  });
+  if (found.kind === "unavailable") return found;
+  onBuilding?.({ step: "tests", fraction: 1 });
+  const path = join(
+    folder,
+    `${basename(lab.folder)}.test${process.platform === "win32" ? ".exe" : ""}`,
+  );
+  const compile = async (overlay: string | undefined, own: Order["environment"]) => {
+    let output = "";
+    // `go vet` would examine Go's whole library again. A run in real time still has it.
+    const flags = ["-c", "-vet=off", "-o", path, ...buildFlags(options, overlay)];
+    const exitCode = await runGo(["test", ...flags], lab.folder, {
+      go,
+      environment: { ...environment, ...lab.environment, ...own },
+      signal,
+      onOutput: (text) => void (output += text),
+    });
+    return { isBuilt: exitCode === 0, output };
+  };
+  const { path: recorder, missing: ofRecorder } = await writeOverlay(lab, folder);
+  const overlay = await joined(lab, recorder, { ...edition.replaced, ...found.replaced }, folder);
+  const { isBuilt, output } = await compile(overlay.path, found.environment);
+  if (isBuilt) {
+    const packageName = posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep));
+    const missing = [...ofRecorder, ...overlay.missing];
+    // The run of a harsh seed depends on our faults, too.
+    const identity = identityMark(found.identity + (await goFile("network/harsh.go")));
+    const hasHarshFaults = overlay.missing.length === 0;
+    return {
+      kind: "ready",
+      program: {
+        path,
+        packageName,
+        identity,
+        hasHarshFaults,
+        missing,
+        environment: found.environment,
+      },
+      notices: edition.notices,
+    };
+  }
+  if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt) return { kind: "failed" };
+  const reason = output.split("\n").find((line) => !line.startsWith("#")) ?? "";
+  return {
+    kind: "unavailable",
+    why: `This lab cannot be built for virtual time (${reason.trim()}).`,
+  };
+}
+
+/** Writes one overlay with the files of the recorder and those of virtual time. */
+async function joined(
+  lab: Lab,
+  recorder: string | undefined,
+  replaced: Readonly<Record<string, string>>,
+  folder: string,
+): Promise<{ readonly path: string; readonly missing: readonly string[] }> {
+  const { Replace: own = {} }: { readonly Replace?: Readonly<Record<string, string>> } =
+    recorder === undefined ? {} : JSON.parse(await readFile(recorder, "utf8"));
+  const path = join(folder, "virtual.json");
+  const all = { ...own, ...(await insightFor(lab, own, folder)), ...replaced };
+  const harsh = await harshNetworkFor(lab, all, folder);
+  await writeFile(path, JSON.stringify({ Replace: { ...all, ...harsh.replaced } }));
+  return { path, missing: harsh.missing };
+}
+
+/**
+ * The tests that `run` matches, in their order. Go reads the pattern, because its expressions are not ours.
+ * Undefined if the pattern is wrong, or if the program fails before its first test.
+ */
+export async function testsIn(
+  program: VirtualProgram,
+  { folder, run, environment = {}, signal }: RecordOptions,
+): Promise<readonly string[] | undefined> {
+  let output = "";
+  // What follows a slash names subtests. A seed always runs a whole test.
+  const [pattern = ""] = run.split("/", 1);
+  const ended = await runProcess({
+    program: program.path,
+    parameters: [`-test.list=${pattern === "" ? "." : pattern}`],
+    folder,
+    environment: { ...environment, ...program.environment },
+    signal,
+    onOutput: (text) => void (output += text),
+  });
+  if (ended?.code !== 0) return undefined;
+  return output.split(/\r?\n/).filter((line) => /^Test[\p{L}\p{N}_]*$/u.test(line));
+}
+
+/** The seed as this program runs it. */
+export function wholeSeedOf(
+  program: VirtualProgram,
+  seed: RunnableSeed,
+  isRace: boolean,
+): WholeSeed {
+  const faults = program.hasHarshFaults ? seed.faults : "own";
+  return { number: seed.number, faults, isRace, identity: program.identity, test: seed.test };
+}
+
+export interface RanSeed extends Ran {
+  /** The fingerprint of the schedule, as the program has left it; empty if it has left none. */
+  readonly schedule: string;
+}
+
+/** Runs the test of a seed in a process of its own. `folder` is an empty folder for this run. */
+export async function runSeed(
+  program: VirtualProgram,
+  lab: Lab,
+  { number, faults, test }: RunnableSeed,
+  folder: string,
+  order: Omit<Order, "go">,
+): Promise<RanSeed> {
+  const path = join(folder, "schedule");
+  await writeFile(path, "");
+  const environment = {
+    ...order.environment,
+    ...program.environment,
+    RAFTLAB_SEED: String(number),
+    RAFTLAB_FAULTS: faults,
+    RAFTLAB_SCHEDULE: path,
+  };
+  const parameters = ["-test.paniconexit0", "-test.timeout=10m0s", `-test.run=^${test}$`];
+  const ran = await runProgram({ ...program, parameters }, lab, folder, { ...order, environment });
+  return { ...ran, schedule: await readFile(path, "utf8") };
+}

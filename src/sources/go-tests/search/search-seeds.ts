@@ -1,0 +1,86 @@
+import { randomInt } from "node:crypto";
+import { mkdtemp, realpath, rm } from "node:fs/promises";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
+import { runInThread } from "../../../platform/node/index.ts";
+import type { Search } from "../request/search.ts";
+import { searchJob, type Lane, type TriedSeed } from "./search-job.ts";
+
+/** What all lanes of a search have in common. */
+export type Ground = Pick<Lane, "environment" | "isRace" | "lab" | "program" | "tests">;
+
+export interface SearchListener {
+  readonly signal: AbortSignal;
+  readonly onTried: (tried: TriedSeed) => void;
+}
+
+/**
+ * A stopped lane must end its test first. The thread of the whole search is itself terminated after 5 s, and
+ * must have removed its folders by then.
+ */
+const patienceMillis = 3000;
+
+/** Tries seeds on all cores. It ends with the first seed that fails; that one is the last that is reported. */
+export async function searchSeeds(
+  ground: Ground,
+  search: Search,
+  { signal, onTried }: SearchListener,
+): Promise<void> {
+  const { seeds, millis, first = drawnNumber(), atOnce = availableParallelism() } = search;
+  const lanes = Math.min(atOnce, seeds);
+  const plans = Array.from({ length: lanes }, (_, lane): Lane["plan"] => {
+    return { kind: "share", lane, lanes, first, millis, seeds: Math.ceil((seeds - lane) / lanes) };
+  });
+  const found = new AbortController();
+  await runLanes(ground, plans, search.thread, {
+    signal: AbortSignal.any([signal, found.signal]),
+    onTried(tried) {
+      onTried(tried);
+      if (tried.hasFailed) found.abort();
+    },
+  });
+}
+
+/** Tries one seed with each test, with the tester's own faults. A failure does not stop the other tests. */
+export async function tryEachTest(
+  ground: Ground,
+  { thread, atOnce = availableParallelism() }: Pick<Search, "atOnce" | "thread">,
+  listener: SearchListener,
+): Promise<void> {
+  const plan = { kind: "once", number: drawnNumber() } as const;
+  const plans = Array.from({ length: Math.min(atOnce, ground.tests.length) }, () => plan);
+  await runLanes(ground, plans, thread, listener);
+}
+
+/** Five digits are easy to type, and two searches seldom share many seeds. */
+export function drawnNumber(): number {
+  return randomInt(10_000, 90_000);
+}
+
+async function runLanes(
+  ground: Ground,
+  plans: readonly Lane["plan"][],
+  thread: Search["thread"],
+  listener: SearchListener,
+): Promise<void> {
+  const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-search-")));
+  const broken = new AbortController();
+  const signal = AbortSignal.any([listener.signal, broken.signal]);
+  const hear = (tried: TriedSeed): void => {
+    if (!signal.aborted) listener.onTried(tried);
+  };
+  const work = async (plan: Lane["plan"]): Promise<void> => {
+    const lane: Lane = { ...ground, folder, plan };
+    try {
+      await (thread === undefined
+        ? searchJob(lane, { signal, say: hear })
+        : runInThread(thread, lane, { signal, hear, patienceMillis }));
+    } catch (error) {
+      if (!signal.aborted) broken.abort(error);
+    }
+  };
+  // All lanes must have ended before their folder is removed.
+  await Promise.all(plans.map(work));
+  await rm(folder, { recursive: true, force: true });
+  broken.signal.throwIfAborted();
+}

@@ -1,0 +1,93 @@
+import type { SearchCount, VirtualNotice } from "../request/search.ts";
+import { seedText } from "../request/seed.ts";
+import type { Hinted } from "./tally.ts";
+import { complaintsIn } from "../output/tester-output.ts";
+
+export function realTimeNotice(why: string): VirtualNotice {
+  return { about: "realTime", text: `${why} So the tests run in real time.` };
+}
+
+export const otherGoNotice: VirtualNotice = {
+  about: "otherGo",
+  text: "This seed was made with another version of Go or of Raft Lab, or on another system. So it may give another run here.",
+};
+
+export function harshNotice(hasGivenUp: boolean): VirtualNotice {
+  const faults =
+    "This seed loses, delays and reorders more messages than the tester does. A correct Raft may then make no progress, so only safety is judged.";
+  const tester = " The tester has given up, and that does not count.";
+  return { about: "harsh", text: hasGivenUp ? faults + tester : faults };
+}
+
+export const brokenRuleNotice: VirtualNotice = {
+  about: "brokenRule",
+  text: "The tester did not notice it, but this run breaks a rule of Raft. That counts as a failure.",
+};
+
+/** Undefined unless the tester's `complaint` is about the number of messages or bytes. */
+export function countedNotice(complaint: string): VirtualNotice | undefined {
+  const kinds = complaintsIn(complaint).map(({ kind }) => kind);
+  if (!kinds.includes("tooManyMessages") && !kinds.includes("tooManyBytes")) return undefined;
+  return {
+    about: "counted",
+    text: "This test counts messages. A seed delays goroutines as a busy computer does, and then a correct Raft may send more. Before you change your code, run the test in real time.",
+  };
+}
+
+export function seedPassedNotice(hadFailed: boolean): VirtualNotice {
+  const text = hadFailed
+    ? "This seed failed before, and passes now. One passing seed proves nothing: changed code gives another run, which may simply miss the bug. Search many seeds."
+    : "This seed passes. One passing seed proves nothing, because a bug may show in only one run of many. Search many seeds.";
+  return { about: "seedPassed", text };
+}
+
+/** The failure of a search that did not come again. */
+export const lostFailureNotice: VirtualNotice = {
+  about: "otherRun",
+  text: "This seed failed during the search, but passed when it was recorded. So the test depends on something besides its seed, such as a file, or it was ended from outside.",
+};
+
+/** What a search without a failure has shown, and what it has not. `tests` are all that were chosen. */
+export function nothingFoundNotice(
+  count: SearchCount,
+  tests: readonly string[],
+  hinted?: Hinted,
+): VirtualNotice {
+  if (count.seeds === 0) return { about: "nothingFound", text: "No seed has run to its end." };
+  const left = tests.filter((test) => !count.tests.includes(test));
+  const names = left.length > 3 ? `${left.length} of the ${tests.length} tests` : left.join(", ");
+  const sentences = [
+    `No failure in ${countText(count)}.`,
+    ...judgedSentences(count),
+    ...(left.length === 0 ? [] : [`No seed has run for ${names}.`]),
+    ...(hinted === undefined ? [] : [hintedText(hinted)]),
+    "This does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
+  ];
+  return { about: "nothingFound", text: sentences.join(" ") };
+}
+
+function countText({ seeds, tests, millis }: SearchCount): string {
+  const of = tests.length > 1 ? ` of ${tests.length} tests` : "";
+  return `${seedsText(seeds)}${of} (${(millis / 1000).toFixed(1)} s)`;
+}
+
+function judgedSentences({ seeds, judged, harsh }: SearchCount): readonly string[] {
+  const all = seeds === 1 ? "it" : "all of them";
+  const alone = "because the recording was too long or empty";
+  const who =
+    judged === seeds
+      ? `The tester and the rules judged ${all}.`
+      : judged === 0
+        ? `Only the tester judged ${all} to the end, ${alone}.`
+        : `The rules judged ${judged} of them. Only the tester judged the other ${seeds - judged} to the end, ${alone}.`;
+  const faults = `${seedsText(harsh)} had harsher faults than the tester's, under which only safety is judged.`;
+  return harsh === 0 ? [who] : [who, faults];
+}
+
+function hintedText({ seeds, first }: Hinted): string {
+  return `${seedsText(seeds)} had a hint, which alone is no failure: run seed ${seedText(first)} to read it.`;
+}
+
+function seedsText(seeds: number): string {
+  return seeds === 1 ? "1 seed" : `${seeds} seeds`;
+}

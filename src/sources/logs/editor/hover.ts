@@ -1,0 +1,45 @@
+import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
+import { writerOf, type LabLog, type LogLine } from "../runs/document.ts";
+import { placeIn, sendOf, type LabLogs } from "./messages.ts";
+import { reignsOf } from "../leaders/leaderships.ts";
+import { lineText } from "../rules/places.ts";
+import { statementText } from "../lines/statement-text.ts";
+
+/** Explains what a line means, and links to the line that sent its message. Null if neither is known. */
+export function hoverOfLabLog(log: LabLog, line: number, logs: LabLogs): Hover | null {
+  const lines = [...meaningOf(log, line, logs), senderOf({ log, line }, logs)].filter(
+    (parts) => parts.length > 0,
+  );
+  return lines.length === 0 ? null : { range: placeIn({ log, line }).range, lines };
+}
+
+function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly HoverPart[])[] {
+  const found = log.statements.find((each) => each.line === line);
+  if (found === undefined) return [];
+  const { said, node, ownTerm, isGuess } = found.statement;
+  const isHere = (each: LogLine) => each.line === line && each.log.file === log.file;
+  const statements = logs.clusters.find((each) => each.statements.some(isHere))?.statements ?? [];
+  const writer = statements.find(isHere)?.node ?? node ?? writerOf(log.file);
+  const reign =
+    said.kind === "leads" || said.kind === "wins"
+      ? reignsOf(statements).find((each) => each.line === line && each.file === log.file)
+      : undefined;
+  const text = statementText(said, shownText(writer), ownTerm ?? reign?.term ?? null);
+  if (text === "") return [];
+  const notes = [
+    ...(reign?.term != null && !reign.isTermPrinted ? ["The term is taken from other lines."] : []),
+    ...(isGuess
+      ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
+      : []),
+  ];
+  return [text, ...notes].map((each) => [{ kind: "text", text: each }]);
+}
+
+function senderOf(at: LogLine, logs: LabLogs): readonly HoverPart[] {
+  const send = sendOf(at, logs);
+  if (send === null) return [];
+  return [
+    { kind: "text", text: "Sender: " },
+    { kind: "place", text: lineText(send, at), place: placeIn(send) },
+  ];
+}

@@ -1,0 +1,124 @@
+import type { Term } from "../../../raft/index.ts";
+import { rangeInLine, type Place } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { lineRange, type LabLog, type LogLine } from "../runs/document.ts";
+import { receivingLines, sendingLine, textOf } from "./message-search.ts";
+import type { NodeStatement } from "../runs/node-statement.ts";
+
+/** The logs of other programs in a folder, and the clusters that they describe. */
+export interface LabLogs {
+  readonly logs: readonly LabLog[];
+  readonly clusters: readonly LoggedCluster[];
+}
+
+/**
+ * Finds the line that sends the message which this line receives; null if there is none. For a line in which
+ * a node votes, it is the line in which the candidate stands for election: the vote answers its request.
+ */
+export function sendOf(at: LogLine, logs: LabLogs): LogLine | null {
+  const found = statementAt(at, logs);
+  const byStatement = found === null ? null : sendOfStatement(found);
+  const isVote = found !== null && found.statement.said.kind !== "appends";
+  // An entry arrives in a message. If the log has a line about this message, that line is used.
+  return isVote && byStatement !== null ? byStatement : (sendingLine(at, logs.logs) ?? byStatement);
+}
+
+/** Finds the lines that receive the message which this line sends. */
+export function receivesOf(at: LogLine, logs: LabLogs): readonly LogLine[] {
+  const found = statementAt(at, logs);
+  const answers = found === null ? [] : receivesOfStatement(found);
+  const lines = [...answers, ...receivingLines(at, logs.logs)];
+  const isOfThis = (each: LogLine) => {
+    const send = sendOf(each, logs);
+    return send?.log === at.log && send.line === at.line;
+  };
+  return lines
+    .filter((each, place) => lines.findIndex((other) => isSameLine(each, other)) === place)
+    .filter(isOfThis);
+}
+
+/** The search for receivers ends after this many. */
+const mostReceivers = 50;
+
+interface FoundStatement {
+  readonly statement: NodeStatement;
+  readonly place: number;
+  readonly all: readonly NodeStatement[];
+}
+
+function statementAt({ log, line }: LogLine, { clusters }: LabLogs): FoundStatement | null {
+  for (const { statements } of clusters) {
+    const place = statements.findIndex((each) => each.line === line && each.log === log);
+    const statement = statements[place];
+    if (statement !== undefined) return { statement, place, all: statements };
+  }
+  return null;
+}
+
+function sendOfStatement({ statement, place, all }: FoundStatement): LogLine | null {
+  if (statement.said.kind === "appends") {
+    // The leader stores an entry before all other nodes, so the first line about the entry is the leader's.
+    const first = all.find((other) => isSendOf(statement, other) || other === statement);
+    return first === undefined || first === statement ? null : first;
+  }
+  for (let at = place - 1; at >= 0; at--) {
+    const other = all[at];
+    if (other !== undefined && isSendOf(statement, other)) return other;
+  }
+  // The clocks of two machines may differ, so the message may seem to be sent after it arrived. A later line
+  // in another log is accepted if it is the only one that fits.
+  const later = all.slice(place + 1).filter((other) => isSendOf(statement, other));
+  const [only] = later;
+  return only === undefined || later.length > 1 || only.log === statement.log ? null : only;
+}
+
+function receivesOfStatement({ statement, all }: FoundStatement): readonly LogLine[] {
+  const lines: LogLine[] = [];
+  for (const other of all) {
+    if (lines.length === mostReceivers) break;
+    if (isSendOf(other, statement)) lines.push(other);
+  }
+  return lines;
+}
+
+/** True if the message sent in `sent` may be the one that `received` receives or answers. */
+function isSendOf(received: NodeStatement, sent: NodeStatement): boolean {
+  const { said, node } = received;
+  const other = sent.said;
+  if (sent.node === node || !areSameTerm(received, sent)) return false;
+  switch (said.kind) {
+    case "counts":
+      return other.kind === "votes" && sent.node === said.voter && other.candidate === node;
+    case "votes":
+    case "refuses":
+      return other.kind === "stands" && sent.node === said.candidate;
+    case "knowsLeader":
+      return other.kind === "leads" && sent.node === said.leader;
+    case "appends":
+      return other.kind === "appends" && other.index === said.index;
+    default:
+      return false;
+  }
+}
+
+/** True if both lines have the same term. A line without a term fits every term. */
+function areSameTerm(one: NodeStatement, other: NodeStatement): boolean {
+  const [first, second] = [termIn(one), termIn(other)];
+  return first === null || second === null || first === second;
+}
+
+function termIn({ said, ownTerm }: NodeStatement): Term | null {
+  return ("term" in said ? said.term : null) ?? ownTerm;
+}
+
+/** The place of the whole line. */
+export function placeIn({ log, line }: LogLine): Place {
+  const { file } = log;
+  // The text of a log that is not open is not kept, but the lengths of its lines about Raft are.
+  if (log.lines === null) return { file, range: lineRange(log, line) };
+  return { file, range: rangeInLine(line, 0, textOf(log, line).length) };
+}
+
+function isSameLine(one: LogLine, other: LogLine): boolean {
+  return one.log === other.log && one.line === other.line;
+}

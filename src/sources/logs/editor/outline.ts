@@ -1,0 +1,88 @@
+import { type OutlineItem, listed, shownText } from "../../text/index.ts";
+import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
+import { lineRange, type LabLog } from "../runs/document.ts";
+import type { NodeStatement } from "../runs/node-statement.ts";
+import { follow } from "../runs/nodes.ts";
+import { reignsOf, type Reign } from "../leaders/leaderships.ts";
+
+const itemLimit = 5_000;
+
+/** The outline of a log: its tests, and in each test the terms with their leaders. */
+export function outlineOfLabLog(document: LabLog): readonly OutlineItem[] {
+  return clustersIn([document])
+    .flatMap((cluster) => {
+      // If a file has the logs of its nodes one after the other, a cluster's statements are in another order.
+      const statements = cluster.statements.toSorted((one, other) => one.line - other.line);
+      return itemsOf(document, { ...cluster, statements });
+    })
+    .slice(-itemLimit);
+}
+
+function itemsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem[] {
+  const { test, group, statements } = cluster;
+  const terms = termsOf(document, cluster);
+  if (test === null && group === "") return terms;
+  const last = Math.max(
+    test?.line ?? 0,
+    statements.at(-1)?.line ?? 0,
+    ...linesOfComplaints(cluster),
+  );
+  const detail = test?.hasPassed === false ? "failed" : test?.hasPassed === true ? "passed" : "";
+  const first = test?.line ?? statements[0]?.line ?? 0;
+  return [
+    {
+      name: shownText(test?.name ?? group),
+      detail,
+      kind: "role",
+      range: { start: lineRange(document, first).start, end: lineRange(document, last).end },
+      children: terms,
+    },
+  ];
+}
+
+function linesOfComplaints({ test }: LoggedCluster): readonly number[] {
+  return test?.complaints.map(({ line }) => line) ?? [];
+}
+
+/**
+ * Lists the terms of a cluster. Each begins at the first line that names it. Lines of older terms may follow.
+ * A leader whose term is unknown has an item of its own.
+ */
+function termsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem[] {
+  const terms = new Map<number, { readonly first: NodeStatement; last: NodeStatement }>();
+  let newest = 0;
+  follow(cluster, (statement, term) => {
+    newest = Math.max(newest, term);
+    const known = terms.get(newest);
+    if (known !== undefined) known.last = statement;
+    else if (newest > 0) terms.set(newest, { first: statement, last: statement });
+  });
+  const itemOf = (term: number | null, reigns: readonly Reign[], from: number, to: number) => ({
+    name: `term ${term ?? "unknown"}`,
+    detail: leadersText(reigns),
+    kind: "term" as const,
+    range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
+    children: [],
+  });
+  const reigns = reignsOf(cluster.statements);
+  const byTerm = new Map<number | null, Reign[]>();
+  for (const reign of reigns) {
+    const others = byTerm.get(reign.term);
+    if (others === undefined) byTerm.set(reign.term, [reign]);
+    else others.push(reign);
+  }
+  return [
+    ...[...terms].map(([term, { first, last }]) => {
+      return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);
+    }),
+    ...reigns
+      .filter(({ term }) => term === null || !terms.has(term))
+      .map((reign) => itemOf(reign.term, [reign], reign.line, reign.line)),
+  ].toSorted((one, other) => one.range.start.line - other.range.start.line);
+}
+
+function leadersText(reigns: readonly Reign[]): string {
+  const leaders = [...new Set(reigns.map(({ leader }) => shownText(leader)))];
+  if (leaders.length === 0) return "no leader";
+  return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}`;
+}

@@ -1,0 +1,36 @@
+export { hoverOfLabLog } from "./editor/hover.ts";
+export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
+export { outlineOfLabLog } from "./editor/outline.ts";
+export { leadershipOf, leadershipsIn, type Leadership } from "./leaders/leader-history.ts";
+export type { Reign, Sequel } from "./leaders/leaderships.ts";
+export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
+export { LogSample } from "./learning/log-sample.ts";
+export { KeptStatements } from "./lines/kept-statements.ts";
+export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
+export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
+export { Effort, fit, readTemplate } from "./lines/line-template.ts";
+export { statementText } from "./lines/statement-text.ts";
+export type { PlacedStatement, Statement } from "./lines/statement.ts";
+export { withoutColours } from "./lines/unwrapped.ts";
+export {
+  meanings,
+  neededPlace,
+  readByForm,
+  type LineForm,
+  type Meaning,
+} from "./programs/line-form.ts";
+export { readStatement, tellingWords, unreadProgram } from "./programs/read-line.ts";
+export { readWording } from "./programs/student-words.ts";
+export { judgeLabLogs } from "./rules/judge.ts";
+export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
+export { isLogOfRaft, statementsIn, tellsOfRaft, type LabLog, unreadIn } from "./runs/document.ts";
+export { mayBeOfEarlierRun, ofEarlierRuns } from "./runs/rotated.ts";
+export { mayHoldOneNode, sideBySide } from "./runs/side-by-side.ts";
+export { traceOf, type LoggedTrace } from "./trace.ts";
+export {
+  bothRead,
+  noLinesRead,
+  type TesterLines,
+  type WhatWasRead,
+  whatWasRead,
+} from "./what-was-read.ts";

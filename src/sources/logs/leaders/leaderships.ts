@@ -1,0 +1,295 @@
+import type { Millis, Term } from "../../../raft/index.ts";
+import { resultOf } from "../../../cluster/index.ts";
+import { claimsIn, type LeaderClaim, type OwnEnd, type Step } from "./claims.ts";
+import { lineCountsOf, type LabLog } from "../runs/document.ts";
+import { leaderIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+
+/** The time in which one node led. */
+export interface Reign {
+  /** The file and the line that show best that the node leads. */
+  readonly file: string;
+  readonly line: number;
+  readonly leader: string;
+  /** Null if no line shows the term. */
+  readonly term: Term | null;
+  /** False if the term is taken from other lines, such as those of the leader's election. */
+  readonly isTermPrinted: boolean;
+  /** How the leader is known. Only the line of a win shows when the leadership began. */
+  readonly basis: LeaderClaim["basis"];
+  /** The node that printed the line. */
+  readonly witness: string;
+  /** True if the meaning of the line is guessed from a student's wording. */
+  readonly isGuess: boolean;
+  /** The time of the line; null if it has none. */
+  readonly from: Millis | null;
+  readonly end: ReignEnd;
+  /** Why the leader gave up, such as `node 2 had a newer term`. Not set if no line says it. */
+  readonly why?: string;
+}
+
+/** Each time is null if the line that shows it has none. */
+export type ReignEnd =
+  /** The leader's own line shows the end. For `restarted`, `time` is that of the new start. */
+  | { readonly kind: OwnEnd; readonly time: Millis | null }
+  /** A leader of a higher term came first. */
+  | { readonly kind: "replaced"; readonly time: Millis | null; readonly sequel: Sequel | null }
+  /** The next leader is the same node. */
+  | { readonly kind: "reelected"; readonly time: Millis | null }
+  /** A line may show the end, but its meaning is too unsure. */
+  | { readonly kind: "unclear" }
+  /** No line that was understood shows the end, but a student's log has other lines about Raft. */
+  | { readonly kind: "unread" }
+  /** No line shows the end, but the cluster went on. */
+  | { readonly kind: "unknown" }
+  /** Only the followers name this leader, and one of them has lost it. */
+  | { readonly kind: "lost"; readonly time: Millis | null }
+  | { readonly kind: "leadsOn" };
+
+/** What a leader did after it was replaced. `silent`: it printed nothing more, though the others went on. */
+export interface Sequel {
+  readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn" | "silent";
+  readonly time: Millis | null;
+}
+
+/** Who led when, in the order of the terms. Lines with a time also show where the terms begin again. */
+export function reignsOf(statements: readonly NodeStatement[]): readonly Reign[] {
+  const found = resultOf(claimsIn(statements));
+  const course = courseOf(statements);
+  const claims = found.every(({ first }) => first.at.time !== null)
+    ? stretchesOf(found, course).flatMap((stretch) => byTerm(stretch, () => null))
+    : byTerm(found, ({ first }) => first.at.log);
+  const successors = successorsOf(claims, course);
+  const lastTerm = claims.at(-1)?.term ?? null;
+  return claims.map((claim, row) => {
+    const { leader, term, isTermPrinted, basis, first } = claim;
+    const { log, line, node: witness, isGuess, time: from } = first.at;
+    const isLast = row === claims.length - 1 || (term !== null && term === lastTerm);
+    const end = endOf(claim, successors[row] ?? null, isLast, course);
+    const { file } = log;
+    const isHandedOver = claim.heir !== undefined && claim.heir === successors[row]?.leader;
+    const why = isHandedOver ? `it handed over to ${claim.heir}` : claim.why;
+    const reign = { file, line, leader, term, isTermPrinted, basis, witness, isGuess, from, end };
+    return why === undefined ? reign : { ...reign, why };
+  });
+}
+
+/** What all lines of a cluster say together. */
+interface Course {
+  /** False if the lines of several logs could not be put in order. */
+  readonly isOrdered: boolean;
+  /** The place of each node's last statement. */
+  readonly lastPlaces: ReadonlyMap<string, number>;
+  /** The highest term in which a node says that it becomes a follower. */
+  readonly followed: Term;
+  /** The highest term of an election, and the place of the last election. */
+  readonly stood: { readonly term: Term; readonly place: number };
+  /** The highest term that a node has reached. */
+  readonly highest: Term;
+  /** The last line of each node in which it stops or becomes a follower. */
+  readonly retreats: ReadonlyMap<string, Step>;
+  /** The last line in which a node has no leader; null if a later line names a leader. */
+  readonly leaderless: NodeStatement | null;
+  readonly logs: readonly LabLog[];
+  /** Two times that are closer than this may be of the same moment. */
+  readonly blur: Millis;
+}
+
+function courseOf(statements: readonly NodeStatement[]): Course {
+  const lastPlaces = new Map<string, number>();
+  const stood = { term: 0, place: -1 };
+  const retreats = new Map<string, Step>();
+  const logs = new Set<LabLog>();
+  let leaderless: NodeStatement | null = null;
+  let highest = 0;
+  let [followed, isTimed, isOneLog, hasFractions] = [0, true, true, false];
+  for (const [place, at] of statements.entries()) {
+    lastPlaces.set(at.node, place);
+    if (at.time === null) isTimed = false;
+    else if (at.time % 1000 !== 0) hasFractions = true;
+    if (at.log !== statements[0]?.log) isOneLog = false;
+    logs.add(at.log);
+    const { kind } = at.said;
+    // A node that only asks for votes may print the term that it would have.
+    if (kind !== "asks") highest = Math.max(highest, termOf(at) ?? 0);
+    if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, place });
+    if (leaderIn(at) !== null) leaderless = null;
+    else if (kind === "knowsLeader") leaderless = at;
+    if (kind === "follows") followed = Math.max(followed, termOf(at) ?? 0);
+    if (kind !== "stands") continue;
+    stood.term = Math.max(stood.term, termOf(at) ?? 0);
+    stood.place = place;
+  }
+  const blur = hasFractions ? 250 : 2_000;
+  const isOrdered = isTimed || isOneLog;
+  return {
+    isOrdered,
+    lastPlaces,
+    followed,
+    stood,
+    highest,
+    retreats,
+    leaderless,
+    logs: [...logs],
+    blur,
+  };
+}
+
+/** The clocks of two machines may differ by so much, and no line shows it. */
+const mostSkew: Millis = 60_000;
+
+/** Splits claims that are in the order of time where the term goes back, and no clock can explain it. */
+function stretchesOf(
+  claims: readonly LeaderClaim[],
+  { blur }: Course,
+): readonly (readonly LeaderClaim[])[] {
+  const stretches: LeaderClaim[][] = [[]];
+  const terms = new Set<Term>();
+  const lastTerms = new Map<string, Term>();
+  let highest: LeaderClaim | undefined;
+  for (const claim of claims) {
+    const { term, leader, first } = claim;
+    if (term !== null && highest !== undefined && term < (highest.term ?? 0)) {
+      const pause = (first.at.time ?? 0) - (highest.first.at.time ?? 0);
+      const isNear = pause < (first.at.log === highest.first.at.log ? blur : mostSkew);
+      if (!isNear || terms.has(term) || term < (lastTerms.get(leader) ?? 0)) {
+        stretches.push([]);
+        terms.clear();
+        lastTerms.clear();
+        highest = undefined;
+      }
+    }
+    stretches.at(-1)?.push(claim);
+    if (term === null) continue;
+    terms.add(term);
+    lastTerms.set(leader, term);
+    if (term >= (highest?.term ?? 0)) highest = claim;
+  }
+  return stretches;
+}
+
+/** A claim without a term stays behind the claim that comes before it in its group. */
+function byTerm(
+  claims: readonly LeaderClaim[],
+  groupOf: (claim: LeaderClaim) => unknown,
+): readonly LeaderClaim[] {
+  const terms = new Map<unknown, Term>();
+  return claims
+    .map((claim) => {
+      const group = groupOf(claim);
+      const term = claim.term ?? terms.get(group) ?? 0;
+      terms.set(group, term);
+      return { claim, term };
+    })
+    .toSorted((one, other) => one.term - other.term)
+    .map(({ claim }) => claim);
+}
+
+/** For each claim, the next one with a higher term. Without a term, only the order of lines can tell. */
+function successorsOf(
+  claims: readonly LeaderClaim[],
+  { isOrdered }: Course,
+): readonly (LeaderClaim | null)[] {
+  const later: LeaderClaim[] = [];
+  return claims
+    .toReversed()
+    .map((claim) => {
+      const { term } = claim;
+      if (term === null && !isOrdered) return null;
+      while ((later.at(-1)?.term ?? Infinity) <= (term ?? -1)) later.pop();
+      const successor = later.at(-1) ?? null;
+      later.push(claim);
+      return successor;
+    })
+    .toReversed();
+}
+
+/** A guessed line counts as the end only if it says so itself, and if the node leads no more after it. */
+function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
+  if (end?.at.isGuess !== true) return end;
+  const isInferred = end.how === "movedOn" || end.at.said.kind === "votes";
+  return isInferred || actsAfterEnd === true ? null : end;
+}
+
+function endOf(
+  claim: LeaderClaim,
+  successor: LeaderClaim | null,
+  isLast: boolean,
+  course: Course,
+): ReignEnd {
+  const { term, lost, first, basis } = claim;
+  const end = clearEndOf(claim);
+  if (basis === "hearsay" && end === null && lost !== undefined) {
+    // If the only line about the leader is that of its loss, it must not seem to have led from then on.
+    if (successor === null || lost.place === first.place)
+      return { kind: "lost", time: lost.at.time };
+  }
+  if (successor === null) {
+    if (end !== null) return { kind: end.how, time: end.at.time };
+    if (claim.end !== null) return { kind: "unclear" };
+    const { stood, isOrdered } = course;
+    const wentOn = term === null ? isOrdered && stood.place > claim.last.place : stood.term > term;
+    return isLast && !wentOn ? openEndOf(claim, course) : { kind: "unknown" };
+  }
+  const next = successor.first.at.time;
+  // By a wrong clock, the successor may seem to come first.
+  const time = next !== null && next < (first.at.time ?? 0) ? null : next;
+  // A clock of whole seconds does not show what came first within a second.
+  const isSameSecond =
+    time !== null &&
+    end?.how !== "restarted" &&
+    Math.floor((end?.at.time ?? NaN) / 1000) * 1000 === time;
+  if (end !== null && (!course.isOrdered || end.place <= successor.first.place || isSameSecond)) {
+    // The later term of a node that moved on may be that of its successor.
+    const isSame = (termOf(end.at) ?? -1) >= (successor.term ?? Infinity);
+    if (end.how !== "movedOn" || (!isSame && end.at.time !== null)) {
+      return { kind: end.how, time: end.at.time };
+    }
+  }
+  if (successor.leader === claim.leader) {
+    const isNew = successor.basis === "win" || (term !== null && successor.term !== null);
+    return isNew ? { kind: "reelected", time } : { kind: "unclear" };
+  }
+  const sequel = time === next ? sequelOf(claim, successor, course) : null;
+  return { kind: "replaced", time, sequel };
+}
+
+/** The last leader leads on only if no later line speaks against it, or could do so without being understood. */
+function openEndOf({ leader, term, basis, first, last }: LeaderClaim, course: Course): ReignEnd {
+  if (term !== null && course.highest > term) return { kind: "unclear" };
+  const isCurrent = (at: NodeStatement) => {
+    const printed = ("term" in at.said ? at.said.term : null) ?? at.ownTerm;
+    return (printed ?? Infinity) >= (term ?? 0);
+  };
+  // Of a leader that has printed its leadership itself, such a line is already the end.
+  const retreat = basis === "hearsay" ? course.retreats.get(leader) : undefined;
+  const hasRetreated = retreat !== undefined && retreat.place > last.place && isCurrent(retreat.at);
+  const isMissed = course.leaderless !== null && isCurrent(course.leaderless);
+  if (course.isOrdered && (hasRetreated || isMissed)) return { kind: "unclear" };
+  const isOfStudent = first.at.isGuess || first.at.log.forms.length > 0;
+  const isUnread = isOfStudent && course.logs.some((log) => lineCountsOf(log).missed > 0);
+  return { kind: isUnread ? "unread" : "leadsOn" };
+}
+
+function sequelOf(claim: LeaderClaim, { first, term }: LeaderClaim, course: Course): Sequel | null {
+  if (!course.isOrdered || claim.basis === "hearsay") return null;
+  const { last, leader } = claim;
+  const end = clearEndOf(claim);
+  const isLater = ({ time }: NodeStatement) => {
+    return time !== null && first.at.time !== null && time - first.at.time >= course.blur;
+  };
+  if (end?.how === "restarted") return { kind: "restarted", time: end.at.time };
+  if (end !== null && end.how !== "movedOn" && isLater(end.at)) {
+    return { kind: end.how, time: end.at.time };
+  }
+  // A guessed line without a term may belong to a later leadership.
+  if (isLater(last.at) && (!last.at.isGuess || termOf(last.at) !== null)) {
+    return { kind: "ledOn", time: last.at.time };
+  }
+  // A student's node may have printed many lines that were not understood.
+  if (claim.first.at.isGuess) return null;
+  // Silence means something only if the program says when a node becomes a follower.
+  const isSilent = (course.lastPlaces.get(leader) ?? 0) < first.place && end === null;
+  return isSilent && term !== null && course.followed >= term
+    ? { kind: "silent", time: null }
+    : null;
+}

@@ -1,0 +1,192 @@
+import type { Term } from "../../../raft/index.ts";
+import { grouped } from "./grouped.ts";
+import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
+import { valueAt, type Places } from "./places.ts";
+
+/** A line, with its node and its term. */
+export interface Sighting {
+  /** The node and its run. */
+  readonly writer: string;
+  /** False if the line names no node, although several nodes write into its log. */
+  readonly hasNode: boolean;
+  readonly run: string;
+  readonly term: Term | null;
+  /** The position among all lines; null if the lines of the nodes cannot be put in one order. */
+  readonly at: number | null;
+  /** The position among the lines of this node. */
+  readonly own: number;
+}
+
+/** When the lines of one group come. */
+export type Sightings = ReadonlyMap<LineGroup, readonly Sighting[]>;
+
+export function* sightingsIn(
+  sample: LogSample,
+  places: ReadonlyMap<LineGroup, Places>,
+): Generator<void, Sightings> {
+  const nodeIn = (line: SampledLine) => valueAt(line, places.get(line.group)?.node ?? null);
+  const owners = ownersOf(sample.lines, nodeIn);
+  yield;
+  const hasOwnLogs =
+    owners.size > 1 && [...owners.values()].filter(Boolean).length > owners.size / 2;
+  const isTimed = sample.lines.filter(({ time }) => time !== null).length > sample.lines.length / 2;
+  const lines = hasOwnLogs && isTimed ? byTime(sample.lines) : sample.lines;
+  const sightings = new Map<LineGroup, Sighting[]>();
+  const counts = new Map<string, number>();
+  for (const [at, line] of lines.entries()) {
+    if (at % 2_000 === 0) yield;
+    const node = nodeIn(line) ?? owners.get(line.stream) ?? null;
+    const run = hasOwnLogs ? "" : `${line.file} ${line.test}`;
+    const writer = `${run} ${node}`;
+    const own = counts.get(writer) ?? 0;
+    counts.set(writer, own + 1);
+    const term = valueAt(line, places.get(line.group)?.term ?? null);
+    const list = sightings.get(line.group) ?? [];
+    sightings.set(line.group, list);
+    const order = hasOwnLogs && !isTimed ? null : at;
+    list.push({
+      writer,
+      hasNode: node !== null,
+      run,
+      term: term === null ? null : Number(term),
+      at: order,
+      own,
+    });
+  }
+  return sightings;
+}
+
+/** The node that has written each stream; null if several nodes have. */
+function ownersOf(
+  lines: readonly SampledLine[],
+  nodeIn: (line: SampledLine) => string | null,
+): ReadonlyMap<string, string | null> {
+  const owners = new Map<string, string | null>();
+  for (const [stream, own] of grouped(lines, (line) => line.stream)) {
+    const named = own.flatMap((line) => nodeIn(line) ?? []);
+    const [most = []] = [...grouped(named, (node) => node).values()].toSorted(
+      (one, other) => other.length - one.length,
+    );
+    // If few lines name a node, they speak of other nodes.
+    if (named.length < own.length / 3) owners.set(stream, stream);
+    else owners.set(stream, most.length > named.length * 0.75 ? (most[0] ?? null) : null);
+  }
+  return owners;
+}
+
+/** A line without a clock stays behind the line before it. */
+function byTime(lines: readonly SampledLine[]): readonly SampledLine[] {
+  let last = 0;
+  return lines
+    .map((line) => ({ line, time: (last = line.time ?? last) }))
+    .toSorted((one, other) => one.time - other.time)
+    .map(({ line }) => line);
+}
+
+/** Lines that are this far apart belong to different elections, also if their terms are the same. */
+const farLines = 60;
+
+/** Splits lines into stretches with one term. */
+function termsOf(lines: readonly Sighting[]): readonly (readonly Sighting[])[] {
+  const isOrdered = lines[0]?.at !== null;
+  const sorted = isOrdered ? lines : lines.toSorted((a, b) => (a.term ?? 0) - (b.term ?? 0));
+  const terms: Sighting[][] = [];
+  for (const line of sorted) {
+    const last = terms.at(-1)?.at(-1);
+    const isNear = (line.at ?? 0) - (last?.at ?? 0) < (line.term === null ? 8 : farLines);
+    if (last?.term === line.term && last.run === line.run && isNear) terms.at(-1)?.push(line);
+    else terms.push([line]);
+  }
+  return terms;
+}
+
+/** The share of terms in which only one node prints these lines. Without terms, lines count that are near. */
+export function aloneShare(lines: readonly Sighting[]): number {
+  if (lines[0]?.at === null && lines[0].term === null) return 1;
+  return shareOf(termsOf(lines), (term) => term.every(({ writer }) => writer === term[0]?.writer));
+}
+
+/** The share of lines that do not repeat what their node has just printed. */
+export function onceShare(lines: readonly Sighting[]): number {
+  const last = new Map<string, Sighting>();
+  return shareOf(lines, (line) => {
+    const before = last.get(line.writer);
+    last.set(line.writer, line);
+    if (before === undefined) return true;
+    return line.term === null ? line.own - before.own > 3 : line.term !== before.term;
+  });
+}
+
+/** The share of lines whose term differs from that of the line before. */
+export function newTermShare(lines: readonly Sighting[]): number {
+  return shareOf(
+    lines,
+    ({ term, run }, at) => term !== lines[at - 1]?.term || run !== lines[at - 1]?.run,
+  );
+}
+
+/** True if the lines come like a leader's heartbeats: again and again, and from one node at a time. */
+export function isLikeHeartbeat(lines: readonly Sighting[]): boolean {
+  const [first] = lines;
+  if (first === undefined || lines.length < 2 * openingsOf(lines).length + 3) return false;
+  if (first.term !== null) return aloneShare(lines) >= 0.9;
+  const stays = shareOf(lines.slice(1), ({ writer }, at) => writer === lines[at]?.writer);
+  return first.at !== null && stays >= 0.7;
+}
+
+/** The first line of each node in each term. */
+export function openingsOf(lines: readonly Sighting[]): readonly Sighting[] {
+  const terms = grouped(lines, ({ writer, term }) => `${writer} ${term}`);
+  return [...terms.values()].flatMap((each) => each.slice(0, 1));
+}
+
+/** This many lines of a group are compared with those of another group. */
+const mostCompared = 100;
+
+/** A line of one group, and the line of another that the same node prints soon before or after it. */
+export interface Pair {
+  readonly line: Sighting;
+  readonly partner: Sighting | undefined;
+}
+
+/** Finds for each line the nearest of `others`, up to `reach` lines of its node later. If negative, earlier. */
+export function pairsOf(
+  lines: readonly Sighting[],
+  others: readonly Sighting[],
+  reach: number,
+): readonly Pair[] {
+  const byWriter = ofWriters.get(others) ?? grouped(others, ({ writer }) => writer);
+  ofWriters.set(others, byWriter);
+  return lines.slice(0, mostCompared).map((line) => {
+    const own = byWriter.get(line.writer) ?? [];
+    let [low, high] = [0, own.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((own[middle]?.own ?? 0) > line.own) high = middle;
+      else low = middle + 1;
+    }
+    const next = own[reach > 0 ? low : low - 1];
+    const isNear = next !== undefined && Math.abs(next.own - line.own) <= Math.abs(reach);
+    return { line, partner: isNear ? next : undefined };
+  });
+}
+
+const ofWriters = new WeakMap<readonly Sighting[], ReadonlyMap<string, readonly Sighting[]>>();
+
+/** The share of lines that have a partner, and in the same term if both name one. */
+export function pairedShare(pairs: readonly Pair[]): number {
+  return shareOf(pairs, ({ line, partner }) => {
+    if (partner === undefined) return false;
+    return line.term === null || partner.term === null || line.term === partner.term;
+  });
+}
+
+/** How many lines of the node lie between the partners, on average. */
+export function distanceOf(pairs: readonly Pair[]): number {
+  const gaps = pairs.flatMap(({ line, partner }) => (partner ? [partner.own - line.own] : []));
+  return Math.abs(gaps.reduce((all, gap) => all + gap, 0)) / Math.max(gaps.length, 1);
+}
+
+export function shareOf<T>(all: readonly T[], holds: (each: T, at: number) => boolean): number {
+  return all.filter((each, at) => holds(each, at)).length / Math.max(all.length, 1);
+}

@@ -1,0 +1,81 @@
+import { listed, shownText } from "../../text/index.ts";
+import type { Statement } from "./statement.ts";
+
+/** `1.2 s`, `90 s`, `60 min` or `9 h`. */
+export function secondsText(seconds: number): string {
+  if (seconds < 10) return `${Number(seconds.toFixed(1))} s`;
+  if (seconds < 600) return `${Math.round(seconds)} s`;
+  const minutes = Math.round(seconds / 60);
+  return minutes < 600 ? `${minutes} min` : `${Math.round(minutes / 60)} h`;
+}
+
+/** Says in a sentence what a line means; empty for a complaint of the tester. */
+export function statementText(
+  said: Statement["said"],
+  node: string,
+  ownTerm: number | null,
+): string {
+  const term = "term" in said ? (said.term ?? ownTerm) : ownTerm;
+  const inTerm = term === null ? "" : ` in term ${term}`;
+  switch (said.kind) {
+    case "stands":
+      return `${node} starts an election${inTerm}.`;
+    case "votes":
+      return `${node} votes for ${shownText(said.candidate)}${inTerm}.`;
+    case "counts":
+      return `${node} has received a vote${said.voter === null ? "" : ` from ${shownText(said.voter)}`}${inTerm}.`;
+    case "leads":
+      return `${node} becomes leader${inTerm}.`;
+    case "actsAsLeader":
+      return `${node} is leader${inTerm}.`;
+    case "starts":
+      return `${node} starts${inTerm}.`;
+    case "isCalled":
+      return `${node} is called ${shownText(said.name)}.`;
+    case "stops":
+      return `${node} stops.`;
+    case "follows":
+      return `${node} becomes a follower${inTerm}.`;
+    case "wins":
+      return `${node} becomes leader.`;
+    case "isAsked":
+      return `${shownText(said.candidate)} asks ${node} for its vote${inTerm}.`;
+    case "answers":
+    case "answersMember":
+      return `${node} ${said.isGranted ? "gives" : "refuses"} its vote.`;
+    case "knowsLeader":
+      return said.leader === null
+        ? `${node} does not know of a leader${inTerm}.`
+        : `${node} follows ${shownText(said.leader)}${inTerm}.`;
+    case "names":
+      return `${node} knows these members of its cluster: ${listed(said.nodes.map((each) => shownText(each)))}.`;
+    case "losesQuorum":
+      return `${node} does not hear from a majority any more.`;
+    case "asks":
+      return `${node} asks the others if they would vote for it${inTerm}.`;
+    case "lacks":
+      return `${node} has lost entries: its log ends at ${said.last}, and ${said.committed} entries are committed.`;
+    case "isSlow":
+      return `${node} is too slow, most likely because of its disk.`;
+    case "differsInTime":
+      return `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`;
+    case "refuses":
+      return `${node} refuses its vote${said.candidate === null ? "" : ` to ${shownText(said.candidate)}`}.`;
+    case "appends":
+      return `${node} stores entry ${said.index}${inTerm}.`;
+    case "commits":
+      return `${node} knows that all entries up to ${said.index} are committed.`;
+    case "applies":
+      return `${node} applies entry ${said.index}${said.command === null ? "" : `: ${shownText(said.command, 40)}`}.`;
+    case "restores":
+      return `${node} works with a snapshot.`;
+    case "testBegins":
+      return "A test begins, with a new cluster.";
+    case "testEnds":
+      return said.hasPassed ? "The test has passed." : "The test has failed.";
+    case "complains":
+      return "";
+    default:
+      return said satisfies never;
+  }
+}

@@ -1,0 +1,219 @@
+import type { Term } from "../../../raft/index.ts";
+import { prefixOf, sourceIn } from "../lines/prefix.ts";
+import { printedLine } from "../lines/printed-line.ts";
+import { refused } from "./refusals.ts";
+import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { timeAtStart, type ShownTime } from "../lines/times.ts";
+
+/** A line from etcd's raft library. `text` is its sentence; the other fields come from the text around it. */
+interface Frame extends Pick<Statement, "time" | "offset" | "source" | "group"> {
+  /** The node, if the line names it outside of the sentence; else null. */
+  readonly node: string | null;
+  readonly text: string;
+}
+
+/**
+ * Reads a line that etcd's raft library wrote. etcd writes JSON or text. TiKV and CockroachDB write the same
+ * sentences, and have a cluster for each region or range. Other text may stand in front of the line.
+ */
+export function readEtcdLine(printed: string): Statement | null {
+  // k0s and k3s quote the lines of etcd in their own.
+  const isQuoted = !printed.startsWith("{") && printed.includes('\\"msg\\":');
+  const line = isQuoted ? printed.replaceAll('\\"', '"') : printed;
+  const ofUnnamed = readUnnamedLine(line);
+  if (ofUnnamed !== null) return ofUnnamed;
+  const frame =
+    jsonFrame(line) ?? tikvFrame(line) ?? cockroachFrame(line) ?? textFrame(line) ?? anyFrame(line);
+  if (frame === null) return null;
+  const { text, node: named, ...place } = frame;
+  const sentence = /^(?:raft\.node: )?([\da-f]{1,16}) (.{1,400})/.exec(text);
+  const node = named ?? sentence?.[1] ?? null;
+  if (node === null) {
+    const [, started, term] =
+      /^newRaft ([\da-f]{1,16}) .{0,400}?\bterm: (\d{1,15})/.exec(text) ?? [];
+    if (started === undefined) return null;
+    return { ...unframed, ...place, node: started, said: { kind: "starts", term: Number(term) } };
+  }
+  const said = saidIn(named === null ? (sentence?.[2] ?? "") : text, node);
+  return said && { ...unframed, ...place, node, said };
+}
+
+/** The first versions did not name the node that finds or loses a leader. Its other lines name it. */
+function readUnnamedLine(line: string): Statement | null {
+  const [, text, term] =
+    /\braft(?:\.node)?: ((?:lost|elected) leader [\da-f]{12,16} at term (\d{1,15}))/.exec(line) ??
+    [];
+  const said = text === undefined ? null : leaderNamedIn(text, null, Number(term));
+  if (said === null) return null;
+  const { time, offset, source } = textFrame(line) ?? printedLine(line);
+  return { ...unframed, time, offset, source, said };
+}
+
+/** True for the other lines of etcd, TiKV and CockroachDB. They may look like a student's line. */
+export function isEtcdLine(line: string): boolean {
+  return ownLines.test(line);
+}
+
+const ownLines =
+  /\d [CEWNID] \| [a-z][\w/.]{1,60}: |\braft\d{4}\/\d\d\/|\betcd\[\d{1,9}\]: |:\d\d\] \[[A-Z]{4,5}\] \[\w{1,40}\.(?:rs|go):\d{1,6}\] \[|\b[IWEF]\d{6} \d\d:\d\d:\d\d\.\d{6} /;
+
+/** Where the frame of a line begins, and the time that it shows. */
+function around(line: string, start: number, time: ShownTime | null) {
+  const source = start === 0 ? "" : sourceIn(line.slice(0, start));
+  return { time: time?.time ?? null, offset: time?.offset ?? 0, source, group: "" };
+}
+
+/**
+ * Finds only the message and the time, without parsing the JSON, because a log may have a million such lines.
+ * Docker Swarm writes the same as `time="…" msg="…"`.
+ */
+function jsonFrame(line: string): Frame | null {
+  const text = /"?\bmsg"?[:=]"((?:raft\.node: |newRaft )?[\da-f]{1,16} [^"\\]{1,400})"/.exec(
+    line,
+  )?.[1];
+  if (text === undefined) return null;
+  const date = /\b(?:ts":|time=)"?([^",]{1,40})/.exec(line)?.[1] ?? "";
+  const seconds = /^\d{9,10}(?:\.\d{1,9})?$/.test(date) ? Number(date) : null;
+  const time =
+    seconds === null ? timeAtStart(date) : { time: seconds * 1000, offset: 0, end: date.length };
+  return { ...around(line, Math.max(0, line.search(/\{"|\btime="/)), time), node: null, text };
+}
+
+const texts =
+  /(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[\d.]{0,10}) (?:[A-Z] \| raft|raft|DEBUG|INFO|WARN(?:ING)?|ERROR): /;
+
+function textFrame(line: string): Frame | null {
+  const found = texts.exec(line);
+  if (found !== null) {
+    const [whole, date = ""] = found;
+    const start = line.startsWith("raft") ? 0 : found.index;
+    const text = line.slice(found.index + whole.length);
+    return { ...around(line, start, timeAtStart(date)), node: null, text };
+  }
+  // In the journal, etcd leaves out its own time.
+  const { source, time, end } = prefixOf(line);
+  const text = line.slice(end);
+  if (time === null || source === "") return null;
+  const isEtcd = /\betcd/.test(source) || /^(?:raft\.node: )?[\da-f]{12,16} /.test(text);
+  return isEtcd
+    ? { time: time.time, offset: time.offset, source, group: "", node: null, text }
+    : null;
+}
+
+/** Many programs embed etcd and have their own logger. The id of a member is long, and shows the sentence. */
+function anyFrame(line: string): Frame | null {
+  const text = /\b(?:raft\.node: |newRaft )?[\da-f]{14,16} [^"\t]{1,400}/.exec(line)?.[0];
+  if (text === undefined || line.startsWith("{")) return null;
+  const { time, offset, source } = printedLine(line);
+  return { time, offset, source, group: "", node: null, text: text.trimEnd() };
+}
+
+function tikvFrame(line: string): Frame | null {
+  const found =
+    /\[(\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d[^\][]{0,20})\] \[\w{1,8}\] \[[^\][]{1,80}\] \["([^"]{1,400})"\]/.exec(
+      line,
+    );
+  const region = /\[region_id=(\d{1,20})\]/.exec(line)?.[1];
+  if (found === null || region === undefined) return null;
+  const node = /\[raft_id=(\d{1,20})\]/.exec(line)?.[1] ?? null;
+  const [, date = "", message = ""] = found;
+  const text = tikvSentence(message, line);
+  return { ...around(line, found.index, timeAtStart(date)), group: `region ${region}`, node, text };
+}
+
+/** TiKV prints some parts of a sentence as fields after it. */
+function tikvSentence(message: string, line: string): string {
+  const from = /\[from=(\d{1,20})\]/.exec(line)?.[1];
+  const term = /\[term=(\d{1,15})\]/.exec(line)?.[1];
+  const isVote =
+    message === "received votes response" &&
+    line.includes("[vote=true]") &&
+    !line.includes("PreVote");
+  if (!isVote || from === undefined) return message.replaceAll("MsgRequest", "Msg");
+  return `received MsgVoteResp from ${from}${term === undefined ? "" : ` at term ${term}`}`;
+}
+
+/** Since its version 21, CockroachDB counts its lines: `[n1,s1,r7/1:‹/Table/52›] 45  1 became leader`. */
+function cockroachFrame(line: string): Frame | null {
+  const start = /[IWEF](\d{6} \d\d:\d\d:\d\d\.\d{1,9}) /.exec(line);
+  if (start === null) return null;
+  const from = line.indexOf("[", start.index);
+  const end = line.indexOf("]", from);
+  const range = /[[,]n\d{1,6},s\d{1,6},r‹?(\d{1,12})›?\//.exec(line.slice(from, end))?.[1];
+  if (from === -1 || range === undefined) return null;
+  const text = line.slice(end + 1).replace(/^ {1,3}(?:\d{1,12} {2})?/, "");
+  const time = timeAtStart(start[1] ?? "");
+  return { ...around(line, start.index, time), group: `range ${range}`, node: null, text };
+}
+
+/** Before its version 3.1, etcd wrote "vote" and "voted" in place of the names of messages. */
+function saidIn(text: string, node: string): Said | null {
+  const printed = /\bat term (\d{1,15})/.exec(text)?.[1];
+  const term = printed === undefined ? null : Number(printed);
+  const became = /^became (pre-candidate|candidate|leader|follower) at term /.exec(text)?.[1];
+  switch (became) {
+    case "candidate":
+      return { kind: "stands", term };
+    case "leader":
+      return { kind: "leads", term };
+    case "follower":
+      return { kind: "follows", term };
+    case "pre-candidate":
+      return { kind: "asks", term };
+    default:
+  }
+  const voters = /^switched to configuration voters=\(([\d ]{1,400})\)/.exec(text)?.[1];
+  if (voters !== undefined) {
+    // The line names its own node in hexadecimal digits, and the voters in decimal ones.
+    const ids = voters.split(" ").filter((id) => id !== "");
+    return { kind: "names", nodes: ids.map((id) => BigInt(id).toString(16)) };
+  }
+  if (text.startsWith("stepped down to follower since quorum is not active")) {
+    return { kind: "losesQuorum" };
+  }
+  return voteIn(text, term) ?? leaderNamedIn(text, node, term);
+}
+
+function voteIn(text: string, term: Term | null): Said | null {
+  const voter = /^received (?:MsgVoteResp|vote) from ([\da-f]{1,16})/.exec(text)?.[1];
+  if (voter !== undefined) return { kind: "counts", voter, term };
+  const chosen = /\] (?:cast (?:MsgVote|vote)|voted) for ([\da-f]{1,16})\b/.exec(text)?.[1];
+  if (chosen !== undefined) return { kind: "votes", candidate: chosen, term };
+  const [, answer, request, candidate] =
+    /\b(rejected|ignored) (MsgPreVote|MsgVote|vote) from ([\da-f]{1,16})\b/.exec(text) ?? [];
+  if (candidate === undefined) return null;
+  const why = answer === "ignored" ? refused.hasLeader : reasonIn(text, request === "MsgPreVote");
+  return { kind: "refuses", candidate, why };
+}
+
+/** The line gives no reason, but shows the node's vote and the ends of both logs: first its own. */
+function reasonIn(text: string, isPreVote: boolean): string {
+  const [own, other] = [...text.matchAll(/\blog_?term: (\d{1,15}), (?:log_)?index: (\d{1,15})/g)];
+  if (own === undefined || other === undefined) return "";
+  const lead = Number(own[1]) - Number(other[1]) || Number(own[2]) - Number(other[2]);
+  if (lead > 0) return refused.logIsBehind;
+  // A pre-vote is also refused if its term is too old, and the line does not show that term.
+  return !isPreVote && /\bvote: [1-9a-f]/.test(text) ? refused.hasVoted : "";
+}
+
+function leaderNamedIn(text: string, node: string | null, term: Term | null): Said | null {
+  const [, before, leader] =
+    /^(?:elected leader|changed leader from ([\da-f]{1,16}) to) ([\da-f]{1,16}) at term /.exec(
+      text,
+    ) ?? [];
+  const lost = before ?? /^lost leader ([\da-f]{1,16}) at term /.exec(text)?.[1];
+  if (lost !== undefined) {
+    // The line's term may be that of the next election.
+    const former = { leader: lost === node ? null : lost, term: null };
+    return { kind: "knowsLeader", leader: leader ?? null, term, former };
+  }
+  if (leader !== undefined) return { kind: "knowsLeader", leader, term };
+  const [, led, from] =
+    /^\[term:? (\d{1,15})\] (?:starts to transfer leadership to|received MsgTimeoutNow from ([\da-f]{1,16})) /.exec(
+      text,
+    ) ?? [];
+  if (led === undefined) return null;
+  if (from !== undefined) return { kind: "knowsLeader", leader: from, term: Number(led) };
+  const heir = /\bleadership to ([\da-f]{1,16})\b/.exec(text)?.[1];
+  return { kind: "actsAsLeader", term: Number(led), ...(heir !== undefined && { heir }) };
+}

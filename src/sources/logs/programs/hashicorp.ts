@@ -1,0 +1,177 @@
+import { prefixOf, sourceIn } from "../lines/prefix.ts";
+import { refused } from "./refusals.ts";
+import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/times.ts";
+
+/** A line of a program that uses the library. */
+interface Frame {
+  /** The text in front of the program's own line. */
+  readonly front: string;
+  /** Empty if the program has left the time to syslog. */
+  readonly date: string;
+  /** The part of the program that prints the line, such as `agent.server.raft`; empty if there is none. */
+  readonly module: string;
+  readonly text: string;
+}
+
+/**
+ * Reads a line that hashicorp/raft wrote, in a log of Consul, Nomad, Vault, OpenBao or rqlite, or a line in
+ * which these programs say who leads. The format changed in 2019; both formats are read, and the same lines
+ * as JSON. Each node writes its own file, and names itself only when its role changes.
+ */
+export function readHashicorpLine(line: string): Statement | null {
+  const frame = frameOf(line);
+  if (frame === null) return null;
+  const { front, date, module, text } = frame;
+  const node = /\bNode at ([\w.:[\]-]{1,100}) \[[A-Z]/.exec(text)?.[1] ?? null;
+  const isOfLibrary = node !== null || /(?:^|[.-])raft$/i.test(module);
+  const said = isOfLibrary ? saidByLibrary(text) : saidByProgram(module, text);
+  if (said === null) return null;
+  const time = date === "" ? prefixOf(line).time : timeAtStart(date);
+  const source = sourceIn(front);
+  return { ...unframed, time: time?.time ?? null, offset: time?.offset ?? 0, source, node, said };
+}
+
+/** True for the other lines of these programs. What they say of leaders may look like a student's line. */
+export function isHashicorpLine(line: string): boolean {
+  const frame = frameOf(line);
+  return frame !== null && (ownModules.test(frame.module) || ownSentences.test(frame.text));
+}
+
+const ownModules =
+  /^(?:agent|consul|nomad|storage\.raft|ha\.raft|serf|memberlist|raft-net|rqlited|cluster-(?:join|bootstrap))\b/;
+const ownSentences =
+  /^(?:duplicate requestVote for|failed to (?:make requestVote RPC|heartbeat to|appendEntries to|contact[: ])|(?:aborting )?pipelin\w{1,3} replication|appendEntries (?:to (?:\S+ ){1,3})?rejected, sending older|lost leadership (?:because received a requestVote|during transfer)|election timeout reached, restarting election|(?:asking for (?:pre-)?vote|voting for self|calculated votes needed): )/i;
+
+function frameOf(line: string): Frame | null {
+  return textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line);
+}
+
+/** The time and the level. After them come the place in the source, the module, or both. */
+const texts =
+  /(\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]{8,18}(?:Z|[+-]\d\d:?\d\d)?) {1,4}\[[A-Z]{3,6}\] {1,4}(?:[\w./@-]{1,120}\.go:\d{1,6}: )?(?:([\w.-]{1,80}): )?(.{1,600})/;
+
+/** rqlite puts the module before the time. Its own lines have no level. */
+const ofRqlite =
+  /\[(raft|rqlited|store|cluster-join|cluster-bootstrap)\] (\d{4}\/\d\d\/\d\d [\d:.]{8,18}) (?:\[[A-Z]{3,6}\] {1,4})?(?:raft: )?(.{1,600})/;
+
+function textFrame(line: string): Frame | null {
+  const tagged = ofRqlite.exec(line);
+  if (tagged !== null) {
+    const [, module = "", date = "", text = ""] = tagged;
+    return { front: line.slice(0, tagged.index), date, module, text };
+  }
+  const found = texts.exec(line);
+  if (found === null) return null;
+  const [, date = "", module = "", text = ""] = found;
+  return { front: line.slice(0, found.index), date, module, text };
+}
+
+/** Turns `{"@message":"entering candidate state","@module":"storage.raft","term":5,…}` into a line of text. */
+function jsonFrame(line: string): Frame | null {
+  const message = /"@message":"([^"\\]{1,300})"/.exec(line)?.[1];
+  if (message === undefined) return null;
+  const fields = [...line.matchAll(/"([\w-]{1,40})":(?:"([^"\\]{1,200})"|(\d{1,15}))/g)].map(
+    ([, name = "", text, number = ""]) => ` ${name}=${text ?? number}`,
+  );
+  return {
+    front: line.slice(0, line.indexOf("{")),
+    date: /"@timestamp":"([^"]{1,40})"/.exec(line)?.[1] ?? "",
+    module: /"@module":"([\w.-]{1,80})"/.exec(line)?.[1] ?? "",
+    text: `${message}:${fields.join("")}`,
+  };
+}
+
+/** In syslog, these programs leave out their own time, and often the level. */
+function syslogFrame(line: string): Frame | null {
+  const { time, source, end } = prefixOf(line);
+  if (time === null || source === "") return null;
+  const [, module, text = ""] =
+    /^(?:\[[A-Z]{3,6}\] {1,4})?([\w.-]{1,80}): (.{1,600})/.exec(line.slice(end)) ?? [];
+  return module === undefined ? null : { front: line.slice(0, end), date: "", module, text };
+}
+
+function saidByProgram(module: string, text: string): Said | null {
+  // After `rpc error`, a client repeats what some server has answered.
+  if (/\bNo cluster leader\b/.test(text) && !/\brpc error\b/i.test(text)) {
+    return { kind: "knowsLeader", leader: null, term: null };
+  }
+  if (module === "core") return /^vault is sealed:?$/.test(text) ? { kind: "stops" } : null;
+  if (module === "rqlited")
+    return text.startsWith("rqlite server stopped") ? { kind: "stops" } : null;
+  if (!/^(?:consul|nomad|agent\.server)$/.test(module)) return null;
+  // The program learns of both a moment after the library, and the line names neither node nor term.
+  if (text.startsWith("cluster leadership acquired")) return { kind: "actsAsLeader", term: null };
+  if (text.startsWith("cluster leadership lost")) return stepsDown();
+  if (text.startsWith("shutting down server")) return { kind: "stops" };
+  const leader = /^New leader elected: (?:payload=)?"?([\w.-]{1,100})/.exec(text)?.[1];
+  // Consul names the leader by its host, and the library by its address.
+  return leader === undefined
+    ? null
+    : { kind: "knowsLeader", leader, term: null, isNickname: true };
+}
+
+function stepsDown(why?: string): Said {
+  const former = { leader: null, term: null, ...(why !== undefined && { why }) };
+  return { kind: "follows", term: null, former };
+}
+
+function saidByLibrary(text: string): Said | null {
+  const printed = /\bterm[= ](\d{1,15})/.exec(text)?.[1];
+  const term = printed === undefined ? null : Number(printed);
+  if (/\bentering candidate state\b/i.test(text)) return { kind: "stands", term };
+  if (/\bentering leader state\b/i.test(text)) return { kind: "leads", term };
+  if (/\bentering follower state\b/i.test(text)) {
+    const leader = /(?: leader(?:-address)?="?|\(Leader: ")([\w.:[\]-]{1,100})/.exec(text)?.[1];
+    return leader === undefined ? { kind: "follows", term } : { kind: "follows", term, leader };
+  }
+  if (/^vote granted\b/i.test(text)) {
+    return { kind: "counts", voter: /\bfrom[= ]([\w.:[\]-]{1,100})/.exec(text)?.[1] ?? null, term };
+  }
+  // The next line says that the node leads, but not in which term.
+  if (/^election won\b/i.test(text) && term !== null) return { kind: "counts", voter: null, term };
+  if (/^failed to contact quorum/i.test(text)) return { kind: "losesQuorum" };
+  if (/^rejecting (?:pre-)?vote request\b/i.test(text)) return refusalIn(text);
+  return endIn(text) ?? membersNamedIn(text);
+}
+
+function refusalIn(text: string): Said {
+  const candidate = /\b(?:candidate=|from[= ])"?([\w.:[\]-]{1,100})/.exec(text)?.[1] ?? null;
+  const why = /\b(since [^:(]{1,100})/.exec(text)?.[1]?.trimEnd() ?? "";
+  const leader =
+    why === refused.hasLeader
+      ? /(?: leader="?|a leader: (?![\w-]{1,20}=))([\w.:[\]-]{1,100})/.exec(text)?.[1]
+      : undefined;
+  return { kind: "refuses", candidate, why, ...(leader !== undefined && { leader }) };
+}
+
+/** Reads why a leader gives up. */
+function endIn(text: string): Said | null {
+  if (/^peer .{0,200}has newer term, stopping replication/i.test(text)) {
+    const peer = /(?:\{\w{1,20} \S{1,100} |\bAddress=|^peer (?!has |\{))([\w.:[\]-]{1,100})/i.exec(
+      text,
+    )?.[1];
+    return stepsDown(`${peer ?? "another node"} had a newer term`);
+  }
+  if (/^removed ourself, /i.test(text)) return stepsDown("it was removed from the cluster");
+  return null;
+}
+
+/**
+ * The nodes that a line names when the node starts, when it has lost its leader, or when it begins to lead.
+ * Consul prints the ids, the addresses, or both.
+ */
+function membersNamedIn(text: string): Said | null {
+  const about =
+    /^(?:initial configuration|added peer|heartbeat timeout (?:from \S{1,100} )?reached)\b/i;
+  if (!about.test(text)) return null;
+  // A node whose log is empty starts without data.
+  if (/^initial configuration(?:: | \()index=0\b/i.test(text)) return { kind: "follows", term: 0 };
+  const names =
+    /\b(?:ID:|Address:|peer=|last-leader(?:-addr|-id)?=|added peer |timeout from )"?([\w.:-]{1,100})/gi;
+  const nodes = [...text.matchAll(names)].flatMap(([, name]) => name ?? []);
+  if (/^initial/i.test(text)) return { kind: "starts", term: null, members: nodes };
+  if (nodes.length === 0) return null;
+  const leader = /\b(?:last-leader(?:-addr)?=|timeout from )"?([\w.:[\]-]{1,100})/.exec(text)?.[1];
+  return { kind: "names", nodes, ...(leader !== undefined && { former: { leader, term: null } }) };
+}

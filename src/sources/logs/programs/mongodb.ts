@@ -1,0 +1,171 @@
+import { sourceIn } from "../lines/prefix.ts";
+import { refused } from "./refusals.ts";
+import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/times.ts";
+
+/** What a line of MongoDB begins with: `{"t":{"$date":"…"},"s":"I",  "c":"ELECTION", "id":21450,`. */
+const begins =
+  /\{"t":\{"\$date":"([^"]{1,40})"\},"s":"[A-Z]\d?", {0,9}"c":"[A-Z_]{1,16}", {0,16}"id":(\d{1,9}),/;
+
+/** The same before version 4.4: `2019-03-02T10:15:04.110+0000 I REPL     [replexec-0] `. */
+const beginsAsText =
+  /(\d{4}-\d\d-\d\dT[\d:.]{12}(?:Z|[+-]\d{4})) [IWEFD]\d? {1,2}[A-Z_-]{1,16} {1,9}\[[^\]]{1,80}\] /;
+
+/**
+ * Logs of several replica sets are often together, such as those of all shards. The lines do not name their
+ * set.
+ */
+export const replicaSet = "replica set";
+
+export function isMongoLine(line: string): boolean {
+  return line.includes('{"t":{"$date":"') || beginsAsText.test(line);
+}
+
+/** Reads a line that MongoDB wrote about its replica set. Since version 4.4 its lines are JSON. */
+export function readMongoLine(line: string): Statement | null {
+  const [begin, date = "", id] = begins.exec(line) ?? beginsAsText.exec(line) ?? [];
+  if (begin === undefined) return null;
+  const start = line.indexOf(begin);
+  const text = line.slice(start + begin.length);
+  const said = id === undefined ? saidInText(text) : saidIn(id, text);
+  if (said === null) return null;
+  const time = timeAtStart(date);
+  return {
+    ...unframed,
+    time: time?.time ?? null,
+    offset: time?.offset ?? 0,
+    source: sourceIn(line.slice(0, start)),
+    group: replicaSet,
+    node: id === foundSelf ? hostIn(text) : selfIn(text),
+    said,
+  };
+}
+
+const foundSelf = "21393";
+
+/** Reads a line by the number of its message, which stays the same when the words change. */
+function saidIn(id: string, text: string): Statement["said"] | null {
+  switch (id) {
+    // "Conducting a dry run election to see if we could be elected"
+    case "21438":
+      return { kind: "asks", term: termIn(text) };
+    // "Skipping dry run and running for election", "Dry election run succeeded, running for election"
+    case "21437":
+    case "21444":
+      return { kind: "stands", term: termIn(text) };
+    // "VoteRequester processResponse"
+    case "51799": {
+      const voter = /"vote":"yes","from":"([^"]{1,255})"/.exec(text)?.[1];
+      if (voter === undefined || !text.includes('"dryRun":false')) return null;
+      return { kind: "counts", voter, term: termIn(text) };
+    }
+    // "Election succeeded, assuming primary role"
+    case "21450":
+      return { kind: "leads", term: termIn(text) };
+    // "Can't see a majority of the set, relinquishing primary"
+    case "21809":
+      return { kind: "losesQuorum" };
+    // "Replica set state transition"
+    case "21358":
+      if (text.includes('"newState":"PRIMARY"')) return { kind: "actsAsLeader", term: null };
+      return text.includes('"oldState":"PRIMARY"') ? stepsDown : null;
+    // "Member is in new state"
+    case "21215":
+      return text.includes('"newState":"PRIMARY"') ? primary(hostIn(text)) : null;
+    // "MongoDB starting"
+    case "4615611":
+      return { kind: "starts", term: null };
+    // "Received signal"
+    case "23377":
+      return { kind: "stops" };
+    // "New replica set config in use"
+    case "21392": {
+      const hosts = text.matchAll(/"_id":\d{1,9},"host":"([^"]{1,255})"/g);
+      return { kind: "names", nodes: [...hosts].flatMap(([, host]) => host ?? []) };
+    }
+    // "Found self in config"
+    case foundSelf: {
+      const host = hostIn(text);
+      return host === null ? null : { kind: "names", nodes: [host] };
+    }
+    // "Responding to vote request"
+    case "23980":
+      return answerIn(text);
+    default:
+      return text.includes('"Stepping down from primary, because a new term has begun"')
+        ? seesNewerTerm
+        : null;
+  }
+}
+
+function saidInText(text: string): Said | null {
+  const printed = /\bterm:? (\d{1,15})/.exec(text)?.[1];
+  const term = printed === undefined ? null : Number(printed);
+  if (text.startsWith("conducting a dry run election")) return { kind: "asks", term };
+  if (/^(?:dry election run succeeded,|skipping dry run and) running for election/.test(text)) {
+    return { kind: "stands", term };
+  }
+  if (/^(?:replSet )?election succeeded, assuming primary/.test(text))
+    return { kind: "leads", term };
+  const voter = /^VoteRequester\(term \d{1,15}\) received a yes vote from ([\w.:-]{1,255})/.exec(
+    text,
+  )?.[1];
+  if (voter !== undefined) return { kind: "counts", voter, term };
+  if (text.startsWith("can't see a majority of the set")) return { kind: "losesQuorum" };
+  if (text.startsWith("stepping down from primary, because a new term")) return seesNewerTerm;
+  if (/^transition to PRIMARY\b/.test(text)) return { kind: "actsAsLeader", term: null };
+  if (/^transition to [A-Z]{1,12} from PRIMARY\b/.test(text)) return stepsDown;
+  // Before version 3.6, the line does not name the last state.
+  if (/^transition to SECONDARY\s{0,2}$/.test(text)) return { kind: "follows", term: null };
+  if (text.startsWith("MongoDB starting")) return { kind: "starts", term: null };
+  if (/^got signal (?:2|15) /.test(text)) return { kind: "stops" };
+  const self = selfIn(text);
+  if (self !== null) return { kind: "names", nodes: [self] };
+  return primary(/^Member (\S{1,255}) is now in state PRIMARY/.exec(text)?.[1] ?? null);
+}
+
+function selfIn(text: string): string | null {
+  return /^This node is (\S{1,255}) in the config/.exec(text)?.[1] ?? null;
+}
+
+const stepsDown: Said = { kind: "follows", term: null, former: { leader: null, term: null } };
+const seesNewerTerm: Said = {
+  kind: "follows",
+  term: null,
+  former: { leader: null, term: null, why: "another node had a newer term" },
+};
+
+/** A member names itself only when it reads its configuration, so its own log may call it by its file. */
+function primary(leader: string | null): Said | null {
+  return leader === null ? null : { kind: "knowsLeader", leader, term: null, isNickname: true };
+}
+
+function termIn(text: string): number | null {
+  const found = /"(?:term|currentTerm|newTerm)":(\d{1,15})/.exec(text)?.[1];
+  return found === undefined ? null : Number(found);
+}
+
+function hostIn(text: string): string | null {
+  return /"hostAndPort":"([^"]{1,255})"/.exec(text)?.[1] ?? null;
+}
+
+function answerIn(text: string): Statement["said"] | null {
+  const [, trial, term, member] =
+    /\bdryRun: (true|false), term: (\d{1,15}), candidateIndex: (\d{1,3})\b/.exec(text) ?? [];
+  const [, granted, reason = ""] =
+    /\bvoteGranted: (true|false), reason: \\"([^"\\]{0,300})/.exec(text) ?? [];
+  if (member === undefined || granted === undefined) return null;
+  const isGranted = granted === "true";
+  // A vote in the dry run does not count, and the node may give the real one to another member.
+  if (isGranted && trial === "true") return null;
+  const why = reasons.find(([pattern]) => pattern.test(reason))?.[1] ?? "";
+  return { kind: "answersMember", member: Number(member), term: Number(term), isGranted, why };
+}
+
+const reasons: readonly (readonly [RegExp, string])[] = [
+  [/staler than mine/, refused.logIsBehind],
+  [/healthy primary/, refused.hasLeader],
+  [/already voted/, refused.hasVoted],
+  [/lower than mine/, refused.termIsOld],
+  [/config/, refused.otherMembers],
+];

@@ -1,0 +1,94 @@
+import { prefixOf, sourceIn } from "../lines/prefix.ts";
+import { unframed, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/times.ts";
+
+/** What every line of NATS begins with: `[70] 2025/03/02 10:15:04.101000 [DBG] `. */
+const begins = /\[\d{1,10}\] (\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d{6})?) \[[A-Z]{3}\] /;
+const lines = /\bRAFT \[(\w{1,40}) - ([^\]]{1,80})\] (.{1,400})/;
+
+/**
+ * Each cluster of NATS has a group of this name. So logs of two clusters both have it. The names of other groups
+ * are drawn by chance.
+ */
+export const metaGroup = "group _meta_";
+
+/**
+ * Reads a line that the server of NATS wrote about one of its Raft groups: `_meta_`, or that of a stream or a
+ * consumer. At its usual level the server says only who leads; elections are at the level "debug".
+ */
+export function readNatsLine(line: string): Statement | null {
+  const found = lines.exec(line);
+  if (found === null) {
+    const notice = noticeIn(line);
+    return notice && { ...unframed, ...frameOf(line), ...notice };
+  }
+  const [, node = "", group = "", text = ""] = found;
+  const said = saidIn(text);
+  return said && { ...unframed, ...frameOf(line), group: `group ${group}`, node, said };
+}
+
+/** Reads a line of the level "info". It names neither its node nor a term. */
+function noticeIn(line: string): Pick<Statement, "group" | "said"> | null {
+  const text = /\[INF\] ((?:Self is new )?JetStream cluster .{1,400})/.exec(line)?.[1];
+  if (text === undefined) return null;
+  const group = metaGroup;
+  // Only a server without data prints the first of these.
+  if (text.includes("cluster bootstrapping")) return { group, said: { kind: "follows", term: 0 } };
+  if (text.includes("cluster recovering state"))
+    return { group, said: { kind: "starts", term: null } };
+  if (text.startsWith("Self")) return { group, said: { kind: "actsAsLeader", term: null } };
+  if (text.includes("cluster no metadata leader")) {
+    return { group, said: { kind: "knowsLeader", leader: null, term: null } };
+  }
+  // This is the server's name. The lines of the level "debug" have an id in its place.
+  const leader = /\bnew metadata leader: ([^\s/]{1,100})/.exec(text)?.[1];
+  if (leader !== undefined) {
+    return { group, said: { kind: "knowsLeader", leader, term: null, isNickname: true } };
+  }
+  // Only the new leader itself prints this.
+  const [, what, name] = /\bnew (stream|consumer) leader for '([^']{1,300})'/.exec(text) ?? [];
+  return name === undefined
+    ? null
+    : { group: `${what} ${name}`, said: { kind: "leads", term: null } };
+}
+
+function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
+  const begin = begins.exec(line);
+  const { source, time } =
+    begin === null
+      ? prefixOf(line)
+      : {
+          // The number of the process belongs to its name: several servers can write into one log.
+          source: sourceIn(line.slice(0, begin.index + begin[0].indexOf(" "))),
+          time: timeAtStart(begin[1] ?? ""),
+        };
+  return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
+}
+
+/** True for any line of NATS. Its first number is that of a process, but looks like a student's node. */
+export function isOfNats(line: string): boolean {
+  return begins.test(line);
+}
+
+function saidIn(text: string): Statement["said"] | null {
+  // A candidate whose time runs out sends new requests, but does not switch again.
+  const stands = /^Sending out voteRequest &?\{term:(\d{1,15}) /.exec(text)?.[1];
+  if (stands !== undefined) return { kind: "stands", term: Number(stands) };
+  if (text.startsWith("Switching to leader")) return { kind: "wins" };
+  if (text.startsWith("Switching to follower")) return { kind: "follows", term: null };
+  const newer = /^Stepping down from \w{1,20}, detected higher term: (\d{1,15})/.exec(text)?.[1];
+  if (newer !== undefined) return { kind: "follows", term: Number(newer) };
+  const [, term, candidate] =
+    /^Received a voteRequest &?\{term:(\d{1,15}) .{0,100}\bcandidate:(\w{1,40})/.exec(text) ?? [];
+  if (candidate !== undefined) return { kind: "isAsked", candidate, term: Number(term) };
+  const answer = /^Sending a voteResponse .{0,100}\bgranted:(true|false)/.exec(text)?.[1];
+  if (answer !== undefined) return { kind: "answers", isGranted: answer === "true" };
+  // Older versions answer with the term that the voter had before the election, so it is not read.
+  const voter = /^Received a voteResponse .{0,40}\bpeer:(\w{1,40}) granted:true/.exec(text)?.[1];
+  if (voter !== undefined) return { kind: "counts", voter, term: null };
+  const leader =
+    /^(?:AppendEntry updating leader to|Received append entry .{1,60} (?:from|to)) "(\w{1,40})"/.exec(
+      text,
+    )?.[1];
+  return leader === undefined ? null : { kind: "knowsLeader", leader, term: null };
+}

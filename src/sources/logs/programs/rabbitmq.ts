@@ -1,0 +1,95 @@
+import { prefixOf, sourceIn } from "../lines/prefix.ts";
+import { refused } from "./refusals.ts";
+import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/times.ts";
+
+/** What a line of RabbitMQ begins with: `2025-03-02 10:15:04.110427+00:00 [info] <0.189.0> `. */
+const begins =
+  /(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{3,6}(?:Z|[+-]\d\d:\d\d)?) \[[A-Za-z]{3,9}\] <\d{1,9}\.\d{1,9}\.\d{1,9}> /;
+/** The part of a line from the name of the Raft group on. */
+const lines =
+  /\b(queue '[^']{1,255}' in vhost '[^']{1,255}'|RabbitMQ metadata store|rabbit_stream_coordinator): (.{1,600})/;
+
+/**
+ * Reads a line that RabbitMQ wrote about one of its Raft groups: a quorum queue, or what the nodes keep about
+ * queues and streams. The line names other nodes, but not its own.
+ */
+export function readRabbitLine(line: string): Statement | null {
+  const [, group, text = ""] = lines.exec(line) ?? [];
+  if (group === undefined) return null;
+  const said = saidIn(text);
+  if (said === null) return null;
+  // A vote also tells in which term the node was before.
+  const before = /\bprevious term was (\d{1,15})/.exec(text)?.[1];
+  const ownTerm = before === undefined ? null : Number(before);
+  return { ...unframed, ...frameOf(line), group, ownTerm, said };
+}
+
+/** True if this is the name of a Raft group of RabbitMQ. */
+export function isRabbitGroup(group: string): boolean {
+  return /^(?:queue '|RabbitMQ |rabbit_)/.test(group);
+}
+
+/** True for any line of RabbitMQ. What it says of queues and connections may look like a student's line. */
+export function isRabbitLine(line: string): boolean {
+  return begins.test(line);
+}
+
+function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
+  const begin = begins.exec(line);
+  const date = begin?.[1] ?? /"time":"([^"]{1,40})"/.exec(line)?.[1];
+  const start = begin?.index ?? line.indexOf('{"');
+  const { source, time } =
+    date === undefined
+      ? prefixOf(line)
+      : { source: sourceIn(line.slice(0, Math.max(0, start))), time: timeAtStart(date) };
+  return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
+}
+
+function saidIn(text: string): Said | null {
+  const [, left, state, entered] =
+    /^([a-z_]{1,30}) -> ([a-z_]{1,30}) in term: (\d{1,15})\b/.exec(text) ?? [];
+  if (state !== undefined) return saidByState(left ?? "", state, Number(entered));
+  if (/^terminating with .{1,200} in state /.test(text)) return { kind: "stops" };
+  const [, other, newer, led] =
+    /^leader saw \w{1,40} (?:from )?\{[^{}]{1,300},'?([^'{},]{1,255})'?\} for term (\d{1,15}) abdicates term: (\d{1,15})/.exec(
+      text,
+    ) ?? [];
+  if (newer !== undefined) {
+    const former = { leader: null, term: Number(led), why: `${other} had a newer term` };
+    return { kind: "follows", term: Number(newer), former };
+  }
+  const lost = /^Leader node '?([^\s']{1,255})'? may be down/.exec(text)?.[1];
+  if (lost !== undefined) {
+    return { kind: "knowsLeader", leader: null, term: null, former: { leader: lost, term: null } };
+  }
+  // A candidate whose time runs out calls a new election, but stays a candidate.
+  const [, isFirst, called] =
+    /^(pre_vote )?election called for in term (\d{1,15})/.exec(text) ?? [];
+  if (called !== undefined) {
+    return { kind: isFirst === undefined ? "stands" : "asks", term: Number(called) };
+  }
+  const [, what = "", node = "", rest = ""] =
+    /^(detected a new leader|granting vote (?:for|to)|declining (?:pre-)?vote (?:for|to)) \{[^{}]{1,300},'?([^'{},]{1,255})'?\}(.{1,300})/.exec(
+      text,
+    ) ?? [];
+  const term = Number(/\bterm (\d{1,15})/.exec(rest)?.[1]);
+  if (Number.isNaN(term)) return null;
+  if (what.startsWith("detected")) return { kind: "follows", term, leader: node };
+  if (what.startsWith("granting")) return { kind: "votes", candidate: node, term };
+  const why = what.endsWith("for") ? refused.logIsBehind : refused.termIsOld;
+  return { kind: "refuses", candidate: node, why };
+}
+
+function saidByState(left: string, state: string, term: number): Said | null {
+  if (state === "leader") return { kind: "leads", term };
+  // A node without data is a follower in term 0.
+  if (left === "recovered" && term > 0) return { kind: "starts", term };
+  if (state !== "follower") return null;
+  // The term of the line may be that of the next leader.
+  return {
+    kind: "follows",
+    term,
+    ...(left === "leader" && { former: { leader: null, term: null } }),
+  };
+}

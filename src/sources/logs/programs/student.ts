@@ -1,0 +1,66 @@
+import type { Millis, Term } from "../../../raft/index.ts";
+import { printedLine } from "../lines/printed-line.ts";
+import { unframed, type Statement } from "../lines/statement.ts";
+import { readWording } from "./student-words.ts";
+import { tokensOf } from "../wording/tokens.ts";
+
+/**
+ * Reads a line that a student's own Raft prints, as in MIT 6.5840. Every student writes such lines
+ * differently, but most of them name a node, a term and an event in a few words.
+ */
+export function readStudentLine(line: string): Statement | null {
+  if (marksOfPrograms.test(line)) return null;
+  const { time, offset, source, ownTerm, message } = printedLine(line);
+  const read = readWording(message);
+  // hashicorp/raft has this logger, and so have some students. Only they name the node.
+  if (read === null || (read.node === null && /\] {1,2}raft: |^\[raft\] \d/.test(line)))
+    return null;
+  return {
+    ...unframed,
+    ...read,
+    isOfStudent: true,
+    isGuess: true,
+    time,
+    offset,
+    source,
+    ownTerm: ownTerm ?? read.ownTerm,
+  };
+}
+
+/**
+ * Lines of Consul, Nomad, Vault, Kafka, etcd, CockroachDB and TiKV. Their readers know which lines count, so the
+ * others are not guessed at.
+ */
+const marksOfPrograms =
+  /\] {1,2}(?:agent|consul|nomad|core|storage|serf|memberlist)[\w.-]{0,40}: |nomad\.raft: |^\[snapshot-store\] |\[RaftManager |\((?:org\.apache\.)?kafka\.| [IWECND] \| |raft\d{4}\/|\b[\da-f]{15,16} (?:is|has|became|\[)|\[n\d{1,4},s\d|\[region_id=/;
+
+interface Frame {
+  readonly time: Millis | null;
+  readonly ownTerm: Term | null;
+  readonly rest: string;
+}
+
+/** Reads the beginning of a line. `rest` is the text after it. */
+export function frameOf(line: string): Frame {
+  const { time, ownTerm, message } = printedLine(line);
+  return { time, ownTerm, rest: message };
+}
+
+export interface NamedNode {
+  /** The node's name as the log writes it, so that the user can find it there. */
+  readonly name: string;
+  /** The term directly after the name. */
+  readonly term: Term | null;
+  readonly start: number;
+  readonly end: number;
+}
+
+export function nodesIn(text: string): readonly NamedNode[] {
+  return tokensOf(text).flatMap(({ word, text: name, term, start, end, isTag }, at, tokens) => {
+    if (word !== "NODE") return [];
+    const inTag = tokens
+      .slice(at + 1, at + 3)
+      .find((next) => isTag && next.isTag && next.word === "TERM");
+    return [{ name, term: term ?? inTag?.term ?? null, start, end: inTag?.end ?? end }];
+  });
+}

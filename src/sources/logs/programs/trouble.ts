@@ -1,0 +1,91 @@
+import { prefixOf, sourceIn } from "../lines/prefix.ts";
+import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { timeAtStart } from "../lines/times.ts";
+
+/** Why a node refuses all messages of another one, not only its requests for votes. */
+export const wasRemoved = "since it was removed";
+
+/** Every line that `readTroubleLine` understands contains one of these words. */
+const words =
+  /tocommit\(|heartbeat on time|fdatasync|clock d|removed|starting (?:local )?member|hutting down|published /;
+
+/**
+ * Reads a line of etcd's server, outside of its raft library. The server starts, stops, or names itself. Or it
+ * complains of lost entries, a slow disk, a wrong clock, or a member that was removed. Such a line rarely
+ * names its node.
+ */
+export function readTroubleLine(line: string): Statement | null {
+  if (!words.test(line)) return null;
+  const said = lifeIn(line) ?? saidIn(line);
+  if (said === null) return null;
+  const { source, time: logged, end } = prefixOf(line);
+  const date = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:/.exec(line.slice(end));
+  const time = (date && timeAtStart(line.slice(end + date.index))) ?? logged;
+  const node = /(?:"local-member-id":"|starting member )([\da-f]{1,16})\b/.exec(line)?.[1] ?? null;
+  const own = Math.max(0, line.search(/\{"|\d{4}[-/]\d\d[-/]\d\d[T ]/));
+  return {
+    ...unframed,
+    time: time?.time ?? null,
+    offset: time?.offset ?? 0,
+    source: source === "" ? sourceIn(line.slice(0, own)) : source,
+    node,
+    said,
+  };
+}
+
+function lifeIn(line: string): Said | null {
+  if (/"(?:re)?starting local member"|starting member [\da-f]{12,16} in cluster /.test(line)) {
+    return { kind: "starts", term: null };
+  }
+  if (/"received signal; shutting down"|received \w{1,20} signal, shutting down\.\.\./.test(line)) {
+    return { kind: "stops" };
+  }
+  const name = /(?:published |"local-member-attributes":")\{Name:(\S{1,100}) ClientURLs/.exec(
+    line,
+  )?.[1];
+  // Each member that was given no name is called "default".
+  return name === undefined || name === "default" ? null : { kind: "isCalled", name };
+}
+
+function saidIn(line: string): Said | null {
+  const [, committed, last] =
+    /tocommit\((\d{1,15})\) is out of range \[lastIndex\((\d{1,15})\)\]/.exec(line) ?? [];
+  if (committed !== undefined) {
+    return { kind: "lacks", committed: Number(committed), last: Number(last) };
+  }
+  if (/failed to send out heartbeat on time|"slow fdatasync"/.test(line)) return { kind: "isSlow" };
+  const clock = clockIn(line);
+  if (clock !== null) return { kind: "differsInTime", ...clock };
+  const removed = /"rejected [^"]{1,60}\bremoved/.test(line)
+    ? peerIn(line)
+    : /reject(?:ed the stream from peer| message from removed member) ([\da-f]{1,16})\b/.exec(
+        line,
+      )?.[1];
+  return removed === undefined ? null : { kind: "refuses", candidate: removed, why: wasRemoved };
+}
+
+/** Reads how much the clock of another node differs. Older versions of etcd write it as a sentence. */
+function clockIn(line: string): { readonly other: string; readonly seconds: number } | null {
+  const sentence =
+    /the clock difference against peer ([\da-f]{1,16}) is too high \[-?([\d.hmsµn]{2,30})/.exec(
+      line,
+    );
+  const other = sentence?.[1] ?? peerIn(line);
+  const apart = sentence?.[2] ?? /"clock-drift":"-?([\d.hmsµn]{2,30})"/.exec(line)?.[1];
+  return other === undefined || apart === undefined ? null : { other, seconds: secondsIn(apart) };
+}
+
+/** The other node that a line names, if etcd wrote it as JSON. */
+function peerIn(line: string): string | undefined {
+  return /"(?:removed-member-id|remote-peer-id)":"([\da-f]{1,16})"/.exec(line)?.[1];
+}
+
+/** Reads a length of time as Go writes it: `1h0m0.2s`. */
+function secondsIn(text: string): number {
+  const units: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 1e-3 };
+  let seconds = 0;
+  for (const [, count, unit = ""] of text.matchAll(/(\d{1,12}(?:\.\d{1,12})?)(h|ms|m|s)/g)) {
+    seconds += Number(count) * (units[unit] ?? 0);
+  }
+  return seconds;
+}

@@ -1,0 +1,97 @@
+import type { LogIndex } from "../../../raft/index.ts";
+import type { ProblemKind } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { isStatementOf, statementsInStep, type NodeStatementOf } from "../runs/node-statement.ts";
+import { lineText, related } from "./places.ts";
+import type { Breach, Verdicts } from "./verdicts.ts";
+
+type Applied = NodeStatementOf<"applies">;
+
+const different: ProblemKind = { rule: "state-machine-safety", severity: "error" };
+const outOfOrder: ProblemKind = {
+  rule: "applied-in-order",
+  severity: "warning",
+  certainty: "likely",
+};
+
+/** A gap is reported only after the node has applied this many entries without a gap. */
+const fewestInOrder = 3;
+
+/** §5.4.3: all nodes apply the same command at an index, and each node applies the indexes in order. */
+export function* judgeApplied(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+  const first = new Map<LogIndex, Applied>();
+  const last = new Map<string, { readonly at: Applied; readonly inOrder: number }>();
+  const conflicts: (readonly [Applied, Applied])[] = [];
+  const gaps: Breach[] = [];
+  /** If two nodes agree on a command, the lines are read correctly. */
+  let haveAgreed = false;
+  let count = 0;
+  for (const [at, applied] of cluster.statements.entries()) {
+    if (at % statementsInStep === statementsInStep - 1) yield;
+    const { node } = applied;
+    if (applied.said.kind === "restores" || applied.said.kind === "starts") last.delete(node);
+    if (!isStatementOf(applied, "applies")) continue;
+    const { index, command } = applied.said;
+    const known = first.get(index);
+    count++;
+    if (known === undefined) first.set(index, applied);
+    else if (areDifferent(known, applied)) conflicts.push([known, applied]);
+    else if (command !== null && command === known.said.command) haveAgreed ||= known.node !== node;
+    const before = last.get(node);
+    const isNext = index === (before?.at.said.index ?? 0) + 1;
+    last.set(node, { at: applied, inOrder: isNext ? (before?.inOrder ?? 0) + 1 : 0 });
+    if (before === undefined || before.inOrder < fewestInOrder) continue;
+    // A smaller index is right: after a restart, a node applies its log again, from the beginning or its
+    // snapshot.
+    if (index > before.at.said.index + 1) gaps.push(gapBetween(before.at, applied));
+  }
+  const isComplaint = cluster.test?.complaints.some(
+    ({ complaint }) => complaint.about === "applied",
+  );
+  const doubt =
+    isComplaint === true || haveAgreed
+      ? null
+      : "the nodes agree on no command at all, so the commands may be misread";
+  const breaches = conflicts.map(([known, applied]) => conflictOf(known, applied, doubt));
+  verdicts.weigh(different, cluster, breaches, count);
+  verdicts.weigh(outOfOrder, cluster, gaps, count);
+}
+
+function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
+  const claim = `${at.node} applies ${at.said.command} at index ${at.said.index}, where ${known.node} applied ${known.said.command}`;
+  return {
+    at,
+    others: [known],
+    claim,
+    doubt: known.node === at.node ? "the lines may be of different runs" : doubt,
+    details: () => ({
+      text: `${claim} (${lineText(known, at)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
+      because: [related(known, `What ${known.node} applied there.`)],
+    }),
+  };
+}
+
+/** The entries that the node has applied in order before confirm that its lines are read correctly. */
+function gapBetween(before: Applied, at: Applied): Breach {
+  const claim = `${at.node} applies entry ${at.said.index} after entry ${before.said.index}`;
+  return {
+    at,
+    others: [before],
+    claim,
+    doubt: null,
+    details: () => ({
+      text: `${claim}, and nothing in between. Unless a snapshot came, an entry is missing: apply each index after the one before it.`,
+      because: [related(before, "The entry before.")],
+    }),
+  };
+}
+
+/**
+ * True if the two commands surely differ. The same long command may be printed in two ways, so only commands
+ * of one word are compared.
+ */
+function areDifferent(one: Applied, other: Applied): boolean {
+  const [first, second] = [one.said.command, other.said.command];
+  if (first === null || second === null || first === second) return false;
+  return /^[\w.-]{1,60}$/.test(first) && /^[\w.-]{1,60}$/.test(second);
+}

@@ -1,0 +1,35 @@
+import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import { clockText } from "../runs/clocks.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { secondsText, statementText } from "../lines/statement-text.ts";
+import { placeOf, related } from "./places.ts";
+
+const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
+
+/** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
+export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
+  for (const wrong of cluster.wrongClocks) {
+    const text = clockText(wrong);
+    if (text === null) continue;
+    const { at, proof } = wrong;
+    found.add(at.log.file, clocks, () => ({
+      range: placeOf(at).range,
+      text: `Messages seem to arrive before they are sent. So ${text}. Raft Lab compares the logs by corrected times.`,
+      because: [proof?.sent, proof?.received].flatMap((each) => {
+        return each ? related(each, statementText(each.said, shownText(each.node), null)) : [];
+      }),
+    }));
+  }
+  const told = new Set<string>();
+  for (const statement of cluster.statements) {
+    const { node, said, log } = statement;
+    if (said.kind !== "differsInTime") continue;
+    const pair = [node, said.other].toSorted().join(" ");
+    if (told.has(pair)) continue;
+    told.add(pair);
+    found.add(log.file, clocks, () => ({
+      range: placeOf(statement).range,
+      text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).`,
+    }));
+  }
+}

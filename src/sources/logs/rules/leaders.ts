@@ -1,0 +1,191 @@
+import type { Term } from "../../../raft/index.ts";
+import type { ProblemKind } from "../../text/index.ts";
+import { claimsIn, type LeaderClaim } from "../leaders/claims.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import {
+  isStatementOf,
+  termOf,
+  type NodeStatement,
+  type NodeStatementOf,
+} from "../runs/node-statement.ts";
+import { followInSteps, type KnownNode } from "../runs/nodes.ts";
+import { Candidacies } from "./candidacies.ts";
+import { lineText, related } from "./places.ts";
+import type { Breach, Verdicts } from "./verdicts.ts";
+
+const twoLeaders: ProblemKind = { rule: "election-safety", severity: "error" };
+const oldVotes: ProblemKind = { rule: "votes-of-old-term", severity: "error" };
+
+interface Leader {
+  readonly statement: NodeStatement;
+  readonly before: KnownNode;
+  readonly claim: LeaderClaim;
+}
+
+/** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
+export function* judgeLeaders(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+  const claims = new Map<NodeStatement, LeaderClaim>();
+  const isContested = new Map<Term | null, boolean>();
+  for (const claim of yield* claimsIn(cluster.statements)) {
+    if (claim.basis === "hearsay") continue;
+    claims.set(claim.first.at, claim);
+    isContested.set(claim.term, isContested.has(claim.term));
+  }
+  const candidacies = new Candidacies(cluster.statements);
+  const terms = new Map<Term, readonly [first: Leader, second?: Leader]>();
+  /** Most terms have one leader and nothing suspicious. They are only counted, to save memory. */
+  let plainTerms = 0;
+  const votes = new Map<Term, NodeStatementOf<"votes">[]>();
+  yield* followInSteps(cluster, (statement, ownTerm, before) => {
+    candidacies.take(statement, ownTerm);
+    if (isStatementOf(statement, "votes")) {
+      const others = votes.get(ownTerm);
+      if (others === undefined) votes.set(ownTerm, [statement]);
+      else others.push(statement);
+    }
+    const claim = claims.get(statement);
+    const term = claim?.term ?? 0;
+    // A node's term never falls. If a line has an older term, the term is a fixed text and proves nothing.
+    if (claim === undefined || term === 0 || term < before.term) return;
+    const leader = { statement, before, claim };
+    const [first, second] = terms.get(term) ?? [];
+    if (isContested.get(term) === false && !countedOldVotes(leader, term)) plainTerms++;
+    else if (first === undefined) terms.set(term, [leader]);
+    else if (second === undefined && first.claim.leader !== claim.leader) {
+      terms.set(term, [first, leader]);
+    }
+  });
+  const [doubles, stale]: [Breach[], Breach[]] = [[], []];
+  for (const [term, [first, second]] of terms) {
+    if (second !== undefined) {
+      const doubt = doubtAboutTwo(cluster, term, [first, second], candidacies);
+      doubles.push({ ...breachByTwo(term, [first, second], votes.get(term) ?? []), doubt });
+    } else stale.push(...breachByOldVotes(first, term, candidacies));
+  }
+  verdicts.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);
+  verdicts.weigh(oldVotes, cluster, stale, terms.size + plainTerms);
+}
+
+/** Why other lines do not confirm that both nodes lead; null if their elections or the tester confirm it. */
+function doubtAboutTwo(
+  { test }: LoggedCluster,
+  term: Term,
+  leaders: readonly [Leader, Leader],
+  candidacies: Candidacies,
+): string | null {
+  const isComplaint = test?.complaints.some(({ complaint }) => {
+    return complaint.about === "leaders" && complaint.term === term;
+  });
+  if (isComplaint === true) return null;
+  for (const leader of leaders) {
+    const { claim, statement } = leader;
+    if (!statement.isGuess) continue;
+    if (claim.basis !== "win") return `no line shows that ${claim.leader} wins this term`;
+    // The term of a win is weak if it is taken from a line that may have been printed before the increment.
+    if (!claim.isTermPrinted) return `the term of ${claim.leader} is taken from other lines`;
+    const hasStood = candidacies.startOf(claim.leader, term) !== undefined;
+    if (!claim.wasElected && !hasStood && !countedOldVotes(leader, term)) {
+      return `no line shows that ${claim.leader} is a candidate in term ${term}`;
+    }
+  }
+  return candidacies.doubtAboutRun(leaders[0].statement, leaders[1].statement);
+}
+
+function breachByTwo(
+  term: Term,
+  [first, second]: readonly [Leader, Leader],
+  votes: readonly NodeStatementOf<"votes">[],
+): Omit<Breach, "doubt"> {
+  const culprit = [first, second].find((leader) => countedOldVotes(leader, term));
+  const at = (culprit ?? second).statement;
+  const other = (culprit === first ? second : first).statement;
+  const claim = `${at.node} and ${other.node} both lead in term ${term}`;
+  const details = () => {
+    const twice = culprit === undefined ? votedForBoth(votes, first, second) : undefined;
+    return {
+      text: `${claim}. ${culprit === undefined ? twiceText(twice, at) : `${at.node} ${oldVotesText(culprit, term)}`}`,
+      because: [
+        related(other, `${other.node} leads in term ${term}, too.`),
+        ...(culprit === undefined ? [] : proofOf(culprit)),
+        ...(twice ?? []).map((vote) =>
+          related(vote, `${vote.node} votes for ${vote.said.candidate}.`),
+        ),
+      ],
+    };
+  };
+  return { at, others: [other], claim, details };
+}
+
+function breachByOldVotes(leader: Leader, term: Term, candidacies: Candidacies): readonly Breach[] {
+  const { statement: at, before, claim } = leader;
+  const { since, stood } = before;
+  if (since?.said.kind !== "votes" || stood === null || !countedOldVotes(leader, term)) return [];
+  const { candidate } = since.said;
+  const isConfirmed = claim.basis === "win" && candidacies.startOf(candidate, term) !== undefined;
+  return [
+    {
+      at,
+      others: [stood.at, since],
+      claim: `${at.node} leads in term ${term} with the votes of term ${stood.term}`,
+      doubt: isConfirmed ? null : `no line confirms its vote for ${candidate} in term ${term}`,
+      details: () => ({
+        text: `${at.node} leads in term ${term}, but ${oldVotesText(leader, term)}`,
+        because: proofOf(leader),
+      }),
+    },
+  ];
+}
+
+/**
+ * True if the leader was last a candidate in an earlier term, and came to this one as a voter or a follower.
+ * Then it won with the votes of that earlier term.
+ */
+function countedOldVotes({ before: { stood, since, term: own } }: Leader, term: Term): boolean {
+  if (stood === null || since === null || stood.term >= term || own !== term) return false;
+  // A node that starts an election without naming the term may be a candidate in this one.
+  if (termOf(stood.at) === null) return false;
+  const { said, node } = since;
+  return said.kind === "follows" || (said.kind === "votes" && said.candidate !== node);
+}
+
+function oldVotesText({ statement, before: { stood, since } }: Leader, term: Term): string {
+  if (stood === null) return "";
+  const came =
+    since?.said.kind === "votes"
+      ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineText(since, statement)})`
+      : "";
+  return (
+    `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineText(stood.at, statement)})${came}. ` +
+    `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`
+  );
+}
+
+function proofOf({ statement: { node }, before: { stood, since } }: Leader) {
+  return [
+    ...(stood === null ? [] : [related(stood.at, `${node} is a candidate in term ${stood.term}.`)]),
+    ...(since?.said.kind === "votes"
+      ? [related(since, `${node} votes for ${since.said.candidate}, in the newer term.`)]
+      : []),
+  ];
+}
+
+function votedForBoth(
+  votes: readonly NodeStatementOf<"votes">[],
+  { statement: { node: one } }: Leader,
+  { statement: { node: other } }: Leader,
+): readonly [NodeStatementOf<"votes">, NodeStatementOf<"votes">] | undefined {
+  for (const vote of votes) {
+    if (vote.said.candidate !== one) continue;
+    const second = votes.find(({ node, said }) => node === vote.node && said.candidate === other);
+    if (second !== undefined) return [vote, second];
+  }
+  return undefined;
+}
+
+function twiceText(twice: readonly NodeStatement[] | undefined, at: NodeStatement): string {
+  const [first, second] = twice ?? [];
+  if (first === undefined || second === undefined) {
+    return "Two majorities share a node, and a node votes once in a term. So a vote was given twice, or counted twice, or a node counted too few votes as a majority.";
+  }
+  return `${first.node} voted for both (${lineText(first, at)} and ${lineText(second, at)}), but a node votes once in a term. Its votedFor must stay until its term grows.`;
+}

@@ -1,0 +1,142 @@
+import type { Millis } from "../../../raft/index.ts";
+import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import type { LabLog } from "../runs/document.ts";
+import { isStatementOf, leaderIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import { secondsText } from "../lines/statement-text.ts";
+import { lineText, placeOf, related } from "./places.ts";
+
+const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
+
+/** A node may fail this often by chance, or while the others are restarted. */
+const fewestTries = 6;
+/** After a longer pause, a new series of elections begins. */
+export const longestPause: Millis = 60_000;
+/** A finding lists at most this many refusals. */
+const mostRefusals = 3;
+
+/** The tries of one node to become leader, without a leader in between. */
+interface Series {
+  readonly tries: NodeStatement[];
+  /** True if the node had a leader before, since it started. If not, it may wait for the others to start. */
+  readonly hadLeader: boolean;
+  /** True if the node had a leader in the end. */
+  hasLeader: boolean;
+}
+
+/**
+ * Reports each node that tries again and again to become leader, and does not get a majority. The answers of
+ * the other nodes tell why. `told` are the nodes of which a finding already says that they compete.
+ * `telling` are the logs that would show a win.
+ */
+export function judgeLonelyCandidates(
+  cluster: LoggedCluster,
+  { told, telling }: { readonly told: ReadonlySet<string>; readonly telling: ReadonlySet<LabLog> },
+  found: Findings,
+): void {
+  for (const series of seriesIn(cluster)) {
+    const { tries, hadLeader, hasLeader } = series;
+    const [first, last] = [tries[0], tries.at(-1)];
+    if (first === undefined || last === undefined || tries.length < fewestTries) continue;
+    if (told.has(first.node) || !telling.has(first.log)) continue;
+    if (hasLeader && !hadLeader) continue;
+    found.add(first.log.file, kind, () => {
+      const millis = ((last.time ?? 0) - (first.time ?? 0)) / (tries.length - 1);
+      const every = millis > 0 ? `, every ${secondsText(millis / 1000)}` : "";
+      const isAlone = cluster.statements.every(({ node }) => node === first.node);
+      const refusals = refusalsOf(first.node, cluster, first.time, last.time);
+      return {
+        range: placeOf(first).range,
+        text: `${first.node} tries ${tries.length} times to become leader from here to ${lineText(last, first)}${every}, and ${first.isGuess ? "no line that was understood shows that it wins" : "gets no majority"}. ${reasonIn(refusals, first, isAlone)}`,
+        because: refusals
+          .slice(0, mostRefusals)
+          .map((each) => related(each, `${shownText(each.node)} refuses it.`)),
+      };
+    });
+  }
+}
+
+function seriesIn({ statements }: LoggedCluster): readonly Series[] {
+  const all = new Set<Series>();
+  const open = new Map<string, Series>();
+  const led = new Set<string>();
+  // A node that first asks whether it would get votes says so at each try.
+  const asking = new Set(
+    statements.filter((each) => isStatementOf(each, "asks")).map(({ node }) => node),
+  );
+  for (const statement of statements) {
+    const { node, said, time } = statement;
+    if (said.kind === "names" || said.kind === "starts") led.delete(node);
+    // Few students print that a node has found a leader. But only such a node gets new entries.
+    const hasEntries = statement.isGuess && /^(?:appends|commits|applies)$/.test(said.kind);
+    if (leaderIn(statement) !== null || hasEntries) {
+      led.add(node);
+      const series = open.get(node);
+      if (series !== undefined) series.hasLeader = true;
+      if (series !== undefined && series.tries.length < fewestTries) all.delete(series);
+      open.delete(node);
+    }
+    if (said.kind !== (asking.has(node) ? "asks" : "stands")) continue;
+    const series = open.get(node);
+    const last = series?.tries.at(-1);
+    // A student's candidate may print a line for each node that it asks.
+    if (statement.isGuess && last !== undefined && isSameTry(last, statement)) continue;
+    const before = last?.time ?? null;
+    const isLate = before !== null && time !== null && time - before > longestPause;
+    if (series !== undefined && !isLate) {
+      series.tries.push(statement);
+      continue;
+    }
+    const next = { tries: [statement], hadLeader: led.has(node), hasLeader: false };
+    open.set(node, next);
+    all.add(next);
+  }
+  return [...all];
+}
+
+function isSameTry(one: NodeStatement, other: NodeStatement): boolean {
+  const term = termOf(one);
+  if (term !== null) return term === termOf(other);
+  return one.time !== null && other.time !== null && other.time - one.time < 50;
+}
+
+function refusalsOf(
+  candidate: string,
+  { statements }: LoggedCluster,
+  from: Millis | null,
+  to: Millis | null,
+) {
+  return statements
+    .filter((each) => isStatementOf(each, "refuses"))
+    .filter(({ said, time }) => {
+      const isThen =
+        time === null ||
+        from === null ||
+        to === null ||
+        (time >= from && time <= to + longestPause);
+      return isThen && said.candidate === candidate;
+    });
+}
+
+function reasonIn(
+  refusals: ReturnType<typeof refusalsOf>,
+  { node, isGuess }: NodeStatement,
+  isAlone: boolean,
+): string {
+  const reasons = refusals.map(({ said }) => said.why);
+  if (reasons.some((why) => /removed|not in configuration|not a voter/.test(why))) {
+    return `The others refuse it, because it is not a member any more. Stop ${node}, or add it to the cluster again.`;
+  }
+  if (reasons.some((why) => why.includes("have a leader"))) {
+    return `The others have a leader, which ${node} does not hear. Look for a network that is cut in one direction, or for a firewall.`;
+  }
+  if (reasons.some((why) => /last (?:index|term)|behind/.test(why))) {
+    return "The others refuse it, because its log is behind theirs. One of them must become leader.";
+  }
+  if (reasons.length > 0) return "The others refuse it.";
+  if (isAlone) {
+    return `Check whether ${node} reaches the others. If it does, their logs show why they refuse it: put them into the same folder.`;
+  }
+  const advice = `Check whether ${node} reaches the others, and whether a majority of them is up.`;
+  return isGuess ? advice : `No line shows an answer. ${advice}`;
+}

@@ -1,0 +1,43 @@
+import type { Findings, ProblemKind } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { isStatementOf } from "../runs/node-statement.ts";
+import { followInSteps } from "../runs/nodes.ts";
+import { isStart } from "../runs/starts.ts";
+import { lineText, placeOf, related } from "./places.ts";
+
+const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
+const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
+
+/**
+ * Figure 2: a node keeps its term, its vote and its log on disk. Reports each node that has lost entries which
+ * it had confirmed, or that begins anew while its cluster goes on.
+ */
+export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+  const told = new Set<string>();
+  const lacking = new Set(
+    cluster.statements.filter((each) => isStatementOf(each, "lacks")).map(({ node }) => node),
+  );
+  yield* followInSteps(cluster, (statement, _term, { term, since }) => {
+    const { node, log } = statement;
+    if (told.has(node)) return;
+    if (isStatementOf(statement, "lacks")) {
+      told.add(node);
+      const { committed, last } = statement.said;
+      found.add(log.file, lost, () => ({
+        range: placeOf(statement).range,
+        text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
+      }));
+    }
+    // Every node of a new run starts without data.
+    if (cluster.mayBeSeveralRuns) return;
+    // An address may get a new node, but an id of etcd stays with its data.
+    if (!isStart(statement) || term < 2 || !/^[\da-f]{9,16}$/.test(node) || since === null) return;
+    if (lacking.has(node)) return;
+    told.add(node);
+    found.add(log.file, empty, () => ({
+      range: placeOf(statement).range,
+      text: `${node} starts without data, though it was in term ${term} before (${lineText(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
+      because: [related(since, `${node} is in term ${term}.`)],
+    }));
+  });
+}

@@ -1,0 +1,64 @@
+import { type Findings, type ProblemKind, counted } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { isStatementOf, type NodeStatement } from "../runs/node-statement.ts";
+import { lineText, placeOf } from "./places.ts";
+
+const slow: ProblemKind = { rule: "slow-node", severity: "information" };
+const slowWithElections: ProblemKind = { ...slow, severity: "warning" };
+
+/** A node that is slow once or twice does not matter. */
+const fewestSlow = 3;
+/** An election this soon after a late heartbeat probably comes from it. */
+const soonMillis = 10_000;
+
+/**
+ * §5.6: a leader must send its heartbeats much sooner than the others stand for election. Reports nodes that
+ * say they were too slow for that. Each node is reported once.
+ */
+export function judgeSlowness({ statements }: LoggedCluster, found: Findings): void {
+  const slowLines = new Map<string, NodeStatement[]>();
+  for (const statement of statements) {
+    const { node, said } = statement;
+    if (said.kind === "isSlow") {
+      const lines = slowLines.get(node);
+      if (lines === undefined) slowLines.set(node, [statement]);
+      else lines.push(statement);
+    }
+  }
+  const elections = statements.filter((each) => isStatementOf(each, "stands"));
+  for (const [node, lines] of slowLines) tellSlow(node, lines, elections, found);
+}
+
+function tellSlow(
+  node: string,
+  lines: readonly NodeStatement[],
+  elections: readonly NodeStatement[],
+  found: Findings,
+): void {
+  const [first, last] = [lines[0], lines.at(-1)];
+  if (first === undefined || last === undefined || lines.length < fewestSlow) return;
+  const caused = electionsAfter(lines, elections);
+  found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
+    range: placeOf(first).range,
+    text: `${node} says ${lines.length} times, up to ${lineText(last, first)}, that it was too slow, most likely because of its disk. ${
+      caused === 0
+        ? "If it gets worse, the others will miss its heartbeats and elect another leader."
+        : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`
+    } Give its data a faster disk that no other program uses.`,
+  }));
+}
+
+/** Counts the elections that came soon after one of these lines. */
+function electionsAfter(
+  lines: readonly NodeStatement[],
+  elections: readonly NodeStatement[],
+): number {
+  let [count, at] = [0, 0];
+  for (const { time } of elections) {
+    if (time === null) continue;
+    while ((lines[at + 1]?.time ?? Infinity) <= time) at++;
+    const before = lines[at]?.time ?? null;
+    if (before !== null && before <= time && time - before < soonMillis) count++;
+  }
+  return count;
+}

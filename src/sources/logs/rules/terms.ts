@@ -1,0 +1,42 @@
+import type { Term } from "../../../raft/index.ts";
+import type { ProblemKind } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { followInSteps } from "../runs/nodes.ts";
+import { related } from "./places.ts";
+import type { Breach, Verdicts } from "./verdicts.ts";
+
+const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", certainty: "likely" };
+
+/**
+ * §5.1: a node's term never falls, not even by a restart. Only lines that begin with the node's own term
+ * are judged: a term within a sentence may be that of a message.
+ */
+export function* judgeTerms(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+  const falls = new Map<string, Breach>();
+  /** For each node whose last line shows a fall, the term before the fall. */
+  const highest = new Map<string, Term>();
+  yield* followInSteps(cluster, (at, _term, { since }) => {
+    const { node, ownTerm } = at;
+    const before = since?.ownTerm;
+    if (ownTerm === null || since === null || before == null) return;
+    const fall = falls.get(node);
+    if (fall !== undefined) {
+      // A node that has really lost its term stays in an old one for more than a line.
+      if (ownTerm < (highest.get(node) ?? 0)) falls.set(node, { ...fall, doubt: null });
+      highest.delete(node);
+    } else if (ownTerm < before) {
+      highest.set(node, before);
+      falls.set(node, {
+        at,
+        others: [since],
+        claim: `the term of ${node} falls from ${before} to ${ownTerm}`,
+        doubt: "no later line confirms it",
+        details: () => ({
+          text: `The term of ${node} falls from ${before} to ${ownTerm}, but a term never goes back. Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.`,
+          because: [related(since, `${node} is in term ${before}.`)],
+        }),
+      });
+    }
+  });
+  verdicts.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
+}

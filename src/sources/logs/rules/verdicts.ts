@@ -1,0 +1,126 @@
+import {
+  type Details,
+  type Findings,
+  type ProblemKind,
+  counted,
+  shownText,
+} from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import { lineQuote, type LabLog } from "../runs/document.ts";
+import type { NodeStatement } from "../runs/node-statement.ts";
+import { statementText } from "../lines/statement-text.ts";
+import { placeOf, related } from "./places.ts";
+
+/** Lines that break a rule, if they mean what they were read as. */
+export interface Breach {
+  readonly at: NodeStatement;
+  /** The other lines without which the rule is not broken. */
+  readonly others: readonly NodeStatement[];
+  /** What seems to happen, as a part of a sentence: `S0 and S1 both lead in term 1`. */
+  readonly claim: string;
+  /**
+   * Why other lines do not confirm the reading, as a part of a sentence; null if they confirm it. It matters
+   * only if a line is a guess.
+   */
+  readonly doubt: string | null;
+  /** The finding, if the evidence is strong enough. */
+  readonly details: () => Omit<Details, "range">;
+}
+
+/** A form of line is probably misread if it breaks a rule this often, and at every third chance or more. */
+const fewestRepeats = 6;
+
+interface Hint {
+  readonly kind: ProblemKind;
+  readonly breach: Breach;
+  readonly doubt: string;
+  more: number;
+}
+
+/**
+ * Weighs the evidence of all rules in the same way. A finding needs certain lines, or guesses that other lines
+ * confirm. Weaker evidence gives a hint, once for each file and rule.
+ */
+export class Verdicts {
+  readonly #found: Findings;
+  readonly #hints = new Map<string, Hint>();
+  /** The logs in which runs may be mixed. Then the other runs of the log may be split wrongly, too. */
+  readonly #mixed = new Set<LabLog>();
+
+  constructor(found: Findings, clusters: readonly LoggedCluster[]) {
+    this.#found = found;
+    for (const { mayBeSeveralRuns, statements } of clusters) {
+      if (mayBeSeveralRuns) for (const { log } of statements) this.#mixed.add(log);
+    }
+  }
+
+  /** `chances` is the number of times that the rule could have been broken in this cluster. */
+  weigh(
+    kind: ProblemKind,
+    cluster: LoggedCluster,
+    breaches: readonly Breach[],
+    chances: number,
+  ): void {
+    const guessed = breaches.filter(restsOnGuess).length;
+    const isMisread = guessed >= fewestRepeats && 3 * guessed >= chances;
+    for (const breach of breaches) {
+      const mayBeMixed =
+        cluster.mayBeSeveralRuns || (cluster.test === null && this.#mixed.has(breach.at.log));
+      const doubt = mayBeMixed
+        ? "these lines may be of different runs"
+        : doubtAbout(breach, kind, cluster, isMisread);
+      const { file, range } = placeOf(breach.at);
+      if (doubt === null) {
+        this.#found.add(file, kind, () => ({ range, ...breach.details() }));
+        continue;
+      }
+      const key = `${kind.rule} ${file}`;
+      const known = this.#hints.get(key);
+      const severity = kind.severity === "error" && !isMisread ? "warning" : "information";
+      const weak = { rule: kind.rule, severity, certainty: "likely" } as const;
+      if (known === undefined) this.#hints.set(key, { kind: weak, breach, doubt, more: 0 });
+      else known.more++;
+    }
+  }
+
+  /** Reports the hints. Call it after the last cluster. */
+  finish(): void {
+    for (const hint of this.#hints.values()) {
+      const { at, others } = hint.breach;
+      this.#found.add(at.log.file, hint.kind, () => ({
+        range: placeOf(at).range,
+        text: hintText(hint),
+        because: others.map((each) => related(each, readingText(each))),
+      }));
+    }
+  }
+}
+
+function restsOnGuess({ at, others }: Breach): boolean {
+  return at.isGuess || others.some(({ isGuess }) => isGuess);
+}
+
+function doubtAbout(
+  breach: Breach,
+  { severity }: ProblemKind,
+  { test }: LoggedCluster,
+  isMisread: boolean,
+): string | null {
+  if (!restsOnGuess(breach)) return null;
+  if (isMisread) return "this happens so often that the lines are more likely misread";
+  if (breach.doubt !== null) return breach.doubt;
+  return severity === "error" && test?.hasPassed === true ? "the test has passed" : null;
+}
+
+function hintText({ breach, doubt, more }: Hint): string {
+  const elsewhere = more === 0 ? "" : ` (and ${counted(more, "more case", "more cases")})`;
+  const advice = breach.at.isGuess ? " If that is wrong, describe it in raft-lines.json." : "";
+  return `It seems that ${breach.claim}${elsewhere}, but ${doubt}. ${readingText(breach.at)}${advice}`;
+}
+
+function readingText(statement: NodeStatement): string {
+  const { said, node, ownTerm } = statement;
+  const quote = lineQuote(statement);
+  const line = quote === null ? "This line" : `The line "${shownText(quote.trim(), 120)}"`;
+  return `${line} was read as: ${statementText(said, shownText(node), ownTerm)}`;
+}

@@ -1,0 +1,252 @@
+import { resultOf } from "../../../cluster/index.ts";
+import { listed } from "../../text/index.ts";
+import { isUnique, splitByMembers } from "./apart.ts";
+import { corrected, wrongClocks, type WrongClock } from "./clocks.ts";
+import type { LabLog } from "./document.ts";
+import {
+  hasDate,
+  haveCommonClock,
+  inOrder,
+  joinedLogs,
+  oldestFirst,
+  sortedAcrossSources,
+} from "./in-order.ts";
+import { Leftovers, type RunStatements } from "./leftovers.ts";
+import { LogParts, type Test } from "./log-parts.ts";
+import { withMemberNames } from "./member-names.ts";
+import { replicaSet } from "../programs/mongodb.ts";
+import { metaGroup } from "../programs/nats.ts";
+import { splitByNewRuns } from "./new-runs.ts";
+import type { NodeStatement } from "./node-statement.ts";
+import { withOwnNames } from "./own-names.ts";
+import { isReused, splitByReuse } from "./reused-names.ts";
+import { wholeLogs } from "./rotated.ts";
+import { withOneSpelling } from "./spellings.ts";
+import { splitByRuns } from "./split-by-runs.ts";
+import { splitByStarts } from "./starts.ts";
+import { firstDated, Years } from "./years.ts";
+
+export type { Test } from "./log-parts.ts";
+
+/** The statements of one cluster's nodes, in order, and the test that used the cluster. */
+export interface LoggedCluster {
+  /** The test that started the cluster; null outside of tests. */
+  readonly test: Test | null;
+  /**
+   * The region (TiKV), range (CockroachDB), group (NATS) or queue (RabbitMQ) of the cluster. If the logs are
+   * of several clusters, its nodes or its logs. If they are of several runs, also `run 2, from line 4,012`.
+   * Empty if there is only one cluster.
+   */
+  readonly group: string;
+  /** Set if the program runs many clusters at once: the region, range, group or queue, the same in each run. */
+  readonly raftGroup?: string;
+  /**
+   * True if the logs of one program are of several clusters without a common node, and this is one of them.
+   */
+  readonly isApart: boolean;
+  /**
+   * True if the lines cannot decide whether these statements are of one run or of several. Two leaders in a
+   * term may then be right, so a contradiction between lines is a hint, and not an error.
+   */
+  readonly mayBeSeveralRuns: boolean;
+  readonly statements: readonly NodeStatement[];
+  /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
+  readonly wrongClocks: readonly WrongClock[];
+}
+
+type Statements = readonly NodeStatement[];
+
+/**
+ * Finds the clusters in these logs. Each test starts a new cluster. Outside of tests, all logs together
+ * describe one cluster, unless their lines show that it is more than one, or that it was started again. The
+ * statements of several logs are sorted by time, or else by term. If the clocks of the hosts differ, the times
+ * are corrected.
+ */
+export function clustersIn(logs: readonly LabLog[]): readonly LoggedCluster[] {
+  return resultOf(clustersInSteps(logs));
+}
+
+/** Does the same as `clustersIn`, in steps of some milliseconds. */
+export function* clustersInSteps(
+  logs: readonly LabLog[],
+): Generator<void, readonly LoggedCluster[]> {
+  const clusters: (readonly LoggedCluster[])[] = [];
+  /** The statements outside of tests, by group, and then by log. */
+  const outside = new Map<string, Statements[]>();
+  const dated = firstDated(logs);
+  const [ofStudents, nameless, toldClocks] = [
+    new Set<LabLog>(),
+    new Set<LabLog>(),
+    new Set<LabLog>(),
+  ];
+  for (const files of wholeLogs(logs)) {
+    const parts = new LogParts(files, new Years(dated));
+    yield* parts.read();
+    for (const log of files) {
+      if (parts.writers.isOfStudent) ofStudents.add(log);
+      if (parts.writers.isNameless) nameless.add(log);
+    }
+    clusters.push(yield* clustersOfTests(parts));
+    for (const [group, statements] of parts.outside) {
+      const others = outside.get(group);
+      if (others === undefined) outside.set(group, [statements]);
+      else others.push(statements);
+    }
+  }
+  const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
+  for (const [group, ofLogs] of withOwnNames(outside)) {
+    const areSplit = group === "" || ofLogs.some(isOfStudent);
+    const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];
+    for (const set of sets) {
+      yield;
+      const name = sets.length === 1 ? group : joined(group, logsOf(set));
+      const found = yield* clustersOfLogs(set, name, group, set.some(isOfStudent), toldClocks);
+      const isOneOfMany = group !== "" && group !== replicaSet;
+      clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: group })) : found);
+    }
+  }
+  return clusters.flat().map((cluster) => {
+    const log = cluster.statements[0]?.log;
+    return log !== undefined && nameless.has(log)
+      ? { ...cluster, mayBeSeveralRuns: true }
+      : cluster;
+  });
+}
+
+/** The tests of a sharded store run several groups at once, and each group has its own `S0`. */
+const ofSeveralGroups = /shard|\bjoin|Join|\bleave\b|Leave/;
+
+function* clustersOfTests({ tests, writers }: LogParts): Generator<void, readonly LoggedCluster[]> {
+  const parts = tests.flatMap(({ test, groups }) => {
+    const [first = ["", []], ...others] = groups;
+    // The tester's complaints are told once, with the first group.
+    return [first, ...others].map(([group, statements], place) => {
+      const name = others.length === 0 ? test.name : joined(test.name, group);
+      const complaints = place === 0 ? test.complaints : [];
+      return { test: { ...test, name, complaints }, group, statements };
+    });
+  });
+  const all = parts.map(({ statements }): Statements => statements);
+  const spelt = writers.isOfStudent ? yield* withOneSpelling(all) : all;
+  const leftovers = new Map<string, Leftovers>();
+  const clusters: LoggedCluster[] = [];
+  for (const [place, { test, group }] of parts.entries()) {
+    const ofGroup = leftovers.get(group) ?? new Leftovers();
+    leftovers.set(group, ofGroup);
+    const { statements, mayBeSeveralRuns } = yield* ofGroup.without(spelt[place] ?? []);
+    clusters.push({
+      test,
+      group,
+      isApart: false,
+      mayBeSeveralRuns: mayBeSeveralRuns || (group === "" && ofSeveralGroups.test(test.name)),
+      statements,
+      wrongClocks: [],
+    });
+  }
+  return clusters;
+}
+
+/**
+ * The clusters in logs that belong together. `name` is their name if they are only one cluster. A log in
+ * `toldClocks` was already said to have a wrong clock.
+ */
+function* clustersOfLogs(
+  printed: readonly Statements[],
+  name: string,
+  group: string,
+  isOfStudent: boolean,
+  toldClocks: Set<LabLog>,
+): Generator<void, readonly LoggedCluster[]> {
+  const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
+  const wrong = yield* wrongClocks(spelt);
+  const untold = wrong.filter(({ at: { log } }) => !toldClocks.has(log));
+  for (const { at } of untold) toldClocks.add(at.log);
+  const logs = spelt.map((each) => corrected(each, wrong));
+  if (isOfStudent) {
+    return named(yield* runsOfStudent(logs), { name, isApart: false, wrongClocks: untold });
+  }
+  const statements = yield* inOrder(
+    logs.map(oldestFirst).flatMap((log) => joinedLogs(log) ?? [log]),
+  );
+  const hasReusedName = isReused(group);
+  const areNamesUnique =
+    group === metaGroup ||
+    hasReusedName ||
+    (group === "" && statements.every(({ node }) => isUnique(node)));
+  const apart = areNamesUnique ? splitByMembers(statements) : [statements];
+  const clusters: (readonly LoggedCluster[])[] = [];
+  for (const withIds of apart) {
+    yield;
+    const each = yield* withMemberNames(withIds);
+    const runs: (readonly RunStatements[])[] = [];
+    for (const part of hasReusedName ? splitByReuse(each) : splitByStarts(each)) {
+      // Each cluster of Kafka has its own node 1.
+      const mayComeAgain = group === "" && !areNamesUnique;
+      runs.push(
+        mayComeAgain
+          ? yield* splitByNewRuns(part)
+          : [{ statements: part, mayBeSeveralRuns: false }],
+      );
+    }
+    const nodes = new Set(withIds.map(({ node }) => node));
+    const members = listed([...new Set(each.map(({ node }) => node))].toSorted());
+    clusters.push(
+      named(runs.flat(), {
+        name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
+        // Shards, and queues on different nodes, are right to have no node in common.
+        isApart: apart.length > 1 && !hasReusedName,
+        wrongClocks: untold.filter(({ node }) => nodes.has(node)),
+      }),
+    );
+  }
+  return clusters.flat();
+}
+
+/** The runs in a student's logs. Only a common clock shows which runs of several logs belong together. */
+function* runsOfStudent(files: readonly Statements[]): Generator<void, readonly RunStatements[]> {
+  const logs: Statements[] = [];
+  for (const file of files) logs.push(...(joinedLogs(file) ?? [yield* sortedAcrossSources(file)]));
+  // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
+  const isUnsure = logs.length > files.length && !files.every(hasDate);
+  if (logs.length === 1 || haveCommonClock(logs)) {
+    const runs = yield* splitByNewRuns(yield* inOrder(logs));
+    return runs.map((run) => (isUnsure ? { ...run, mayBeSeveralRuns: true } : run));
+  }
+  const ofLogs: (readonly RunStatements[])[] = [];
+  for (const log of logs) ofLogs.push(yield* splitByNewRuns(log));
+  const whole = ofLogs.filter((runs) => runs.length === 1).flat();
+  const unpaired = ofLogs.filter((runs) => runs.length > 1).flat();
+  if (whole.length === 0) return unpaired;
+  const statements = yield* inOrder(whole.map((run) => run.statements));
+  const mayBeSeveralRuns =
+    isUnsure || unpaired.length > 0 || whole.some((run) => run.mayBeSeveralRuns);
+  return [{ statements, mayBeSeveralRuns }, ...unpaired];
+}
+
+/** Makes a cluster of each run. If there are several, each is named by its number and its first line. */
+function named(
+  runs: readonly RunStatements[],
+  {
+    name,
+    isApart,
+    wrongClocks: clocks,
+  }: Pick<LoggedCluster, "isApart" | "wrongClocks"> & { name: string },
+): readonly LoggedCluster[] {
+  const log = runs[0]?.statements[0]?.log;
+  const isOneLog = runs.every(({ statements }) => statements.every((each) => each.log === log));
+  return runs.map((run, place) => {
+    const [first] = run.statements;
+    const line = ((first?.line ?? 0) + 1).toLocaleString("en-US");
+    const where = `run ${place + 1}, from line ${line}${isOneLog ? "" : ` of ${first?.log.file}`}`;
+    const group = runs.length === 1 ? name : joined(name, where);
+    return { ...run, test: null, group, isApart, wrongClocks: place === 0 ? clocks : [] };
+  });
+}
+
+function joined(...names: readonly string[]): string {
+  return names.filter((name) => name !== "").join(": ");
+}
+
+function logsOf(logs: readonly Statements[]): string {
+  return listed(logs.flatMap(([first]) => first?.log.file ?? []));
+}

@@ -1,0 +1,126 @@
+import { nodeOf, boundsOf, type Lines, type Range } from "../../text/index.ts";
+import { KeptStatements } from "../lines/kept-statements.ts";
+import { lineCountsIn, noLineCounts, type LineCounts } from "../lines/line-counts.ts";
+import type { LineForm } from "../programs/line-form.ts";
+import { readStatement, unreadProgram } from "../programs/read-line.ts";
+import type { PlacedStatement, Statement } from "../lines/statement.ts";
+
+/** The log of a program that uses Raft, such as a student's lab or etcd. */
+export interface LabLog {
+  readonly kind: "labLog";
+  readonly file: string;
+  /** The lines that say something about Raft, in order. Most lines of a long log do not. */
+  readonly statements: readonly PlacedStatement[];
+  /** All lines, so that after an edit only the changed ones are read again; null if the text is not kept. */
+  readonly lines: Lines<Statement | null> | null;
+  /** If the text is not kept: the first lines whose meaning is guessed, so that a hint can quote them. */
+  readonly quotes?: ReadonlyMap<number, string>;
+  /** The user's own forms, with which the lines were read. */
+  readonly forms: readonly LineForm[];
+  /** The name of the program, if Raft Lab recognises its log but cannot read it; else null. */
+  readonly unread: string | null;
+  /** Null if the text is kept. Then the lines are counted only when somebody asks. */
+  readonly counts: LineCounts | null;
+}
+
+const knownCounts = new WeakMap<LabLog, LineCounts>();
+
+/** How many lines of the log are about Raft. A text that is kept is counted only once. */
+export function lineCountsOf(log: LabLog): LineCounts {
+  if (log.counts !== null || log.lines === null) return log.counts ?? noLineCounts();
+  const counts = knownCounts.get(log) ?? lineCountsIn(log.lines);
+  knownCounts.set(log, counts);
+  return counts;
+}
+
+/** A line of one of the logs of a folder. */
+export interface LogLine {
+  readonly log: LabLog;
+  readonly line: number;
+}
+
+export function statementsIn({
+  text,
+  starts,
+  lines,
+}: Lines<Statement | null>): readonly PlacedStatement[] {
+  const kept = new KeptStatements();
+  for (const [line, statement] of lines.entries()) {
+    if (statement === null) continue;
+    const [from, to] = boundsOf(text, starts, line);
+    kept.add({ line, length: to - from, statement });
+  }
+  return kept.all();
+}
+
+const linesLookedAt = 2_000;
+/** A log about Raft has at least this many statements. A single line may look like one by chance. */
+const fewestStatements = 2;
+
+/** True if the first lines of a text show that it is a log about Raft. */
+export function tellsOfRaft(text: string, forms: readonly LineForm[] = []): boolean {
+  if (unreadIn(text) !== null) return true;
+  let [at, found] = [0, 0];
+  for (let line = 0; line < linesLookedAt && at < text.length; line++) {
+    const newline = text.indexOf("\n", at);
+    const end = newline === -1 ? text.length : newline;
+    const kind = readStatement(text, at, end, forms)?.said.kind;
+    if (kind !== undefined && !ofTester.has(kind) && ++found === fewestStatements) return true;
+    at = end + 1;
+  }
+  return false;
+}
+
+/** Names the program that wrote a log, if Raft Lab recognises the log but cannot read it; else null. */
+export function unreadIn(text: string): string | null {
+  for (const line of text.slice(0, charactersLookedAt).split("\n")) {
+    const program = unreadProgram(line);
+    if (program !== null) return program;
+  }
+  return null;
+}
+
+const charactersLookedAt = 8_000;
+
+const ofTester: ReadonlySet<string> = new Set(["testBegins", "testEnds"]);
+
+/** True if a file that was found in a folder is a log about Raft. */
+export function isLogOfRaft({ file, statements, unread, counts }: LabLog): boolean {
+  if (unread !== null || statements.length >= fewestStatements) return true;
+  // The log of a node may have just one line that we understand, and it may name the second leader.
+  return (
+    statements.length > 0 && (/\.log$/i.test(file) || (counts?.missed ?? 0) >= fewestStatements)
+  );
+}
+
+/** The range of a line with a statement. For other lines the range is empty. */
+export function lineRange(log: LabLog, line: number): Range {
+  const length = placedAt(log, line)?.length ?? 0;
+  return { start: { line, character: 0 }, end: { line, character: length } };
+}
+
+/** The text of a line with a statement; null if it was not kept. */
+export function lineQuote({ log, line }: LogLine): string | null {
+  if (log.lines === null) return log.quotes?.get(line) ?? null;
+  return log.lines.text.slice(...boundsOf(log.lines.text, log.lines.starts, line));
+}
+
+function placedAt({ statements }: LabLog, line: number): PlacedStatement | undefined {
+  let [low, high] = [0, statements.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((statements[middle]?.line ?? line) >= line) high = middle;
+    else low = middle + 1;
+  }
+  return statements[low]?.line === line ? statements[low] : undefined;
+}
+
+/** Names the node that wrote a file, if no line names it: `node1` for the file `node1.log`. */
+export function writerOf(file: string): string {
+  const dot = file.lastIndexOf(".");
+  const start = Math.max(file.lastIndexOf("/"), file.lastIndexOf("\\")) + 1;
+  const path = dot <= start ? file : file.slice(0, dot);
+  // Such a name says how the lines were caught, and not who printed them.
+  if (/^(?:out|output|stdout|stderr|nohup)$/i.test(path.slice(start))) return `a node of ${path}`;
+  return nodeOf(file) ?? path;
+}

@@ -1,0 +1,55 @@
+import type { Term } from "../../../raft/index.ts";
+import type { PartSaid, Said, Statement } from "../lines/statement.ts";
+
+/**
+ * Completes what a line says only in part. NATS names the candidate and the term when a node is asked for its
+ * vote, and not when the node answers. It names no term when a node becomes leader. MongoDB names a candidate
+ * by its place in the list of members.
+ */
+export class EarlierLines {
+  readonly #requests = new Map<string, Extract<PartSaid, { readonly kind: "isAsked" }>>();
+  /** The term for which each node stands. */
+  readonly #terms = new Map<string, Term>();
+  /** The members that each process knows, in order. */
+  readonly #members = new Map<string, readonly string[]>();
+
+  /** Returns null if the earlier line is missing: then the term would be a guess. */
+  complete({ node, group, source, said }: Statement): Said | null {
+    const key = `${node} ${group}`;
+    switch (said.kind) {
+      case "stands":
+        if (said.term !== null) this.#terms.set(key, said.term);
+        return said;
+      case "follows":
+        this.#terms.delete(key);
+        return said;
+      case "wins": {
+        const term = this.#terms.get(key);
+        return term === undefined ? null : { kind: "leads", term };
+      }
+      case "isAsked":
+        this.#requests.set(key, said);
+        return null;
+      case "answers": {
+        const request = this.#requests.get(key);
+        this.#requests.delete(key);
+        if (request === undefined) return null;
+        const { candidate, term } = request;
+        return said.isGranted
+          ? { kind: "votes", candidate, term }
+          : { kind: "refuses", candidate, why: "" };
+      }
+      case "names":
+        // A node that names itself does not list the others.
+        if (node === null) this.#members.set(source, said.nodes);
+        return said;
+      case "answersMember": {
+        const candidate = this.#members.get(source)?.[said.member] ?? null;
+        if (!said.isGranted) return { kind: "refuses", candidate, why: said.why };
+        return candidate === null ? null : { kind: "votes", candidate, term: said.term };
+      }
+      default:
+        return said;
+    }
+  }
+}

@@ -1,0 +1,59 @@
+import type { Term } from "../../../raft/index.ts";
+import type { LogLine } from "./document.ts";
+import type { Said, Statement } from "../lines/statement.ts";
+
+/** A statement about Raft, with its line and the node that printed it. */
+export interface NodeStatement<Words extends Said = Said> extends LogLine {
+  readonly node: string;
+  readonly time: Statement["time"];
+  readonly offset: Statement["offset"];
+  readonly ownTerm: Term | null;
+  readonly isGuess: Statement["isGuess"];
+  readonly said: Words;
+}
+
+export type NodeStatementOf<Kind extends Said["kind"]> = NodeStatement<
+  Extract<Said, { readonly kind: Kind }>
+>;
+
+/** Long work on statements pauses after this many. */
+export const statementsInStep = 10_000;
+
+export function isStatementOf<Kind extends Said["kind"]>(
+  statement: NodeStatement,
+  kind: Kind,
+): statement is NodeStatementOf<Kind> {
+  return statement.said.kind === kind;
+}
+
+/** The term that the line gives for its own node; null if it gives none. */
+export function termOf({ said, ownTerm }: NodeStatement): Term | null {
+  switch (said.kind) {
+    case "stands":
+    case "asks":
+    case "votes":
+    case "leads":
+    case "actsAsLeader":
+    case "starts":
+    case "follows":
+      return said.term ?? ownTerm;
+    default:
+      return ownTerm;
+  }
+}
+
+/** The leader that the line names: the node itself, or the one that it follows. Null if there is none. */
+export function leaderIn({ node, said }: NodeStatement): string | null {
+  switch (said.kind) {
+    case "leads":
+    case "actsAsLeader":
+      return node;
+    case "knowsLeader":
+      return said.leader;
+    case "follows":
+    case "refuses":
+      return said.leader ?? null;
+    default:
+      return null;
+  }
+}

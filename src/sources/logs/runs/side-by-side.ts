@@ -1,0 +1,89 @@
+import type { LabLog } from "./document.ts";
+import { isOfStudent } from "./rotated.ts";
+import { isOwnDeed } from "../lines/statement.ts";
+
+/** The printed logs in one folder. Its path has slashes, and is empty for the folder that the user named. */
+export interface FolderOfLogs {
+  readonly path: string;
+  readonly logs: readonly LabLog[];
+}
+
+/**
+ * Groups the folders that each hold one node of a cluster: `node1/logs` and `node2/logs`. Their paths differ
+ * in one name, and their nodes differ. Every other folder is a group by itself.
+ */
+export function sideBySide<Folder extends FolderOfLogs>(
+  folders: readonly Folder[],
+): readonly (readonly Folder[])[] {
+  const groups: (readonly Folder[])[] = [];
+  const left = new Map(folders.map((folder) => [folder, placeOf(folder)]));
+  const depth = folders.reduce((most, { path }) => Math.max(most, path.split("/").length), 0);
+  for (let at = depth - 1; at >= 0; at--) {
+    const alike = new Map<string, Folder[]>();
+    for (const [folder, place] of left) {
+      const pattern = place?.patterns[at];
+      if (pattern != null) alike.set(pattern, [...(alike.get(pattern) ?? []), folder]);
+    }
+    for (const group of alike.values()) {
+      const nodes = new Set(group.map((folder) => left.get(folder)?.node));
+      if (group.length < 2 || nodes.size < group.length) continue;
+      groups.push(group);
+      for (const folder of group) left.delete(folder);
+    }
+  }
+  return [...groups, ...Array.from(left.keys(), (folder) => [folder])];
+}
+
+/** False if the folder is surely judged by itself. Then its logs need not be kept until the others are read. */
+export function mayHoldOneNode(folder: FolderOfLogs): boolean {
+  return placeOf(folder) !== null;
+}
+
+interface NodePlace {
+  readonly node: string;
+  /** For each name in the path: the path with a gap there, or null if that name does not tell nodes apart. */
+  readonly patterns: readonly (string | null)[];
+}
+
+/**
+ * `run1` and `run2` may each hold the lines of one node, too, because only the leader prints. Judged together
+ * they would have two leaders in term 1. So the folder of a student's node must be named after a node.
+ */
+function placeOf({ path, logs }: FolderOfLogs): NodePlace | null {
+  if (path === "" || logs.length === 0) return null;
+  const isOfProgram = !logs.some(isOfStudent);
+  const names = path.split("/");
+  // The folder of a node stays its folder, however often its lines name the leader.
+  const isNamed = !isOfProgram && names.some((name) => nodeInName.test(name));
+  const counts = new Map<string, number>();
+  let named = 0;
+  for (const { statements } of logs) {
+    for (const { statement } of statements) {
+      if (statement.said.kind === "testBegins") return null;
+      if (statement.node === null || (isNamed && !isOwnDeed(statement.said))) continue;
+      counts.set(statement.node, (counts.get(statement.node) ?? 0) + 1);
+      named++;
+    }
+  }
+  // Some lines that speak of another node are taken for lines of that node.
+  const node = named === 0 ? path : [...counts].find(([, count]) => count * 3 > named * 2)?.[0];
+  if (node === undefined) return null;
+  const patterns = names.map((name, at) => {
+    const gap = isOfProgram ? "*" : withoutNode(name, node);
+    return gap === null ? null : names.with(at, gap).join("/");
+  });
+  return patterns.some((pattern) => pattern !== null) ? { node, patterns } : null;
+}
+
+/** `logs_node_*` for `logs_node_2`; null if the name is not that of a node. */
+function withoutNode(name: string, node: string): string | null {
+  const gapped = name.replace(nodeInName, "$1*");
+  if (gapped !== name) return gapped;
+  if (name === node) return "*";
+  // A port.
+  return /^\d{4,5}$/.test(name) && node.endsWith(name) ? "*" : null;
+}
+
+/** `s1` may be a server, but `s17` is rather a student or a seed. */
+const nodeInName =
+  /((?:node|server|peer|replica|member|host|instance|machine|^[ns](?![ _-]?\d\d))[ _-]?)(?:\d{1,5}|(?<=[ _-])[a-z]$)/i;

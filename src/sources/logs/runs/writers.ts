@@ -1,0 +1,231 @@
+import type { Term } from "../../../raft/index.ts";
+import { writerOf, type LabLog } from "./document.ts";
+import { statementsInStep } from "./node-statement.ts";
+import { nodeOfSource } from "../lines/prefix.ts";
+import { nodeIdentityOf, isSmallNumber } from "./spellings.ts";
+import { isOwnDeed, type Said, type Statement } from "../lines/statement.ts";
+
+/** What a line says, and the node that printed it. */
+interface Written {
+  readonly node: string;
+  readonly said: Said;
+  readonly isGuess: boolean;
+  readonly ownTerm: Term | null;
+}
+
+/** The lines of one process, or of a whole file if its lines have no source. */
+interface Stream {
+  /** How many lines each name has printed; the empty name counts the lines that name no writer. */
+  readonly lines: Map<string, number>;
+  /** The names that have printed more than that they lead. */
+  readonly speakers: Set<string>;
+  /** The names that have stood for election or voted, with the empty name as above. */
+  readonly doers: Set<string>;
+  /** The names that have won an election after a line here has told of a candidate. */
+  readonly winners: Set<string>;
+  hasCandidate: boolean;
+  /** The last node that a line named. Before that line, it is the first one that will be named. */
+  last: string | null;
+}
+
+/** The only node that prints a stream. If `isSure`, the name of the file or the container confirms it. */
+interface Owner {
+  readonly node: string;
+  readonly isSure: boolean;
+}
+
+/** Finds the node that printed each line of a log, also if the line does not name it. */
+export class Writers {
+  /** True if a student's program printed the log. Its names, such as `S1`, come again in every run. */
+  isOfStudent = false;
+  /** True if neither the lines nor the file name a node. Then several nodes may have printed the lines. */
+  isNameless = false;
+  readonly #log: Pick<LabLog, "file" | "statements">;
+  readonly #streams = new Map<string, Stream>();
+  readonly #owners = new Map<string, Owner | null>();
+  readonly #identities = new Map<string, string>();
+  /** The nodes that stand for election since the last win, by identity. */
+  readonly #candidates = new Map<string, { readonly node: string; readonly term: Term | null }>();
+  /** True if a line without a node has told of a win since the last candidate stood. */
+  #hasWon = false;
+  /** The identity of the node that printed the line before, if it counted a vote there. */
+  #counting: string | null = null;
+  #namesLeaders = false;
+  /** The numbers that guesses take for leaders. One more than `mostLeaders` shows that the guesses are wrong. */
+  readonly #guessedLeaders = new Set<string>();
+
+  constructor(log: Pick<LabLog, "file" | "statements">) {
+    this.#log = log;
+  }
+
+  /** Looks at the whole log, in steps. A node may print some lines before it names itself. */
+  *survey(): Generator<void, void> {
+    for (const [at, { statement }] of this.#log.statements.entries()) {
+      const { node, source, said, isOfStudent } = statement;
+      if (at % statementsInStep === statementsInStep - 1) yield;
+      if (ofTester.has(said.kind)) continue;
+      this.isOfStudent ||= isOfStudent;
+      const stream = this.#streams.get(source) ?? newStream();
+      this.#streams.set(source, stream);
+      stream.last ??= node;
+      stream.lines.set(node ?? "", (stream.lines.get(node ?? "") ?? 0) + 1);
+      stream.hasCandidate ||= said.kind === "stands";
+      if (isOwnDeed(said)) stream.doers.add(node ?? "");
+      if (statement.isGuess) this.#countLeader(statement);
+      if (node === null) continue;
+      if (said.kind === "leads" && stream.hasCandidate) stream.winners.add(node);
+      if (isLeading(said)) this.#namesLeaders = true;
+      else stream.speakers.add(node);
+    }
+  }
+
+  /**
+   * Reads the next line. Returns null if several nodes print here, and nothing shows which one it was.
+   * Also returns null for a guess, if the guesses take something else for the nodes.
+   */
+  of(statement: Statement, said: Said): Written | null {
+    const { node, source, isGuess, ownTerm } = statement;
+    if (isGuess && this.#guessedLeaders.size > mostLeaders) return null;
+    const stream = this.#streams.get(source) ?? newStream();
+    if (!statement.isOfStudent) {
+      stream.last = node ?? stream.last;
+      const name = stream.last ?? (nodeOfSource(source) || writerOf(this.#log.file));
+      return { node: name, said, isGuess, ownTerm };
+    }
+    const owner = this.#ownerOf(source, stream);
+    if (node === null) {
+      if (owner !== null) return { node: owner.node, said, isGuess, ownTerm };
+      const candidate = this.#candidateFor(said, ownTerm);
+      return candidate === null ? null : { node: candidate, said, isGuess: true, ownTerm };
+    }
+    if (isGuess && owner?.isSure && this.#identity(node) !== this.#identity(owner.node)) {
+      // The file of one node speaks about another node.
+      if (!isLeading(said)) return null;
+      const hearsay = { kind: "knowsLeader", leader: node, term: said.term ?? ownTerm } as const;
+      return { node: owner.node, said: hearsay, isGuess, ownTerm: null };
+    }
+    if (said.kind === "leads" || (said.kind === "stands" && this.#hasWon)) this.#candidates.clear();
+    if (said.kind === "stands") this.#hasWon = false;
+    this.#counting = said.kind === "counts" ? this.#identity(node) : null;
+    if (said.kind === "follows") this.#candidates.delete(this.#identity(node));
+    if (said.kind === "stands" && this.#candidates.size < mostCandidates) {
+      this.#candidates.set(this.#identity(node), { node, term: said.term ?? ownTerm });
+    }
+    return { node, said, isGuess, ownTerm };
+  }
+
+  #countLeader({ node, said }: Statement): void {
+    if (this.#guessedLeaders.size > mostLeaders) return;
+    const leader = isLeading(said) ? node : "leader" in said ? (said.leader ?? null) : null;
+    const identity = leader === null ? "" : this.#identity(leader);
+    if (isSmallNumber(identity)) this.#guessedLeaders.add(identity);
+  }
+
+  /**
+   * Only a candidate counts votes and wins. So such a line is from the only candidate of its term, or else from
+   * the one that has just counted a vote.
+   */
+  #candidateFor(said: Said, ownTerm: Term | null): string | null {
+    if (said.kind !== "leads" && said.kind !== "counts") return null;
+    const term = said.term ?? ownTerm;
+    const [first, ...others] = [...this.#candidates].filter(([, each]) => {
+      return term === null || each.term === null || each.term === term;
+    });
+    const found =
+      others.length === 0 ? first : [first, ...others].find((each) => each?.[0] === this.#counting);
+    const node = found?.[1].node ?? null;
+    if (said.kind === "counts") return node;
+    // A win may be printed twice. The node stays the only candidate until another one stands.
+    this.#candidates.clear();
+    if (found !== undefined) this.#candidates.set(...found);
+    this.#hasWon = true;
+    // If no line names a leader, the wins must still be told.
+    return node ?? (this.#namesLeaders ? null : "an unnamed node");
+  }
+
+  #ownerOf(source: string, stream: Stream): Owner | null {
+    const known = this.#owners.get(source);
+    if (known !== undefined) return known;
+    const { file } = this.#log;
+    const inSource = nodeInName(source);
+    const named = inSource ?? (this.#streams.size === 1 ? nodeInName(file) : null);
+    const other = nodeOfSource(source) || `a node of ${file}`;
+    if (named === null && stream.last === null && source === "") this.isNameless = true;
+    const owner =
+      stream.last === null ? { node: named ?? other, isSure: false } : ownerOf(stream, named);
+    this.#owners.set(source, owner);
+    return owner;
+  }
+
+  #identity(name: string): string {
+    const identity = this.#identities.get(name) ?? nodeIdentityOf(name);
+    this.#identities.set(name, identity);
+    return identity;
+  }
+}
+
+const ofTester: ReadonlySet<string> = new Set(["testBegins", "testEnds", "complains"]);
+
+/** No cluster has more nodes. The limit keeps the work for a line small. */
+const mostCandidates = 50;
+
+/** If more numbers than these seem to lead in one log, they are terms or counters. Ports and long ids may be more. */
+const mostLeaders = 15;
+
+function newStream(): Stream {
+  return {
+    lines: new Map(),
+    speakers: new Set(),
+    doers: new Set(),
+    winners: new Set(),
+    hasCandidate: false,
+    last: null,
+  };
+}
+
+function isLeading(
+  said: Statement["said"],
+): said is Extract<Said, { kind: "leads" | "actsAsLeader" }> {
+  return said.kind === "leads" || said.kind === "actsAsLeader";
+}
+
+/** The only node that prints these lines; null if several do. `named` is the node in the file's name. */
+function ownerOf({ lines, speakers, doers, winners }: Stream, named: string | null): Owner | null {
+  const names = [...lines.keys()].filter((name) => name !== "");
+  const isAlone = new Set(names.map(nodeIdentityOf)).size === 1;
+  const [first = ""] = names;
+  if (named === null) return isAlone ? { node: first, isSure: false } : null;
+  const sum = (some: readonly string[]) =>
+    some.reduce((all, name) => all + (lines.get(name) ?? 0), 0);
+  const own = names.filter((name) => nodeIdentityOf(name) === named);
+  const unnamed = sum([""]);
+  // If no other node stands or votes here, the lines with other names only speak about those nodes.
+  if (doers.size > 0 && [...doers].every((name) => name === "" || own.includes(name))) {
+    const mayBeOwnName =
+      isAlone && own.length === 0 && (!isSmallNumber(nodeIdentityOf(first)) || winners.has(first));
+    if (!mayBeOwnName) return { node: own[0] ?? named, isSure: true };
+  }
+  // The lines may call the node by its address, or count from 0 while the files count from 1.
+  if (
+    isAlone &&
+    own.length === 0 &&
+    (!isSmallNumber(nodeIdentityOf(first)) || sum(names) > unnamed)
+  ) {
+    return { node: first, isSure: false };
+  }
+  const foreign = [...speakers].filter((name) => nodeIdentityOf(name) !== named);
+  const isOwn = sum(own) + unnamed > 2 * sum(foreign);
+  return isOwn ? { node: own[0] ?? named, isSure: true } : null;
+}
+
+/** The number of the node in a name such as `logs_node_2/dump.txt` or `raft-server2-1`; else null. */
+function nodeInName(path: string): string | null {
+  for (const part of path.toLowerCase().split(/[/\\]/).slice(-2).toReversed()) {
+    const found =
+      /(?:node|server|peer|replica|member)[ _.-]?(\d{1,5})(?!\d)/.exec(part) ??
+      // A folder `s17` is rather that of a student or a seed.
+      /^[ns][_-]?(\d$|\d{1,2}(?=\.))/.exec(part);
+    if (found !== null) return String(Number(found[1]));
+  }
+  return null;
+}

@@ -1,0 +1,166 @@
+import type { Said } from "../lines/statement.ts";
+import { holds, type Clause } from "./clause.ts";
+
+/** What a sentence says. `node` is set if the sentence is not about the node at its start. */
+export interface ReadEvent {
+  readonly said: Said;
+  readonly node?: string | null;
+}
+
+/** An event of the writer. What a line says about other nodes in this way is left unread. */
+export function ownEvent(clause: Clause, said: Said): ReadEvent | null {
+  const isOwn = clause.otherSubject === null && !clause.sentence.isOfOutsider;
+  return isOwn && clause.hasHappened ? { said } : null;
+}
+
+/** True if the sentence has no words but the phrase, or none before it. */
+export function isWholeSentence(
+  { sentence, phrase, before }: Clause,
+  side: "before" | "both" = "both",
+): boolean {
+  const others =
+    side === "before" ? before : sentence.words.filter((token) => !phrase.includes(token));
+  return others.every(({ word }) => /^(?:,|node|is|has|for|in|at)$/.test(word));
+}
+
+/** True if `leader` only describes the next word: `enters leader election`. */
+function isAttribute({ phrase, after: [next] }: Clause): boolean {
+  const isNext = next !== undefined && !next.isCode && next.start === (phrase.at(-1)?.end ?? 0) + 1;
+  return (
+    isNext &&
+    /^(?:id|election|entry|heartbeat|appendentries|address|timeout|timer)$/.test(next.word)
+  );
+}
+
+export function readWin(clause: Clause): ReadEvent | null {
+  const { sentence, after, before } = clause;
+  const isWeak = /^(?:enter|chang|swit|mov|go|set|upd|is)/.test(clause.phrase[0]?.text ?? "");
+  if (!clause.hasHappened || (isWeak && isAttribute(clause))) return null;
+  const other = clause.otherSubject;
+  if (other !== null) return readHearsay(clause, other);
+  if (
+    holds(
+      before,
+      "another",
+      "other",
+      "someone",
+      "somebody",
+      "who",
+      "which",
+      "they",
+      "he",
+      "nobody",
+      "none",
+    )
+  )
+    return null;
+  // `leader elected: S2` and `election won by S2` name the winner after the verb.
+  const isPassive = holds(before, "leader") && holds(clause.phrase, "elected");
+  const named = clause.nodeAfter("by") ?? (after[0]?.word === "NODE" ? after[0].text : null);
+  if (named !== null && !clause.isWriter(named)) return readHearsay(clause, named);
+  if (isPassive) return null;
+  if (sentence.isOfOutsider) return readHearsay(clause, sentence.writer?.text ?? null);
+  const said = { kind: "leads", term: clause.term() } as const;
+  // `Won the election! S2 is the new leader.`
+  const subject = clause.later.find(
+    (token, at) => token.word === "NODE" && clause.later[at + 1]?.word === "is",
+  );
+  return sentence.writer === null && subject ? { said, node: subject.text } : { said };
+}
+
+/** Anybody may print `S2 is the new leader`. It is a win only if the front of the line names S2, too. */
+export function readIsLeader(clause: Clause): ReadEvent | null {
+  const { sentence, phrase, before, after } = clause;
+  if (!clause.hasHappened || isAttribute(clause)) return null;
+  // `isLeader` is a variable, and its value follows.
+  if (phrase[0]?.isCode === true && after[0]?.word !== "yes") return null;
+  if (after[0]?.word === "NUMBER") return null;
+  const other = clause.named ?? clause.otherSubject;
+  if (other !== null && !clause.isWriter(other)) return readHearsay(clause, other);
+  const { writer } = sentence;
+  if (writer === null || !before.every(({ word }) => word === "NODE")) return null;
+  const isNew = holds(phrase, "new");
+  const isSigned = writer.isTag || before.length > 0;
+  if (sentence.isOfOutsider || (!isSigned && holds(phrase, "new", "current"))) {
+    return {
+      node: null,
+      said: { kind: "knowsLeader", leader: writer.text, term: clause.term() ?? sentence.ownTerm },
+    };
+  }
+  return { said: { kind: isNew ? "leads" : "actsAsLeader", term: clause.term() } };
+}
+
+export function readHearsay(clause: Clause, leader: string | null): ReadEvent | null {
+  if (leader === null || clause.mentions("fail", "refuse")) return null;
+  const said = { kind: "knowsLeader", leader, term: clause.highestTerm } as const;
+  return clause.sentence.isOfOutsider ? { said, node: null } : { said };
+}
+
+function isRequest({ phrase, after }: Clause): boolean {
+  return holds([...phrase, ...after].slice(0, 4), "request", "requestvote");
+}
+
+/** True if any part of the line says that the vote was not given, or was given before. */
+function isDenied(clause: Clause): boolean {
+  return clause.mentions("refuse", "fail", "already", "but") || holds(clause.later, "not");
+}
+
+export function readReceivedVote(clause: Clause): ReadEvent | null {
+  if (isRequest(clause) || isDenied(clause) || !clause.hasHappened || clause.sentence.isOfOutsider)
+    return null;
+  if (holds(clause.before, "request", "send")) return null;
+  // `got vote reply` does not say whether the vote was given, and `got 3 votes` is a sum.
+  if (clause.after[0]?.word === "reply" && !clause.mentions("yes", "grant")) return null;
+  const isSum = clause.phrase.some(({ text }) => text === "votes");
+  const inPhrase = holds(clause.phrase, "<-", "NODE");
+  const voter = clause.nodeAfter("from", "by") ?? (inPhrase ? clause.named : null);
+  if (isSum && voter === null) return null;
+  const said = { kind: "counts", voter, term: clause.term() } as const;
+  const candidate = clause.phrase.at(-1)?.word === "by" ? clause.named : null;
+  return candidate === null ? ownEvent(clause, said) : { said, node: candidate };
+}
+
+export function readVote(clause: Clause): ReadEvent | null {
+  const { phrase, before, sentence } = clause;
+  const isAnswer = holds(phrase, "requestvote");
+  if (isAnswer && !/^(?:grant|accept)/.test(phrase[0]?.text ?? "")) return null;
+  if (
+    (!isAnswer && isRequest(clause)) ||
+    isDenied(clause) ||
+    holds(before, "send", "request", "receive", "reply", "requestvote")
+  )
+    return null;
+  if (
+    clause.mentions("reply") &&
+    !holds(phrase, "for", "to") &&
+    clause.nodeAfter("for", "to") === null
+  )
+    return null;
+  // `votedFor=2` shows a variable, and the vote may be old.
+  if (phrase[0]?.isCode === true && holds(phrase, "for")) return null;
+  const field = sentence.words.find(
+    ({ role }, at) => role === "candidate" || sentence.words[at - 1]?.word === "->",
+  );
+  const candidate =
+    clause.nodeAfter("for", "to", ...(isAnswer ? ["from"] : [])) ??
+    clause.named ??
+    clause.nameOf(field);
+  const term = clause.term("other");
+  const voter = clause.otherSubject;
+  if (voter !== null) {
+    const isForWriter = clause.isWriter(candidate) && clause.hasHappened;
+    return isForWriter ? { said: { kind: "counts", voter, term } } : null;
+  }
+  return candidate === null ? null : ownEvent(clause, { kind: "votes", candidate, term });
+}
+
+export function readRefusal(clause: Clause): ReadEvent | null {
+  if (clause.otherSubject !== null || holds(clause.before, "receive", "not", "might")) return null;
+  const isPassive = /^(?:request)?vote$/.test(clause.phrase[0]?.word ?? "");
+  const [by, from] = [clause.nodeAfter("by"), clause.nodeAfter("from")];
+  const candidate = clause.nodeAfter("for", "to") ?? (isPassive ? null : from);
+  if (candidate === null || clause.isWriter(candidate)) return null;
+  const said = { kind: "refuses", candidate, why: "" } as const;
+  // The candidate may print `vote denied for S1 by S2`. So S2 is not taken for the writer.
+  return by === null || clause.isWriter(by) || clause.sentence.writer === null ? { said } : null;
+}

@@ -1,0 +1,123 @@
+import type { Term } from "../../../raft/index.ts";
+import type { RoleWord } from "./identifier.ts";
+import { tokensOf, type WordingToken } from "./tokens.ts";
+
+/** A line, divided into its front, which says who prints it, and the rest. */
+export interface Sentence {
+  /** Null if the line does not name the node that prints it. */
+  readonly writer: WordingToken | null;
+  readonly role: RoleWord | null;
+  /** The term in the front. */
+  readonly ownTerm: Term | null;
+  /** True if a client or a test prints the line. */
+  readonly isOfOutsider: boolean;
+  /** The tokens after the front, without terms. */
+  readonly words: readonly WordingToken[];
+  /** The terms after the front. */
+  readonly terms: readonly WordingToken[];
+  /** The text after the name of the writer. */
+  readonly rest: string;
+}
+
+/** After one of these words, a node is the object of the sentence. */
+const beforeObject = new Set(
+  "to from for by with is new current -> <- become change win elected start started vote grant request receive send follow know refuse not if might stop election".split(
+    " ",
+  ),
+);
+/** A line is about something else if it names its first node only after this many tokens. */
+const farthestWriter = 14;
+
+export function studentSentenceOf(line: string): Sentence {
+  const tokens = tokensOf(withoutCommand(line));
+  const at = writerAt(tokens);
+  const end = frontEnd(tokens, at);
+  const front = tokens.slice(0, end);
+  const inFront = tokens[at];
+  const writer = inFront ?? tokens.find(isWriterField) ?? null;
+  const after = tokens.slice(end).filter((token) => inFront !== undefined || token !== writer);
+  const words = after.filter(({ word }) => word !== "TERM");
+  const own = front.find(({ word, owner }) => word === "TERM" && owner === "own");
+  const beforeWriter = at === -1 ? tokens.slice(0, Math.max(end, 1)) : tokens.slice(0, at);
+  return {
+    writer,
+    role: inFront?.role ?? roleIn(tokens, at, end),
+    ownTerm: own?.term ?? inFront?.term ?? null,
+    isOfOutsider: beforeWriter.some(({ word }) => word === "client"),
+    // A tag may be all that the line says: `[becomeLeader] S1 T2`.
+    words:
+      words.length === 0 && at > 0 ? tokens.slice(0, at).filter(({ isCode }) => isCode) : words,
+    terms: after.filter(({ term, owner }) => term !== null && owner !== "past"),
+    rest: line.slice(inFront?.end ?? 0),
+  };
+}
+
+/** A command is a client's text. Its words, such as `if` or `elected`, say nothing about the node. */
+function withoutCommand(line: string): string {
+  const verb = /\b(?:appl(?:y|ies|ied|ying)|append(?:s|ed)?(?! entries)|committed)\b/i.exec(line);
+  if (verb === null) return line;
+  const mark = line.slice(verb.index).search(/\b(?:cmd|command)\b|\d: /i);
+  return mark === -1 ? line : line.slice(0, verb.index + mark + 1);
+}
+
+function isWriterField(
+  { word, isField, role }: WordingToken,
+  at: number,
+  tokens: readonly WordingToken[],
+): boolean {
+  const before = tokens[at - 1]?.word ?? "";
+  return word === "NODE" && isField && role === null && !/^(?:to|from|for|by)$/.test(before);
+}
+
+/** The position of the node that begins the sentence; -1 if the sentence begins in another way. */
+function writerAt(tokens: readonly WordingToken[]): number {
+  for (const [at, token] of tokens.entries()) {
+    if (at > farthestWriter) break;
+    if (token.word === "NODE" && !(token.isField && token.role !== null)) return at;
+    if (token.word === "NUMBER" && /^(?:is|become)$/.test(tokens[at + 1]?.word ?? "")) break;
+    // `current node 1` is the writer, unlike `current leader 1`.
+    const next = tokens[at + 1];
+    if (token.word === "current" && next?.word === "NODE" && next.role === null) continue;
+    if (!token.isTag && !token.isCode && beforeObject.has(token.word)) break;
+  }
+  return -1;
+}
+
+/** The front ends after the writer's role and term. Without a writer, it ends after the tags. */
+function frontEnd(tokens: readonly WordingToken[], writer: number): number {
+  let end = writer + 1;
+  for (; end < tokens.length; end++) {
+    const [token, next] = [tokens[end], tokens[end + 1]];
+    if (token === undefined) break;
+    const isChange = [token, next].some((each) => /^(?:->|to|change)$/.test(each?.word ?? ""));
+    const isState = isRole(token.word) || (token.word === "state" && isRole(next?.word));
+    const isOfWriter = token.word === "NODE" && token.text === tokens[writer]?.text;
+    // The tag of the writer may hold more: `[S1 Leader t:1 vF:0]`.
+    const isInTag =
+      token.isTag && !token.isCode && !beforeObject.has(token.word) && token.word !== "NODE";
+    const isFront =
+      writer === -1 ? token.isTag && token.word !== "NODE" && next !== undefined : isState;
+    const isPlain =
+      token.word === "TERM" || token.word === "," || (isOfWriter && next?.word !== "is");
+    if (!(isPlain || ((isFront || isInTag) && !isChange))) break;
+  }
+  // In `state Leader -> Follower`, no word is part of the front.
+  return tokens[end - 1]?.word === "state" ? end - 1 : end;
+}
+
+function isRole(word: string | undefined): word is RoleWord {
+  return word === "leader" || word === "candidate" || word === "follower";
+}
+
+/** A role far before the writer is a topic, such as `[LEADER] S0`, and may be printed in any role. */
+function roleIn(tokens: readonly WordingToken[], writer: number, end: number): RoleWord | null {
+  const [before, node] = [tokens[writer - 1], tokens[writer]];
+  if (before && node && isRole(before.word) && node.term !== null) return before.word;
+  for (let at = writer + 1; at < tokens.length; at++) {
+    const word = tokens[at]?.word;
+    const isField =
+      tokens[at - 1]?.word === "state" && !/^(?:->|to)$/.test(tokens[at + 1]?.word ?? "");
+    if (isRole(word) && ((writer !== -1 && at < end) || isField)) return word;
+  }
+  return null;
+}

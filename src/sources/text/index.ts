@@ -1,0 +1,30 @@
+export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./answers.ts";
+export {
+  addressOf,
+  exampleNames,
+  kindOf,
+  looksLike,
+  mayBePrinted,
+  nodeOf,
+  type FileKind,
+} from "./file-kind.ts";
+export { Findings, type Details, type ProblemKind } from "./findings.ts";
+export { boundsOf, firstColumn, noLines, readLines, type Lines } from "./lines.ts";
+export {
+  beginsAsLog,
+  bytesLookedAt,
+  isNamedAsLog,
+  logPartOf,
+  mayBeLog,
+  mostBytesOfOtherName,
+} from "./log-names.ts";
+export {
+  copiesAmong,
+  isHidden,
+  isPassedOver,
+  isSameOriginal,
+  originalName,
+} from "./original-name.ts";
+export { rangeInLine, type Place, type Position, type Range } from "./place.ts";
+export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
+export { counted, listed, shownText } from "./shown-text.ts";

@@ -1,0 +1,131 @@
+import { leadershipsIn } from "../../sources/logs/index.ts";
+import type { AccountDocument, FolderView } from "../../sources/files/index.ts";
+import type { Words } from "../../views/presenter/index.ts";
+import { inColumns, type ToldLine } from "./node-output.ts";
+import type { OutputColumns, Table } from "./model.ts";
+import { withoutPaths } from "./without-paths.ts";
+
+/**
+ * The node output in the files of a folder, with a column for each file. If its lines have times, it is divided
+ * at the first crash of a leader. The scripts of the lab print no times.
+ */
+export function outputIn(view: FolderView, words: Words): readonly OutputColumns[] {
+  const { say } = words;
+  const { nodes, lines, crash } = readOutput(view, words);
+  if (crash === undefined) return inColumns(nodes, lines, say("The output of each node"), words);
+  const before = lines.filter(({ date }) => date <= crash.date);
+  const after = lines.filter(({ date }) => date > crash.date);
+  return [
+    ...inColumns(nodes, before, say("Before {0} crashes", crash.node), words),
+    ...inColumns(nodes, after, say("After {0} crashes", crash.node), words),
+  ];
+}
+
+/** Whether the node output in a folder shows the crash of a leader. */
+export function showsCrash(view: FolderView, words: Words): boolean {
+  return readOutput(view, words).crash !== undefined;
+}
+
+function readOutput({ accounts }: FolderView, words: Words) {
+  const hasOneEach = new Set(accounts.map(({ node }) => node)).size === accounts.length;
+  const lines = accounts.flatMap((account) => {
+    return linesOf(account, hasOneEach ? account.node : account.file, words);
+  });
+  const nodes = [...new Set(lines.map(({ node }) => node))];
+  const crashes = lines.some(({ date }) => date === "") ? [] : lines.filter(({ isFall }) => isFall);
+  const [crash] = crashes.toSorted((one, other) => (one.date < other.date ? -1 : 1));
+  return { nodes, lines, crash };
+}
+
+/** The text of a node's output without the paths in it. Lines that a check reads stay as they are. */
+export function outputWithoutPaths(account: AccountDocument): string {
+  return account.lines.lines.map((_, at) => lineOf(account, at)).join("");
+}
+
+function lineOf({ text, lines }: AccountDocument, at: number): string {
+  const line = text.slice(lines.starts[at], lines.starts[at + 1]);
+  const kind = lines.lines[at]?.said.kind;
+  return kind === "stopped" || kind === "other" ? withoutPaths(line) : line;
+}
+
+interface DatedLine extends ToldLine {
+  /** Date and time, copied from the file; empty if the file has none. */
+  readonly date: string;
+  /** Whether a leader crashes in this line. */
+  readonly isFall: boolean;
+}
+
+function linesOf(account: AccountDocument, node: string, { say }: Words): readonly DatedLine[] {
+  return account.lines.lines.flatMap(({ term, role, said }, at) => {
+    const line = lineOf(account, at).trim();
+    if (line === "") return [];
+    const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
+    const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
+    if (term === null || role === null) {
+      return [{ ...about, date: "", time: "", standing: "", text: line }];
+    }
+    const [date = "", , , ...words] = line.split(" | ");
+    const standing = say("term {0}, {1}", term, role);
+    return [{ ...about, date, time: date.slice(11), standing, text: words.join(" | ") }];
+  });
+}
+
+const importantKinds: ReadonlySet<AccountDocument["lines"]["lines"][number]["said"]["kind"]> =
+  new Set(["leads", "wrote", "stopped"] as const);
+
+/** A table of the leader of each term. It is made from node output that names the term in each line. */
+export function leadersTable({ accounts }: FolderView, { say }: Words): readonly Table[] {
+  const rows = accounts
+    .flatMap(({ node, facts, text, lines }) => {
+      return [...facts.ledAt].map(([term, line]) => {
+        const start = lines.starts[line] ?? 0;
+        return { term, node, since: text.slice(start, start + "2026-11-25 12:20:31.250".length) };
+      });
+    })
+    .toSorted((one, other) => one.term - other.term || (one.since < other.since ? -1 : 1));
+  if (rows.length === 0) return [];
+  const shown = rows.slice(-24);
+  const columns = [
+    { title: say("Term"), looks: "number" },
+    { title: say("Leader") },
+    { title: say("Since") },
+  ] as const;
+  const caption =
+    shown.length === rows.length ? say("Leaders") : say("The last {0} leaders", shown.length);
+  return [
+    {
+      kind: "table",
+      caption,
+      columns,
+      rows: shown.map(({ term, node, since }) => [String(term), node, since]),
+    },
+  ];
+}
+
+/** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
+export function leadersInLogs({ labLogs }: FolderView, { say }: Words): readonly Table[] {
+  return leadershipsIn(labLogs)
+    .filter(({ reigns }) => reigns.length > 0)
+    .slice(-mostTables)
+    .map(({ name, reigns }) => {
+      const shown = reigns.slice(-24);
+      const leaders =
+        shown.length === reigns.length ? say("Leaders") : say("The last {0} leaders", shown.length);
+      return {
+        kind: "table",
+        caption: name === "" ? leaders : `${name}: ${leaders}`,
+        columns: [
+          { title: say("Term"), looks: "number" },
+          { title: say("Leader") },
+          { title: say("Where"), looks: "code" },
+        ],
+        rows: shown.map(({ term, leader, file, line }) => [
+          String(term ?? "?"),
+          leader,
+          `${file}:${line + 1}`,
+        ]),
+      };
+    });
+}
+
+const mostTables = 8;

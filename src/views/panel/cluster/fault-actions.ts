@@ -1,0 +1,102 @@
+import type { Say } from "../../wording/index.ts";
+import { linkState, type Ends } from "./link-look.ts";
+import { offeredBy } from "./offered.ts";
+import type { PanelAction } from "../protocol/panel-action.ts";
+import {
+  isLive,
+  type FlightPicture,
+  type NodePicture,
+  type Picture,
+} from "../protocol/protocol.ts";
+
+/** The buttons that cut a node off from the others, or end its election timeout at once. */
+export function nodeFaults(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
+  const canAct = isLive(picture.source);
+  const isWaiting = canAct && node.life === "running" && node.role !== "leader";
+  return [
+    {
+      command: "isolateNode",
+      icon: "circle-slash",
+      text: say("Isolate"),
+      key: "I",
+      isEnabled: canAct && picture.members.length > 1,
+    },
+    { command: "timeOutNode", icon: "bell", text: say("Time Out"), key: "T", isEnabled: isWaiting },
+  ];
+}
+
+/** The buttons that act on a message while it is on its way. */
+export function messageFaults(
+  { id, end, arrival }: FlightPicture,
+  picture: Picture,
+  time: number,
+  say: Say,
+): readonly PanelAction[] {
+  if (!isLive(picture.source)) return [];
+  const isFlying = end === null && (arrival === null || time < arrival);
+  const isEnabled = isFlying && picture.clock.position === "live";
+  const target = { message: id };
+  return offeredBy<PanelAction>(picture.source, [
+    { command: "dropMessage", icon: "trash", text: say("Drop"), key: "D", isEnabled, target },
+    { command: "duplicateMessage", icon: "copy", text: say("Duplicate"), isEnabled, target },
+    { command: "holdMessage", icon: "watch", text: say("Hold Back"), isEnabled, target },
+  ]);
+}
+
+/** The buttons that act on a link, in both directions or in one. */
+export function linkFaults(
+  { from, to }: Ends,
+  picture: Picture,
+  nameOf: (id: string) => string,
+  say: Say,
+): readonly PanelAction[] {
+  if (!isLive(picture.source)) return [];
+  const state = linkState(picture, { from, to });
+  const isCut = (one: string, other: string) =>
+    picture.cutLinks.some((link) => link.from === one && link.to === other);
+  const oneWay = [
+    { from, to },
+    { from: to, to: from },
+  ].filter((way) => !isCut(way.from, way.to));
+  const isEnabled = true;
+  return [
+    ...(state === "cut"
+      ? []
+      : [
+          {
+            command: "cutLink",
+            icon: "debug-disconnect",
+            text: say("Cut"),
+            isEnabled,
+            target: { from, to },
+          } as const,
+        ]),
+    ...(state === "whole"
+      ? oneWay.map(
+          (way) =>
+            ({
+              command: "cutLink",
+              icon: "debug-disconnect",
+              text: say("Cut {0} → {1}", nameOf(way.from), nameOf(way.to)),
+              isEnabled,
+              target: { ...way, isOneWay: true },
+            }) as const,
+        )
+      : [
+          {
+            command: "healLink",
+            icon: "link",
+            text: say("Heal"),
+            isEnabled,
+            target: { from, to },
+          } as const,
+        ]),
+    {
+      command: "disturbNetwork",
+      icon: "pulse",
+      text: say("Delay or Lose Messages…"),
+      isEnabled,
+      target: { from, to },
+    },
+  ];
+}

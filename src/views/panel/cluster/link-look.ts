@@ -1,0 +1,108 @@
+import type { NodeId } from "../../../raft/index.ts";
+import { disturbanceOf } from "../../../trace/index.ts";
+import type { Say } from "../../wording/index.ts";
+import { sidesOf } from "./partition.ts";
+import type { Picture } from "../protocol/protocol.ts";
+
+/**
+ * The two nodes of a link. If the direction does not matter, `from` is the one that comes first on
+ * the ring.
+ */
+export interface Ends {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/** How messages travel from one node to another. */
+export interface Way {
+  readonly isCut: boolean;
+  /** How many milliseconds longer than usual messages take. */
+  readonly delay: { readonly min: number; readonly max: number };
+  /** The part of the messages that is lost: 0 to 1. */
+  readonly loss: number;
+}
+
+type Network = Pick<Picture, "cutLinks" | "disturbances">;
+
+export function wayOf(picture: Network, { from, to }: Ends): Way {
+  const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
+  const { delay, loss } = disturbanceOf(picture, from, to) ?? usual;
+  return { isCut, delay, loss };
+}
+
+const usual = { delay: { min: 0, max: 0 }, loss: 0 };
+
+/** What a user has done to the network, in a few words; empty if nothing. */
+export function faultsText(picture: Network & Pick<Picture, "members">, say: Say): string {
+  return [cutsText(picture, say), troublesText(picture, say)]
+    .filter((text) => text !== "")
+    .join(", ");
+}
+
+function cutsText(picture: Network & Pick<Picture, "members">, say: Say): string {
+  const sides = sidesOf(picture);
+  if (sides.length > 0) {
+    return say("partition {0}", sides.map(({ nodes }) => nodes.length).join(" | "));
+  }
+  const cut = picture.cutLinks.map(({ from, to }) => [from, to].toSorted().join(" "));
+  const links = new Set(cut).size;
+  if (links === 0) return "";
+  return links === 1 ? say("1 link cut") : say("{0} links cut", links);
+}
+
+function troublesText({ disturbances }: Network, say: Say): string {
+  const isSlow = disturbances.some(({ delay }) => delay.max > 0);
+  const isLossy = disturbances.some(({ loss }) => loss > 0);
+  if (isSlow) return isLossy ? say("slow and lossy links") : say("slow links");
+  return isLossy ? say("lossy links") : "";
+}
+
+/**
+ * Class names for the style sheet: `is-slow is-lossy`. If the direction is cut, the name is only
+ * `is-cut`.
+ */
+export function lookOfWay({ isCut, delay, loss }: Way): string {
+  if (isCut) return "is-cut";
+  return [...(delay.max > 0 ? ["is-slow"] : []), ...(loss > 0 ? ["is-lossy"] : [])].join(" ");
+}
+
+export type LinkState = "whole" | "cut" | "cutOneWay";
+
+/** How much of a link is cut. The menu of the link depends on it. */
+export function linkState(picture: Network, { from, to }: Ends): LinkState {
+  const cut = [wayOf(picture, { from, to }), wayOf(picture, { from: to, to: from })].filter(
+    ({ isCut }) => isCut,
+  );
+  return cut.length === 0 ? "whole" : cut.length === 2 ? "cut" : "cutOneWay";
+}
+
+/** What happens to messages in this direction, in a few words. */
+export function wayText({ isCut, delay, loss }: Way, say: Say): string {
+  if (isCut) return say("cut: no messages get through");
+  const told = [
+    ...(delay.max === 0
+      ? []
+      : [
+          delay.min === delay.max
+            ? say("delayed by {0} ms", delay.max)
+            : say("delayed by {0} to {1} ms", delay.min, delay.max),
+        ]),
+    ...(loss === 0 ? [] : [say("{0}% lost", Math.round(loss * 100))]),
+  ];
+  return told.length === 0 ? say("normal") : told.join(", ");
+}
+
+/** What a screen reader says of a link. */
+export function linkLabel(
+  picture: Network,
+  ends: Ends,
+  nameOf: (id: NodeId) => string,
+  say: Say,
+): string {
+  const there = wayText(wayOf(picture, ends), say);
+  const back = wayText(wayOf(picture, { from: ends.to, to: ends.from }), say);
+  const [from, to] = [nameOf(ends.from), nameOf(ends.to)];
+  return there === back
+    ? say("Link between {0} and {1}: {2}", from, to, there)
+    : say("Link from {0} to {1}: {2}; back: {3}", from, to, there, back);
+}

@@ -1,0 +1,170 @@
+import { unreachable, type NodeId } from "../../../raft/index.ts";
+import { isOfOwnNodes, type NodePicture, type Picture } from "../protocol/protocol.ts";
+import type { Say } from "../../wording/index.ts";
+import {
+  configurationOf,
+  isMajorityKnown,
+  ownConfiguration,
+  standingIn,
+  talliesOf,
+  type Tally,
+} from "./voting.ts";
+
+/**
+ * True if the node believes that it leads, but can commit nothing more: another node leads in a newer
+ * term, or too many voters have reached one. A single node that was cut off reaches newer terms, too,
+ * while the leader goes on with the others.
+ */
+export function isStaleLeader(
+  node: NodePicture,
+  cluster: Pick<Picture, "members" | "nodes">,
+): boolean {
+  if (node.life !== "running" || node.role !== "leader") return false;
+  const later = cluster.nodes.filter(
+    (other) => other.life === "running" && other.currentTerm > node.currentTerm,
+  );
+  if (later.length === 0) return false;
+  const ids = new Set(later.map(({ id }) => id));
+  return (
+    later.some(({ role }) => role === "leader") ||
+    talliesOf(ownConfiguration(node, cluster), (id) => !ids.has(id)).some(
+      ({ counted, needed }) => counted < needed,
+    )
+  );
+}
+
+/** True if the node was found to hang by the moment shown, and has not crashed since. */
+export function isHanging({ id, life }: NodePicture, { findings, clock, tape }: Picture): boolean {
+  return findings.some(({ seq, hang }) => {
+    if (hang?.node !== id || seq > clock.seq || life !== "running") return false;
+    const since = tape.lanes[id]?.filter(({ from }) => from >= hang.time && from < clock.time);
+    return since?.some(({ what }) => what === "down") !== true;
+  });
+}
+
+/** True if the node lacks at least two committed entries. A single one may still be on its way. */
+export function isLagging({ life, lastLogIndex }: NodePicture, leader: NodePicture): boolean {
+  return life === "running" && lastLogIndex + 1 < leader.commitIndex;
+}
+
+/** Counts the votes of a candidate, by the configuration in the candidate's log. */
+export function ballotTallies(
+  node: NodePicture,
+  picture: Pick<Picture, "members" | "nodes">,
+): readonly [Tally, ...Tally[]] {
+  const configuration = ownConfiguration(node, picture);
+  return talliesOf(configuration, (voter) => node.ballots?.[voter] === "granted");
+}
+
+/** Whether we know which entries the nodes have saved. A recording may lack this. */
+export function isSavingKnown({ source, nodes }: Pick<Picture, "source" | "nodes">): boolean {
+  return !source.isObserved || nodes.some(({ savedIndex }) => savedIndex > 0);
+}
+
+/** The name that users read for a node: `node1`. */
+export function nameIn({ members }: Pick<Picture, "members">): (id: NodeId) => string {
+  const names = new Map(members.map(({ id, name }) => [id, name]));
+  return (id) => names.get(id) ?? id;
+}
+
+/** How much time a node's timer has left, and the same as a part of the longest timeout. */
+export function timerOf(
+  node: NodePicture,
+  { timing }: Pick<Picture, "timing">,
+  time: number,
+): { readonly part: number; readonly millis: number } | null {
+  if (node.life !== "running") return null;
+  const isLeader = node.heartbeatDeadline !== null;
+  const deadline = node.heartbeatDeadline ?? node.electionDeadline;
+  if (deadline === null) return null;
+  const whole = isLeader ? timing.heartbeatMillis : timing.electionTimeoutMillis.max;
+  const millis = Math.max(0, deadline - time);
+  return { part: Math.min(1, millis / Math.max(1, whole)), millis };
+}
+
+export function roleText(node: NodePicture, picture: Picture, say: Say): string {
+  if (node.life === "failed") return say("failed");
+  if (node.life === "crashed") return say("crashed");
+  if (isHanging(node, picture)) return say("hangs");
+  if (node.role === "candidate") {
+    return candidateText(node, picture, say);
+  }
+  if (node.role === "leader") {
+    return isStaleLeader(node, picture) ? say("leader (stale)") : say("leader");
+  }
+  const standing = standingIn(configurationOf(picture), node.id);
+  switch (standing) {
+    case "voter":
+      return say("follower");
+    case "learner":
+      return say("learner");
+    case "outside":
+      return say("not a member");
+    default:
+      return unreachable(standing);
+  }
+}
+
+function candidateText(node: NodePicture, picture: Picture, say: Say): string {
+  const [now, old] = ballotTallies(node, picture);
+  if (!isMajorityKnown(picture)) {
+    return now.counted === 1
+      ? say("candidate · 1 vote")
+      : say("candidate · {0} votes", now.counted);
+  }
+  if (old === undefined) {
+    return now.needed === 1
+      ? say("candidate · {0}/1 vote", now.counted)
+      : say("candidate · {0}/{1} votes", now.counted, now.needed);
+  }
+  const { counted, needed } = old;
+  return say("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
+}
+
+export function entriesText(count: number, say: Say): string {
+  return count === 1 ? say("1 entry") : say("{0} entries", count);
+}
+
+/** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
+export function timerText(node: NodePicture, picture: Picture, time: number, say: Say): string {
+  if (node.life !== "running") {
+    const entries = entriesText(node.lastLogIndex, say);
+    // We do not know what a student's own node has saved.
+    return isOfOwnNodes(picture.source)
+      ? say("was: t{0}, {1}", node.currentTerm, entries)
+      : say("disk: t{0}, {1}", node.currentTerm, entries);
+  }
+  const timer = timerOf(node, picture, time);
+  if (timer === null) return "";
+  const left = roundedMillis(timer.millis);
+  return node.role === "leader" ? say("heartbeat {0}", left) : say("{0} left", left);
+}
+
+/** Rounds up to tens of milliseconds, because single milliseconds flicker and cannot be read. */
+export function roundedMillis(millis: number): string {
+  const rounded = Math.ceil(millis / 10) * 10;
+  return rounded >= 1000 ? `${(rounded / 1000).toFixed(1)} s` : `${rounded} ms`;
+}
+
+/**
+ * What a screen reader says of a node. A node that is down has lost its commitIndex, so the text
+ * leaves it out.
+ */
+export function nodeLabel(node: NodePicture, picture: Picture, say: Say): string {
+  const name = nameIn(picture)(node.id);
+  const role = roleText(node, picture, say);
+  if (node.life !== "running") {
+    const { currentTerm, lastLogIndex } = node;
+    return isOfOwnNodes(picture.source)
+      ? say("{0}, {1}, last seen: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex)
+      : say("{0}, {1}, on disk: term {2}, log up to {3}", name, role, currentTerm, lastLogIndex);
+  }
+  return say(
+    "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
+    name,
+    role,
+    node.currentTerm,
+    node.lastLogIndex,
+    node.commitIndex,
+  );
+}

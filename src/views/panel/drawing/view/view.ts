@@ -1,0 +1,23 @@
+import type { Model } from "../../model.ts";
+import type { PanelRequest } from "../../protocol/protocol.ts";
+
+/** One part of the page. */
+export interface View {
+  readonly element: Element;
+  /**
+   * Called whenever the model or the time has changed. `time` is the cluster's, as DisplayClock
+   * tells it.
+   */
+  draw(model: Model, time: number): void;
+}
+
+export type Send = (request: PanelRequest) => void;
+
+/** The functions that every view gets. */
+export interface Surroundings {
+  readonly send: Send;
+  /** Selects something, in the page and at the host. */
+  readonly select: (selection: Model["selection"]) => void;
+  /** Chooses several nodes together. An empty group ends the choice. */
+  readonly choose: (group: Model["group"]) => void;
+}

@@ -1,0 +1,60 @@
+import { html as template, nothing, render } from "lit";
+import { sayIn } from "../../../wording/index.ts";
+import type { Model } from "../../model.ts";
+import { nameIn } from "../../cluster/node-look.ts";
+import { html } from "../../drawing/view/html.ts";
+import { keepForButton } from "../../drawing/view/rove.ts";
+import type { Send } from "../../drawing/view/view.ts";
+
+type Shown = "events" | "prints" | "node";
+
+/** Lets the user choose what the list shows: the events, all prints, or those of the selected node. */
+export class PrintSwitch {
+  readonly element = html("div", "print-switch");
+  readonly #send: Send;
+  readonly #changed: () => void;
+  #wanted: Shown = "events";
+  #asked = "";
+  #drawn = "";
+
+  constructor(send: Send, changed: () => void) {
+    this.#send = send;
+    this.#changed = changed;
+    this.element.hidden = true;
+    this.element.addEventListener("keydown", keepForButton);
+  }
+
+  /** Also asks the host for other prints if the choice, the selection or the filter has changed. */
+  draw({ picture, selection, strings }: Model, filter: string): void {
+    if (picture?.prints == null) return;
+    const selected = selection?.kind === "node" ? selection.node : null;
+    const shown = this.#wanted === "node" && selected === null ? "prints" : this.#wanted;
+    const choice = {
+      isAlone: shown !== "events",
+      node: shown === "node" ? selected : null,
+      filter,
+    };
+    const asked = JSON.stringify(choice);
+    if (asked !== this.#asked) this.#send({ kind: "choosePrints", choice });
+    this.#asked = asked;
+    const { count } = picture.prints;
+    const drawn = `${shown} ${selected} ${count}`;
+    if (drawn === this.#drawn) return;
+    this.#drawn = drawn;
+    const say = sayIn(strings);
+    const button = (each: Shown, text: unknown) =>
+      template`<button aria-pressed=${String(each === shown)} @click=${() => this.#choose(each)}>${text}</button>`;
+    this.element.hidden = false;
+    render(
+      template`${button("events", say("Events"))}
+        ${button("prints", template`${say("Prints")} <span class="print-count">${count}</span>`)}
+        ${selected === null ? nothing : button("node", say("Prints of {0}", nameIn(picture)(selected)))}`,
+      this.element,
+    );
+  }
+
+  #choose(wanted: Shown): void {
+    this.#wanted = wanted;
+    this.#changed();
+  }
+}

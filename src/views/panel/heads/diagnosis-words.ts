@@ -1,0 +1,46 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { Cause, Diagnosis, SourcePlace } from "../../../rules/index.ts";
+import type { Say } from "../../wording/index.ts";
+
+/** Says in one line which test has failed, and why. */
+export function diagnosisText({ test, cause }: Diagnosis, say: Say): string {
+  if (cause === null) return say("{0} failed, and the cause is not known.", test);
+  return cause.isHint
+    ? say("{0} failed. The likely cause: {1}", test, causeText(cause, say))
+    : say("{0} failed. The first cause: {1}", test, causeText(cause, say));
+}
+
+/** What stands before the cause in a view that names the test already. */
+export function causeLabel({ cause }: Diagnosis, say: Say): string {
+  if (cause === null) return say("The cause is not known.");
+  return cause.isHint ? say("Likely cause:") : say("First cause:");
+}
+
+export function causeText({ text, repeats }: Cause, say: Say): string {
+  if (repeats === 0) return text;
+  return repeats === 1
+    ? say("{0} (and at least 1 more time)", text)
+    : say("{0} (and at least {1} more times)", text, repeats);
+}
+
+/** Names a place, and says how sure we are of it. */
+export function placeText(place: SourcePlace, say: Say): string {
+  const { file, line, precision, function: name } = place;
+  const at = `${file}:${line}`;
+  switch (precision) {
+    case "exact":
+      return name === "" ? say("at {0}", at) : say("at {0}, in {1}", at, name);
+    case "probable":
+      return say("probably at {0}, in {1}", at, name);
+    case "function":
+      return say("look in {0}, which begins at {1}", name, at);
+    default:
+      return unreachable(precision);
+  }
+}
+
+/** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
+export function endingText({ complaint }: Diagnosis, say: Say): string | undefined {
+  const [words = ""] = complaint.split("\n", 1);
+  return words === "" ? undefined : say("The test ended with: {0}", words);
+}

@@ -1,0 +1,73 @@
+import { html, type TemplateResult } from "lit";
+import type { Diagnosis, SourcePlace } from "../../../../rules/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { causeLabel, causeText, endingText, placeText } from "../diagnosis-words.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/**
+ * Says why the tests have failed. Only the first diagnosis is open, so that the picture keeps its room. A
+ * diagnosis names its test unless that is the `title` above it.
+ */
+export function diagnosesHead(
+  [first, ...others]: readonly Diagnosis[],
+  title: string,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult | null {
+  if (first === undefined) return null;
+  const more =
+    others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
+  return html`${diagnosisPart(first, title, say, surroundings)}
+  ${
+    others.length === 0
+      ? null
+      : html`<details class="diagnosis-more">
+          <summary>${more}</summary>
+          ${others.map((each) => diagnosisPart(each, "", say, surroundings))}
+        </details>`
+  }`;
+}
+
+function diagnosisPart(
+  diagnosis: Diagnosis,
+  title: string,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const { test, cause, lastEvents } = diagnosis;
+  const ending = endingText(diagnosis, say);
+  const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
+  return html`<div class="diagnosis">
+    <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
+    <div>
+      <p class="diagnosis-cause">
+        ${test === title ? null : say("{0} failed.", test)} <b>${causeLabel(diagnosis, say)}</b>
+        ${cause && causeText(cause, say)}
+      </p>
+      ${cause?.places.map((place) => placeLine(place, say, surroundings))}
+      ${ending === undefined ? null : html`<p class="muted">${ending}</p>`}
+      ${
+        lastEvents.length === 0
+          ? null
+          : html`<details class="diagnosis-more">
+              <summary>${say("The last events")}</summary>
+              ${lastEvents.map((sentence) => html`<p>${sentence}</p>`)}
+            </details>`
+      }
+    </div>
+  </div>`;
+}
+
+function placeLine(place: SourcePlace, say: Say, { send }: Surroundings): TemplateResult {
+  const { file, line, precision, code } = place;
+  return html`<p class="diagnosis-place">
+    <button
+      class="link-button"
+      title=${say("Go to Code")}
+      @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+    >
+      ${placeText(place, say)}
+    </button>
+    ${precision === "function" ? null : html`<span class="mono muted">${code}</span>`}
+  </p>`;
+}

@@ -1,0 +1,99 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { unseenText, type Say } from "../../../wording/index.ts";
+import type { GuessPicture, Source, WarningPicture } from "../../protocol/protocol.ts";
+import { diagnosesHead } from "./diagnosis-head.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/** Says whose nodes run, how their messages are read, what is not judged, and what went wrong. */
+export function ownNodesHead(
+  source: Source,
+  { name, wire }: { readonly name: string; readonly wire: string },
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const { guesses = [], missing = [], warnings = [], diagnoses = [] } = source;
+  const openFile = () => surroundings.send({ kind: "run", command: "openNodesFile" });
+  const file = html`<button class="link-button" @click=${openFile}>raft-nodes.jsonc</button>`;
+  return html`<section class="scenario" aria-label=${say("Your Own Nodes")}>
+    <div class="scenario-words">
+      <h2>${name}</h2>
+      <p class="muted">${say("Your own nodes")} · ${wire} · ${file}</p>
+      ${guesses.length === 0 ? nothing : guessesPart(guesses, say)}
+      ${missingPart([...missing, unseenText(say)], say)} ${warningsPart(warnings, say)}
+      ${diagnosesHead(diagnoses, name, say, surroundings)}
+    </div>
+  </section>`;
+}
+
+function guessesPart(guesses: readonly GuessPicture[], say: Say): TemplateResult {
+  return html`<details class="head-fold guesses">
+    <summary>${say("How messages are read")}</summary>
+    <p class="muted">
+      ${say('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
+    </p>
+    <dl>
+      ${guesses.map(
+        ({ name, kind, isCorrected }) =>
+          html`<dt class="mono">${name}</dt>
+            <dd>
+              <span class="muted">${say("is read as")}</span>
+              ${kind}
+              ${isCorrected ? html`<span class="muted">${say("as the file says")}</span>` : nothing}
+            </dd>`,
+      )}
+    </dl>
+  </details>`;
+}
+
+/** What could not be read or judged. Without it, "no findings" would sound like "no faults". */
+export function missingPart(missing: readonly string[], say: Say): TemplateResult | typeof nothing {
+  if (missing.length === 0) return nothing;
+  return html`<details class="head-fold missing">
+    <summary>${say("What is not judged ({0})", missing.length)}</summary>
+    <ul>
+      ${missing.map((sentence) => html`<li>${sentence}</li>`)}
+    </ul>
+  </details>`;
+}
+
+/** The first warning stays in sight, because later ones often follow from it. */
+function warningsPart(
+  [first, ...others]: readonly WarningPicture[],
+  say: Say,
+): TemplateResult | typeof nothing {
+  if (first === undefined) return nothing;
+  const more =
+    others.length === 1 ? say("1 more warning") : say("{0} more warnings", others.length);
+  return html`<div class="diagnosis node-warning">
+    <i class="codicon codicon-warning" aria-hidden="true"></i>
+    <div>
+      <p class="diagnosis-cause">${first.text}</p>
+      <div class="head-folds">
+        ${
+          first.lastLines.length === 0
+            ? nothing
+            : html`<details class="head-fold">
+                <summary>${say("Its last lines")}</summary>
+                ${linesOf(first)}
+              </details>`
+        }
+        ${
+          others.length === 0
+            ? nothing
+            : html`<details class="head-fold">
+                <summary>${more}</summary>
+                ${others.map(
+                  (each) =>
+                    html`<p>${each.text}</p>
+                      ${linesOf(each)}`,
+                )}
+              </details>`
+        }
+      </div>
+    </div>
+  </div>`;
+}
+
+function linesOf({ lastLines }: WarningPicture): TemplateResult | typeof nothing {
+  return lastLines.length === 0 ? nothing : html`<pre class="mono">${lastLines.join("\n")}</pre>`;
+}

@@ -1,0 +1,172 @@
+import { html, type TemplateResult } from "lit";
+import { unreachable } from "../../../../raft/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { seedOf, type About } from "../../../../trace/index.ts";
+import {
+  virtualSeedOf,
+  type FilePicture,
+  type Source,
+  type VerdictPicture,
+} from "../../protocol/protocol.ts";
+import { diagnosesHead } from "./diagnosis-head.ts";
+import { missingPart } from "./own-nodes-head.ts";
+import { rulesLeftOut } from "./scenario-head.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/**
+ * The head of a saved run: its name, what kind of run it is, when it took place, and what is
+ * missing.
+ */
+export function runHead(
+  { about: of, without, isObserved, diagnoses = [], missing = [] }: Source,
+  { name, date, problem }: FilePicture,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const about = [
+    ...(of === null ? [] : [ofText(of, say)]),
+    ...(date === null ? [] : [whenText(date)]),
+  ];
+  const words = html`
+    ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}${seedPart(of, say)}</p>`}
+    ${againButton(of, say, surroundings)} ${rulesLeftOut(without, say)}
+    ${isObserved ? unrecorded(say, of) : null} ${missingPart(missing, say)}
+    ${diagnosesHead(diagnoses, name, say, surroundings)}
+    ${
+      problem === null
+        ? null
+        : html`<p class="run-problem">
+            <i class="codicon codicon-warning" aria-hidden="true"></i>${problem}
+          </p>`
+    }
+  `;
+  return headOf(
+    { label: say("Saved Run"), name, words, close: say("Close the Run") },
+    surroundings,
+  );
+}
+
+/** Shows the name and the result of the recorded test. */
+export function recordingHead(
+  { about, group, diagnoses = [], remarks = [] }: Source,
+  { outcome, complaint }: VerdictPicture,
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const name = about?.kind === "recording" ? about.test : "";
+  const told =
+    diagnosesHead(diagnoses, name, say, surroundings) ??
+    html`${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say, about)}`;
+  const words = html`<p class="muted">${outcomeText(outcome, say)}${seedPart(about, say)}</p>
+    ${outcome === null ? null : againButton(about, say, surroundings)} ${told}
+    ${remarks.map(remarkLine)}`;
+  const close = say("Close the Test");
+  const title = group === undefined ? name : `${name} · ${say("Group {0}", group)}`;
+  return headOf({ label: say("Recording"), name: title, words, close }, surroundings);
+}
+
+interface Head {
+  readonly label: string;
+  readonly name: string;
+  readonly words: TemplateResult;
+  readonly close: string;
+}
+
+function headOf({ label, name, words, close }: Head, { send }: Surroundings): TemplateResult {
+  return html`<section class="scenario" aria-label=${label}>
+    <div class="scenario-words">
+      <h2>${name}</h2>
+      ${words}
+    </div>
+    <button
+      class="tool"
+      title=${close}
+      aria-label=${close}
+      @click=${() => send({ kind: "run", command: "closeRun" })}
+    >
+      <i class="codicon codicon-close" aria-hidden="true"></i>
+    </button>
+  </section>`;
+}
+
+/** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
+function seedPart(of: About | null, say: Say): TemplateResult | null {
+  const seed = virtualSeedOf(of);
+  if (seed === undefined) return null;
+  const why = say("The times are those of a virtual clock. The same seed gives the same run.");
+  return html` ·
+    <span title=${why}>${say("virtual time, seed")} <span class="seed mono">${seed}</span></span>`;
+}
+
+function remarkLine(remark: string): TemplateResult {
+  return html`<p class="seed-remark">
+    <i class="codicon codicon-info" aria-hidden="true"></i><span>${remark}</span>
+  </p>`;
+}
+
+function againButton(of: About | null, say: Say, { send }: Surroundings): TemplateResult | null {
+  if (virtualSeedOf(of) === undefined) return null;
+  return html`<button
+    class="link-button seed-again"
+    title=${say("Saves your files, and makes this run again with your new prints")}
+    @click=${() => send({ kind: "run", command: "runSeedAgain" })}
+  >
+    <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${say("Run This Seed Again")}
+  </button>`;
+}
+
+/** Says which values are missing, so that nobody takes this for a mistake of the program. */
+function unrecorded(say: Say, of: About | null): TemplateResult | null {
+  // Only the timers are missing, and the head needs its room for the seed.
+  if (virtualSeedOf(of) !== undefined) return null;
+  return html`<p class="muted">
+    ${
+      of?.kind === "logs"
+        ? say("The panel shows only what appears in the logs.")
+        : say("Timers and nextIndex are not shown: they were not recorded.")
+    }
+  </p>`;
+}
+
+function outcomeText(outcome: VerdictPicture["outcome"], say: Say): string {
+  switch (outcome) {
+    case "passed":
+      return say("Recorded test · passed");
+    case "failed":
+      return say("Recorded test · failed");
+    case "unfinished":
+      return say("Recorded test · ended without a verdict");
+    case null:
+      return say("Recorded test · still running");
+    default:
+      return unreachable(outcome);
+  }
+}
+
+function ofText(of: About, say: Say): string {
+  switch (of.kind) {
+    case "live":
+      return say("Cluster run");
+    case "simulation": {
+      const seed = seedOf(of);
+      return seed === null ? say("Simulation") : say("Simulation, seed {0}", seed);
+    }
+    case "scenario":
+      return say("Scenario: {0}", of.name);
+    case "recording":
+      return say("Recording of {0}", of.test);
+    case "logs":
+      return say("Read from logs");
+    case "ownNodes":
+      return say("Your own nodes: {0}", of.name);
+    default:
+      return unreachable(of);
+  }
+}
+
+/** Writes a date in the language of the page and in the user's time zone. */
+function whenText(date: number): string {
+  const { lang } = document.documentElement;
+  const format = { dateStyle: "medium", timeStyle: "short" } as const;
+  return new Intl.DateTimeFormat(lang === "" ? undefined : lang, format).format(date);
+}

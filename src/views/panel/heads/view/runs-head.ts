@@ -1,0 +1,55 @@
+import { html, type TemplateResult } from "lit";
+import type { Picture, RunPicture } from "../../protocol/protocol.ts";
+import { timeText, type Say } from "../../../wording/index.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/** The runs that can be shown, as a list of buttons; null if there is only one. */
+export function runsHead(
+  runs: Picture["runs"],
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult | null {
+  if (runs.length < 2) return null;
+  const { send } = surroundings;
+  const isBranch = runs.some(({ isShown, from }) => isShown && from !== null);
+  const item = (run: RunPicture): TemplateResult => {
+    const { id, name, isShown, from } = run;
+    const origin = from === null ? "" : say("from {0}", timeText(from.time, 100));
+    const icon = from === null ? "pulse" : "git-branch";
+    return html`<li>
+      <button
+        class="run"
+        aria-current=${isShown ? "true" : "false"}
+        @click=${() => send({ kind: "showRun", id })}
+      >
+        <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i><b>${name}</b
+        ><span class="muted">${origin}</span>
+      </button>
+    </li>`;
+  };
+  return html`<nav class="runs" aria-label=${say("Runs")}>
+    <ul>
+      ${runs.map(item)}
+    </ul>
+    ${isBranch ? null : differenceLine(runs, say, surroundings)}
+  </nav>`;
+}
+
+/** Says where the shown run first differs from the run that it continues, or from its newest branch. */
+export function differenceLine(
+  runs: Picture["runs"],
+  say: Say,
+  { send }: Surroundings,
+): TemplateResult | null {
+  const shown = runs.find(({ isShown }) => isShown);
+  const differing = runs.filter(({ difference }) => difference !== null);
+  const other = differing.find(({ id }) => id === shown?.from?.id) ?? differing.at(-1);
+  const difference = other?.difference;
+  if (other === undefined || difference === undefined || difference === null) return null;
+  const { seq, time, here, there } = difference;
+  return html`<p class="difference">
+    <button class="link-button" @click=${() => send({ kind: "seek", seq })}>
+      ${say("Diverges from {0} at {1}", other.name, timeText(time, 1))}</button
+    >: ${say("in this run, {0}; in that one, {1}.", here, there)}
+  </p>`;
+}

@@ -1,0 +1,55 @@
+import { html, type TemplateResult } from "lit";
+import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
+import { timeText, type Say } from "../../../wording/index.ts";
+import { differenceLine } from "./runs-head.ts";
+import { rulesLeftOut } from "./scenario-head.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/** Says that the user acts on a simulated cluster, and on which one. */
+export function simulationHead(
+  { without, advice }: Source,
+  seed: number,
+  runs: Picture["runs"],
+  say: Say,
+  surroundings: Surroundings,
+): TemplateResult {
+  const branch = runs.find(({ isShown, from }) => isShown && from !== null);
+  const close = branch === undefined ? say("Close the Simulation") : say("Close the Branch");
+  return html`<section class="scenario" aria-label=${branch?.name ?? say("Simulation")}>
+    <div class="scenario-words">
+      ${
+        branch === undefined
+          ? html`<h2>${say("Simulation")}</h2>
+              <p>
+                ${say("It uses no files or ports. Seed {0} and the same actions always give the same run.", seed)}
+              </p>`
+          : html`<p>${branchText(branch, runs, say)}</p>
+              ${differenceLine(runs, say, surroundings)}`
+      }
+      ${rulesLeftOut(without, say)}
+      ${
+        advice === undefined
+          ? null
+          : html`<p class="scenario-without"><b>${say("Try this:")}</b> ${advice}</p>`
+      }
+    </div>
+    <button
+      class="tool"
+      title=${close}
+      aria-label=${close}
+      @click=${() => surroundings.send({ kind: "run", command: "closeSimulation" })}
+    >
+      <i class="codicon codicon-close" aria-hidden="true"></i>
+    </button>
+  </section>`;
+}
+
+/** Says from which run a branch continues. The name of the branch is on the tab above. */
+function branchText({ from }: RunPicture, runs: Picture["runs"], say: Say): string {
+  const origin = runs.find(({ id }) => id === from?.id)?.name ?? say("another run");
+  return say(
+    "A simulation that branched from {0} at {1}. Nothing you do here changes that run.",
+    origin,
+    timeText(from?.time ?? 0, 1),
+  );
+}

@@ -1,0 +1,129 @@
+import type { Say } from "../../wording/index.ts";
+import type { FigureRule } from "../../../trace/index.ts";
+
+export interface RuleWords {
+  readonly rule: FigureRule;
+  readonly text: string;
+  readonly section: string;
+}
+
+/** A part of Figure 2 with its rules. */
+export interface RuleGroup {
+  readonly title: string;
+  readonly rules: readonly RuleWords[];
+}
+
+/** The rules of Figure 2 in our own words, grouped and ordered as in the figure. */
+export function ruleGroups(say: Say): readonly RuleGroup[] {
+  return [
+    {
+      title: say("Receivers of RequestVote"),
+      rules: [
+        of("refuse-old-candidate", "§5.1", say("Reject a candidate from an older term.")),
+        of(
+          "vote-once-and-up-to-date",
+          "§5.2, §5.4",
+          say("Vote once per term, and only for a candidate whose log is at least as up-to-date."),
+        ),
+      ],
+    },
+    {
+      title: say("Receivers of AppendEntries"),
+      rules: [
+        of("refuse-old-leader", "§5.1", say("Reject a leader from an older term.")),
+        of(
+          "previous-entry-matches",
+          "§5.3",
+          say("Reject new entries unless the preceding entry matches in index and term."),
+        ),
+        of(
+          "remove-conflicts",
+          "§5.3",
+          say("Delete an entry that conflicts with the leader's, and all that follow it."),
+        ),
+        of("append-missing", "§5.3", say("Append any entries that are not in the log yet.")),
+        of(
+          "follow-commit",
+          "§5.3",
+          say("Advance commitIndex to the leader's, but not past the last new entry."),
+        ),
+      ],
+    },
+    {
+      title: say("All nodes"),
+      rules: [
+        of("apply-committed", "§5.3", say("Apply entries once they are committed.")),
+        of(
+          "adopt-newer-term",
+          "§5.1",
+          say("On seeing a newer term, adopt it and become a follower."),
+        ),
+      ],
+    },
+    {
+      title: say("Followers"),
+      rules: [
+        of("answer-requests", "§5.2", say("Respond to candidates and leaders.")),
+        of(
+          "stand-on-timeout",
+          "§5.2",
+          say(
+            "Become a candidate if the election timeout elapses without hearing from a leader or granting a vote.",
+          ),
+        ),
+      ],
+    },
+    {
+      title: say("Candidates"),
+      rules: [
+        of(
+          "begin-election",
+          "§5.2",
+          say("Start a new term, vote for self, and request votes from all other nodes."),
+        ),
+        of("win-by-majority", "§5.2", say("Become leader on receiving votes from a majority.")),
+        of("give-way-to-leader", "§5.2", say("Become a follower on hearing from the new leader.")),
+        of("stand-again", "§5.2", say("Start a new election if the election timeout elapses.")),
+      ],
+    },
+    {
+      title: say("Leaders"),
+      rules: [
+        of(
+          "send-heartbeats",
+          "§5.2",
+          say("Send heartbeats, so that no other node starts an election."),
+        ),
+        of(
+          "take-commands",
+          "§5.3",
+          say("Append each client command, and respond once it is applied."),
+        ),
+        of(
+          "send-from-next-index",
+          "§5.3",
+          say("Send each follower the entries starting at its nextIndex."),
+        ),
+        of(
+          "note-agreement",
+          "§5.3",
+          say("Update a follower's nextIndex and matchIndex when it accepts entries."),
+        ),
+        of(
+          "go-back-on-refusal",
+          "§5.3",
+          say("Decrease nextIndex and retry when a follower rejects entries."),
+        ),
+        of(
+          "commit-own-term",
+          "§5.3, §5.4",
+          say("Commit an entry from the current term once a majority has stored it."),
+        ),
+      ],
+    },
+  ];
+}
+
+function of(rule: FigureRule, section: string, text: string): RuleWords {
+  return { rule, section, text };
+}

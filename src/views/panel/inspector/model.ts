@@ -1,0 +1,163 @@
+import { unreachable, type NodeId } from "../../../raft/index.ts";
+import type { Model } from "../model.ts";
+import { nodeFaults } from "../cluster/fault-actions.ts";
+import { offeredBy } from "../cluster/offered.ts";
+import type { PanelAction } from "../protocol/panel-action.ts";
+import {
+  isLive,
+  isOnlyWatched,
+  type FlightEnd,
+  type FlightPicture,
+  type NodePicture,
+  type Picture,
+} from "../protocol/protocol.ts";
+import type { Say } from "../../wording/index.ts";
+import { leaderIn } from "../cluster/voting.ts";
+
+export type InspectorTab = "node" | "entry" | "message" | "findings" | "rules";
+
+export const inspectorTabs = ["node", "entry", "message", "findings", "rules"] as const;
+
+/** The tab that shows the selected thing. */
+export function tabOf(selection: Model["selection"]): InspectorTab {
+  switch (selection?.kind) {
+    case "entry":
+      return "entry";
+    case "message":
+    case "link":
+      return "message";
+    case "finding":
+      return "findings";
+    case "rules":
+      return "rules";
+    case "node":
+    case undefined:
+      return "node";
+    default:
+      return unreachable(selection);
+  }
+}
+
+/** The node that the inspector shows: the selected one, else the leader, else the first. */
+export function inspectedNode(
+  picture: Picture,
+  selection: Model["selection"],
+): NodePicture | undefined {
+  const wanted = selection?.kind === "node" ? selection.node : undefined;
+  const found = picture.nodes.find(({ id }) => id === wanted);
+  return found ?? leaderIn(picture) ?? picture.nodes[0];
+}
+
+/**
+ * True if the nodes have files that the user can open. The files of a stopped cluster are still
+ * there.
+ */
+export function isWithFiles(source: Picture["source"]): boolean {
+  return source.hasControl && source.about?.kind === "live";
+}
+
+/**
+ * The buttons for a node. There are none if the user can only watch, as in a scenario or a saved
+ * run.
+ */
+export function nodeActions(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
+  const { source } = picture;
+  if (isOnlyWatched(source)) return [];
+  const canAct = isLive(source);
+  const isUp = canAct && node.life === "running";
+  const leader = leaderIn(picture);
+  const hasFiles = isWithFiles(source);
+  const life: PanelAction =
+    node.life === "running"
+      ? { command: "crashNode", icon: "zap", text: say("Crash"), isEnabled: canAct }
+      : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: canAct };
+  const transfer: PanelAction = {
+    command: "transferLeadership",
+    icon: "crown",
+    text: say("Make Leader"),
+    isEnabled: isUp && leader !== undefined,
+  };
+  return offeredBy<PanelAction>(source, [
+    life,
+    { command: "submitEntryToNode", icon: "add", text: say("Submit Here"), isEnabled: isUp },
+    { command: "readValue", icon: "eye", text: say("Read Here"), isEnabled: isUp },
+    ...(leader?.id === node.id ? [] : [transfer]),
+    ...nodeFaults(node, picture, say),
+    { command: "openNodeAccount", icon: "note", text: say("Node Output"), isEnabled: hasFiles },
+    {
+      command: "openReplicatedLog",
+      icon: "list-ordered",
+      text: say("Replicated Log"),
+      isEnabled: hasFiles,
+    },
+    {
+      command: "followAccounts",
+      icon: "library",
+      text: say("Output of All Nodes"),
+      isEnabled: true,
+    },
+    { command: "removeNode", icon: "trash", text: say("Remove"), isEnabled: canAct },
+  ]);
+}
+
+/** The tab to which a key leads, as in every list of tabs; undefined for all other keys. */
+export function tabAfter(tab: InspectorTab, key: string): InspectorTab | undefined {
+  const at = inspectorTabs.indexOf(tab);
+  switch (key) {
+    case "ArrowRight":
+      return inspectorTabs[(at + 1) % inspectorTabs.length];
+    case "ArrowLeft":
+      return inspectorTabs.at(at - 1);
+    case "Home":
+      return inspectorTabs[0];
+    case "End":
+      return inspectorTabs.at(-1);
+    default:
+      return undefined;
+  }
+}
+
+/** What became of a message, in a few words. */
+export function flightStanding(flight: FlightPicture, time: number, say: Say): string {
+  const { sent, arrival, end } = flight;
+  if (end !== null && end.time <= time) {
+    return endText(flight, end, say);
+  }
+  if (time < sent) return say("not sent yet");
+  if (arrival === null) return say("in flight");
+  const left = Math.max(0, Math.round(arrival - time));
+  return left === 0 ? say("about to arrive") : say("in flight, {0} ms left", left);
+}
+
+function endText({ sent }: FlightPicture, { time, how }: FlightEnd, say: Say): string {
+  switch (how) {
+    case "received":
+      return say("received after {0} ms", Math.round(time - sent));
+    case "lost":
+      return say("lost in the network");
+    case "cut":
+      return say("lost: the link is cut");
+    case "down":
+      return say("lost: the receiver is down");
+    case "disconnected":
+      return say("lost: the connection broke");
+    case "byHand":
+      return say("dropped by hand");
+    default:
+      return unreachable(how);
+  }
+}
+
+/**
+ * The peers of a leader in the order of the members, with the leader's nextIndex and matchIndex for
+ * each.
+ */
+export function peersOf(
+  node: NodePicture,
+  { members }: Pick<Picture, "members">,
+): readonly { readonly id: NodeId; readonly nextIndex: number; readonly matchIndex: number }[] {
+  return members.flatMap(({ id }) => {
+    const peer = node.peers?.[id];
+    return peer === undefined || id === node.id ? [] : [{ id, ...peer }];
+  });
+}

@@ -1,0 +1,79 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { LogIndex } from "../../../../raft/index.ts";
+import { isSavingKnown } from "../../cluster/node-look.ts";
+import { isOfOwnNodes, type Detail, type EntryCopy } from "../../protocol/protocol.ts";
+import { outlookBox } from "./outlook.ts";
+import { hint, nodeLink, termChip, whyList, type InspectorScene } from "./parts.ts";
+
+type EntryDetail = Extract<Detail, { readonly kind: "entry" }>;
+
+/** The entry at one index in all logs: whether it is committed, why, and which nodes hold it. */
+export function entryPart(detail: EntryDetail | null, scene: InspectorScene): TemplateResult {
+  const { say } = scene;
+  if (detail === null)
+    return hint(
+      say("Select a column in the logs to see why its entry is committed, or why it is not."),
+    );
+  const { index, copies, why } = detail;
+  const committed = copies.find(({ isCommitted, entry }) => isCommitted && entry !== null);
+  const shown = committed ?? copies.find(({ entry }) => entry !== null);
+  const question =
+    committed === undefined
+      ? say("Why is entry {0} not committed?", index)
+      : say("Why is entry {0} committed?", index);
+  // The first sentence says which nodes hold the entry. The second one says what follows, so it
+  // stands out.
+  const deciding = why.length > 1 ? 1 : 0;
+  return html`<h2>${question}</h2>
+    ${
+      shown?.entry == null
+        ? nothing
+        : html`<p class="lead">
+            <span class="mono">${shown.entry.text}</span> ${termChip(shown.entry.term)}
+          </p>`
+    }
+    ${whyList(why, deciding)} ${outlookBox("entry", scene)}
+    <h3>${say("Copies")}</h3>
+    <table class="grid">
+      <thead>
+        <tr>
+          <th scope="col">${say("node")}</th>
+          <th scope="col">${say("term")}</th>
+          <th scope="col">${say("status")}</th>
+        </tr>
+      </thead>
+      <tbody>
+        ${copies.map(
+          (copy) =>
+            html`<tr>
+              <td>${nodeLink(copy.node, scene)}</td>
+              <td>
+                ${copy.entry === null ? html`<span class="muted">–</span>` : termChip(copy.entry.term)}
+              </td>
+              <td>${standingOf(copy, scene)}</td>
+            </tr>`,
+        )}
+      </tbody>
+    </table>`;
+}
+
+function standingOf(
+  { entry, isUp, isSaved, isCommitted, isApplied }: EntryCopy,
+  { picture, say }: InspectorScene,
+): unknown {
+  if (entry === null) return html`<span class="muted">${say("missing")}</span>`;
+  return [
+    isCommitted ? say("committed") : say("not committed"),
+    ...(isApplied ? [say("applied")] : []),
+    ...(isUp || isOfOwnNodes(picture.source) ? [] : [say("on disk")]),
+    ...(isSaved || !isSavingKnown(picture) ? [] : [say("not durable")]),
+  ].join(", ");
+}
+
+/** An entry that only snapshots have. */
+export function replacedPart(index: LogIndex, { say }: InspectorScene): TemplateResult {
+  return html`<h2>${say("Entry {0}", index)}</h2>
+    ${hint(
+      say("It is committed. A snapshot has replaced it, so its command is no longer known."),
+    )}`;
+}

@@ -1,0 +1,72 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { placeText } from "../../heads/diagnosis-words.ts";
+import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
+import { actionButtons, hint, sectionMark, toCode, type InspectorScene } from "./parts.ts";
+
+/** The findings of the checks, with buttons that lead to the moments that prove them. */
+export function findingsPart(chosen: number | null, scene: InspectorScene): TemplateResult {
+  const { picture, say } = scene;
+  if (picture.findings.length === 0 && picture.source.isObserved) {
+    return html`<h2>${say("No findings")}</h2>
+      ${hint(say("The recorded events break no rule of the paper. Raft Lab cannot judge events that were not recorded."))}`;
+  }
+  if (picture.findings.length === 0) {
+    return html`<h2>${say("No findings")}</h2>
+      ${hint(say("Every event is checked against the safety properties of Figure 3 and other rules. None has been violated so far."))}`;
+  }
+  return html`<ul class="findings">
+    ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, scene))}
+  </ul>`;
+}
+
+function findingItem(
+  finding: FindingLine,
+  isChosen: boolean,
+  scene: InspectorScene,
+): TemplateResult {
+  const { say, send, select } = scene;
+  const { check, text, details, section, seq, because, isHint = false, method, place } = finding;
+  // Only the handlers of a lab in Go can be looked up.
+  const handler =
+    method === undefined || isOfOwnNodes(scene.picture.source) ? undefined : { method };
+  const code = place === undefined ? handler : { file: place.file, line: place.line };
+  const go = () => {
+    select({ kind: "finding", seq, check });
+    send({ kind: "seek", seq });
+  };
+  return html`<li class=${`finding${isChosen ? " is-chosen" : ""}`}>
+    <h2>
+      <i class=${`codicon codicon-${isHint ? "warning" : "error"}`} aria-hidden="true"></i>${text}
+    </h2>
+    <p class="lead">
+      ${isHint ? html`<b>${say("likely, not certain")}</b>` : nothing}
+      <span class="mono">${check}</span> ${sectionMark(section)}
+    </p>
+    ${place === undefined ? nothing : html`<p>${placeText(place, say)}</p>`}
+    ${details === "" ? nothing : html`<p>${details}</p>`}
+    ${
+      because.length === 0
+        ? nothing
+        : html`<ol class="why">
+            ${because.map(
+              (event, at) =>
+                html`<li>
+                  <span class="why-number" aria-hidden="true">${at + 1}</span>
+                  <button
+                    class="link-button"
+                    @click=${() => send({ kind: "seek", seq: event.seq })}
+                  >
+                    ${event.text}
+                  </button>
+                </li>`,
+            )}
+          </ol>`
+    }
+    <div class="buttons">
+      <button class="button small" @click=${go}>
+        <i class="codicon codicon-history" aria-hidden="true"></i>${say("Go to That Moment")}
+      </button>
+      ${code === undefined ? nothing : actionButtons([toCode(say)], code, scene)}
+    </div>
+  </li>`;
+}

@@ -1,0 +1,195 @@
+import { html as template, nothing, render, type TemplateResult } from "lit";
+import { unreachable } from "../../../../raft/index.ts";
+import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
+import { isReplaced } from "../../log-table/model.ts";
+import type { Model } from "../../model.ts";
+import type { Picture } from "../../protocol/protocol.ts";
+import { nameIn } from "../../cluster/node-look.ts";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { html } from "../../drawing/view/html.ts";
+import { linkPart } from "./link.ts";
+import { nodePart } from "./node.ts";
+import { entryPart, replacedPart } from "./entry.ts";
+import { findingsPart } from "./findings.ts";
+import { messagePart } from "./message.ts";
+import type { InspectorScene } from "./parts.ts";
+import { rulesPart } from "./rules.ts";
+import { used } from "../../drawing/view/rove.ts";
+import type { Surroundings, View } from "../../drawing/view/view.ts";
+
+/**
+ * While time goes on by itself, the inspector is drawn at this interval of real time. Nobody can
+ * read faster.
+ */
+const redrawMillis = 150;
+
+/** Shows all that is known about the selected thing. */
+export class InspectorView implements View {
+  readonly element = html("div", "inspector");
+  readonly #surroundings: Surroundings;
+  #tab: InspectorTab = "node";
+  #selection: Model["selection"] = null;
+  #drawn: { readonly model: Model; readonly tab: InspectorTab; readonly at: number } | null = null;
+  #last: { readonly model: Model; readonly time: number } | null = null;
+  #asked = "";
+  #followed = "";
+  #variable: string | undefined;
+  #isSeen = false;
+
+  constructor(surroundings: Surroundings) {
+    this.#surroundings = surroundings;
+    const resized = new ResizeObserver(() => {
+      this.#isSeen = this.element.clientHeight > 0;
+      if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
+    });
+    resized.observe(this.element);
+  }
+
+  draw(model: Model, time: number): void {
+    const { picture, selection } = model;
+    if (picture === null) return;
+    this.#last = { model, time };
+    if (!this.#isSeen) return;
+    if (selection !== this.#selection) {
+      this.#selection = selection;
+      this.#asked = "";
+      if (selection !== null) this.#tab = tabOf(selection);
+    }
+    this.#askForNode(model);
+    const before = this.#drawn;
+    const { runs } = picture.clock;
+    if (before?.model === model && before.tab === this.#tab && !runs) return;
+    const isSame = before?.tab === this.#tab && before.model.selection === selection;
+    if (isSame && runs && performance.now() - before.at < redrawMillis) return;
+    this.#drawn = { model, tab: this.#tab, at: performance.now() };
+    const scene: InspectorScene = {
+      ...this.#surroundings,
+      picture,
+      time,
+      nameOf: nameIn(picture),
+      say: sayIn(model.strings),
+    };
+    render(this.#page(model, scene), this.element);
+    if (this.#tab === "rules") this.#showFollowed(picture);
+    this.#showChanges(picture);
+  }
+
+  /**
+   * While nothing is selected, the inspector shows the leader, and must ask the host for the
+   * leader's log.
+   */
+  #askForNode({ picture, selection }: Model): void {
+    if (picture === null || selection !== null) return;
+    const node = inspectedNode(picture, null);
+    if (node === undefined || this.#asked === node.id) return;
+    this.#asked = node.id;
+    this.#surroundings.send({ kind: "inspect", node: node.id });
+  }
+
+  /** Scrolls to a rule that is followed, because the list is longer than its place. */
+  #showFollowed({ rules, clock }: Picture): void {
+    const followed = rules.followed.join();
+    if (followed === this.#followed || clock.runs) return;
+    this.#followed = followed;
+    this.element.querySelector(".rule.is-followed")?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Scrolls to the changes of a variable that was just chosen. They may open below the edge. */
+  #showChanges({ detail }: Picture): void {
+    const variable = detail?.kind === "node" ? detail.program?.past?.name : undefined;
+    if (variable === this.#variable) return;
+    this.#variable = variable;
+    this.element.querySelector("li:has(> .changes)")?.scrollIntoView({ block: "nearest" });
+  }
+
+  #page(model: Model, scene: InspectorScene): TemplateResult {
+    const { say } = scene;
+    const tab = this.#tab;
+    return template`<div class="tabs">
+        <div class="tablist" role="tablist" aria-label=${say("Inspector")} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
+        ${inspectorTabs.map(
+          (each) =>
+            template`<button role="tab" id=${`tab-${each}`} class=${`tab${each === tab ? " is-chosen" : ""}`}
+              aria-selected=${String(each === tab)} aria-controls="inspector-pane" tabindex=${each === tab ? 0 : -1}
+              @click=${() => this.#open(each)}>${tabText(each, model.selection, say)}${badge(each, scene)}</button>`,
+        )}
+        </div>
+        <span class="grow"></span>
+        ${
+          model.selection === null
+            ? nothing
+            : template`<button class="tool" title=${say("Close")} aria-label=${say("Close")}
+                @click=${() => this.#surroundings.select(null)}><i class="codicon codicon-close" aria-hidden="true"></i></button>`
+        }
+      </div>
+      <div class="pane" role="tabpanel" id="inspector-pane" tabindex="0" aria-labelledby=${`tab-${tab}`}>
+        ${this.#pane(model, scene)}
+      </div>`;
+  }
+
+  #pane({ selection }: Model, scene: InspectorScene): TemplateResult {
+    const { picture } = scene;
+    const { detail } = picture;
+    switch (this.#tab) {
+      case "node": {
+        const node = inspectedNode(picture, selection);
+        if (node === undefined) return template``;
+        const known = detail?.kind === "node" && detail.node === node.id ? detail : null;
+        return nodePart(node, known, selection?.kind === "node", scene);
+      }
+      case "entry":
+        if (selection?.kind === "entry" && isReplaced(picture.ledger, selection.index)) {
+          return replacedPart(selection.index, scene);
+        }
+        return entryPart(detail?.kind === "entry" ? detail : null, scene);
+      case "message":
+        if (selection?.kind === "link") return linkPart(selection, scene);
+        return messagePart(detail?.kind === "message" ? detail : null, scene);
+      case "findings":
+        return findingsPart(selection?.kind === "finding" ? selection.seq : null, scene);
+      case "rules":
+        return rulesPart(scene);
+      default:
+        return unreachable(this.#tab);
+    }
+  }
+
+  #open(tab: InspectorTab): void {
+    this.#tab = tab;
+    if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
+    const pane = this.element.querySelector(".pane");
+    if (pane !== null) pane.scrollTop = 0;
+  }
+
+  #key(event: KeyboardEvent): void {
+    if (event.key === "Enter" || event.key === " ") return event.stopPropagation();
+    const isTab = event.target instanceof Element && event.target.getAttribute("role") === "tab";
+    const next = isTab ? tabAfter(this.#tab, event.key) : undefined;
+    if (next === undefined) return;
+    used(event);
+    this.#open(next);
+    this.element.querySelector<HTMLElement>(`#tab-${next}`)?.focus();
+  }
+}
+
+function tabText(tab: InspectorTab, selection: Model["selection"], say: Say): string {
+  switch (tab) {
+    case "node":
+      return say("Node");
+    case "entry":
+      return say("Entry");
+    case "message":
+      return selection?.kind === "link" ? say("Link") : say("Message");
+    case "findings":
+      return say("Findings");
+    case "rules":
+      return say("Rules");
+    default:
+      return unreachable(tab);
+  }
+}
+
+function badge(tab: InspectorTab, { picture }: InspectorScene): unknown {
+  const count = picture.findings.length;
+  return tab === "findings" && count > 0 ? template`<span class="badge">${count}</span>` : nothing;
+}

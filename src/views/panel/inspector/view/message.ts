@@ -1,0 +1,85 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { timeText } from "../../../wording/index.ts";
+import { messageFaults } from "../../cluster/fault-actions.ts";
+import { flightStanding } from "../model.ts";
+import { isOfOwnNodes, type Detail, type Why } from "../../protocol/protocol.ts";
+import {
+  actionButtons,
+  factList,
+  hint,
+  nodeLink,
+  termChip,
+  toCode,
+  whyList,
+  type InspectorScene,
+} from "./parts.ts";
+
+type MessageDetail = Extract<Detail, { readonly kind: "message" }>;
+
+/** A message with its fields as Figure 2 names them. */
+export function messagePart(detail: MessageDetail | null, scene: InspectorScene): TemplateResult {
+  const { say, time, picture } = scene;
+  if (detail === null) return hint(say("Select a message on the ring to see its fields."));
+  const { flight, fields, original, why } = detail;
+  const own = isOfOwnNodes(picture.source) ? original : undefined;
+  const paperTitle =
+    own === undefined ? say("Fields, as named in Figure 2") : say("Read as {0}", flight.kind);
+  return html`<h2>${own?.method ?? flight.kind} ${termChip(flight.term)}</h2>
+    <p class="lead">
+      ${nodeLink(flight.from, scene)} → ${nodeLink(flight.to, scene)} ·
+      ${flightStanding(flight, time, say)}
+    </p>
+    ${actionButtons(messageFaults(flight, picture, time, say), {}, scene)}
+    ${original === undefined ? nothing : originalPart(original, flight.id, scene)}
+    <h3>${original === undefined ? say("Fields") : paperTitle}</h3>
+    ${fieldList(fields)}
+    ${
+      flight.end?.how === "received" && original === undefined
+        ? receipt(flight.to, why, scene)
+        : nothing
+    }
+    <h3>${say("Delivery")}</h3>
+    ${factList([
+      { name: say("sent"), value: timeText(flight.sent), isCode: false },
+      {
+        name: flight.end === null ? say("arrives") : say("ended"),
+        value:
+          flight.end !== null
+            ? timeText(flight.end.time)
+            : flight.arrival === null
+              ? "–"
+              : timeText(flight.arrival),
+        isCode: false,
+      },
+    ])}`;
+}
+
+/** A message as the student's program sent it, with a button that opens its handler in a lab in Go. */
+function originalPart(
+  { method, fields }: NonNullable<MessageDetail["original"]>,
+  message: number,
+  scene: InspectorScene,
+): TemplateResult {
+  const { say, picture } = scene;
+  const head = isOfOwnNodes(picture.source)
+    ? html`<h3>${say("Fields")}</h3>`
+    : html`${actionButtons([toCode(say)], { message }, scene)}
+        <h3 class="mono">${method}</h3>`;
+  return html`${head} ${fields.length === 0 ? hint(say("It has no fields.")) : fieldList(fields)}`;
+}
+
+function fieldList(fields: MessageDetail["fields"]): TemplateResult {
+  return factList(
+    fields.map(([name, value]) => ({ name, value: html`<span class="mono">${value}</span>` })),
+  );
+}
+
+/** What the receiver did with a message. */
+function receipt(
+  receiver: string,
+  why: readonly Why[],
+  { say, nameOf }: InspectorScene,
+): TemplateResult {
+  return html`<h3>${say("What {0} did with it", nameOf(receiver))}</h3>
+    ${why.length > 0 ? whyList(why) : hint(say("Nothing changed: this is a routine message."))}`;
+}

@@ -1,0 +1,247 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { nodeActions, peersOf } from "../model.ts";
+import {
+  ballotTallies,
+  entriesText,
+  isSavingKnown,
+  roleText,
+  roundedMillis,
+} from "../../cluster/node-look.ts";
+import type { Detail, NodePicture } from "../../protocol/protocol.ts";
+import { isMajorityKnown } from "../../cluster/voting.ts";
+import { outlookBox } from "./outlook.ts";
+import {
+  actionButtons,
+  factList,
+  hint,
+  nodeLink,
+  termChip,
+  type Fact,
+  type InspectorScene,
+} from "./parts.ts";
+import { programPart } from "./program.ts";
+
+/** How many of the last entries are shown. With more, the rest of the state would be out of sight. */
+const shownEntries = 6;
+
+type NodeDetail = Extract<Detail, { readonly kind: "node" }>;
+
+/** The whole state of a node, laid out as in Figure 2. */
+export function nodePart(
+  node: NodePicture,
+  detail: NodeDetail | null,
+  isChosen: boolean,
+  scene: InspectorScene,
+): TemplateResult {
+  const { picture, nameOf, say } = scene;
+  const member = picture.members.find(({ id }) => id === node.id);
+  const isUp = node.life === "running";
+  return html`<h2>
+      ${nameOf(node.id)} <span class="lighter">${roleText(node, picture, say)}</span>
+    </h2>
+    ${member?.address ? html`<p class="lead">${member.address}</p>` : nothing}
+    ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to see its details.")}</p>`}
+    ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
+    ${actionButtons(nodeActions(node, picture, say), { node: node.id }, scene)}
+    ${detail?.program === undefined ? nothing : programPart(node, detail.program, scene)}
+    ${outlookBox(isChosen ? "node" : "cluster", scene)}
+    <h3>${isUp ? say("Persistent state") : say("Persistent state, on disk")}</h3>
+    ${factList([
+      { name: "currentTerm", value: termChip(node.currentTerm) },
+      {
+        name: "votedFor",
+        value: node.votedFor === null ? none(say("nobody")) : nodeLink(node.votedFor, scene),
+      },
+      { name: "log[ ]", value: logText(node, scene) },
+    ])}
+    ${logTable(detail, scene)} ${isUp ? volatilePart(node, detail, scene) : lostPart(scene)}`;
+}
+
+function volatilePart(
+  node: NodePicture,
+  detail: NodeDetail | null,
+  scene: InspectorScene,
+): TemplateResult {
+  const { say } = scene;
+  // A recording has no state machine. It has nextIndex and matchIndex only if it ran in virtual time.
+  const isOurs = !scene.picture.source.isObserved;
+  const isShifted = (detail?.program?.indexShift ?? 0) !== 0;
+  return html`<h3>${say("Volatile state")}</h3>
+    ${factList([
+      { name: "commitIndex", value: node.commitIndex },
+      { name: "lastApplied", value: node.lastApplied },
+    ])}
+    ${
+      isOurs || node.peers !== null
+        ? html`<h3>${say("Volatile state on leaders")}</h3>
+            ${peersTable(node, scene)}
+            ${isShifted ? hint(say("This table counts entries from 1, as the paper does. Your own variables count them differently.")) : nothing}`
+        : nothing
+    }
+    <h3>${say("More about this node")}</h3>
+    ${factList(besideFigure2(node, scene))} ${isOurs ? stateTable(detail, scene) : nothing}`;
+}
+
+/** A node that goes down loses what it keeps in memory. */
+function lostPart({ say }: InspectorScene): TemplateResult {
+  const lost = none(say("lost"));
+  return html`<h3>${say("Volatile state, lost")}</h3>
+    ${factList([
+      { name: "commitIndex", value: lost },
+      { name: "lastApplied", value: lost },
+    ])}
+    ${hint(say("These values were only in memory. After a restart they are 0, until the node catches up with the leader."))}`;
+}
+
+function logText(
+  { lastLogIndex, savedIndex }: NodePicture,
+  { picture, say }: InspectorScene,
+): string {
+  if (lastLogIndex === 0) return say("empty");
+  const entries = entriesText(lastLogIndex, say);
+  if (!isSavingKnown(picture)) return entries;
+  return savedIndex >= lastLogIndex
+    ? say("{0}, durable", entries)
+    : say("{0}, durable up to {1}", entries, savedIndex);
+}
+
+function logTable(
+  detail: NodeDetail | null,
+  scene: InspectorScene,
+): TemplateResult | typeof nothing {
+  if (detail === null || detail.entries.length === 0) return nothing;
+  const { say, select } = scene;
+  const shown = detail.entries.slice(-shownEntries);
+  const earlier = detail.earlier + detail.entries.length - shown.length;
+  return html`<table class="grid">
+    <thead>
+      <tr>
+        <th scope="col">${say("index")}</th>
+        <th scope="col">${say("term")}</th>
+        <th scope="col">${say("command")}</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${
+        earlier === 0
+          ? nothing
+          : html`<tr>
+              <td colspan="3" class="muted">${say("{0} earlier", earlier)}</td>
+            </tr>`
+      }
+      ${shown.map(
+        ({ index, term, text }) =>
+          html`<tr>
+            <td>
+              <button class="link-button mono" @click=${() => select({ kind: "entry", index })}>
+                ${index}
+              </button>
+            </td>
+            <td>${termChip(term)}</td>
+            <td class="mono clipped" title=${text}>${text}</td>
+          </tr>`,
+      )}
+    </tbody>
+  </table>`;
+}
+
+function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
+  const { picture, say } = scene;
+  const peers = peersOf(node, picture);
+  if (node.peers === null)
+    return html`<p class="hint muted">${say("This node is not the leader.")}</p>`;
+  return html`<table class="grid">
+    <thead>
+      <tr>
+        <th scope="col">${say("peer")}</th>
+        <th scope="col" class="mono">nextIndex</th>
+        <th scope="col" class="mono">matchIndex</th>
+      </tr>
+    </thead>
+    <tbody>
+      ${peers.map(
+        ({ id, nextIndex, matchIndex }) =>
+          html`<tr>
+            <td>${nodeLink(id, scene)}</td>
+            <td class="mono">${nextIndex}</td>
+            <td class="mono">${matchIndex}</td>
+          </tr>`,
+      )}
+    </tbody>
+  </table>`;
+}
+
+function besideFigure2(node: NodePicture, scene: InspectorScene): readonly Fact[] {
+  const { picture, say, time } = scene;
+  const isRunning = node.life === "running";
+  const facts: Fact[] = [{ name: say("role"), value: roleText(node, picture, say), isCode: false }];
+  if (node.leaderId !== null) {
+    facts.push({ name: say("follows"), value: nodeLink(node.leaderId, scene), isCode: false });
+  }
+  if (isRunning && node.electionDeadline !== null) {
+    const left = roundedMillis(Math.max(0, node.electionDeadline - time));
+    facts.push({ name: say("election timeout in"), value: left, isCode: false });
+  }
+  if (isRunning && node.heartbeatDeadline !== null) {
+    const left = roundedMillis(Math.max(0, node.heartbeatDeadline - time));
+    facts.push({ name: say("next heartbeats in"), value: left, isCode: false });
+  }
+  if (node.ballots !== null)
+    facts.push({ name: say("votes"), value: ballots(node, scene), isCode: false });
+  return facts;
+}
+
+function ballots(node: NodePicture, { picture, nameOf, say }: InspectorScene): TemplateResult {
+  const [now, old] = ballotTallies(node, picture);
+  const count = !isMajorityKnown(picture)
+    ? say("{0} received", now.counted)
+    : old === undefined
+      ? say("{0} of {1} needed", now.counted, now.needed)
+      : say(
+          "{0} of {1} required votes from the new members and {2} of {3} from the old",
+          now.counted,
+          now.needed,
+          old.counted,
+          old.needed,
+        );
+  const asked = new Set([...now.nodes, ...(old?.nodes ?? [])]);
+  const given = [...asked].map((id) => {
+    const ballot = node.ballots?.[id] ?? "none";
+    const sign = ballot === "granted" ? "✓" : ballot === "refused" ? "✗" : "…";
+    return `${nameOf(id)} ${sign}`;
+  });
+  return html`${count}<br /><span class="mono">${given.join("  ")}</span>`;
+}
+
+function stateTable(
+  detail: NodeDetail | null,
+  { say }: InspectorScene,
+): TemplateResult | typeof nothing {
+  if (detail === null) return nothing;
+  return html`<h3>${say("State machine")}</h3>
+    ${
+      detail.state.length === 0
+        ? html`<p class="hint muted">${say("Nothing has been applied yet.")}</p>`
+        : html`<table class="grid">
+            <thead>
+              <tr>
+                <th scope="col">${say("name")}</th>
+                <th scope="col">${say("value")}</th>
+              </tr>
+            </thead>
+            <tbody>
+              ${detail.state.map(
+                ([name, value]) =>
+                  html`<tr>
+                    <td class="mono clipped" title=${name}>${name}</td>
+                    <td class="mono clipped" title=${value}>${value}</td>
+                  </tr>`,
+              )}
+            </tbody>
+          </table>`
+    }`;
+}
+
+function none(text: string): TemplateResult {
+  return html`<span class="muted">${text}</span>`;
+}

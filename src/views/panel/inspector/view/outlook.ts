@@ -1,0 +1,50 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { roundedMillis } from "../../cluster/node-look.ts";
+import type { Outlook, OutlookPicture } from "../../protocol/protocol.ts";
+import { sectionMark, type InspectorScene } from "./parts.ts";
+
+/**
+ * What must happen before something changes. Empty while the host's answer is still about another
+ * selection.
+ */
+export function outlookBox(
+  about: OutlookPicture["about"],
+  scene: InspectorScene,
+): TemplateResult | typeof nothing {
+  const { picture, say } = scene;
+  const { outlook } = picture;
+  if (outlook.about !== about || outlook.lines.length === 0) return nothing;
+  const title =
+    about === "cluster" ? say("What happens next in the cluster") : say("What happens next");
+  return html`<section class="outlook" aria-label=${title}>
+    <h3>${title}</h3>
+    <ul>
+      ${outlook.lines.map((line) => outlookLine(line, scene))}
+    </ul>
+  </section>`;
+}
+
+function outlookLine(line: Outlook, scene: InspectorScene): TemplateResult {
+  return html`<li>${timeMark(line, scene)} ${line.text} ${sectionMark(line.section)}</li>`;
+}
+
+/**
+ * How long it will take. In the past, this is a button that travels there, so that the user sees
+ * whether it happened.
+ */
+function timeMark(
+  { at }: Outlook,
+  { picture, time, say, send }: InspectorScene,
+): TemplateResult | typeof nothing {
+  if (at === null) return nothing;
+  const text = say("In {0}:", roundedMillis(Math.max(0, at - time)));
+  const { position, end } = picture.clock;
+  if (position === "live" || at > end) return html`<b class="mono">${text}</b>`;
+  return html`<button
+    class="link-button mono"
+    title=${say("Go to that moment")}
+    @click=${() => send({ kind: "seekTime", time: at })}
+  >
+    ${text}
+  </button>`;
+}

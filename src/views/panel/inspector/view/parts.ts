@@ -1,0 +1,100 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { PanelAction } from "../../protocol/panel-action.ts";
+import type { Picture, Target, Why } from "../../protocol/protocol.ts";
+import type { Say } from "../../../wording/index.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+/** What the parts of the inspector need to draw themselves. */
+export interface InspectorScene extends Surroundings {
+  readonly picture: Picture;
+  readonly time: number;
+  readonly nameOf: (id: string) => string;
+  readonly say: Say;
+}
+
+/**
+ * The number of a term, in the term's colour. The page may not use `style` attributes, so a class
+ * sets the colour.
+ */
+export function termChip(term: number): TemplateResult {
+  return html`<span class=${`term-chip ${termClass(term)}`}>t${term}</span>`;
+}
+
+export function termClass(term: number): string {
+  return term === 0 ? "of-no-term" : `of-term${((term - 1) % 6) + 1}`;
+}
+
+/** A section of the paper. */
+export function sectionMark(section: string): TemplateResult | typeof nothing {
+  return section === "" ? nothing : html`<span class="section">${section}</span>`;
+}
+
+/** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */
+export function whyList(why: readonly Why[], deciding = -1): TemplateResult {
+  return html`<ol class="why">
+    ${why.map(
+      ({ text, section }, at) =>
+        html`<li class=${at === deciding ? "is-deciding" : ""}>
+          <span class="why-number" aria-hidden="true">${at + 1}</span>${text}
+          ${sectionMark(section)}
+        </li>`,
+    )}
+  </ol>`;
+}
+
+export interface Fact {
+  readonly name: string;
+  readonly value: unknown;
+  /** The name is written in the code font, like the names in the paper. */
+  readonly isCode?: boolean;
+}
+
+export function factList(facts: readonly Fact[]): TemplateResult {
+  return html`<dl class="facts">
+    ${facts.map(
+      ({ name, value, isCode = true }) =>
+        html`<div class="fact">
+          <dt class=${isCode ? "mono" : ""}>${name}</dt>
+          <dd>${value}</dd>
+        </div>`,
+    )}
+  </dl>`;
+}
+
+export function actionButtons(
+  actions: readonly PanelAction[],
+  target: Target,
+  { send }: InspectorScene,
+): TemplateResult | typeof nothing {
+  if (actions.length === 0) return nothing;
+  return html`<div class="buttons">
+    ${actions.map(
+      ({ command, icon, text, isEnabled, key, target: own = target }) =>
+        html`<button
+          class="button small"
+          data-command=${command}
+          title=${key === undefined ? nothing : `${text} (${key})`}
+          ?disabled=${!isEnabled}
+          @click=${() => send({ kind: "run", command, ...own })}
+        >
+          <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
+        </button>`,
+    )}
+  </div>`;
+}
+
+/** The action that opens a method of the student's program. */
+export function toCode(say: Say): PanelAction {
+  return { command: "goToCode", icon: "go-to-file", text: say("Go to Code"), isEnabled: true };
+}
+
+/** The name of a node, as a button that selects the node. */
+export function nodeLink(id: string, { nameOf, select }: InspectorScene): TemplateResult {
+  return html`<button class="link-button" @click=${() => select({ kind: "node", node: id })}>
+    ${nameOf(id)}
+  </button>`;
+}
+
+export function hint(text: string): TemplateResult {
+  return html`<p class="hint muted">${text}</p>`;
+}

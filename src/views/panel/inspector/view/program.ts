@@ -1,0 +1,182 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { bareTimeText, timeText } from "../../../wording/index.ts";
+import { changedPieces } from "../../protocol/changed-pieces.ts";
+import { leftOverText, printPlace } from "../../events/print-list.ts";
+import type {
+  NodePicture,
+  OtherChanges,
+  PrintLine,
+  ProgramDetail,
+  VariableLine,
+  VariablePast,
+} from "../../protocol/protocol.ts";
+import type { InspectorScene } from "./parts.ts";
+import { keepForButton, used } from "../../drawing/view/rove.ts";
+
+/** The student's own variables of a node, and what the node has printed last. */
+export function programPart(
+  node: NodePicture,
+  program: ProgramDetail,
+  scene: InspectorScene,
+): TemplateResult {
+  return html`<div class="program" @keydown=${keepForButton}>
+    ${program.variables.length === 0 ? nothing : html`<div>${variablesPart(node, program, scene)}</div>`}
+    ${
+      program.prints.length === 0
+        ? nothing
+        : html`<div>
+            <h3>${scene.say("Last prints")}</h3>
+            <ul class="last-prints">
+              ${program.prints.map((print) => printItem(print, scene))}
+            </ul>
+          </div>`
+    }
+  </div>`;
+}
+
+/** The keys up and down go through the variables and the changes of the chosen one. */
+function moveFocus(event: KeyboardEvent): void {
+  const { key, currentTarget: list, target } = event;
+  if ((key !== "ArrowDown" && key !== "ArrowUp") || !(list instanceof Element)) return;
+  used(event);
+  const buttons = [...list.querySelectorAll("button")];
+  const at = buttons.findIndex((button) => button === target);
+  buttons[at + (key === "ArrowDown" ? 1 : -1)]?.focus();
+}
+
+function variablesPart(
+  node: NodePicture,
+  { variables, changed, past }: ProgramDetail,
+  scene: InspectorScene,
+): TemplateResult {
+  const { say, send } = scene;
+  return html`<div class="program-head">
+      <h3>${node.life === "running" ? say("Your variables") : say("Before the crash")}</h3>
+      ${
+        changed === null
+          ? nothing
+          : html`<button
+              class="link-button"
+              title=${say("Go to that moment")}
+              @click=${() => send({ kind: "seek", seq: changed.seq })}
+            >
+              ${say("last change at {0}", timeText(changed.time))}
+            </button>`
+      }
+    </div>
+    <ul class="variables" @keydown=${moveFocus}>
+      ${variables.map((variable) =>
+        variableItem(node, variable, past?.name === variable.name ? past : null, scene),
+      )}
+    </ul>`;
+}
+
+function variableItem(
+  node: NodePicture,
+  { name, value, before }: VariableLine,
+  past: VariablePast | null,
+  scene: InspectorScene,
+): TemplateResult {
+  const { say, send, select } = scene;
+  const choose = () => {
+    send({ kind: "chooseVariable", name: past === null ? name : null });
+    // Otherwise the inspector would show the leader of the moment to which the user travels.
+    select({ kind: "node", node: node.id });
+  };
+  return html`<li>
+    <button
+      class=${`variable mono${before === null ? "" : " is-changed"}`}
+      aria-expanded=${String(past !== null)}
+      title=${say("Show when {0} changed", name)}
+      @click=${choose}
+    >
+      <i
+        class=${`codicon codicon-chevron-${past === null ? "right" : "down"}`}
+        aria-hidden="true"
+      ></i>
+      <span class="variable-name">${name}</span>
+      <span class="variable-values">
+        <span>${valueText(value, before)}</span>
+        ${before === null ? nothing : html`<span class="variable-before">${say("was {0}", before)}</span>`}
+      </span>
+    </button>
+    ${past === null ? nothing : pastPart(past, scene)}
+  </li>`;
+}
+
+/** A value in which the parts that have changed stand out. */
+function valueText(value: string, before: string | null): unknown {
+  if (before === null) return value;
+  return changedPieces(value, before).map(({ text, isChanged }) =>
+    isChanged ? html`<b>${text}</b>` : text,
+  );
+}
+
+function pastPart(
+  { name, changes, earlier, later }: VariablePast,
+  { picture, say, send }: InspectorScene,
+): TemplateResult {
+  const { seq: shown } = picture.clock;
+  const now = changes.findLast(({ seq }) => seq <= shown);
+  // A button without further changes stays, because it may have the focus.
+  const more = (others: OtherChanges | null, text: string) =>
+    html`<button
+      class="link-button"
+      aria-disabled=${String(others === null)}
+      @click=${() => others !== null && send({ kind: "seek", seq: others.seq })}
+    >
+      ${text}
+    </button>`;
+  return html`<div class="changes" role="group" aria-label=${say("Changes of {0}", name)}>
+    ${
+      earlier === null && later === null
+        ? nothing
+        : html`<div class="changes-more">
+            ${more(earlier, earlier ? say("{0} earlier", earlier.count) : say("none earlier"))}
+            ${more(later, later ? say("{0} later", later.count) : say("none later"))}
+          </div>`
+    }
+    ${changes.length === 0 ? html`<p class="muted">${say("Its last change is no longer kept.")}</p>` : nothing}
+    ${changes.map(
+      (change) =>
+        html`<button
+          class=${`change mono${change.seq > shown ? " is-future" : ""}`}
+          aria-current=${change === now ? "true" : nothing}
+          @click=${() => send({ kind: "seek", seq: change.seq })}
+        >
+          <span class="change-time">${bareTimeText(change.time)}</span>
+          <span
+            >${change.value === null ? say("no value") : valueText(change.value, change.before)}</span
+          >
+        </button>`,
+    )}
+  </div>`;
+}
+
+function printItem(print: PrintLine, { say, send }: InspectorScene): TemplateResult {
+  const { seq, time, text, file, line, isLeftOver } = print;
+  return html`<li>
+    <div class="last-print-head">
+      <button
+        class="link-button mono"
+        title=${say("Go to that moment")}
+        @click=${() => send({ kind: "seek", seq })}
+      >
+        ${timeText(time)}
+      </button>
+      <span class="grow muted">${isLeftOver ? leftOverText(say) : nothing}</span>
+      ${
+        file === ""
+          ? nothing
+          : html`<button
+              class="link-button"
+              title=${say("Go to Code")}
+              @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+            >
+              ${printPlace(print)}
+            </button>`
+      }
+    </div>
+    <p class="mono">${text}</p>
+  </li>`;
+}

@@ -1,0 +1,64 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { ruleGroups, type RuleWords } from "../figure-words.ts";
+import { hint, type InspectorScene } from "./parts.ts";
+import { outlookBox } from "./outlook.ts";
+
+/** The rules of Figure 2. The rules that were followed at this moment stand out. */
+export function rulesPart(scene: InspectorScene): TemplateResult {
+  const { say } = scene;
+  const isKnown = !scene.picture.source.isObserved;
+  return html`<h2>${say("The rules of Figure 2")}</h2>
+    ${
+      isKnown
+        ? hint(
+            say(
+              "The highlighted rules apply at this moment. Click a rule to go to the next time it applies.",
+            ),
+          )
+        : hint(
+            say(
+              "For a recorded program, Raft Lab cannot tell which of these rules apply at this moment.",
+            ),
+          )
+    }
+    ${outlookBox("cluster", scene)}
+    ${ruleGroups(say).map(
+      ({ title, rules }) =>
+        html`<h3>${title}</h3>
+          <ul class="rules" aria-label=${title}>
+            ${rules.map((rule) => (isKnown ? ruleRow(rule, scene) : plainRow(rule)))}
+          </ul>`,
+    )}`;
+}
+
+function plainRow({ text, section }: RuleWords): TemplateResult {
+  return html`<li class="rule">
+    <span class="rule-sign" aria-hidden="true"></span>
+    <span>${text} <span class="rule-section">${section}</span></span>
+  </li>`;
+}
+
+function ruleRow({ rule, text, section }: RuleWords, scene: InspectorScene): TemplateResult {
+  const { picture, say, send } = scene;
+  const { followed, counts } = picture.rules;
+  const isFollowed = followed.includes(rule);
+  const count = counts[rule] ?? 0;
+  const title =
+    count === 0
+      ? say("Not used in this run yet")
+      : say("Uses in this run: {0}. Click to go to the next one", count);
+  return html`<li>
+    <button
+      class=${`rule${isFollowed ? " is-followed" : ""}`}
+      data-rule=${rule}
+      title=${title}
+      aria-current=${isFollowed ? "true" : nothing}
+      ?disabled=${count === 0}
+      @click=${() => send({ kind: "toRule", rule })}
+    >
+      <span class="rule-sign" aria-hidden="true"></span>
+      <span>${text} <span class="rule-section">${section}</span></span>
+      <span class="rule-count mono" aria-hidden="true">${count === 0 ? "" : count}</span>
+    </button>
+  </li>`;
+}

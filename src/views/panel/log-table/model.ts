@@ -1,0 +1,295 @@
+import {
+  invariant,
+  isJoint,
+  isQuorum,
+  type Configuration,
+  type LogIndex,
+  type NodeId,
+  type Term,
+} from "../../../raft/index.ts";
+import type { LedgerPicture, NodePicture, Picture } from "../protocol/protocol.ts";
+import { isSavingKnown } from "../cluster/node-look.ts";
+import {
+  configurationOf,
+  isMajorityKnown,
+  leaderIn,
+  talliesOf,
+  votersIn,
+} from "../cluster/voting.ts";
+
+/**
+ * All that the ledger shows at one moment: a column for each visible index, and a row for each
+ * node.
+ */
+export interface LedgerModel {
+  /** The first index of the window. */
+  readonly first: LogIndex;
+  /** The last index of the longest log. */
+  readonly last: LogIndex;
+  readonly columns: readonly LedgerColumn[];
+  readonly rows: readonly LedgerRow[];
+  /** The number of voters. */
+  readonly count: number;
+  /** The number of copies that an entry needs at least; null if we do not know all members. */
+  readonly quorum: number | null;
+  /** An old and a new configuration count together, so an entry needs a majority of each (§6). */
+  readonly isJoint: boolean;
+  /** The highest commitIndex of all nodes. */
+  readonly commitIndex: LogIndex;
+  readonly leader: NodePicture | null;
+}
+
+export interface LedgerColumn {
+  readonly index: LogIndex;
+  /**
+   * The term of the entry in the reference log (see `referenceIn`). Null beyond the end of that log, and for
+   * an entry that a snapshot has replaced.
+   */
+  readonly term: Term | null;
+  /** How many voters hold this entry. */
+  readonly copies: number;
+  readonly isCommitted: boolean;
+  /**
+   * A majority holds the entry, but its term is older than the leader's. So the leader must not
+   * count its copies (§5.4.2).
+   */
+  readonly isWaiting: boolean;
+  /** A node has committed another entry at this index, which is a violation. */
+  readonly isBroken: boolean;
+  readonly command: string;
+}
+
+/** One node. In a large cluster, nodes whose logs end alike share a row. */
+export interface LedgerRow {
+  readonly key: string;
+  /** The node, or the first of several. */
+  readonly node: NodePicture;
+  readonly nodes: readonly NodePicture[];
+  readonly cells: readonly LedgerCell[];
+  /** The lowest commitIndex of the nodes in this row. */
+  readonly commitIndex: LogIndex;
+  /**
+   * What the leader knows about this node. Null for the leader itself, for several nodes, and
+   * without a leader.
+   */
+  readonly nextIndex: LogIndex | null;
+  readonly matchIndex: LogIndex | null;
+}
+
+export interface LedgerCell {
+  readonly kind: CellKind;
+  readonly term: Term;
+  /** The command in this node's own entry: `x=1`. */
+  readonly command: string;
+  readonly isApplied: boolean;
+  readonly isSaved: boolean;
+  /** This node has committed the entry, but the reference log holds another one. */
+  readonly isBroken: boolean;
+}
+
+/** Whether the cell has no entry to show. */
+export function isEmpty({ kind }: LedgerCell): boolean {
+  return kind === "missing" || kind === "replaced";
+}
+
+/** Whether only snapshots have the entry at this index. */
+export function isReplaced({ first, rows }: LedgerPicture, index: LogIndex): boolean {
+  return Object.values(rows).some((terms) => terms[index - first] === null);
+}
+
+export type CellKind =
+  | "committed"
+  | "uncommitted"
+  /** The term differs from the one in the reference log. */
+  | "conflicting"
+  | "missing"
+  /** Committed, and replaced by a snapshot. */
+  | "replaced"
+  /** Committed, and on the disk of a node that is down. */
+  | "onDisk";
+
+/** In a cluster with more nodes, nodes whose logs end alike share a row. */
+export const mostSingleRows = 31;
+const mostGroups = 8;
+const mostDownRows = 8;
+
+export function ledgerModel(picture: Picture, selected: NodeId | null = null): LedgerModel {
+  const { ledger, nodes } = picture;
+  const reference = referenceIn(picture);
+  const leader = leaderIn(picture) ?? null;
+  const commitIndex = Math.max(0, ...nodes.map((node) => node.commitIndex));
+  const counted = reference === undefined ? [] : (ledger.rows[reference.id] ?? []);
+  const width = Math.max(0, ...Object.values(ledger.rows).map((terms) => terms.length));
+  const configuration = configurationOf(picture);
+  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration };
+  const rows = rowsOf(scene, selected);
+  return {
+    first: ledger.first,
+    last: ledger.last,
+    columns: columnsOf(scene),
+    rows,
+    count: votersIn(configuration).length,
+    quorum: isMajorityKnown(picture)
+      ? Math.max(...talliesOf(configuration, () => false).map(({ needed }) => needed))
+      : null,
+    isJoint: isJoint(configuration),
+    commitIndex,
+    leader,
+  };
+}
+
+/**
+ * The node with the reference log, to which the ledger compares all others: the leader, else the
+ * node whose log is the most up-to-date (§5.4.1). The leader is not used if any log holds entries
+ * of a newer term, because another node has led since.
+ */
+export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | undefined {
+  const leader = leaderIn(picture);
+  const { nodes } = picture;
+  if (leader !== undefined && nodes.every((node) => node.lastLogTerm <= leader.currentTerm)) {
+    return leader;
+  }
+  let best: NodePicture | undefined;
+  for (const node of nodes) {
+    if (best === undefined || isNewer(node, best)) best = node;
+  }
+  return best;
+}
+
+function isNewer(one: NodePicture, other: NodePicture): boolean {
+  if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
+  return one.lastLogIndex > other.lastLogIndex;
+}
+
+interface Scene {
+  readonly picture: Picture;
+  /** The terms of the reference log, from the first visible index on. */
+  readonly counted: readonly (Term | null)[];
+  readonly width: number;
+  readonly commitIndex: LogIndex;
+  readonly leader: NodePicture | null;
+  readonly configuration: Configuration;
+}
+
+function columnsOf(scene: Scene): readonly LedgerColumn[] {
+  const { picture, counted, width, commitIndex, leader, configuration } = scene;
+  const { ledger, nodes } = picture;
+  const voters = votersIn(configuration);
+  const isKnown = isMajorityKnown(picture);
+  return Array.from({ length: width }, (_, at): LedgerColumn => {
+    const index = ledger.first + at;
+    const held = counted[at];
+    const term = held ?? null;
+    const isCopied = (id: NodeId) => held !== undefined && ledger.rows[id]?.[at] === held;
+    const isCommitted = held !== undefined && index <= commitIndex;
+    const isOld = leader !== null && term !== null && term < leader.currentTerm;
+    return {
+      index,
+      term,
+      copies: voters.filter(isCopied).length,
+      isCommitted,
+      isWaiting: !isCommitted && isOld && isKnown && isQuorum(configuration, isCopied),
+      isBroken: nodes.some((node) => isBrokenAt(scene, node, at)),
+      command: ledger.commands[at] ?? "",
+    };
+  });
+}
+
+function isBrokenAt({ picture, counted }: Scene, node: NodePicture, at: number): boolean {
+  const term = picture.ledger.rows[node.id]?.[at];
+  if (term === undefined || term === null || term === counted[at]) return false;
+  return picture.ledger.first + at <= node.commitIndex;
+}
+
+function cellsOf(scene: Scene, node: NodePicture): readonly LedgerCell[] {
+  const { picture, counted, width, commitIndex } = scene;
+  const { first, rows, commands, others } = picture.ledger;
+  const isDown = node.life !== "running";
+  const areSavesKnown = isSavingKnown(picture);
+  const own = new Map(
+    others.filter((other) => other.node === node.id).map(({ index, command }) => [index, command]),
+  );
+  return Array.from({ length: width }, (_, at): LedgerCell => {
+    const index = first + at;
+    const term = rows[node.id]?.[at];
+    if (term === undefined || term === null) {
+      const kind = term === undefined ? "missing" : "replaced";
+      return { kind, term: 0, command: "", isApplied: false, isSaved: true, isBroken: false };
+    }
+    const isOther = counted[at] !== undefined && counted[at] !== term;
+    const isCommitted = counted[at] === term && index <= commitIndex;
+    const kind = isOther
+      ? "conflicting"
+      : isCommitted
+        ? isDown
+          ? "onDisk"
+          : "committed"
+        : "uncommitted";
+    return {
+      kind,
+      term,
+      command: own.get(index) ?? commands[at] ?? "",
+      isApplied: !isDown && index <= node.lastApplied,
+      isSaved: index <= node.savedIndex || !areSavesKnown,
+      isBroken: isBrokenAt(scene, node, at),
+    };
+  });
+}
+
+function rowsOf(scene: Scene, selected: NodeId | null): readonly LedgerRow[] {
+  const { nodes } = scene.picture;
+  if (nodes.length <= mostSingleRows) return nodes.map((node) => rowOf(scene, [node]));
+  const { leader } = scene;
+  const down = nodes.filter(({ life }) => life !== "running");
+  const isKept = (node: NodePicture) =>
+    node.id === leader?.id ||
+    node.id === selected ||
+    node.role !== "follower" ||
+    (node.life !== "running" && down.length <= mostDownRows);
+  const kept = nodes.filter(isKept).toSorted((one, other) => {
+    return Number(other.id === leader?.id) - Number(one.id === leader?.id);
+  });
+  const groups = alikeIn(
+    scene,
+    nodes.filter((node) => !isKept(node)),
+  );
+  return [...kept.map((node) => [node]), ...groups].map((each) => rowOf(scene, each));
+}
+
+/**
+ * Groups nodes whose logs end alike, longest logs first. If there are too many groups, the last one
+ * holds the rest.
+ */
+function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonly NodePicture[])[] {
+  const groups = new Map<string, NodePicture[]>();
+  for (const node of nodes) {
+    const terms = scene.picture.ledger.rows[node.id] ?? [];
+    const differs = terms.findIndex((term, at) => scene.counted[at] !== term);
+    const key = `${node.life === "running"} ${node.lastLogIndex} ${differs}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [node]);
+    else group.push(node);
+  }
+  const sorted = [...groups.values()].toSorted(
+    ([one], [other]) => (other?.lastLogIndex ?? 0) - (one?.lastLogIndex ?? 0),
+  );
+  if (sorted.length <= mostGroups) return sorted;
+  return [...sorted.slice(0, mostGroups - 1), sorted.slice(mostGroups - 1).flat()];
+}
+
+function rowOf(scene: Scene, nodes: readonly NodePicture[]): LedgerRow {
+  const [node] = nodes;
+  invariant(node !== undefined, "a row is of at least one node");
+  const isSingle = nodes.length === 1;
+  const peer = isSingle ? scene.leader?.peers?.[node.id] : undefined;
+  const isPeer = peer !== undefined && node.id !== scene.leader?.id;
+  return {
+    key: isSingle ? node.id : `${nodes.length} like ${node.id}`,
+    node,
+    nodes,
+    cells: cellsOf(scene, node),
+    commitIndex: Math.min(...nodes.map((each) => each.commitIndex)),
+    nextIndex: isPeer ? peer.nextIndex : null,
+    matchIndex: isPeer ? peer.matchIndex : null,
+  };
+}

@@ -1,0 +1,92 @@
+import type { NodeId } from "../../../raft/index.ts";
+
+/** The commands that the panel may run, without their prefix `raftLab.`. It can run no others. */
+export const panelCommands = [
+  "startCluster",
+  "stopCluster",
+  "crashNode",
+  "restartNode",
+  "transferLeadership",
+  "readValue",
+  "submitEntry",
+  "submitEntryToNode",
+  "pauseCluster",
+  "resumeCluster",
+  "setSpeed",
+  "openNodeAccount",
+  "openReplicatedLog",
+  "followAccounts",
+  "checkCluster",
+  "showOutput",
+  "playOrPause",
+  "stepForward",
+  "stepBack",
+  "nextEvent",
+  "previousEvent",
+  "goLive",
+  "addBookmark",
+  "removeBookmark",
+  "nextBookmark",
+  "previousBookmark",
+  "goToBookmark",
+  "runUntil",
+  "startTour",
+  "tourNext",
+  "tourBack",
+  "endTour",
+  "playScenario",
+  "closeScenario",
+  "practise",
+  "startSimulation",
+  "closeSimulation",
+  "goOnFromHere",
+  "saveRun",
+  "exportPicture",
+  "writeReport",
+  "openRun",
+  "openLastRun",
+  "closeRun",
+  "addNode",
+  "removeNode",
+  "partition",
+  "isolateNode",
+  "healEverything",
+  "cutLink",
+  "healLink",
+  "disturbNetwork",
+  "dropMessage",
+  "duplicateMessage",
+  "holdMessage",
+  "timeOutNode",
+  "crashMidWrite",
+  "goToCode",
+  "runSeedAgain",
+  "startOwnNodes",
+  "runFaultSeries",
+  "openNodesFile",
+] as const;
+
+export type PanelCommand = (typeof panelCommands)[number];
+
+/**
+ * The node, message or link that a command acts on. If the target is empty, the command asks the
+ * user, or needs no target.
+ */
+export interface Target {
+  readonly node?: NodeId;
+  /** One side of a partition. */
+  readonly nodes?: readonly NodeId[];
+  readonly message?: number;
+  /** With `to`: the link between two nodes. */
+  readonly from?: NodeId;
+  readonly to?: NodeId;
+  /** A method of the student's program. */
+  readonly method?: string;
+  /** With `line`: a place in that program. The path begins at the folder of its tests. */
+  readonly file?: string;
+  readonly line?: number;
+  /** Acts only on the direction from `from` to `to`. */
+  readonly isOneWay?: boolean;
+  /** Starts the nodes that ran last, and does not ask which. */
+  readonly isAgain?: boolean;
+}

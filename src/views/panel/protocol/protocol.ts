@@ -1,0 +1,576 @@
+import type {
+  Configuration,
+  LogIndex,
+  Message,
+  Millis,
+  NodeId,
+  Role,
+  Term,
+  Timing,
+} from "../../../raft/index.ts";
+import type { SourcePlace } from "../../../rules/index.ts";
+import type { Strings } from "../../wording/index.ts";
+import type { Disturbance, FigureRule, OriginalMessage } from "../../../trace/index.ts";
+import type { PanelCommand, Target } from "./commands.ts";
+import type { PrintChoice, PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
+import type { Source, Why } from "./source.ts";
+
+export { panelCommands, type PanelCommand, type Target } from "./commands.ts";
+export * from "./program-pictures.ts";
+export * from "./source.ts";
+export type { Strings };
+
+// The messages between the panel, which is a web page, and the extension host. All of them are
+// plain JSON. Each side decodes what it receives from `unknown`: see decode-update.ts and
+// decode-request.ts.
+
+/** `Picture.strands` holds at most `limit` messages, from this time around the moment, in milliseconds. */
+export const strandsAround = { before: 20_000, after: 5000, limit: 400 };
+
+/** The page keeps this many of the newest lines of events. */
+export const keptEvents = 300;
+
+/**
+ * Updates from the host to the panel. The first is `opened` or `closed`; `changed` builds on
+ * earlier ones.
+ */
+export type PanelUpdate =
+  /** There is no run to show. */
+  | {
+      readonly kind: "closed";
+      readonly why: ClosedBecause;
+      /** True if the last run was kept and can be opened. */
+      readonly hasLastRun?: boolean;
+      readonly strings: Strings;
+    }
+  /** The whole picture, sent at the start and whenever the panel becomes visible again. */
+  | {
+      readonly kind: "opened";
+      /** The id of the run. What the page remembers belongs to one run. */
+      readonly run: string;
+      readonly picture: Picture;
+      readonly strings: Strings;
+    }
+  /** The whole picture of another moment of the same run, and what is new on its tape. */
+  | { readonly kind: "moved"; readonly picture: MomentPicture; readonly tape?: TapeChange }
+  /** What has changed since the last update. */
+  | { readonly kind: "changed"; readonly change: PictureChange }
+  /** A request could not be done; the text says why and what to do. */
+  | { readonly kind: "refused"; readonly text: string };
+
+export type ClosedBecause = "noCluster" | "starting" | "stopping" | "untrusted";
+
+/** All that the panel shows of one moment. */
+export interface Picture extends ReadingAids {
+  readonly source: Source;
+  readonly members: readonly MemberPicture[];
+  readonly timing: Timing;
+  readonly clock: ClockPicture;
+  /** In the order of the members. */
+  readonly nodes: readonly NodePicture[];
+  /** Messages on their way, and those that were lost less than `lostShownMillis` ago. */
+  readonly flights: readonly FlightPicture[];
+  readonly cutLinks: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  /** The delays and losses that users have set. `disturbanceOf` tells which one applies to a link. */
+  readonly disturbances: readonly Disturbance[];
+  readonly ledger: LedgerPicture;
+  readonly tape: TapePicture;
+  /** Messages that were on their way around this moment, for the lanes; newest last. */
+  readonly strands: readonly FlightPicture[];
+  /** Events around the moment, oldest first. For a moment in the past, some later events too. */
+  readonly events: readonly EventLine[];
+  /** The event that led to this past moment, even if `events` lacks it. Null live, and while time goes on. */
+  readonly event: EventLine | null;
+  /** Why the newest event with a line happened. Null while time goes on, and if no rule decided it. */
+  readonly reason: Reason | null;
+  /** Null unless the run is in virtual time, or of a student's own nodes. */
+  readonly prints: PrintsPicture | null;
+  /** Null if nothing was printed. */
+  readonly printMarks: PrintMarks | null;
+  readonly findings: readonly FindingLine[];
+  /** Details of the selected thing; null if there is none, or if it does not exist at this moment. */
+  readonly detail: Detail | null;
+  readonly tour: TourPicture | null;
+  readonly prediction: PredictionPicture | null;
+  /** All runs that can be shown, including this one; empty if there is no other. */
+  readonly runs: readonly RunPicture[];
+}
+
+/** A picture without the tape. The tape is long, and it is the same at every moment of a run. */
+export type MomentPicture = Omit<Picture, "tape">;
+
+/** The changed parts of a picture. A part that is left out has not changed. */
+export interface PictureChange extends Partial<ReadingAids> {
+  readonly source?: Source;
+  /** All members in their new order. `nodes` holds the nodes that are new. */
+  readonly members?: readonly MemberPicture[];
+  readonly clock?: ClockPicture;
+  /** The changed nodes, each one complete. They replace the nodes with the same ids. */
+  readonly nodes?: readonly NodePicture[];
+  /** Messages that were sent, or whose end became known. They replace those with the same ids. */
+  readonly flights?: readonly FlightPicture[];
+  /** The ids of messages that are no longer in flight: they arrived, or were lost a while ago. */
+  readonly landed?: readonly number[];
+  readonly cutLinks?: Picture["cutLinks"];
+  readonly disturbances?: Picture["disturbances"];
+  readonly ledger?: LedgerChange;
+  readonly tape?: TapeChange;
+  /** New events, oldest first. They follow the events that the page already has. */
+  readonly events?: readonly EventLine[];
+  readonly event?: EventLine | null;
+  readonly reason?: Reason | null;
+  readonly prints?: PrintsPicture | null;
+  readonly printMarks?: PrintMarks | null;
+  /** All findings, not only the new ones. */
+  readonly findings?: readonly FindingLine[];
+  readonly detail?: Detail | null;
+  readonly tour?: TourPicture | null;
+  readonly prediction?: PredictionPicture | null;
+  /** All runs, not only the new ones. */
+  readonly runs?: readonly RunPicture[];
+}
+
+/** A run that can be shown: a cluster's, or a branch that continues from a moment of another run. */
+export interface RunPicture {
+  /** A `showRun` request names the run by this id. */
+  readonly id: number;
+  readonly name: string;
+  readonly isShown: boolean;
+  /** The run and the moment from which this branch continues; null if this run is not a branch. */
+  readonly from: { readonly id: number; readonly seq: number; readonly time: Millis } | null;
+  /** Where the shown run first differs from this one. Null if it does not, or if they share no past. */
+  readonly difference: {
+    readonly seq: number;
+    readonly time: Millis;
+    /** `here` is what happened in the shown run; `there` is what happened in this run instead. */
+    readonly here: string;
+    readonly there: string;
+  } | null;
+}
+
+export interface MemberPicture {
+  readonly id: NodeId;
+  /** `node1`: what people read. */
+  readonly name: string;
+  /** `127.0.0.1:8000`. */
+  readonly address: string;
+}
+
+/** The moment that the panel shows. All times are the cluster's. */
+export interface ClockPicture {
+  readonly position: "live" | "past";
+  /** The moment shown. */
+  readonly time: Millis;
+  /** How many events have happened by then; `count` is the number of all events in the run. */
+  readonly seq: number;
+  readonly count: number;
+  /** The newest time of the run. */
+  readonly end: Millis;
+  /** True while time goes on by itself: the run is live and not paused, or its past is being played. */
+  readonly runs: boolean;
+  /** How fast the cluster's time passes, compared to real time. */
+  readonly speed: number;
+}
+
+/**
+ * One node, laid out as in Figure 2. A node that is down keeps the values from before it went down.
+ * The panel shows the values from its memory as lost, but they still tell what the cluster has
+ * committed.
+ */
+export interface NodePicture {
+  readonly id: NodeId;
+  readonly life: "running" | "crashed" | "failed";
+  /** Why the node stopped by itself, as a sentence; null unless `failed`. */
+  readonly failure: string | null;
+  readonly role: Role["kind"];
+  readonly leaderId: NodeId | null;
+  readonly currentTerm: Term;
+  readonly votedFor: NodeId | null;
+  readonly lastLogIndex: LogIndex;
+  readonly lastLogTerm: Term;
+  readonly savedIndex: LogIndex;
+  readonly commitIndex: LogIndex;
+  readonly lastApplied: LogIndex;
+  /** When its election timeout ends; null for a leader and for a node that is down. */
+  readonly electionDeadline: Millis | null;
+  /** When a leader sends its next heartbeats; null for all other nodes. */
+  readonly heartbeatDeadline: Millis | null;
+  /** What each peer answered a candidate, and the candidate's own vote; null for all other nodes. */
+  readonly ballots: Readonly<Record<NodeId, Ballot>> | null;
+  /** The leader's nextIndex and matchIndex for each peer; null for all other nodes. */
+  readonly peers: Readonly<Record<NodeId, PeerPicture>> | null;
+  /** The members as this node knows them (§6). There are no voters if it knows no member yet. */
+  readonly configuration: Configuration;
+}
+
+export type Ballot = "granted" | "refused" | "none";
+
+export interface PeerPicture {
+  readonly nextIndex: LogIndex;
+  readonly matchIndex: LogIndex;
+}
+
+/** One copy of a message. A duplicated message has two. */
+export interface FlightPicture {
+  readonly id: number;
+  readonly kind: Message["kind"];
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The sender's term. */
+  readonly term: Term;
+  /** What a reply says: vote granted or refused, logs agree or not. Null for a request. */
+  readonly success: boolean | null;
+  /** How many entries the message carries. An AppendEntries without entries is a heartbeat. */
+  readonly entries: number;
+  /** The content of the message in a few words: `prev 12/t3, 13 to 14`. */
+  readonly label: string;
+  readonly sent: Millis;
+  /** When the network plans to deliver the message; null if it will not. */
+  readonly arrival: Millis | null;
+  /** How the message ended; null if that is not known at the moment shown. */
+  readonly end: FlightEnd | null;
+}
+
+export interface FlightEnd {
+  readonly time: Millis;
+  readonly how: "received" | "lost" | "cut" | "down" | "disconnected" | "byHand";
+}
+
+/** The part of the logs that the panel asked for. */
+export interface LedgerPicture {
+  /** The first index of the window. */
+  readonly first: LogIndex;
+  /** The last index of the longest log. */
+  readonly last: LogIndex;
+  /**
+   * The terms of each node's entries from `first` on, up to the end of its log or the window. Null is an
+   * entry that only snapshots have, so that its term is unknown (§7).
+   */
+  readonly rows: Readonly<Record<NodeId, readonly (Term | null)[]>>;
+  /** The command at each index from `first` on, as in the entry that counts; at most 40 characters. */
+  readonly commands: readonly string[];
+  /** The commands of nodes whose entry differs from the one that counts. */
+  readonly others: readonly OtherCommand[];
+}
+
+/** The command in one node's entry, with at most 40 characters. */
+export interface OtherCommand {
+  readonly node: NodeId;
+  readonly index: LogIndex;
+  readonly command: string;
+}
+
+/** Replaces the whole ledger. The window may have moved. */
+export type LedgerChange = LedgerPicture;
+
+/** The part of the run that is kept, from `start` to `end`. */
+export interface TapePicture {
+  readonly start: Millis;
+  /** How many earlier events were dropped. The user can no longer travel to them. */
+  readonly forgotten: number;
+  readonly end: Millis;
+  /** Oldest first; a term lasts until the next begins. */
+  readonly terms: readonly TermSpan[];
+  /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
+  readonly marks: readonly Mark[];
+  /** The stretches of each node, oldest first. Each one lasts until the next begins. */
+  readonly lanes: Readonly<Record<NodeId, readonly Stretch[]>>;
+  /** The tests of a recording, oldest first. */
+  readonly chapters?: readonly Chapter[];
+}
+
+/** What is new at the end of the tape. `start` may have moved on. */
+export interface TapeChange {
+  readonly start: Millis;
+  readonly forgotten: number;
+  readonly end: Millis;
+  readonly terms?: readonly TermSpan[];
+  readonly marks?: readonly Mark[];
+  readonly lanes?: Readonly<Record<NodeId, readonly Stretch[]>>;
+  /** All tests, not only the new ones. */
+  readonly chapters?: readonly Chapter[];
+}
+
+/** One test of a recording. Each test has its own cluster. */
+export interface Chapter {
+  readonly name: string;
+  readonly from: Millis;
+  /** The moment at which the test begins. */
+  readonly seq: number;
+  /** The tester's verdict; null while there is none. */
+  readonly end: {
+    readonly time: Millis;
+    readonly seq: number;
+    readonly outcome: "passed" | "failed";
+  } | null;
+}
+
+export interface TermSpan {
+  readonly term: Term;
+  readonly from: Millis;
+}
+
+export interface Stretch {
+  readonly from: Millis;
+  readonly what: Role["kind"] | "down";
+  readonly term: Term;
+}
+
+export interface Mark {
+  readonly kind: MarkKind;
+  readonly time: Millis;
+  /** How many events have happened at this mark. The user travels there to see it. */
+  readonly seq: number;
+  /** What happened, as a sentence. */
+  readonly text: string;
+}
+
+export type MarkKind =
+  | "election"
+  | "leader"
+  | "crash"
+  | "restart"
+  | "submit"
+  | "commit"
+  | "cut"
+  | "heal"
+  | "violation"
+  /** A branch continues from here. The page makes these marks itself, from the list of runs. */
+  | "branch";
+
+export interface EventLine {
+  /** How many events have happened, this one included. */
+  readonly seq: number;
+  readonly time: Millis;
+  readonly icon: EventIcon;
+  readonly text: string;
+  /** `§5.2`, or empty. */
+  readonly section: string;
+}
+
+export type EventIcon =
+  | "crash"
+  | "start"
+  | "timeout"
+  | "vote"
+  | "leader"
+  | "send"
+  | "receive"
+  | "lost"
+  | "store"
+  | "commit"
+  | "apply"
+  | "client"
+  | "refuse"
+  | "cut"
+  | "clock"
+  | "term"
+  | "violation"
+  | "note";
+
+/** Why an event happened. */
+export interface Reason {
+  /** The event that is explained: its `seq` in the list of events. */
+  readonly seq: number;
+  readonly why: readonly Why[];
+}
+
+export interface FindingLine {
+  /** The id of the check, or `scenario` if something did not happen as a scenario says. */
+  readonly check: string;
+  readonly text: string;
+  /** A further explanation; empty if there is none. */
+  readonly details: string;
+  readonly section: string;
+  /** The moment that showed the problem. `because` holds the earlier moments that prove it. */
+  readonly seq: number;
+  readonly because: readonly { readonly seq: number; readonly text: string }[];
+  /** The finding is likely, not certain. */
+  readonly isHint?: boolean;
+  /** The method of the student's program that the finding is about. */
+  readonly method?: string;
+  /** The most important place in that program. */
+  readonly place?: SourcePlace;
+  /** The node that surely hangs, and the time of the finding. */
+  readonly hang?: { readonly node: NodeId; readonly time: Millis };
+}
+
+/** What is selected. */
+export type Selection =
+  | { readonly kind: "node"; readonly node: NodeId }
+  | { readonly kind: "entry"; readonly index: LogIndex }
+  | { readonly kind: "message"; readonly id: number }
+  /** Both directions of a link; `from` comes first on the ring. */
+  | { readonly kind: "link"; readonly from: NodeId; readonly to: NodeId }
+  | { readonly kind: "finding"; readonly seq: number; readonly check: string }
+  /** The list of the rules of Figure 2. */
+  | { readonly kind: "rules" };
+
+export type Detail =
+  /** The end of a node's log, and the values in its state machine. All else is in `nodes`. */
+  | {
+      readonly kind: "node";
+      readonly node: NodeId;
+      readonly entries: readonly EntryLine[];
+      /** How many earlier entries are left out. */
+      readonly earlier: number;
+      /** Name and value, as JSON text; at most 50. */
+      readonly state: readonly (readonly [string, string])[];
+      /** Only in virtual time. */
+      readonly program?: ProgramDetail;
+    }
+  /** The entries of all logs at one index. */
+  | {
+      readonly kind: "entry";
+      readonly index: LogIndex;
+      readonly copies: readonly EntryCopy[];
+      /** Why the entry is committed or not. */
+      readonly why: readonly Why[];
+    }
+  /** The fields of a message as Figure 2 names them. */
+  | {
+      readonly kind: "message";
+      readonly flight: FlightPicture;
+      readonly fields: readonly (readonly [string, string])[];
+      /** Only in a recording: the message as the student's program sent it. */
+      readonly original?: OriginalMessage;
+      /** What the receiver did with it, and why. Empty before it arrives, and for routine messages. */
+      readonly why: readonly Why[];
+    };
+
+export interface EntryLine {
+  readonly index: LogIndex;
+  readonly term: Term;
+  readonly text: string;
+}
+
+export interface EntryCopy {
+  readonly node: NodeId;
+  /** Null where the log is too short. */
+  readonly entry: EntryLine | null;
+  /** False if the node is down. Its copy is then on its disk. */
+  readonly isUp: boolean;
+  readonly isSaved: boolean;
+  readonly isCommitted: boolean;
+  readonly isApplied: boolean;
+}
+
+/** What helps the user to understand a moment, besides the picture of the cluster. */
+export interface ReadingAids {
+  /** In the order of the run. */
+  readonly bookmarks: readonly BookmarkPicture[];
+  readonly rules: RulesPicture;
+  readonly outlook: OutlookPicture;
+  /** What became of the commands that have just vanished from a log, in sentences; empty if none has. */
+  readonly replaced: string;
+}
+
+/** A moment that the user has marked. */
+export interface BookmarkPicture {
+  readonly seq: number;
+  readonly time: Millis;
+  /** What the user wrote; it may be empty. */
+  readonly text: string;
+}
+
+/** The rules of Figure 2 in this run. */
+export interface RulesPicture {
+  /**
+   * The rules that were followed at the moment shown. While time goes on, also those of the last
+   * moments.
+   */
+  readonly followed: readonly FigureRule[];
+  /**
+   * How often each rule was followed in the part of the run that is kept. Rules that were never
+   * followed are left out.
+   */
+  readonly counts: Readonly<Partial<Record<FigureRule, number>>>;
+}
+
+/** What must happen, from the moment shown on, before something changes. */
+export interface OutlookPicture {
+  readonly about: "cluster" | "node" | "entry";
+  readonly lines: readonly Outlook[];
+}
+
+/**
+ * A sentence with its section of the paper. `at` is when it happens if nothing else happens first;
+ * null if unknown.
+ */
+export interface Outlook {
+  readonly text: string;
+  readonly section: string;
+  readonly at: Millis | null;
+}
+
+/** The current stop of the guided tour. */
+export interface TourPicture {
+  /** From 0 to `count - 1`; the last stop is the end page. */
+  readonly stop: number;
+  readonly count: number;
+  readonly title: string;
+  /** Paragraphs. */
+  readonly text: readonly string[];
+  readonly section: string;
+  /** The part of the panel to look at. */
+  readonly focus: "ring" | "ledger" | "tape" | null;
+  readonly isEnd: boolean;
+}
+
+/** A question of the tour or of a lesson. `guess` is the text of the user's choice; null if it was skipped. */
+export type PredictionPicture =
+  /** The run has not reached the question yet. */
+  | { readonly kind: "coming" }
+  | {
+      readonly kind: "asked";
+      readonly question: string;
+      /** A click on the `node` of a choice makes that choice too. */
+      readonly choices: readonly { readonly text: string; readonly node: NodeId | null }[];
+    }
+  /** The run has not shown the answer yet. */
+  | { readonly kind: "waiting"; readonly question: string; readonly guess: string | null }
+  | {
+      readonly kind: "shown";
+      readonly question: string;
+      readonly guess: string | null;
+      readonly isRight: boolean;
+      readonly answer: string;
+      readonly why: string;
+    };
+
+/** Requests from the panel to the host. */
+export type PanelRequest =
+  /** The page has loaded or has become visible again, and needs the whole picture. */
+  | { readonly kind: "ready" }
+  /** Travels to the moment after `seq` events. Beyond the end of the run, the panel goes live. */
+  | { readonly kind: "seek"; readonly seq: number }
+  | { readonly kind: "seekTime"; readonly time: Millis }
+  /** Answers the question with the choice at this place, from 0, and plays on. Null skips it. */
+  | { readonly kind: "predict"; readonly choice: number | null }
+  /** Shows one of the runs. */
+  | { readonly kind: "showRun"; readonly id: number }
+  /** Runs a command, as a key or a menu can do too. */
+  | ({ readonly kind: "run"; readonly command: PanelCommand } & Target)
+  /** Which columns of the ledger fit. If `first` is null, the ledger follows the end of the logs. */
+  | { readonly kind: "look"; readonly first: LogIndex | null; readonly columns: number }
+  | { readonly kind: "select"; readonly selection: Selection | null }
+  /** The node that the inspector shows while nothing is selected. No key or command acts on it. */
+  | { readonly kind: "inspect"; readonly node: NodeId }
+  | { readonly kind: "choosePrints"; readonly choice: PrintChoice }
+  /** Which part of the run the lanes of the timeline show. */
+  | { readonly kind: "lookAtLanes"; readonly from: Millis; readonly to: Millis }
+  /** The variable whose changes a node's details list. */
+  | { readonly kind: "chooseVariable"; readonly name: string | null }
+  | { readonly kind: "removeBookmark"; readonly seq: number }
+  /** Travels to the next moment at which this rule was followed. */
+  | { readonly kind: "toRule"; readonly rule: FigureRule }
+  /** The answer to a PageOrder: a PNG as a URL, or a part of the run. Null if there is none. */
+  | {
+      readonly kind: "answered";
+      readonly ticket: number;
+      readonly answer: string | { readonly from: Millis; readonly to: Millis } | null;
+    }
+  /** An unattended page needs fewer updates; see `Attention`. */
+  | { readonly kind: "attention"; readonly isUnattended: boolean }
+  /** The page got or lost the keyboard focus. The panel's keys work only while it has the focus. */
+  | { readonly kind: "focus"; readonly hasFocus: boolean };

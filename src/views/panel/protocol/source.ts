@@ -1,0 +1,135 @@
+import type { Millis, Timing } from "../../../raft/index.ts";
+import type { Diagnosis } from "../../../rules/index.ts";
+import type { About } from "../../../trace/index.ts";
+
+/** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
+export interface Source {
+  /** Null if a saved run does not say so. */
+  readonly about: About | null;
+  /** The user can still travel through the past of a run that has ended. */
+  readonly state: "running" | "paused" | "ended";
+  /** Whether the user acts on the nodes, as long as the run goes on. */
+  readonly hasControl: boolean;
+  /** Whether the guided tour plays the run. */
+  readonly isGuided: boolean;
+  /** Whether the nodes run another program, so that we know only the recorded events and no timers. */
+  readonly isObserved: boolean;
+  /** The rules of the paper that the nodes ignore. */
+  readonly without: readonly Why[];
+  /** What the user should try, to see the harm of ignoring them. */
+  readonly advice?: string;
+  readonly file?: FilePicture;
+  readonly lesson?: LessonPicture;
+  readonly verdict?: VerdictPicture;
+  /** In a recording of a sharded lab, the group that is shown. */
+  readonly group?: string;
+  /** One for each failed test of a recording. */
+  readonly diagnoses?: readonly Diagnosis[];
+  /** How to take the result of a seed, in whole sentences. */
+  readonly remarks?: readonly string[];
+  /** How the messages of a student's own nodes are read. */
+  readonly guesses?: readonly GuessPicture[];
+  /** What could not be read or judged, in whole sentences. */
+  readonly missing?: readonly string[];
+  /** What went wrong with a student's own nodes, oldest first. */
+  readonly warnings?: readonly WarningPicture[];
+}
+
+/** `name` is the program's own name of a message, and `kind` the message of the paper that we take it for. */
+export interface GuessPicture {
+  readonly name: string;
+  readonly kind: string;
+  /** True if the user has said so, and we have not guessed. */
+  readonly isCorrected: boolean;
+}
+
+export interface WarningPicture {
+  readonly text: string;
+  /** The last lines of the node's output, if they may explain it. */
+  readonly lastLines: readonly string[];
+}
+
+/** The file from which a run was read. */
+export interface FilePicture {
+  readonly name: string;
+  /** When the run took place, in milliseconds since 1970; null if the file does not say so. */
+  readonly date: Millis | null;
+  /** Why the rest of the file could not be read, as a whole sentence; null if the file is complete. */
+  readonly problem: string | null;
+}
+
+export interface LessonPicture {
+  /** What the user can learn from the run, as a sentence. */
+  readonly shows: string;
+  /** The number of all events, if only some of them are kept; else null. */
+  readonly total: number | null;
+  readonly isByHand?: true;
+  /** The text that explains the shown moment; null if it has none. Missing if no moment has one. */
+  readonly caption?: string | null;
+}
+
+/** The result of a recorded test. */
+export interface VerdictPicture {
+  /** Null while the test runs. `unfinished`: the test was stopped, or ended without a verdict. */
+  readonly outcome: "passed" | "failed" | "unfinished" | null;
+  /** Why the test failed, in the tester's words. */
+  readonly complaint?: string;
+}
+
+/** For pictures on paper: a cluster of ours that has stopped. */
+export const stoppedSource: Source = {
+  about: { kind: "live" },
+  state: "ended",
+  hasControl: true,
+  isGuided: false,
+  isObserved: false,
+  without: [],
+};
+
+/** Whether the user can act on the nodes now. */
+export function isLive(source: Source): boolean {
+  return source.hasControl && isGoingOn(source);
+}
+
+/** Whether the user plays the run like a film. The guided tour has its own way through its run. */
+export function isOnlyWatched({ hasControl, isGuided }: Source): boolean {
+  return !hasControl && !isGuided;
+}
+
+/** Whether a script decides what happens next. The timers of the nodes mean nothing then. */
+export function isPlayedByHand({ lesson }: Source): boolean {
+  return lesson?.isByHand === true;
+}
+
+/** Whether the nodes are processes of a student's program, now or in a saved run. */
+export function isOfOwnNodes({ about }: Pick<Source, "about">): boolean {
+  return about?.kind === "ownNodes";
+}
+
+/** The seed of a test that ran in virtual time; undefined for all other runs. */
+export function virtualSeedOf(about: About | null): string | undefined {
+  return about?.kind === "recording" ? about.seed : undefined;
+}
+
+/** Whether the run still goes on. */
+export function isGoingOn({ state }: Source): boolean {
+  return state !== "ended";
+}
+
+/** A sentence, and the section of the paper that says so. The section may be empty. */
+export interface Why {
+  readonly text: string;
+  readonly section: string;
+}
+
+/** How long a lost message stays visible at the place where it was lost. */
+export const lostShownMillis = 700;
+
+/**
+ * Lost messages must not cover the others. A student's program sends much faster than ours. A scenario plays
+ * so slowly that the time between two heartbeats takes a second.
+ */
+export function lostShownIn(source: Source, { heartbeatMillis }: Timing): Millis {
+  if (source.lesson !== undefined) return Math.min(lostShownMillis, heartbeatMillis);
+  return source.isObserved ? lostShownMillis / 10 : lostShownMillis;
+}

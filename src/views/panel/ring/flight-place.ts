@@ -1,0 +1,85 @@
+import { unreachable, type Millis } from "../../../raft/index.ts";
+import { lostShownMillis, type FlightPicture } from "../protocol/protocol.ts";
+
+/** Where a message is at a given time. */
+export interface FlightPlace {
+  /** From 0 at the sender to 1 at the receiver. */
+  readonly part: number;
+  /** The message was lost at this place. */
+  readonly isLost: boolean;
+  /** How strongly the message is drawn: 1 while it flies, then down to 0 after it was lost. */
+  readonly strength: number;
+}
+
+/** The part of its way at which a single link is drawn as cut. */
+export const cutPart = 0.56;
+
+/** If the arrival of a message is unknown, we assume that it travels for this long, in milliseconds. */
+const guessedWay = 500;
+
+/**
+ * Where a message is drawn; null before it is sent, and after it has arrived. A lost message stays
+ * visible for `fadeMillis`. `cutAt` is the part of the way at which the link is cut now.
+ *
+ * The network drops a message on a cut link only when it would arrive. Until then it waits at the cut.
+ */
+export function flightPlace(
+  flight: FlightPicture,
+  time: number,
+  fadeMillis: Millis = lostShownMillis,
+  cutAt: number | null = null,
+): FlightPlace | null {
+  const { sent, arrival, end } = flight;
+  if (time < sent) return null;
+  const lost = end !== null && end.how !== "received" ? end : null;
+  const arrives = end?.how === "received" ? end.time : arrival;
+  const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
+  // The link may have healed since it stopped the message, or may heal before the message arrives.
+  const most = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
+  if (lost !== null && time >= lost.time) {
+    const faded = (time - lost.time) / fadeMillis;
+    if (faded >= 1) return null;
+    const part = Math.min(most, Math.max(0.12, (lost.time - sent) / way));
+    return { part, isLost: true, strength: 1 - faded };
+  }
+  if (arrives !== null && time >= arrives) return null;
+  return { part: Math.min(most, (time - sent) / way), isLost: false, strength: 1 };
+}
+
+/**
+ * Where a message stands if it hops and does not glide: at one sixth, one half, then five sixths of
+ * its way.
+ */
+export function steppedPart(part: number): number {
+  return (Math.min(2, Math.floor(part * 3)) * 2 + 1) / 6;
+}
+
+/** The short text beside the mark of a message: `AE t4 14`, `✓ 13`, `RV t5`. */
+export function flightCaption({ kind, term, label, success }: FlightPicture): string {
+  switch (kind) {
+    case "RequestVote":
+      return `RV t${term}`;
+    case "RequestVoteReply":
+      return success === true ? `✓ t${term}` : `✗ t${term}`;
+    case "PreVote":
+      return `PV t${term}`;
+    case "PreVoteReply":
+      return success === true ? `✓ PV` : `✗ PV`;
+    case "TimeoutNow":
+      return `TN t${term}`;
+    case "InstallSnapshot":
+      return `IS t${term} ${label}`;
+    case "InstallSnapshotReply":
+      return `✓ ${label}`;
+    case "AppendEntries":
+      return `AE t${term} ${label}`;
+    case "AppendEntriesReply":
+      return `${success === true ? "✓" : "✗"} ${label}`;
+    case "ReadIndex":
+      return `RI t${term}`;
+    case "ReadIndexReply":
+      return success === true ? `✓ RI` : `✗ RI`;
+    default:
+      return unreachable(kind);
+  }
+}

@@ -1,0 +1,54 @@
+import type { NodeId } from "../../../raft/index.ts";
+import { isLive, type Picture } from "../protocol/protocol.ts";
+import { distance, type Point } from "./ring-layout.ts";
+
+// The user can choose several nodes together, to cut them off from the others.
+
+type Cluster = Pick<Picture, "members" | "source">;
+
+/** True if the user can cut nodes off. In a scenario, the scenario decides what happens. */
+export function canBeParted({ members, source }: Cluster): boolean {
+  return isLive(source) && members.length > 1;
+}
+
+/** The chosen nodes that still belong to the cluster, in the order of the members. */
+export function groupIn({ members }: Cluster, chosen: readonly NodeId[]): readonly NodeId[] {
+  return members.map(({ id }) => id).filter((id) => chosen.includes(id));
+}
+
+/** Adds the node to the group, or removes it if it was in the group. */
+export function toggled(group: readonly NodeId[], node: NodeId): readonly NodeId[] {
+  return group.includes(node) ? group.filter((id) => id !== node) : [...group, node];
+}
+
+/**
+ * The nodes that the lasso encloses or crosses. A straight line joins the end of the lasso to its
+ * beginning.
+ */
+export function caughtBy(
+  lasso: readonly Point[],
+  places: ReadonlyMap<NodeId, Point>,
+  radius: number,
+): readonly NodeId[] {
+  return [...places].flatMap(([id, place]) => {
+    const isCrossed = lasso.some((to, at) => {
+      const from = lasso[at - 1];
+      return from !== undefined && distance(place, from, to) <= radius;
+    });
+    return isCrossed || isInside(place, lasso) ? [id] : [];
+  });
+}
+
+/**
+ * True if the point is inside the outline: a line from the point to the right then crosses the
+ * outline an odd number of times.
+ */
+function isInside({ x, y }: Point, outline: readonly Point[]): boolean {
+  let isIn = false;
+  for (const [at, from] of outline.entries()) {
+    const to = outline[(at + 1) % outline.length] ?? from;
+    if (from.y > y === to.y > y) continue;
+    if (x < from.x + ((y - from.y) / (to.y - from.y)) * (to.x - from.x)) isIn = !isIn;
+  }
+  return isIn;
+}

@@ -1,0 +1,116 @@
+import type { NodeId } from "../../../raft/index.ts";
+import { overlaps, type Box, type Point, type RingLayout } from "./ring-layout.ts";
+
+/** The text that is to stand beside a node. */
+export interface WordWish {
+  readonly id: NodeId;
+  /** The width of both lines together; `titleWidth` is the width of the first line alone. */
+  readonly width: number;
+  readonly titleWidth: number;
+  /** The width of a shorter form of the first line, if it has one. */
+  readonly shortWidth?: number;
+  /** The nodes with the highest weight get their place first. */
+  readonly weight: number;
+  /** How far from the middle of the node the text may begin. */
+  readonly away: number;
+}
+
+export interface WordPlace {
+  /** The middle of the first line, on its baseline. */
+  readonly at: Point;
+  readonly lines: 1 | 2;
+  readonly box: Box;
+  /** There is room only for the shorter form of the first line. */
+  readonly isShort?: true;
+}
+
+const lineHeight = 14;
+const margin = 4;
+
+/**
+ * Places the texts beside the nodes so that they cover neither nodes nor each other. If there is no
+ * room for a text, only its first line is shown, or the shorter form of that, or nothing.
+ */
+export function placeWords(
+  wishes: readonly WordWish[],
+  { places, fields, radius, centre }: RingLayout,
+  taken: readonly Box[],
+  space: { readonly width: number; readonly height: number },
+): ReadonlyMap<NodeId, WordPlace> {
+  const reach = radius + 9;
+  const covered = [...taken];
+  for (const { x, y } of places.values()) {
+    covered.push({ left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach });
+  }
+  const found = new Map<NodeId, WordPlace>();
+  for (const wish of wishes.toSorted((one, other) => other.weight - one.weight)) {
+    const node = places.get(wish.id);
+    if (node === undefined) continue;
+    // The text stays on its node's side of a partition.
+    const field = fields.get(wish.id) ?? { centre, box: { left: 0, top: 0, ...space } };
+    const whole = ([2, 1] as const).flatMap((lines) => candidates(wish, node, field.centre, lines));
+    const place = [...whole, ...shortCandidates(wish, node, field.centre)]
+      .filter(({ box }) => belongsTo(node, box, places))
+      .find(
+        ({ box }) => isInside(box, field.box) && !covered.some((other) => overlaps(box, other)),
+      );
+    if (place === undefined) continue;
+    found.set(wish.id, place);
+    covered.push(place.box);
+  }
+  return found;
+}
+
+function shortCandidates(wish: WordWish, node: Point, centre: Point): readonly WordPlace[] {
+  if (wish.shortWidth === undefined) return [];
+  const places = candidates({ ...wish, titleWidth: wish.shortWidth }, node, centre, 1);
+  return places.map((place) => ({ ...place, isShort: true }));
+}
+
+/**
+ * Possible places for a text, best first: outside the ring, then beside the node, then inside the
+ * ring. Outside is above the upper nodes and below the lower ones.
+ */
+function candidates(
+  { width, titleWidth, away }: WordWish,
+  node: Point,
+  centre: Point,
+  lines: 1 | 2,
+): readonly WordPlace[] {
+  const wide = lines === 2 ? width : titleWidth;
+  const height = lines * lineHeight;
+  const [dx, dy] = [node.x - centre.x, node.y - centre.y];
+  const right = dx < -1 ? -1 : 1;
+  const out = dy <= away * 0.4 ? -1 : 1;
+  const top = (side: number) => (side < 0 ? node.y - away - height : node.y + away);
+  const slides = Math.abs(dx) < 1 ? [0] : [0, 12, 24, 36, 48].map((by) => by * right);
+  const beside = { x: node.x + right * (away + wide / 2), top: node.y - height / 2 };
+  return [
+    ...slides.map((by) => ({ x: node.x + by, top: top(out) })),
+    beside,
+    { ...beside, top: beside.top + out * 16 },
+    ...slides.map((by) => ({ x: node.x + by, top: top(-out) })),
+    // At the edge of the space, the text slides inwards.
+    ...slides.slice(1).map((by) => ({ x: node.x - by, top: top(out) })),
+  ].map(({ x, top: upper }) => ({
+    at: { x, y: upper + 11 },
+    lines,
+    box: { left: x - wide / 2 - margin, top: upper, width: wide + 2 * margin, height },
+  }));
+}
+
+/** A text that is about as near to another node would be read as that node's. */
+function belongsTo(node: Point, box: Box, places: RingLayout["places"]): boolean {
+  const middle = { x: box.left + box.width / 2, y: box.top + box.height / 2 };
+  const away = ({ x, y }: Point) => Math.hypot(x - middle.x, y - middle.y);
+  return [...places.values()].every((other) => other === node || away(other) > 1.2 * away(node));
+}
+
+function isInside({ left, top, width, height }: Box, around: Box): boolean {
+  return (
+    left >= around.left &&
+    top >= around.top &&
+    left + width <= around.left + around.width &&
+    top + height <= around.top + around.height
+  );
+}

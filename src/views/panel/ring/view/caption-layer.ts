@@ -1,0 +1,67 @@
+import { flightCaption } from "../flight-place.ts";
+import type { FlightPicture } from "../../protocol/protocol.ts";
+import { freePlace, type Box, type Point } from "../ring-layout.ts";
+import { move, Pool, say as tell, svg } from "../../drawing/view/svg.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+
+/** While time runs, nobody could read the texts of more messages than this. */
+const mostInMotion = 3;
+
+/** The short texts beside the messages, where there is room for them. */
+export class CaptionLayer {
+  readonly element = svg("g", { class: "captions" });
+  readonly #captions: Pool<number, Caption>;
+
+  constructor() {
+    this.#captions = new Pool(this.element, () => new Caption());
+  }
+
+  draw(
+    points: ReadonlyMap<FlightPicture, Point>,
+    isStill: boolean,
+    space: { readonly width: number; readonly height: number },
+    covered: () => readonly Box[],
+  ): void {
+    const worth = [...points].filter(([flight]) => isWorthWords(flight, isStill));
+    if (worth.length === 0 || (!isStill && worth.length > mostInMotion)) return this.clear();
+    const taken = [...covered()];
+    // No text may cover a message either.
+    for (const { x, y } of points.values()) {
+      taken.push({ left: x - 9, top: y - 9, width: 18, height: 18 });
+    }
+    const placed = worth.flatMap(([flight, at]) => {
+      const text = flightCaption(flight);
+      const size = { width: textWidth(text, "10.5px mono") + 4, height: 14 };
+      const side = this.#captions.get(flight.id)?.side ?? 0;
+      const free = freePlace(at, size, taken, space, side);
+      if (free === null) return [];
+      taken.push(free.box);
+      return [[flight.id, { text, ...free }] as const];
+    });
+    this.#captions.draw(placed, (caption, { text, box, side }) => {
+      caption.side = side;
+      tell(caption.element, text);
+      move(caption.element, box.left + 2, box.top + 11);
+    });
+  }
+
+  clear(): void {
+    this.#captions.draw([], () => {});
+  }
+}
+
+class Caption {
+  readonly element = svg("text", { class: "caption mono" });
+  /** The side of the message on which the text stands. The text stays there while there is room. */
+  side = 0;
+}
+
+/**
+ * Lost messages and heartbeats get no text. While time runs, routine replies get none either,
+ * because they only repeat.
+ */
+function isWorthWords({ kind, entries, success, end }: FlightPicture, isStill: boolean): boolean {
+  if (end !== null && end.how !== "received") return false;
+  if (kind === "AppendEntries" && entries === 0) return false;
+  return isStill || kind !== "AppendEntriesReply" || success === false;
+}

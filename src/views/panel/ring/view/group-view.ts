@@ -1,0 +1,120 @@
+import { html as template, render } from "lit";
+import { sayIn } from "../../../wording/index.ts";
+import { canBeParted, groupIn, toggled } from "../group-choice.ts";
+import type { Model } from "../../model.ts";
+import { html } from "../../drawing/view/html.ts";
+import { used } from "../../drawing/view/rove.ts";
+import type { Surroundings, View } from "../../drawing/view/view.ts";
+
+/**
+ * Lets the user choose several nodes and cut them off from the others. The user clicks with Shift,
+ * Ctrl or Cmd, or presses Shift and the space bar. This works wherever the page shows a node.
+ */
+export class GroupView implements View {
+  readonly element = html("div", "group-bar");
+  readonly #surroundings: Surroundings;
+  readonly #stage: HTMLElement;
+  #model: Model | null = null;
+
+  /** `stage` holds all nodes of the page. */
+  constructor(surroundings: Surroundings, stage: HTMLElement) {
+    this.#surroundings = surroundings;
+    this.#stage = stage;
+    this.element.hidden = true;
+    this.element.setAttribute("role", "group");
+    this.element.addEventListener("keydown", (event) => {
+      if (event.key === " " || event.key === "Enter") event.stopPropagation();
+    });
+    // These handlers run before those of the page's parts, where the same keys mean something else.
+    stage.addEventListener("click", (event) => this.#click(event), { capture: true });
+    stage.addEventListener("keydown", (event) => this.#key(event), { capture: true });
+  }
+
+  draw(model: Model): void {
+    if (model === this.#model) return;
+    this.#model = model;
+    const group = this.#group();
+    const count = model.picture?.members.length ?? 0;
+    const say = sayIn(model.strings);
+    for (const node of this.#stage.querySelectorAll("[data-node]")) {
+      node.toggleAttribute("data-chosen", group.includes(node.getAttribute("data-node") ?? ""));
+    }
+    const hadFocus = this.element.contains(document.activeElement);
+    const isNew = this.element.hidden && group.length > 0;
+    this.element.hidden = group.length === 0;
+    this.element.setAttribute("aria-label", say("Selected nodes"));
+    const isWhole = group.length === count;
+    render(
+      template`<span role="status">${say("{0} of {1} nodes", group.length, count)}</span>
+        <button class="button small primary" data-command="partition" title=${`${say("Cut them off from the others")} (Enter)`}
+          ?disabled=${isWhole} @click=${() => this.#cutOff()}>
+          <i class="codicon codicon-split-horizontal" aria-hidden="true"></i>${say("Cut Off")}</button>
+        <button class="button small" title=${`${say("Clear the selection")} (Escape)`} @click=${() => this.#choose([])}>${say("Cancel")}</button>`,
+      this.element,
+    );
+    // After a lasso, the bar gets the keyboard focus. When the bar disappears, a node gets the
+    // focus back.
+    if (isNew && document.activeElement === document.body) this.#focus(this.element, "button");
+    if (hadFocus && this.element.hidden) this.#focus(this.#stage, "[data-node][tabindex='0']");
+  }
+
+  #focus(within: HTMLElement, selector: string): void {
+    within.querySelector<HTMLElement | SVGElement>(selector)?.focus();
+  }
+
+  #group(): readonly string[] {
+    const { picture, group } = this.#model ?? { picture: null, group: [] };
+    return picture !== null && canBeParted(picture) ? groupIn(picture, group) : [];
+  }
+
+  #choose(group: readonly string[]): void {
+    // The next key may come before the next frame, so the model must change at once.
+    if (this.#model !== null) this.#model = { ...this.#model, group };
+    this.#surroundings.choose(group);
+  }
+
+  #cutOff(): void {
+    const nodes = this.#group();
+    if (nodes.length === 0 || nodes.length === this.#model?.picture?.members.length) return;
+    this.#surroundings.send({ kind: "run", command: "partition", nodes });
+    this.#choose([]);
+  }
+
+  #click(event: MouseEvent): void {
+    const node = this.#nodeOf(event);
+    if (node === null || !(event.shiftKey || event.ctrlKey || event.metaKey)) return;
+    used(event);
+    this.#choose(toggled(this.#group(), node));
+  }
+
+  #key(event: KeyboardEvent): void {
+    const node = this.#nodeOf(event);
+    if (event.key === " " && event.shiftKey && node !== null) {
+      used(event);
+      return this.#choose(toggled(this.#group(), node));
+    }
+    if (this.#group().length === 0) return;
+    if (event.key === "Escape") {
+      used(event);
+      this.#choose([]);
+    } else if (event.key === "Enter" && !isPressed(event)) {
+      used(event);
+      this.#cutOff();
+    }
+  }
+
+  /** The node on which the event happened; null if the user may not choose it. */
+  #nodeOf({ target }: Event): string | null {
+    const picture = this.#model?.picture;
+    if (picture == null || !canBeParted(picture) || !(target instanceof Element)) return null;
+    return target.closest("[data-node]")?.getAttribute("data-node") ?? null;
+  }
+}
+
+/**
+ * True if the focus is on a button or an input field, which need the Enter key themselves. Marks in
+ * the picture do not.
+ */
+function isPressed({ target }: Event): boolean {
+  return target instanceof HTMLElement && target.matches("button, input");
+}

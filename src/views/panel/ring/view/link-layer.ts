@@ -1,0 +1,173 @@
+import type { NodeId } from "../../../../raft/index.ts";
+import { sidesOf, type Side } from "../../cluster/partition.ts";
+import type { Picture, Selection } from "../../protocol/protocol.ts";
+import { laneOf, type Box, type RingLayout } from "../ring-layout.ts";
+import { cutLines } from "../side-layout.ts";
+import type { Say } from "../../../wording/index.ts";
+import { lookOfWay, wayOf, type Ends } from "../../cluster/link-look.ts";
+import { nameIn } from "../../cluster/node-look.ts";
+import { CutMark, LinkButton, tear, WayMark } from "./link-mark.ts";
+import { Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import { configurationOf, leaderIn } from "../../cluster/voting.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+
+/** What was drawn last. */
+interface Drawn {
+  readonly cutLinks: Picture["cutLinks"];
+  readonly disturbances: Picture["disturbances"];
+  readonly layout: RingLayout;
+  readonly leader: NodeId | null;
+  /** The voters, who decide which side is a majority; empty while no link is cut. */
+  readonly voting: string;
+  /** The selected link. */
+  readonly selected: string | null;
+}
+
+function isSame(drawn: Drawn, before: Drawn | null): boolean {
+  return (
+    drawn.cutLinks === before?.cutLinks &&
+    drawn.disturbances === before.disturbances &&
+    drawn.selected === before.selected &&
+    drawn.layout === before.layout &&
+    drawn.leader === before.leader &&
+    drawn.voting === before.voting
+  );
+}
+
+/**
+ * All that is drawn under the nodes: their links, the cuts, and the outlines around the sides of a
+ * partition.
+ */
+export class LinkLayer {
+  readonly element = svg("g", { class: "links" });
+  readonly #ways: Pool<string, WayMark>;
+  readonly #tears = svg("path", { class: "tear" });
+  readonly #cuts: Pool<string, CutMark>;
+  readonly #buttons: Pool<string, LinkButton>;
+  readonly #hulls: Pool<string, HullMark>;
+  #taken: readonly Box[] = [];
+  #drawn: Drawn | null = null;
+
+  constructor() {
+    const layer = (name: string) => {
+      const element = svg("g", { class: name });
+      this.element.append(element);
+      return element;
+    };
+    this.#hulls = new Pool(layer("hulls"), () => new HullMark());
+    this.#ways = new Pool(layer("lines"), () => new WayMark());
+    layer("tears").append(this.#tears);
+    this.#cuts = new Pool(layer("cuts"), () => new CutMark());
+    this.#buttons = new Pool(layer("link-areas"), () => new LinkButton());
+  }
+
+  /** The places of the texts in this layer. Other texts must not cover them. */
+  get taken(): readonly Box[] {
+    return this.#taken;
+  }
+
+  draw(picture: Picture, layout: RingLayout, selection: Selection | null, say: Say): void {
+    const { cutLinks, disturbances } = picture;
+    const leader = leaderIn(picture)?.id ?? null;
+    const configuration = configurationOf(picture);
+    const voting = cutLinks.length === 0 ? "" : JSON.stringify(configuration);
+    const selected = selection?.kind === "link" ? `${selection.from} ${selection.to}` : null;
+    const drawn = { cutLinks, disturbances, layout, leader, voting, selected };
+    if (isSame(drawn, this.#drawn)) return;
+    this.#drawn = drawn;
+    const ids = picture.members.map(({ id }) => id);
+    const { fields } = layout;
+    const sides = sidesOf(picture, configuration).flatMap((side) => {
+      const box = fields.get(side.nodes[0] ?? "")?.box;
+      return box === undefined ? [] : [[side.nodes.join(" "), { side, box }] as const];
+    });
+    const taken: Box[] = [];
+    this.#hulls.draw(sides, (mark, { side, box }) => {
+      taken.push(mark.draw(side, box, ids.length, say));
+    });
+    const tears = cutLines(layout).map(([from, to]) => tear(from, to));
+    set(this.#tears, { d: tears.join("") });
+
+    const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
+    const isShown = ({ from, to }: Ends) =>
+      layout.kind === "full" || from === leader || to === leader;
+    const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
+    const lane = ({ from, to }: Ends, aside = 0) => {
+      const { places, centre, radius } = layout;
+      return laneOf(places.get(from) ?? centre, places.get(to) ?? centre, radius, aside);
+    };
+    const key = ({ from, to }: Ends) => `${from} ${to}`;
+
+    const ways = pairs
+      .filter((pair) => !isAcross(pair))
+      .flatMap((pair) => waysOf(pair, picture, isShown(pair)));
+    this.#ways.draw(
+      ways
+        .filter(({ look }) => look !== "is-cut")
+        .map((way) => [`${key(way)} ${way.aside}`, way] as const),
+      (mark, way) => mark.draw(lane(way, way.aside), way.look),
+    );
+    this.#cuts.draw(
+      ways.filter(({ look }) => look === "is-cut").map((way) => [key(way), way] as const),
+      // The bar stands on the lane of one direction, so it shows which direction is cut.
+      (mark, way) => taken.push(mark.draw(lane(way, way.aside), say("cut"))),
+    );
+    this.#taken = taken;
+    const scene = { picture, nameOf: nameIn(picture), say };
+    this.#buttons.draw(
+      (layout.kind === "full" ? pairs : []).map((pair) => [key(pair), pair] as const),
+      (button, pair) => button.draw(pair, lane(pair), key(pair) === selected, scene),
+    );
+  }
+}
+
+interface DrawnWay extends Ends {
+  readonly look: string;
+  /** How far the line is from the middle of the link. */
+  readonly aside: number;
+}
+
+/** One line for the link. If the two directions differ or are cut, one line for each of them. */
+function waysOf({ from, to }: Ends, picture: Picture, isShown: boolean): readonly DrawnWay[] {
+  const there = { from, to, look: lookOfWay(wayOf(picture, { from, to })), aside: 5 };
+  const back = {
+    from: to,
+    to: from,
+    look: lookOfWay(wayOf(picture, { from: to, to: from })),
+    aside: 5,
+  };
+  const isOne = there.look === back.look && there.look !== "is-cut";
+  if (isOne) return isShown ? [{ ...there, aside: 0 }] : [];
+  return [there, back];
+}
+
+/** The outline of one side of a partition, and its name. */
+class HullMark {
+  readonly element = svg("g");
+  readonly #outline = svg("rect", { rx: 12 });
+  readonly #plate = svg("rect", { rx: 3, height: 20 });
+  readonly #name = svg("text", { class: "hull-name", "text-anchor": "middle" });
+
+  constructor() {
+    this.element.append(this.#outline, this.#plate, this.#name);
+  }
+
+  /** Answers the place of the side's name. */
+  draw({ nodes, isMajority }: Side, field: Box, members: number, say: Say): Box {
+    const long = isMajority
+      ? say("majority {0}/{1}", nodes.length, members)
+      : say("minority {0}/{1}", nodes.length, members);
+    const widthOf = (text: string) => textWidth(text, "600 11.5px") + 14;
+    // The name may reach a little into the gaps beside a narrow field.
+    const text = widthOf(long) <= field.width + 12 ? long : `${nodes.length}/${members}`;
+    const kind = isMajority ? " is-majority" : "";
+    const { left, top, ...size } = field;
+    set(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });
+    const [middle, width] = [left + size.width / 2, widthOf(text)];
+    const box = { left: middle - width / 2, top: top - 10, width, height: 20 };
+    set(this.#plate, { x: box.left, y: box.top, width, class: `hull-plate${kind}` });
+    tell(this.#name, text);
+    set(this.#name, { x: middle, y: top + 4 });
+    return box;
+  }
+}

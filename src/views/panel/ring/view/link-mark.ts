@@ -1,0 +1,108 @@
+import type { NodeId } from "../../../../raft/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { cutPart } from "../flight-place.ts";
+import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
+import type { Picture } from "../../protocol/protocol.ts";
+import { pointOn, type Box, type Lane, type Point } from "../ring-layout.ts";
+import { move, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+
+/** The jagged line between the sides of a partition, as an SVG path. */
+export function tear(from: Point, to: Point): string {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const steps = Math.max(2, Math.round(length / 9));
+  const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };
+  const corners = Array.from({ length: steps + 1 }, (_, at) => {
+    const [way, aside] = [(at * length) / steps, at % 2 === 0 ? -2.5 : 2.5];
+    const [x, y] = [along.x * way - along.y * aside, along.y * way + along.x * aside];
+    return `${round(from.x + x)} ${round(from.y + y)}`;
+  });
+  return `M${corners.join("L")}`;
+}
+
+/** One direction of a link, or both if they are alike. The line is a wave if messages are late. */
+export class WayMark {
+  readonly element = svg("path");
+
+  draw(lane: Lane, look: string): void {
+    set(this.element, { class: `link ${look}`.trim(), d: lineOf(lane, look) });
+  }
+}
+
+function lineOf(lane: Lane, look: string): string {
+  const { from, to, along } = lane;
+  if (!look.includes("is-slow")) return `M${from.x} ${from.y}L${to.x} ${to.y}`;
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const waves = Math.max(2, Math.round(length / waveLength));
+  const half = { x: (to.x - from.x) / waves / 2, y: (to.y - from.y) / waves / 2 };
+  const bend = `${round(half.x / 2 - along.y * waveHeight)} ${round(half.y / 2 + along.x * waveHeight)}`;
+  const step = `${round(half.x)} ${round(half.y)}`;
+  return `M${from.x} ${from.y}q${bend} ${step}${`t${step}`.repeat(waves * 2 - 1)}`;
+}
+
+/** The length and the height of the waves on a slow link, in pixels. */
+const [waveLength, waveHeight] = [13, 5];
+
+function round(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+/** A direction that is cut, drawn with a gap and a bar. The other direction may still be whole. */
+export class CutMark {
+  readonly element = svg("g");
+  readonly #line = svg("path", { class: "link is-cut" });
+  readonly #rest = svg("path", { class: "link is-across" });
+  readonly #bar = svg("path", { class: "cut-bar" });
+  readonly #name = svg("text", { class: "caption mono" });
+
+  constructor() {
+    this.element.append(this.#line, this.#rest, this.#bar, this.#name);
+  }
+
+  /** Answers the place of its text. */
+  draw(lane: Lane, name: string): Box {
+    const { from, to, along } = lane;
+    const [stop, go] = [pointOn(lane, cutPart), pointOn(lane, cutPart + 0.08)];
+    set(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
+    set(this.#rest, { d: `M${go.x} ${go.y}L${to.x} ${to.y}` });
+    const bar = { x: stop.x + along.x * 3, y: stop.y + along.y * 3 };
+    const side = { x: -along.y, y: along.x };
+    set(this.#bar, {
+      d: `M${bar.x - side.x * 4} ${bar.y - side.y * 4}L${bar.x + side.x * 10} ${bar.y + side.y * 10}`,
+    });
+    tell(this.#name, name);
+    const width = textWidth(name, "10.5px mono");
+    const left = bar.x + side.x * 14 - (side.x < 0 ? width : 0);
+    const base = bar.y + side.y * 14 + 4;
+    move(this.#name, left, base);
+    return { left, top: base - 11, width, height: 14 };
+  }
+}
+
+export interface LinkScene {
+  readonly picture: Picture;
+  readonly nameOf: (id: NodeId) => string;
+  readonly say: Say;
+}
+
+/** The area in which the user can click a link. It is wider than the line. */
+export class LinkButton {
+  readonly element = svg("path", { role: "button", tabindex: -1 });
+
+  draw(ends: Ends, { from, to }: Lane, isSelected: boolean, scene: LinkScene): void {
+    const { picture, nameOf, say } = scene;
+    set(this.element, {
+      class: `link-area${isSelected ? " is-selected" : ""}`,
+      d: `M${from.x} ${from.y}L${to.x} ${to.y}`,
+      "data-link": `${ends.from} ${ends.to}`,
+      "aria-label": linkLabel(picture, ends, nameOf, say),
+      "aria-pressed": String(isSelected),
+      "data-vscode-context": JSON.stringify({
+        webviewSection: "link",
+        ...ends,
+        linkState: linkState(picture, ends),
+        preventDefaultContextMenuItems: true,
+      }),
+    });
+  }
+}

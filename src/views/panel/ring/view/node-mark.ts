@@ -1,0 +1,319 @@
+import {
+  isHanging,
+  isStaleLeader,
+  nodeLabel,
+  roleText,
+  roundedMillis,
+  nameIn,
+  timerOf,
+  timerText,
+} from "../../cluster/node-look.ts";
+import type { Ballot, NodePicture, Picture } from "../../protocol/protocol.ts";
+import type { Point, RingLayout } from "../ring-layout.ts";
+import type { WordPlace, WordWish } from "../ring-words.ts";
+import { shortNames } from "../../cluster/short-names.ts";
+import type { Say } from "../../../wording/index.ts";
+import {
+  arc,
+  circle,
+  nodeClasses,
+  cross,
+  crown,
+  roleShape,
+  roomForName,
+  tick,
+} from "../../drawing/view/shapes.ts";
+import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
+
+export interface NodeScene {
+  readonly picture: Picture;
+  readonly layout: RingLayout;
+  readonly isSelected: boolean;
+  readonly isFocusable: boolean;
+  readonly say: Say;
+}
+
+/** All that the look of a node depends on. */
+interface Drawn extends Omit<NodeScene, "picture"> {
+  readonly node: NodePicture;
+  readonly isStale: boolean;
+  /** The text of the node's role. It also depends on other nodes, because they know who is a member. */
+  readonly role: string;
+}
+
+function isSame(drawn: Drawn, before: Drawn | null): boolean {
+  return (
+    drawn.node === before?.node &&
+    drawn.layout === before.layout &&
+    drawn.isSelected === before.isSelected &&
+    drawn.isFocusable === before.isFocusable &&
+    drawn.isStale === before.isStale &&
+    drawn.role === before.role &&
+    drawn.say === before.say
+  );
+}
+
+/** A node with a smaller radius shows only its name and its term, without signs. */
+const leastForSigns = 21;
+/** A name with a smaller font size, in pixels, could not be read. */
+const leastNameSize = 8.5;
+
+/** Screen readers read the label of the node instead of these texts. */
+const words = { "text-anchor": "middle", "aria-hidden": "true" };
+
+/** One node on the ring. */
+export class NodeMark {
+  readonly element = svg("g");
+  /**
+   * The part of the node that gets the focus and the clicks. The text in a button must also be in
+   * its label. So the name stands in here only if it is complete.
+   */
+  readonly #button = svg("g", { class: "node-button", role: "button" });
+  readonly #halo = svg("path", { class: "node-halo" });
+  readonly #track = svg("path", { class: "timer-track" });
+  readonly #timer = svg("path", { class: "timer" });
+  readonly #outline = svg("path", { class: "node-outline" });
+  readonly #inner = svg("path", { class: "node-inner" });
+  readonly #mark = svg("path", { class: "node-mark" });
+  readonly #name = svg("text", { class: "node-name", ...words });
+  readonly #term = svg("text", { class: "node-term mono", ...words });
+  readonly #title = svg("text", { class: "node-title", ...words });
+  readonly #sub = svg("text", { class: "node-sub mono", ...words });
+  #isShort = false;
+  readonly #ballots: Pool<string, BallotMark>;
+  #label = "";
+  #drawn: Drawn | null = null;
+
+  constructor() {
+    const ballots = svg("g");
+    this.#ballots = new Pool(ballots, () => new BallotMark());
+    this.#button.append(this.#halo, this.#track, this.#timer, this.#outline, this.#inner);
+    this.#button.append(this.#mark, this.#name);
+    this.element.append(this.#button, this.#term, ballots, this.#title, this.#sub);
+  }
+
+  focus(): void {
+    this.#button.focus();
+  }
+
+  /** Draws all that does not depend on the time. */
+  draw(node: NodePicture, at: Point, scene: NodeScene): void {
+    const { picture, layout, isSelected, isFocusable, say } = scene;
+    const isStale = isStaleLeader(node, picture);
+    const role = roleText(node, picture, say);
+    const drawn = { node, layout, isSelected, isFocusable, isStale, role, say };
+    if (isSame(drawn, this.#drawn)) return;
+    this.#drawn = drawn;
+    const { radius, kind } = layout;
+    const isDown = node.life !== "running";
+    const look = {
+      role: node.role,
+      isDown,
+      isStale,
+      term: node.currentTerm,
+    };
+    set(this.#button, {
+      "data-node": node.id,
+      "aria-pressed": String(isSelected),
+      tabindex: isFocusable ? 0 : -1,
+    });
+    const hangs = isHanging(node, picture);
+    set(this.element, {
+      class: nodeClasses(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
+      "data-vscode-context": JSON.stringify({
+        webviewSection: "node",
+        node: node.id,
+        nodeState: node.life,
+        preventDefaultContextMenuItems: true,
+      }),
+    });
+    this.#label = nodeLabel(node, picture, say);
+    this.element.style.setProperty("--term", termColour(node.currentTerm));
+    move(this.element, at.x, at.y);
+    const { outline, inner, mark } = roleShape(look, radius);
+    set(this.#outline, { d: outline });
+    set(this.#inner, { d: inner ?? "" });
+    // A recorded node has no timers. If it hangs, their track marks that.
+    const hasTrack = hangs || node.electionDeadline !== null || node.heartbeatDeadline !== null;
+    set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
+    set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
+    if (radius < leastForSigns) this.#drawSmall(node, scene, mark);
+    else this.#drawLarge(node, scene, mark);
+    // If the nodes have text beside them, there is also room for the votes around them.
+    if (kind === "full") {
+      this.#drawBallots(node, at, scene);
+      this.#tellTitle();
+    } else {
+      for (const text of [this.#title, this.#sub]) show(text, false);
+      this.#ballots.draw([], () => {});
+    }
+  }
+
+  /** Draws what depends only on the time. */
+  tick(node: NodePicture, scene: NodeScene, time: number): void {
+    const { picture, layout, say } = scene;
+    const timer = timerOf(node, picture, time);
+    // While time goes on, the time left would be wrong before a screen reader has read it. So the
+    // label leaves it out.
+    const isStill = !picture.clock.runs && timer !== null;
+    const timed = isStill ? say("{0}, {1} left", this.#label, roundedMillis(timer.millis)) : null;
+    set(this.#button, { "aria-label": timed ?? this.#label });
+    const isLow = timer !== null && timer.part < 0.25 && node.role !== "leader";
+    set(this.#timer, {
+      d: timer === null ? "" : arc(this.#timerRadius(node, layout.radius), timer.part),
+      class: `timer${isLow ? " is-low" : ""}`,
+    });
+    if (layout.kind === "full") tell(this.#sub, timerText(node, picture, time, say));
+  }
+
+  /** Puts the text beside the node at its place. Hides the text that found no place. */
+  write(place: WordPlace | undefined, at: Point): void {
+    this.#isShort = place?.isShort === true;
+    this.#tellTitle();
+    show(this.#title, place !== undefined);
+    show(this.#sub, place?.lines === 2);
+    if (place === undefined) return;
+    const [x, y] = [place.at.x - at.x, place.at.y - at.y];
+    set(this.#title, { x, y });
+    set(this.#sub, { x, y: y + 13 });
+  }
+
+  #tellTitle(): void {
+    const role = this.#drawn?.role ?? "";
+    tell(this.#title, this.#isShort ? shortOf(role) : role);
+  }
+
+  #timerRadius({ role, life }: NodePicture, radius: number): number {
+    const isSmall = radius < leastForSigns;
+    if (role === "candidate" && life === "running")
+      return isSmall ? radius * 1.16 + 3 : radius + 10;
+    return radius + (isSmall ? 4 : 7);
+  }
+
+  #drawLarge(node: NodePicture, scene: NodeScene, mark: string | null): void {
+    const { radius } = scene.layout;
+    const isCrowned = mark !== null && node.life === "running";
+    set(this.#mark, { d: mark ?? "", class: "node-mark" });
+    const isTight = radius < 27;
+    const isDown = node.life !== "running";
+    move(this.#mark, 0, isDown ? (isTight ? -11.5 : -14) : -radius * 0.48);
+    this.#write(node, scene, isTight ? 12 : 13);
+    set(this.#name, { y: isCrowned || isDown ? (isTight ? 4 : 5) : 1 });
+    tell(this.#term, `t${node.currentTerm}`);
+    set(this.#term, { y: isCrowned || isDown ? (isTight ? 15 : 18) : 15 });
+    textSize(this.#term, isTight ? 10 : 11);
+  }
+
+  /** A small leader wears its crown on top, because inside the crown would cover its name. */
+  #drawSmall(node: NodePicture, scene: NodeScene, mark: string | null): void {
+    const { layout } = scene;
+    const hasTerm = layout.radius > 15;
+    this.#write(node, scene, hasTerm ? 11 : 9.5);
+    textSize(this.#term, 9);
+    set(this.#mark, { d: mark === crown ? crown : "", class: "node-mark is-on-top" });
+    move(this.#mark, 0, -layout.radius * 0.9 - 5);
+    set(this.#name, { y: hasTerm ? 0 : 4 });
+    tell(this.#term, hasTerm ? (node.life === "running" ? `t${node.currentTerm}` : "✕") : "");
+    set(this.#term, { y: 10.5 });
+  }
+
+  #write(node: NodePicture, { picture, layout }: NodeScene, wanted: number): void {
+    const name = nameIn(picture)(node.id);
+    const names = picture.members.map((member) => member.name);
+    const { text, size } = fitted(name, names, roomForName(layout.radius), wanted);
+    tell(this.#name, text);
+    textSize(this.#name, size);
+    // The label of the button contains the whole name, but not always the short one.
+    const holder = text === name ? this.#button : this.element;
+    if (this.#name.parentNode !== holder) holder.append(this.#name);
+  }
+
+  /** Puts the answer of each peer on the side of the node that points to that peer. */
+  #drawBallots(node: NodePicture, at: Point, { layout, picture }: NodeScene): void {
+    const isCandidate = node.role === "candidate" && node.life === "running";
+    const shown = isCandidate ? Object.entries(node.ballots ?? {}) : [];
+    const placed = shown.flatMap(
+      ([peer, ballot]): [string, { ballot: Ballot; x: number; y: number }][] => {
+        const there = layout.places.get(peer);
+        if (peer === node.id || there === undefined) return [];
+        const [dx, dy] = [there.x - at.x, there.y - at.y];
+        const angle = Math.atan2(dy, dx);
+        // In a small ring, the answer stands in the middle between the nodes, so that it covers no name.
+        const away = Math.min(layout.radius + 17, Math.hypot(dx, dy) / 2);
+        return [[peer, { ballot, x: away * Math.cos(angle), y: away * Math.sin(angle) }]];
+      },
+    );
+    this.#ballots.draw(picture.members.length > 9 ? [] : placed, (mark, { ballot, x, y }) => {
+      mark.draw(ballot, x, y);
+    });
+  }
+}
+
+/**
+ * The name as it fits into the circle, in smaller letters if necessary. If the longest name of all nodes could
+ * then not be read, all nodes get their short names.
+ */
+function fitted(name: string, names: readonly string[], room: number, wanted: number) {
+  const size = sizeIn(room, names, wanted);
+  if (size >= leastNameSize) return { text: name, size };
+  const short = shortNames(names);
+  const shortSize = Math.max(leastNameSize, sizeIn(room, [...short.values()], wanted));
+  const text = cutToFit(short.get(name) ?? name, room, `600 ${shortSize}px`);
+  return { text, size: shortSize };
+}
+
+/** The font size at which all names fit into the room, but at most `wanted`. */
+function sizeIn(room: number, names: readonly string[], wanted: number): number {
+  const widths = names.map((name) => textWidth(name, `600 ${wanted}px`));
+  return Math.min(wanted, (wanted * room) / Math.max(1, ...widths));
+}
+
+/** The text that is to stand beside a node. */
+export function wishOf(node: NodePicture, { picture, layout, say }: NodeScene): WordWish {
+  const isRunning = node.life === "running";
+  const role = roleText(node, picture, say);
+  const title = textWidth(role, "600 12px");
+  // This is the width of the longest text that may come while time goes on. Otherwise the texts
+  // would jump about.
+  const sub = isRunning
+    ? node.role === "leader"
+      ? say("heartbeat {0}", "000 ms")
+      : say("{0} left", "000 ms")
+    : timerText(node, picture, 0, say);
+  const isPlain = isRunning && node.role === "follower" && !isHanging(node, picture);
+  const isAsking = isRunning && node.role === "candidate";
+  return {
+    id: node.id,
+    width: Math.max(title, textWidth(sub, "10.5px mono")),
+    titleWidth: title,
+    ...(isAsking && { shortWidth: textWidth(shortOf(role), "600 12px") }),
+    weight: isPlain ? 0 : isRunning ? 2 : 1,
+    away: layout.radius + (isAsking ? 25 : 12),
+  };
+}
+
+/** The votes of `candidate · 2/3 votes`. The diamond already shows the role. */
+function shortOf(role: string): string {
+  return role.split(" · ").at(-1) ?? role;
+}
+
+/**
+ * A vote: a filled dot with a tick if it was granted, a hollow dot with a cross if it was refused,
+ * or an empty dot while there is no answer.
+ */
+export class BallotMark {
+  readonly element = svg("g");
+  readonly #dot = svg("path", { d: circle(6) });
+  readonly #sign = svg("path");
+
+  constructor() {
+    this.element.append(this.#dot, this.#sign);
+  }
+
+  draw(ballot: Ballot, x: number, y: number): void {
+    set(this.element, { class: `ballot is-${ballot}` });
+    set(this.#sign, { d: ballot === "granted" ? tick : ballot === "refused" ? cross(2.2) : "" });
+    move(this.element, x, y);
+  }
+}

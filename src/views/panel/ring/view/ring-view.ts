@@ -1,0 +1,246 @@
+import type { NodeId } from "../../../../raft/index.ts";
+import { canBeParted } from "../group-choice.ts";
+import { wayOf, type Ends } from "../../cluster/link-look.ts";
+import type { Model } from "../../model.ts";
+import { sidesOf } from "../../cluster/partition.ts";
+import {
+  lostShownIn,
+  type FlightPicture,
+  type NodePicture,
+  type Picture,
+} from "../../protocol/protocol.ts";
+import {
+  laneOf,
+  isLowRing,
+  ringLayout,
+  type Box,
+  type Point,
+  type RingLayout,
+} from "../ring-layout.ts";
+import { placeWords, type WordPlace } from "../ring-words.ts";
+import { cutOn, sideLayout } from "../side-layout.ts";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { CaptionLayer } from "./caption-layer.ts";
+import { FlightMark, type FlightLook } from "./flight-mark.ts";
+import { html } from "../../drawing/view/html.ts";
+import { Lasso } from "./lasso.ts";
+import { LinkLayer } from "./link-layer.ts";
+import { isMotionReduced } from "../../drawing/view/motion.ts";
+import { NodeMark, wishOf, type NodeScene } from "./node-mark.ts";
+import { rove } from "../../drawing/view/rove.ts";
+import { Pool, set, svg } from "../../drawing/view/svg.ts";
+import type { Surroundings, View } from "../../drawing/view/view.ts";
+
+/** If there are more messages than this, only the newest ones are drawn. */
+const mostFlights = 500;
+
+type Way = Pick<FlightLook, "lane" | "cutAt">;
+
+interface Drawn {
+  readonly picture: Picture;
+  readonly selection: Model["selection"];
+  readonly layout: RingLayout;
+  readonly say: Say;
+}
+
+/** The nodes in a ring, and the messages between them: the part of the page that moves. */
+export class RingView implements View {
+  readonly element = html("div", "ring-space");
+  readonly #svg = svg("svg", { class: "ring", role: "group" });
+  readonly #links = new LinkLayer();
+  readonly #nodes: Pool<NodeId, NodeMark>;
+  readonly #flights: Pool<number, FlightMark>;
+  readonly #captions = new CaptionLayer();
+  #size = { width: 0, height: 0 };
+  #drawn: Drawn | null = null;
+  #ways = new Map<string, Way>();
+  #words: ReadonlyMap<NodeId, WordPlace> = new Map();
+  #wished = "";
+  #group: Model["group"] = [];
+  /** The node that had the focus last. The Tab key leads to it. */
+  #focused: string | null = null;
+
+  constructor({ select, choose }: Surroundings) {
+    const [flights, nodes] = [svg("g", { class: "flights" }), svg("g", { class: "nodes" })];
+    const lasso = new Lasso(this.#svg, {
+      layout: () =>
+        this.#drawn !== null && canBeParted(this.#drawn.picture) ? this.#drawn.layout : null,
+      group: () => this.#group,
+      choose,
+    });
+    this.#svg.append(this.#links.element, flights, nodes, this.#captions.element, lasso.element);
+    this.element.append(this.#svg);
+    this.#nodes = new Pool(nodes, () => new NodeMark());
+    this.#flights = new Pool(flights, () => new FlightMark());
+    this.#listen(select, choose);
+  }
+
+  /** Sets the available space, in CSS pixels. */
+  resize(width: number, height: number): void {
+    if (width === this.#size.width && height === this.#size.height) return;
+    this.#size = { width, height };
+    set(this.#svg, { width, height, viewBox: `0 0 ${width} ${height}` });
+    this.#drawn = null;
+  }
+
+  draw(model: Model, time: number): void {
+    const { picture, selection, strings, group } = model;
+    if (picture === null) return;
+    this.#group = group;
+    const before = this.#drawn;
+    const layout = this.#layoutOf(picture);
+    if (layout === null) return;
+    const isSame =
+      before !== null &&
+      before.layout === layout &&
+      before.picture.nodes === picture.nodes &&
+      before.picture.cutLinks === picture.cutLinks &&
+      before.picture.disturbances === picture.disturbances &&
+      before.selection === selection;
+    const say = isSame ? before.say : sayIn(strings);
+    if (!isSame) this.#drawStill(picture, layout, selection, say);
+    const scene: NodeScene = { picture, layout, say, isSelected: false, isFocusable: false };
+    for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, scene, time);
+    this.#drawFlights(model, layout, time, say);
+    this.#drawn = { picture, selection, layout, say };
+  }
+
+  /** Moves the messages, and leaves all else as it was drawn last. */
+  drawMessages(model: Model, time: number): void {
+    if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.say);
+  }
+
+  #layoutOf(picture: Picture): RingLayout | null {
+    const before = this.#drawn;
+    const { members, cutLinks } = picture;
+    if (before?.picture.members === members && before.picture.cutLinks === cutLinks) {
+      return before.layout;
+    }
+    this.#ways = new Map();
+    this.#wished = "";
+    const { width, height } = this.#size;
+    const ids = members.map(({ id }) => id);
+    const sides = sidesOf(picture).map(({ nodes }) => nodes);
+    // The eye must follow nodes that move to their sides. After a resize, they are in place at once.
+    this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
+    return sideLayout(sides, width, height) ?? ringLayout(ids, width, height);
+  }
+
+  /** Draws what stands still while time goes on. */
+  #drawStill(picture: Picture, layout: RingLayout, selection: Model["selection"], say: Say): void {
+    this.#svg.setAttribute("aria-label", say("Cluster"));
+    this.#links.draw(picture, layout, selection, say);
+    const first = picture.nodes[0]?.id;
+    const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
+    const scene = { picture, layout, say, isSelected: false, isFocusable: false };
+    const placed = picture.nodes.flatMap((node) => {
+      const at = layout.places.get(node.id);
+      return at === undefined ? [] : [[node.id, { node, at }] as const];
+    });
+    this.#nodes.draw(placed, (mark, { node, at }) => {
+      const isSelected = selection?.kind === "node" && selection.node === node.id;
+      mark.draw(node, at, { ...scene, isSelected, isFocusable: node.id === focused });
+    });
+    if (layout.kind === "full") this.#placeWords(picture.nodes, scene);
+  }
+
+  #placeWords(nodes: readonly NodePicture[], scene: NodeScene): void {
+    const { layout } = scene;
+    const { taken } = this.#links;
+    // A low ring has room for few texts, so its followers have none.
+    const wishes = nodes
+      .map((node) => wishOf(node, scene))
+      .filter(({ weight }) => weight > 0 || !isLowRing(this.#size.width, this.#size.height));
+    const wished = JSON.stringify([wishes, taken, this.#size]);
+    if (wished === this.#wished) return;
+    this.#wished = wished;
+    this.#words = placeWords(wishes, layout, taken, this.#size);
+    for (const { id } of nodes) {
+      this.#nodes.get(id)?.write(this.#words.get(id), layout.places.get(id) ?? layout.centre);
+    }
+  }
+
+  #drawFlights({ picture, selection }: Model, layout: RingLayout, time: number, say: Say): void {
+    if (picture === null) return;
+    const isSmall = layout.kind === "compact";
+    const isStepped = isMotionReduced();
+    const fadeMillis = lostShownIn(picture.source, picture.timing);
+    const isStill = isStepped || !picture.clock.runs;
+    this.#svg.classList.toggle("is-still", isStill);
+    const selected = selection?.kind === "message" ? selection.id : null;
+    const points = new Map<FlightPicture, Point>();
+    const focused = focusedFlight();
+    const flights = picture.flights
+      .slice(-mostFlights)
+      .filter(({ from, to }) => layout.places.has(from) && layout.places.has(to));
+    this.#flights.draw(
+      flights.map((flight) => [flight.id, flight] as const),
+      (mark, flight) => {
+        const way = this.#way(flight, picture, layout);
+        const isSelected = flight.id === selected;
+        const look = { ...way, isSmall, isStepped, isSelected, say, picture, fadeMillis };
+        const point = mark.draw(flight, look, time);
+        if (point !== null) points.set(flight, point);
+      },
+    );
+    // If a message with the focus has arrived, its receiver gets the focus.
+    if (focused !== null && (!focused.isConnected || focused.style.display === "none")) {
+      this.#nodes.get(focused.dataset["to"] ?? "")?.focus();
+    }
+    if (isSmall) return this.#captions.clear();
+    const words = [...this.#words.values()].map(({ box }) => box);
+    this.#captions.draw(points, isStill, this.#size, () => [
+      ...nodeBoxes(layout),
+      ...words,
+      ...this.#links.taken,
+    ]);
+  }
+
+  /** The way of a message. It stays the same until the layout or the cuts change. */
+  #way(ends: Ends, picture: Picture, layout: RingLayout): Way {
+    const key = `${ends.from} ${ends.to}`;
+    let way = this.#ways.get(key);
+    if (way === undefined) {
+      const { places, centre, radius, kind } = layout;
+      const [from, to] = [places.get(ends.from) ?? centre, places.get(ends.to) ?? centre];
+      const lane = laneOf(from, to, radius, kind === "compact" ? 0 : 5);
+      way = { lane, cutAt: wayOf(picture, ends).isCut ? cutOn(lane, ends, layout) : null };
+      this.#ways.set(key, way);
+    }
+    return way;
+  }
+
+  #listen(select: Surroundings["select"], choose: Surroundings["choose"]): void {
+    this.#svg.addEventListener("click", ({ target }) => {
+      if (!(target instanceof Element)) return;
+      const node = target.closest("[data-node]")?.getAttribute("data-node") ?? null;
+      const flight = target.closest("[data-flight]")?.getAttribute("data-flight") ?? null;
+      const link = target.closest("[data-link]")?.getAttribute("data-link") ?? null;
+      const [from, to] = link?.split(" ") ?? [];
+      if (node !== null) select({ kind: "node", node });
+      else if (flight !== null) select({ kind: "message", id: Number(flight) });
+      else if (from !== undefined && to !== undefined) select({ kind: "link", from, to });
+      else {
+        select(null);
+        choose([]);
+      }
+    });
+    // The arrow keys go through the nodes first, then the links, then the messages.
+    rove(this.#svg, "[data-node], [data-link], [data-flight]", (element) => {
+      this.#focused = element.getAttribute("data-node");
+    });
+  }
+}
+
+function focusedFlight(): SVGElement | null {
+  const { activeElement: active } = document;
+  return active instanceof SVGElement && active.matches("[data-flight]") ? active : null;
+}
+
+/** The space that the nodes and their timers cover. */
+function nodeBoxes({ places, radius }: RingLayout): readonly Box[] {
+  const reach = radius + 12;
+  return [...places.values()].map(({ x, y }) => {
+    return { left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach };
+  });
+}

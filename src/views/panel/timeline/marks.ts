@@ -1,0 +1,92 @@
+import type { Mark, MarkKind, Picture } from "../protocol/protocol.ts";
+import { timeText, type Say } from "../../wording/index.ts";
+
+/** If there is no room for all marks, the kinds that come first in this list are kept. */
+export const markOrder = [
+  "violation",
+  "branch",
+  "crash",
+  "leader",
+  "election",
+  "restart",
+  "cut",
+  "heal",
+  "submit",
+  "commit",
+] as const satisfies readonly MarkKind[];
+
+export interface PlacedMark {
+  readonly mark: Mark;
+  readonly x: number;
+}
+
+/**
+ * The marks for which there is room, oldest first. Each stands at its own time, `apart` from its
+ * neighbours. A mark never covers a bookmark.
+ */
+export function thinned(
+  marks: readonly Mark[],
+  at: (time: number) => number,
+  { left, right, apart, bookmarks = [] }: Room,
+): readonly PlacedMark[] {
+  const taken = new Uint8Array(Math.max(1, Math.ceil(right - left) + 2));
+  const take = (place: number) => taken.fill(1, Math.max(0, place - apart + 1), place + apart);
+  for (const time of bookmarks) take(Math.round(at(time) - left));
+  const kept: PlacedMark[] = [];
+  for (const kind of markOrder) {
+    for (const mark of marks) {
+      if (mark.kind !== kind) continue;
+      const x = at(mark.time);
+      if (x < left || x > right) continue;
+      const place = Math.round(x - left);
+      if (taken[place] === 1) continue;
+      kept.push({ mark, x });
+      take(place);
+    }
+  }
+  return kept.toSorted((one, other) => one.x - other.x);
+}
+
+/**
+ * Marks for the branches that continue from the shown run. If the shown run is a branch itself, its
+ * beginning is marked too.
+ */
+export function branchMarks(runs: Picture["runs"], say: Say): readonly Mark[] {
+  const shown = runs.find(({ isShown }) => isShown);
+  return runs.flatMap(({ name, from }): readonly Mark[] => {
+    if (from === null || shown === undefined) return [];
+    const isBeginning = shown.name === name;
+    if (from.id !== shown.id && !isBeginning) return [];
+    const text = isBeginning ? say("{0} begins here", name) : say("{0} branches off here", name);
+    return [{ kind: "branch", time: from.time, seq: from.seq, text }];
+  });
+}
+
+interface Room {
+  readonly left: number;
+  readonly right: number;
+  readonly apart: number;
+  /** The times of the user's bookmarks. */
+  readonly bookmarks?: readonly number[];
+}
+
+/** The nearest mark after a moment, or before it. */
+export function markBeside(
+  marks: readonly Mark[],
+  seq: number,
+  direction: 1 | -1,
+): Mark | undefined {
+  return direction === 1
+    ? marks.find((mark) => mark.seq > seq)
+    : marks.findLast((mark) => mark.seq < seq);
+}
+
+/** The time and what happened last: `12.480 s, n2 wins term 4`. */
+export function momentText(
+  { clock, events, event }: Pick<Picture, "clock" | "events" | "event">,
+  time: number,
+): string {
+  const last = event ?? events.findLast(({ seq }) => seq <= clock.seq);
+  const shown = timeText(time, clock.runs ? 1000 : 1);
+  return last === undefined ? shown : `${shown}, ${last.text}`;
+}

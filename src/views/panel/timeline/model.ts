@@ -1,0 +1,208 @@
+import type { Millis } from "../../../raft/index.ts";
+import {
+  isGoingOn,
+  type ClockPicture,
+  type Picture,
+  type Stretch,
+  type TapePicture,
+  type TermSpan,
+} from "../protocol/protocol.ts";
+
+/** A part of the run. */
+export interface Span {
+  readonly from: Millis;
+  readonly to: Millis;
+}
+
+/**
+ * The time that the upper tape shows: the whole run. While the run goes on, the tape ends at a
+ * round time in the future. So the tape fills up, and its scale changes only now and then.
+ */
+export function wholeSpan(
+  tape: TapePicture,
+  { clock, source }: Pick<Picture, "clock" | "source">,
+): Span {
+  const from = tape.start;
+  const end = Math.max(tape.end, clock.end, from + 1);
+  if (!isGoingOn(source)) return { from, to: end };
+  const length = Math.max(end - from, 5000);
+  const step = roundStep(length / 8);
+  return { from, to: Math.ceil((from + length * 1.02) / step) * step };
+}
+
+/** The part of the run that the lanes show. */
+export interface Zoom {
+  /** How much time the lanes show. */
+  readonly length: Millis;
+  readonly to: Millis;
+  /** The user has moved the lanes, so they do not follow the shown moment. */
+  readonly isHeld: boolean;
+}
+
+const mostLength: Millis = 600_000;
+
+/** The shortest time that the lanes can show. A shorter run is shown as a whole. */
+export function shortestZoom({ length }: Pick<Zoom, "length">): Millis {
+  return Math.min(100, length);
+}
+
+/** At first, the lanes show about twelve heartbeats: enough for an election and what followed it. */
+export function firstZoom(heartbeatMillis: Millis): Zoom {
+  const length = Math.max(500, Math.min(10_000, heartbeatMillis * 12));
+  return { length, to: Number.NEGATIVE_INFINITY, isHeld: false };
+}
+
+/**
+ * The playhead moves freely between the parts `least` and `most` of the lanes. If it leaves them,
+ * the lanes move so that it stands at `back`.
+ */
+const liveReach = { least: 0.3, most: 0.96, back: 0.78 };
+const pastReach = { least: 0.04, most: 0.96, back: 0.5 };
+
+/**
+ * Moves the lanes if the shown moment would not be visible. They move in leaps and stand still in
+ * between. So the messages move on the page, and the past does not. While the run goes on, `whole`
+ * has no end. After the run is over, the lanes show nothing beyond its end.
+ */
+export function zoomAfter(
+  zoom: Zoom,
+  time: Millis,
+  position: ClockPicture["position"],
+  whole: Span,
+): Zoom {
+  const most = zoom.isHeld ? mostLength : Math.min(mostLength, whole.to - whole.from);
+  const length = Math.max(
+    shortestZoom({ length: whole.to - whole.from }),
+    Math.min(zoom.length, most),
+  );
+  if (zoom.isHeld) return zoom.length === length ? zoom : { ...zoom, length };
+  const reach = position === "live" ? liveReach : pastReach;
+  const part = (time - (zoom.to - length)) / length;
+  const isAtStart = zoom.to - length <= whole.from && part >= 0 && part <= reach.most;
+  if (zoom.length === length && (isAtStart || (part >= reach.least && part <= reach.most)))
+    return zoom;
+  const wanted = Math.min(time + length * (1 - reach.back), whole.to);
+  const to = Math.max(whole.from + length, wanted);
+  return zoom.length === length && zoom.to === to ? zoom : { length, to, isHeld: false };
+}
+
+/**
+ * Lets the lanes follow the shown moment again, after the user had moved them. This happens when
+ * the user goes back to live, or travels to a moment that is not visible.
+ */
+export function zoomReleased(
+  zoom: Zoom,
+  before: Pick<ClockPicture, "position" | "time">,
+  now: Pick<ClockPicture, "position" | "time">,
+): Zoom {
+  const isBack = before.position === "past" && now.position === "live";
+  const isOutside = now.time < zoom.to - zoom.length || now.time > zoom.to;
+  const hasTravelled = now.position === "past" && now.time !== before.time && isOutside;
+  return zoom.isHeld && (isBack || hasTravelled) ? { ...zoom, isHeld: false } : zoom;
+}
+
+/** Zooms in or out. The time `about` stays at its place. */
+export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
+  const length = Math.max(shortestZoom(zoom), Math.min(mostLength, zoom.length * factor));
+  const part = (zoom.to - about) / zoom.length;
+  return { ...zoom, length, to: about + part * length };
+}
+
+/** Moves the visible part of the tape to `to`, but not beyond the ends of the run. */
+export function zoomedTo(zoom: Zoom, to: Millis, whole: Span): Zoom {
+  const most = Math.max(whole.to, whole.from + zoom.length);
+  return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(most, to)), isHeld: true };
+}
+
+export function spanOf({ length, to }: Zoom): Span {
+  return { from: to - length, to };
+}
+
+/** Converts between times and places on the page. */
+export interface Scale {
+  readonly at: (time: Millis) => number;
+  readonly timeAt: (x: number) => Millis;
+}
+
+export function scaleOf({ from, to }: Span, left: number, right: number): Scale {
+  const length = Math.max(to - from, 1e-6);
+  const width = Math.max(right - left, 1e-6);
+  return {
+    at: (time) => left + ((time - from) / length) * width,
+    timeAt: (x) => from + ((x - left) / width) * length,
+  };
+}
+
+/** Long times are written in minutes and hours, so steps of ten seconds or more divide these evenly. */
+const longSteps = [10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map((each) => each * 1000);
+
+/**
+ * A round time that is not shorter than `least`. Up to ten seconds, it is 1, 2 or 5 times a power
+ * of ten.
+ */
+export function roundStep(least: Millis): Millis {
+  const hour = 3_600_000;
+  if (least > 5000) {
+    return longSteps.find((step) => step >= least) ?? Math.ceil(least / hour) * hour;
+  }
+  const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)));
+  const step = [1, 2, 5, 10].find((each) => each * power >= least) ?? 10;
+  return step * power;
+}
+
+/** The round times to write below the lanes, at least `apart` pixels from each other. */
+export function ticksIn({ from, to }: Span, width: number, apart: number): readonly Millis[] {
+  const step = roundStep(((to - from) * apart) / Math.max(width, 1));
+  const first = Math.ceil(from / step);
+  const count = Math.max(0, Math.min(100, Math.floor(to / step) - first + 1));
+  return Array.from({ length: count }, (_, at) => (first + at) * step);
+}
+
+/** The part of a stretch that lies within the visible time. */
+export interface LanePiece extends Span {
+  readonly what: Stretch["what"];
+  readonly term: number;
+  /** The stretch begins within the visible time. */
+  readonly hasStart: boolean;
+  /** The stretch begins within the visible time, and the one before it had another term. */
+  readonly isNewTerm: boolean;
+}
+
+export function lanePieces(
+  stretches: readonly Stretch[],
+  { from, to }: Span,
+): readonly LanePiece[] {
+  const first = Math.max(
+    0,
+    stretches.findLastIndex((stretch) => stretch.from <= from),
+  );
+  const pieces: LanePiece[] = [];
+  for (let at = first; at < stretches.length; at++) {
+    const stretch = stretches[at];
+    if (stretch === undefined || stretch.from >= to) break;
+    const { what, term } = stretch;
+    const end = stretches[at + 1]?.from ?? to;
+    pieces.push({
+      from: Math.max(from, stretch.from),
+      to: Math.min(to, end),
+      what,
+      term,
+      hasStart: stretch.from > from,
+      isNewTerm: stretch.from > from && stretches[at - 1]?.term !== term,
+    });
+  }
+  return pieces;
+}
+
+export interface TermBand extends Span {
+  readonly term: number;
+}
+
+export function termBands(terms: readonly TermSpan[], { from, to }: Span): readonly TermBand[] {
+  return terms.flatMap((span, at): readonly TermBand[] => {
+    const end = terms[at + 1]?.from ?? to;
+    return span.term === 0 || end <= from || span.from >= to
+      ? []
+      : [{ term: span.term, from: Math.max(from, span.from), to: Math.min(to, end) }];
+  });
+}

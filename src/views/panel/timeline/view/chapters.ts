@@ -1,0 +1,65 @@
+import { timeText } from "../../../wording/index.ts";
+import type { Chapter } from "../../protocol/protocol.ts";
+import { Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import type { RunScene } from "./scene.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+
+const font = "400 10.5px";
+/** The width of the chapter's edge before a name, and of the verdict's sign after it. */
+const edge = 5;
+const signWidth = 12;
+/** With less room than this, a name is left out. */
+const leastName = 24;
+
+/** Shows the tests of a recording above the tape, each with its name and its verdict. */
+export class TapeChapters {
+  readonly element = svg("g", { class: "tape-chapters" });
+  readonly #chapters = new Pool<number, ChapterMark>(this.element, () => new ChapterMark());
+
+  draw(scene: RunScene): void {
+    const { chapters = [], end } = scene.picture.tape;
+    const placed = chapters.map((chapter, at) => {
+      const to = chapter.end?.time ?? chapters[at + 1]?.from ?? end;
+      return [chapter.seq, { chapter, to }] as const;
+    });
+    this.#chapters.draw(placed, (mark, { chapter, to }) => mark.draw(chapter, to, scene));
+  }
+}
+
+class ChapterMark {
+  readonly #title = svg("title");
+  readonly #line = svg("path");
+  readonly #name = svg("text", { class: "tape-chapter-name" });
+  readonly #sign = svg("text", { class: "tape-chapter-sign", "text-anchor": "end" });
+  readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
+
+  draw({ name, from, end }: Chapter, to: number, { scale, shape, say }: RunScene): void {
+    const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
+    const y = shape.chapters;
+    const outcome = end?.outcome ?? null;
+    set(this.element, { class: `tape-chapter${outcome === null ? "" : ` is-${outcome}`}` });
+    set(this.#line, { d: `M${left} ${y + 9}V${y}H${right}` });
+    const hasSign = outcome !== null && right - left > signWidth + 2;
+    tell(this.#sign, hasSign ? (outcome === "passed" ? "✓" : "✗") : "");
+    set(this.#sign, { x: right, y: y + 11 });
+    const room = right - left - edge - (hasSign ? signWidth + 2 : 0);
+    tell(this.#name, fitting(name, room));
+    set(this.#name, { x: left + edge, y: y + 11 });
+    const verdict =
+      outcome === null
+        ? name
+        : outcome === "passed"
+          ? say("{0}: passed", name)
+          : say("{0}: failed", name);
+    tell(this.#title, `${timeText(from, 1)}: ${verdict}`);
+  }
+}
+
+/** Shortens a name until it fits. Its end stays, because it names the part of the lab. */
+function fitting(name: string, room: number): string {
+  if (room < leastName) return "";
+  if (textWidth(name, font) <= room) return name;
+  let length = name.length - 1;
+  while (length > 1 && textWidth(`…${name.slice(-length)}`, font) > room) length--;
+  return `…${name.slice(-length)}`;
+}

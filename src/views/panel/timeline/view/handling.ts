@@ -1,0 +1,259 @@
+import type { Mark, Picture, PrintMark } from "../../protocol/protocol.ts";
+import { markBeside } from "../marks.ts";
+import { shortestZoom, zoomedBy, zoomedTo, type Scale, type Zoom } from "../model.ts";
+import { used } from "../../drawing/view/rove.ts";
+import type { LanesScene, RunScene } from "./scene.ts";
+import type { Send } from "../../drawing/view/view.ts";
+
+interface Tape {
+  readonly scene: () => RunScene | null;
+  readonly lanes: () => LanesScene | null;
+  readonly marks: () => readonly Mark[];
+  readonly markNear: (x: number) => Mark | undefined;
+  readonly printNear: (x: number, y: number) => PrintMark | undefined;
+  readonly zoom: () => Zoom | null;
+  readonly setZoom: (zoom: Zoom) => void;
+  /** The time that the playhead shows. */
+  readonly time: () => number | undefined;
+  /** Called when the pointer has moved the playhead. The host answers later. */
+  readonly moved: () => void;
+}
+
+/** While the user drags the playhead, the host is asked to travel at most 30 times a second. */
+const seekMillis = 1000 / 30;
+/**
+ * The pointer takes an edge of the brush if it is at most `edge` pixels away. A movement of more
+ * than `slack` pixels is a drag and not a click.
+ */
+const [edge, slack] = [5, 3];
+/** How long the playhead stays where the user put it if the host does not answer. */
+const answerMillis = 700;
+
+type Drag =
+  | { readonly kind: "seek"; readonly scale: Scale }
+  | { readonly kind: "brush"; readonly zoom: Zoom; readonly side: "left" | "right" | "both" }
+  | { readonly kind: "none" };
+
+/** Lets the user travel with the pointer, the wheel and the keys. */
+export class TapeHandling {
+  readonly #svg: SVGSVGElement;
+  readonly #send: Send;
+  readonly #tape: Tape;
+  #drag: Drag = { kind: "none" };
+  #start = 0;
+  #hasMoved = false;
+  /** Where the user put the playhead, the real time of that, and the host's clock at that moment. */
+  #put: { readonly time: number; readonly at: number; readonly clock: Picture["clock"] } | null =
+    null;
+  #waiting: ReturnType<typeof setTimeout> | undefined;
+  #asked = 0;
+
+  constructor(element: SVGSVGElement, send: Send, tape: Tape) {
+    this.#svg = element;
+    this.#send = send;
+    this.#tape = tape;
+    element.addEventListener("pointerdown", (event) => this.#down(event));
+    element.addEventListener("pointermove", (event) => this.#move(event));
+    element.addEventListener("pointerup", (event) => this.#up(event));
+    element.addEventListener("pointercancel", () => this.#end());
+    element.addEventListener("wheel", (event) => this.#wheel(event), { passive: false });
+    element.addEventListener("keydown", (event) => this.#key(event));
+  }
+
+  get isDragging(): boolean {
+    return this.#drag.kind !== "none";
+  }
+
+  /** The time at which the user holds the playhead; null if the playhead shows the cluster's time. */
+  timeAt({ clock }: Picture): number | null {
+    const put = this.#put;
+    if (put === null) return null;
+    const isAnswered = this.#drag.kind === "none" && put.clock !== clock;
+    if (isAnswered || (this.#drag.kind === "none" && performance.now() - put.at > answerMillis)) {
+      this.#put = null;
+      return null;
+    }
+    return put.time;
+  }
+
+  #down(event: PointerEvent): void {
+    const scene = this.#tape.scene();
+    if (scene === null || event.button !== 0) return;
+    const { x, y } = this.#point(event);
+    this.#start = x;
+    this.#hasMoved = false;
+    this.#svg.setPointerCapture(event.pointerId);
+    this.#drag = this.#dragAt(scene, x, y);
+    if (this.#drag.kind === "seek" && this.#markAt(scene, x, y) === undefined) this.#seekTo(x);
+  }
+
+  #dragAt({ shape, scale, window }: RunScene, x: number, y: number): Drag {
+    const lanes = this.#tape.lanes();
+    if (lanes !== null && y >= shape.lanes - 6) return { kind: "seek", scale: lanes.scale };
+    const zoom = this.#tape.zoom();
+    const [from, to] = [scale.at(window.from), scale.at(window.to)];
+    const isOnBand = y >= shape.band - 3;
+    if (zoom === null || lanes === null || !isOnBand || x < from - edge || x > to + edge) {
+      return { kind: "seek", scale };
+    }
+    // The playhead stands in front of the brush, so the pointer takes the playhead.
+    const time = this.#tape.time();
+    if (time !== undefined && Math.abs(x - scale.at(time)) <= edge) return { kind: "seek", scale };
+    const isWide = to - from > 4 * edge;
+    const side = isWide && x < from + edge ? "left" : isWide && x > to - edge ? "right" : "both";
+    return { kind: "brush", zoom, side };
+  }
+
+  #move(event: PointerEvent): void {
+    const drag = this.#drag;
+    const scene = this.#tape.scene();
+    const { x, y } = this.#point(event);
+    if (scene === null) return;
+    if (drag.kind === "none") return this.#showCursor(scene, x, y);
+    if (Math.abs(x - this.#start) > slack) this.#hasMoved = true;
+    if (!this.#hasMoved) return;
+    if (drag.kind === "seek") return this.#seekTo(x);
+    const by = scene.scale.timeAt(x) - scene.scale.timeAt(this.#start);
+    this.#tape.setZoom(zoomDragged(drag.zoom, drag.side, by, scene));
+  }
+
+  #up(event: PointerEvent): void {
+    const drag = this.#drag;
+    const scene = this.#tape.scene();
+    const { x, y } = this.#point(event);
+    this.#drag = { kind: "none" };
+    if (scene === null || this.#hasMoved) return this.#end();
+    const mark = this.#markAt(scene, x, y);
+    if (mark !== undefined) this.#send({ kind: "seek", seq: mark.seq });
+    else if (drag.kind === "brush") this.#seekTo(x, scene.scale);
+    this.#end();
+  }
+
+  #end(): void {
+    this.#drag = { kind: "none" };
+  }
+
+  #markAt({ shape }: RunScene, x: number, y: number): Mark | PrintMark | undefined {
+    return y < shape.band - 1 ? this.#tape.markNear(x) : this.#tape.printNear(x, y);
+  }
+
+  #showCursor(scene: RunScene, x: number, y: number): void {
+    const drag = this.#dragAt(scene, x, y);
+    const isOnMark = this.#markAt(scene, x, y) !== undefined;
+    const cursor =
+      drag.kind === "brush"
+        ? drag.side === "both"
+          ? "grab"
+          : "ew-resize"
+        : isOnMark
+          ? "pointer"
+          : "";
+    if (this.#svg.style.cursor !== cursor) this.#svg.style.cursor = cursor;
+  }
+
+  #seekTo(x: number, scale = this.#drag.kind === "seek" ? this.#drag.scale : null): void {
+    const scene = this.#tape.scene();
+    if (scale === null || scene === null) return;
+    const { tape, clock } = scene.picture;
+    const time = Math.max(tape.start, Math.min(tape.end, scale.timeAt(x)));
+    this.#put = { time, at: performance.now(), clock };
+    this.#tape.moved();
+    this.#ask(time);
+  }
+
+  /**
+   * Asks the host to travel. If the last request was sent just before, it waits a little, and then
+   * asks for the newest time only.
+   */
+  #ask(time: number): void {
+    if (this.#waiting !== undefined) clearTimeout(this.#waiting);
+    const left = seekMillis - (performance.now() - this.#asked);
+    this.#waiting = setTimeout(
+      () => {
+        this.#waiting = undefined;
+        this.#asked = performance.now();
+        this.#send({ kind: "seekTime", time });
+      },
+      Math.max(0, left),
+    );
+  }
+
+  #wheel(event: WheelEvent): void {
+    const scene = this.#tape.scene();
+    const zoom = this.#tape.zoom();
+    const lanes = this.#tape.lanes();
+    if (scene === null || zoom === null || lanes === null) return;
+    used(event);
+    const { x, y } = this.#point(event);
+    const isAlong = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
+    if (isAlong) {
+      const turn = event.deltaX === 0 ? event.deltaY : event.deltaX;
+      const by = (turn / Math.max(1, scene.shape.right - scene.shape.left)) * zoom.length;
+      return this.#tape.setZoom(zoomedTo(zoom, zoom.to + by, scene.whole));
+    }
+    const scale = y >= scene.shape.lanes - 6 ? lanes.scale : scene.scale;
+    this.#tape.setZoom(zoomedBy(zoom, Math.exp(event.deltaY / 400), scale.timeAt(x)));
+  }
+
+  #key(event: KeyboardEvent): void {
+    const scene = this.#tape.scene();
+    if (scene === null || event.ctrlKey || event.metaKey || event.altKey) return;
+    const { clock, tape } = scene.picture;
+    switch (event.key) {
+      case "ArrowRight":
+      case "ArrowUp":
+        used(event);
+        if (clock.position === "past") this.#send({ kind: "run", command: "stepForward" });
+        return;
+      case "ArrowLeft":
+      case "ArrowDown":
+        used(event);
+        return this.#send({ kind: "run", command: "stepBack" });
+      case "PageUp":
+        used(event);
+        return this.#toMark(markBeside(this.#tape.marks(), clock.seq, 1));
+      case "PageDown":
+        used(event);
+        return this.#toMark(markBeside(this.#tape.marks(), clock.seq, -1));
+      case "Home":
+        used(event);
+        return this.#send({ kind: "seekTime", time: tape.start });
+      case "End":
+        used(event);
+        return this.#send({ kind: "run", command: "goLive" });
+      case "+":
+      case "=":
+      case "-":
+        used(event);
+        return this.#zoomBy(event.key === "-" ? 1.5 : 1 / 1.5, clock.time);
+      default:
+        return;
+    }
+  }
+
+  #toMark(mark: Mark | undefined): void {
+    if (mark !== undefined) this.#send({ kind: "seek", seq: mark.seq });
+  }
+
+  #zoomBy(factor: number, about: number): void {
+    const zoom = this.#tape.zoom();
+    if (zoom !== null) this.#tape.setZoom(zoomedBy(zoom, factor, about));
+  }
+
+  #point(event: MouseEvent): { readonly x: number; readonly y: number } {
+    const { left, top } = this.#svg.getBoundingClientRect();
+    return { x: event.clientX - left, y: event.clientY - top };
+  }
+}
+
+function zoomDragged(
+  zoom: Zoom,
+  side: "left" | "right" | "both",
+  by: number,
+  { whole }: RunScene,
+): Zoom {
+  if (side === "both") return zoomedTo(zoom, zoom.to + by, whole);
+  const other = side === "left" ? zoom.to : zoom.to - zoom.length;
+  const length = Math.max(shortestZoom(zoom), zoom.length + (side === "left" ? -by : by));
+  return zoomedTo({ ...zoom, length }, side === "left" ? other : other + length, whole);
+}

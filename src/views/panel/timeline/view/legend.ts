@@ -1,0 +1,55 @@
+import { sayIn, type Say } from "../../../wording/index.ts";
+import type { Model } from "../../model.ts";
+import type { MarkKind, Picture } from "../../protocol/protocol.ts";
+import { branchMarks } from "../marks.ts";
+import { html } from "../../drawing/view/html.ts";
+import { markSign } from "./mark-shape.ts";
+import { svg } from "../../drawing/view/svg.ts";
+import { printSign } from "./prints.ts";
+import type { View } from "../../drawing/view/view.ts";
+
+type Meaning = readonly [sign: { readonly className: string; readonly d: string }, text: string];
+
+/** Explains the kinds of marks that the timeline has. */
+export class TapeKey implements View {
+  readonly element = html("div", "tape-key");
+  #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["tape"], "marks">) | null = null;
+
+  draw({ picture, strings }: Model): void {
+    if (picture === null) return;
+    const { runs, tape, printMarks } = picture;
+    const drawn = this.#drawn;
+    if (tape.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks)
+      return;
+    this.#drawn = { marks: tape.marks, runs, printMarks };
+    const say = sayIn(strings);
+    const kinds = new Set([...tape.marks, ...branchMarks(runs, say)].map(({ kind }) => kind));
+    const shown = meanings(say)
+      .filter(([kind]) => kinds.has(kind))
+      .map(([kind, text]): Meaning => [markSign(kind), text]);
+    if (printMarks !== null) shown.push([{ className: "tape-print", d: printSign }, say("print")]);
+    if (shown.map(([, text]) => text).join("") === this.element.textContent) return;
+    this.element.replaceChildren(...shown.map(item));
+  }
+}
+
+function meanings(say: Say): readonly (readonly [MarkKind, string])[] {
+  return [
+    ["election", say("election")],
+    ["leader", say("new leader")],
+    ["submit", say("submit")],
+    ["commit", say("commit")],
+    ["crash", say("crash")],
+    ["restart", say("restart")],
+    ["cut", say("network fault")],
+    ["heal", say("healed")],
+    ["branch", say("branch")],
+    ["violation", say("violation")],
+  ];
+}
+
+function item([{ className, d }, text]: Meaning): HTMLElement {
+  const box = { width: 12, height: 12, viewBox: "-6 -6 12 12", "aria-hidden": "true" };
+  const sign = svg("svg", box, svg("g", { class: className }, svg("path", { d })));
+  return html("span", "legend-item", sign, text);
+}

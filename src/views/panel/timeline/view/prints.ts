@@ -1,0 +1,90 @@
+import { timeText, type Say } from "../../../wording/index.ts";
+import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
+import { move, Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import type { LanesScene, RunScene } from "./scene.ts";
+import { laneY } from "./shape.ts";
+import type { Send } from "../../drawing/view/view.ts";
+
+/** The sign of a print. Its tip points at the print's time. */
+export const printSign = "M0 -2.5l2.6 4.5h-5.2z";
+
+/** How far below the middle of its lane a sign stands, and how near the pointer must come, in pixels. */
+const [below, reach] = [8, 4];
+
+interface Placed {
+  readonly mark: PrintMark;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The prints on the timeline: below the whole run, and below the lane of each node. */
+export class TapePrints {
+  readonly element = svg("g");
+  readonly #inRun = svg("path", { class: "tape-print" });
+  readonly #signs: Pool<number, Sign>;
+  readonly #send: Send;
+  #placed: readonly Placed[] = [];
+  #drawn: { readonly marks: PrintMarks | null; readonly key: string } | null = null;
+  #asked = "";
+
+  constructor(send: Send) {
+    const signs = svg("g");
+    this.#send = send;
+    this.#signs = new Pool(signs, () => new Sign());
+    this.element.append(this.#inRun, signs);
+  }
+
+  /** The mark in a lane at this point. */
+  near(x: number, y: number): PrintMark | undefined {
+    return this.#placed
+      .filter((each) => Math.abs(each.x - x) <= reach && Math.abs(each.y - y) <= reach)
+      .toSorted((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x))[0]?.mark;
+  }
+
+  draw({ picture, shape, whole, scale, say }: RunScene, lanes: LanesScene | null): void {
+    const { printMarks: marks, nodes } = picture;
+    const key = JSON.stringify([shape, whole, lanes?.window, nodes.length]);
+    if (marks === this.#drawn?.marks && key === this.#drawn.key) return;
+    this.#drawn = { marks, key };
+    const top = shape.band + shape.bandHeight + 3;
+    const strokes = marks?.times.map((time) => `M${Math.round(scale.at(time))} ${top}h1v3h-1z`);
+    set(this.#inRun, { d: strokes?.join("") ?? "" });
+    this.#placed = marks === null || lanes === null || shape.isDense ? [] : placed(marks, lanes);
+    this.#signs.draw(
+      this.#placed.map((each) => [each.mark.seq, each] as const),
+      (sign, each) => sign.draw(each, say),
+    );
+    if (marks !== null && lanes !== null) this.#ask(lanes);
+  }
+
+  /** The host sends only the marks that the lanes have room for. */
+  #ask({ window: { from, to } }: LanesScene): void {
+    if (this.#asked === `${from} ${to}`) return;
+    this.#asked = `${from} ${to}`;
+    this.#send({ kind: "lookAtLanes", from, to });
+  }
+}
+
+function placed({ inLanes }: PrintMarks, { picture, shape, window, scale }: LanesScene): Placed[] {
+  return inLanes.flatMap((mark) => {
+    const place = picture.nodes.findIndex(({ id }) => id === mark.node);
+    if (place === -1 || mark.time < window.from || mark.time > window.to) return [];
+    return [{ mark, x: scale.at(mark.time), y: laneY(shape, place) + below }];
+  });
+}
+
+class Sign {
+  readonly element = svg("g", { class: "tape-print" });
+  readonly #title = svg("title");
+
+  constructor() {
+    const area = { class: "head-area", x: -reach, y: -reach, width: 2 * reach, height: 2 * reach };
+    this.element.append(this.#title, svg("rect", area), svg("path", { d: printSign }));
+  }
+
+  draw({ mark: { time, text, count }, x, y }: Placed, say: Say): void {
+    move(this.element, x, y);
+    const all = count === 1 ? text : say("{0} (and {1} more)", text, count - 1);
+    tell(this.#title, `${timeText(time)}: ${all}`);
+  }
+}

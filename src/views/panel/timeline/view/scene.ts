@@ -1,0 +1,25 @@
+import type { Millis } from "../../../../raft/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import type { Picture } from "../../protocol/protocol.ts";
+import type { Scale, Span } from "../model.ts";
+import type { TapeShape } from "./shape.ts";
+
+/** All that is needed to draw the whole run. */
+export interface RunScene {
+  readonly picture: Picture;
+  readonly shape: TapeShape;
+  readonly whole: Span;
+  readonly window: Span;
+  readonly scale: Scale;
+  readonly say: Say;
+}
+
+/** All that is needed to draw the part of the run within the brush. */
+export interface LanesScene {
+  readonly picture: Picture;
+  readonly shape: TapeShape;
+  readonly window: Span;
+  readonly scale: Scale;
+  /** The times to write below the lanes. If they are left out, round times are written. */
+  readonly ticks?: { readonly times: readonly Millis[]; readonly step: Millis };
+}

@@ -1,0 +1,231 @@
+import { isGoingOn, type Mark, type Picture } from "../../protocol/protocol.ts";
+import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
+import { termBands, type TermBand } from "../model.ts";
+import { timeText } from "../../../wording/index.ts";
+import { markSign } from "./mark-shape.ts";
+import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { TapeChapters } from "./chapters.ts";
+import type { RunScene } from "./scene.ts";
+import type { TapeShape } from "./shape.ts";
+import { textSize } from "../../drawing/view/text-size.ts";
+
+/** The least distance between two marks, in pixels. */
+const markGap = 13;
+
+/**
+ * The upper tape. It shows the whole run: its terms, what happened, and which part of it the lanes
+ * show.
+ */
+export class TapeRun {
+  readonly element = svg("g");
+  readonly #caption = svg("text", { class: "tape-caption", "text-anchor": "end" });
+  /** The time at which the kept part of the run begins, if earlier events were dropped. */
+  readonly #start = svg("text", { class: "tape-caption mono" });
+  readonly #forgotten = svg("title");
+  readonly #beginning = svg("g", {}, this.#forgotten, this.#start);
+  readonly #track = svg("rect", { class: "tape-track", rx: 1.5 });
+  readonly #bands: Pool<string, BandMark>;
+  readonly #marks: Pool<string, MarkSign>;
+  readonly #chapters = new TapeChapters();
+  readonly #veil = svg("rect", { class: "tape-veil" });
+  readonly #brush = svg("rect", { class: "tape-brush", rx: 2 });
+  readonly #funnel = svg("path", { class: "tape-funnel" });
+  readonly #playhead = svg("path", { class: "tape-playhead" });
+  readonly #knob = svg("circle", { class: "tape-knob", r: 4 });
+  readonly #ends = [
+    svg("text", { class: "tape-tick mono" }),
+    svg("text", { class: "tape-tick mono", "text-anchor": "end" }),
+  ] as const;
+  readonly #now = svg("text", { class: "tape-now mono", "text-anchor": "middle" });
+  #endText = "";
+  #shown: readonly PlacedMark[] = [];
+  #thinnedFrom: Pick<Picture, "runs"> & { readonly marks: readonly Mark[]; readonly key: string } =
+    {
+      marks: [],
+      runs: [],
+      key: "",
+    };
+
+  constructor() {
+    const [bands, marks] = [svg("g"), svg("g")];
+    this.#bands = new Pool(bands, () => new BandMark());
+    this.#marks = new Pool(marks, () => new MarkSign());
+    this.element.append(
+      this.#chapters.element,
+      this.#caption,
+      this.#beginning,
+      this.#track,
+      bands,
+      this.#veil,
+      marks,
+      this.#funnel,
+      this.#brush,
+    );
+    this.element.append(this.#playhead, this.#knob, ...this.#ends, this.#now);
+  }
+
+  /** The marks for which there was room. */
+  get marks(): readonly Mark[] {
+    return this.#shown.map(({ mark }) => mark);
+  }
+
+  markNear(x: number): Mark | undefined {
+    return this.#shown.find((placed) => Math.abs(placed.x - x) <= markGap / 2)?.mark;
+  }
+
+  draw(scene: RunScene): void {
+    const { picture, shape, whole, window, scale, say } = scene;
+    const { left, right, band, bandHeight, isNarrow } = shape;
+    tell(this.#caption, isNarrow ? "" : say("run"));
+    set(this.#caption, { x: left - 8, y: band + 11.5 });
+    this.#drawForgotten(scene);
+    this.#chapters.draw(scene);
+    // While the run is live, the newest term goes beyond its end, where the veil hides it.
+    const isLive = picture.clock.position === "live";
+    const end = isLive ? whole.to : Math.min(whole.to, picture.tape.end);
+    const all = termBands(picture.tape.terms, { from: whole.from, to: end });
+    // Each test of a recording starts again at term 0, so a term alone is not a unique key.
+    const bands = all.map((each) => [`${each.term} ${each.from}`, each] as const);
+    set(this.#track, { x: left, y: band, width: right - left, height: bandHeight });
+    this.#bands.draw(bands, (mark, each) => mark.draw(each, scene));
+    this.#thin(scene);
+    const signs = this.#shown.map(
+      (placed) => [`${placed.mark.seq} ${placed.mark.kind}`, placed] as const,
+    );
+    this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, shape));
+    const [from, to] = [clamp(scale.at(window.from), shape), clamp(scale.at(window.to), shape)];
+    set(this.#brush, {
+      x: from,
+      y: band - 2,
+      width: Math.max(to - from, 4),
+      height: bandHeight + 4,
+    });
+    const foot = band + bandHeight + 2;
+    set(this.#funnel, {
+      d: isNarrow ? "" : `M${from} ${foot}L${left} ${foot + 9}M${to} ${foot}L${right} ${foot + 9}`,
+    });
+    this.#drawEnds(scene);
+  }
+
+  #drawForgotten({ picture, shape, say }: RunScene): void {
+    const { start, forgotten } = picture.tape;
+    show(this.#beginning, forgotten > 0);
+    if (forgotten === 0) return;
+    tell(this.#start, `…${timeText(start, 1000)}`);
+    const place = shape.isNarrow
+      ? { x: shape.left, y: shape.height - 3, "text-anchor": "start" }
+      : { x: shape.left - 8, y: shape.marks, "text-anchor": "end" };
+    set(this.#start, place);
+    textSize(this.#start, 10);
+    tell(this.#forgotten, say("The {0} events before this time are no longer kept.", forgotten));
+  }
+
+  /**
+   * It takes time to choose from all marks, so this is done only if the marks or their places have
+   * changed.
+   */
+  #thin({ picture, shape, scale, whole, say }: RunScene): void {
+    const { left, right } = shape;
+    const { runs, tape } = picture;
+    const { marks } = tape;
+    const bookmarks = picture.bookmarks.map(({ time }) => time);
+    const key = `${whole.from} ${whole.to} ${left} ${right} ${bookmarks.join(" ")}`;
+    const before = this.#thinnedFrom;
+    if (marks === before.marks && runs === before.runs && key === before.key) return;
+    this.#thinnedFrom = { marks, runs, key };
+    const all = [...marks, ...branchMarks(runs, say)];
+    this.#shown = thinned(all, scale.at, { left, right, apart: markGap, bookmarks });
+  }
+
+  /** Draws what moves with the time. */
+  tick({ picture, shape, scale }: RunScene, time: number): void {
+    const { band, bandHeight, right, isNarrow } = shape;
+    const x = clamp(scale.at(time), shape);
+    // If the panel is live, the future is unknown, so the veil hides it. In the past, the veil only
+    // makes it paler.
+    const isLive = picture.clock.position === "live";
+    const end = isLive ? right + 1 : clamp(scale.at(picture.tape.end), shape);
+    set(this.#veil, {
+      class: `tape-veil${isLive ? " is-unknown" : ""}`,
+      x,
+      y: band - 1,
+      width: Math.max(0, end - x),
+      height: bandHeight + 2,
+    });
+    set(this.#playhead, { d: `M0 ${band - (isNarrow ? 15 : 3)}V${band + bandHeight + 3}` });
+    move(this.#playhead, x, 0);
+    show(this.#knob, isNarrow);
+    move(this.#knob, x, band + bandHeight + 4);
+    show(this.#now, isNarrow);
+    if (!isNarrow) return;
+    const text = timeText(time, picture.clock.runs ? 100 : 10);
+    tell(this.#now, text);
+    // The text stands between the times at both ends. The later one of these is the longer.
+    const aside = 24 + (this.#endText.length + text.length / 2) * 6.7;
+    set(this.#now, { x: Math.max(aside, Math.min(shape.width - aside, x)), y: shape.height - 3 });
+  }
+
+  #drawEnds({ picture, shape, whole }: RunScene): void {
+    const [start, end] = this.#ends;
+    show(start, shape.isNarrow && picture.tape.forgotten === 0);
+    show(end, shape.isNarrow);
+    if (!shape.isNarrow) return;
+    const exactness = (whole.to - whole.from) / 10;
+    tell(start, timeText(whole.from, exactness));
+    set(start, { x: shape.left, y: shape.height - 3 });
+    const last = isGoingOn(picture.source) ? whole.to : picture.tape.end;
+    this.#endText = timeText(last, exactness);
+    tell(end, this.#endText);
+    set(end, { x: shape.right, y: shape.height - 3 });
+  }
+}
+
+function clamp(x: number, { left, right }: TapeShape): number {
+  return Math.max(left, Math.min(right, x));
+}
+
+/** A term on the tape, with its number. */
+class BandMark {
+  readonly element = svg("g");
+  readonly #box = svg("rect", { class: "tape-band", rx: 1.5 });
+  readonly #text = svg("text", { class: "tape-term mono" });
+
+  constructor() {
+    this.element.append(this.#box, this.#text);
+  }
+
+  draw({ term, from, to }: TermBand, { scale, shape, say, picture }: RunScene): void {
+    const x = scale.at(from);
+    const width = Math.max(0.5, scale.at(to) - x - 1.5);
+    this.element.style.setProperty("--term", termColour(term));
+    set(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
+    const room = scale.at(Math.min(to, picture.tape.end)) - x;
+    const long = say("term {0}", term);
+    const text = room > long.length * 6.4 + 10 ? long : `t${term}`;
+    tell(this.#text, room > text.length * 6.4 + 8 ? text : "");
+    set(this.#text, { x: x + 5, y: shape.band + shape.bandHeight / 2 + 3.8 });
+  }
+}
+
+/** An event, as a sign above the tape. */
+class MarkSign {
+  readonly element = svg("g");
+  readonly #area = svg("rect", { class: "head-area", x: -7, y: -8, width: 14, height: 16 });
+  readonly #shape = svg("path");
+  readonly #title = svg("title");
+  #drawn: Mark | null = null;
+
+  constructor() {
+    this.element.append(this.#title, this.#area, this.#shape);
+  }
+
+  draw(mark: Mark, x: number, shape: TapeShape): void {
+    move(this.element, x, shape.marks - 3);
+    if (mark === this.#drawn) return;
+    this.#drawn = mark;
+    const { className, d } = markSign(mark.kind);
+    set(this.element, { class: className });
+    set(this.#shape, { d });
+    tell(this.#title, `${timeText(mark.time, 1)}: ${mark.text}`);
+  }
+}

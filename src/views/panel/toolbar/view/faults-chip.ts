@@ -1,0 +1,29 @@
+import { html, type TemplateResult } from "lit";
+import type { Say } from "../../../wording/index.ts";
+import { faultsText } from "../../cluster/link-look.ts";
+import { isLive, type Picture } from "../../protocol/protocol.ts";
+import type { Surroundings } from "../../drawing/view/view.ts";
+
+const heal = { command: "healEverything", key: "Shift+H" } as const;
+
+/** A button that says what is broken in the network now. A click heals all of it. */
+export function faultsChip(
+  picture: Picture,
+  say: Say,
+  { send }: Surroundings,
+): readonly TemplateResult[] {
+  const text = faultsText(picture, say);
+  if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];
+  const { command, key } = heal;
+  return [
+    html`<button
+      class="chip heal"
+      data-command=${command}
+      title=${`${say("Heal Everything")} (${key})`}
+      @click=${() => send({ kind: "run", command })}
+    >
+      <i class="codicon codicon-debug-disconnect" aria-hidden="true"></i>${text} ·
+      <b>${say("Heal Everything")}</b>
+    </button>`,
+  ];
+}

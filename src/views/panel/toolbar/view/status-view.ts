@@ -1,0 +1,202 @@
+import { unreachable } from "../../../../raft/index.ts";
+import { html as template, render, type TemplateResult } from "lit";
+import { seedOf } from "../../../../trace/index.ts";
+import type { Model } from "../../model.ts";
+import { faultsText } from "../../cluster/link-look.ts";
+import {
+  isGoingOn,
+  isOfOwnNodes,
+  type FindingLine,
+  type Picture,
+} from "../../protocol/protocol.ts";
+import {
+  causeAbove,
+  happenedNow,
+  sentenceOf,
+  sentenceText,
+  type Piece,
+} from "../../cluster/sentence.ts";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { faultsChip } from "./faults-chip.ts";
+import { html } from "../../drawing/view/html.ts";
+import { ownNodesHead } from "../../heads/view/own-nodes-head.ts";
+import { keepForButton } from "../../drawing/view/rove.ts";
+import { runsHead } from "../../heads/view/runs-head.ts";
+import { recordingHead, runHead } from "../../heads/view/run-head.ts";
+import { scenarioHead } from "../../heads/view/scenario-head.ts";
+import { simulationHead } from "../../heads/view/simulation-head.ts";
+import { termColour } from "../../drawing/view/svg.ts";
+import type { Surroundings, View } from "../../drawing/view/view.ts";
+
+/** A screen reader gets a new text at most this often. */
+const tellMillis = 1500;
+
+/** The sentence about the cluster's state now, and the name of the run. */
+export class StatusView implements View {
+  readonly element = html("header", "status");
+  readonly #shown = html("div", "status-line");
+  /**
+   * The text that is read aloud. It changes if something important happens, not with each committed
+   * entry.
+   */
+  readonly #spoken = html("div", "visually-hidden");
+  readonly #surroundings: Surroundings;
+  #drawn = "";
+  #told = "";
+  #isWaiting = false;
+  #wasAsking = false;
+
+  constructor(surroundings: Surroundings) {
+    this.#surroundings = surroundings;
+    this.#spoken.setAttribute("role", "status");
+    this.#spoken.setAttribute("aria-live", "polite");
+    this.element.append(this.#shown, this.#spoken);
+    this.element.addEventListener("keydown", keepForButton);
+  }
+
+  draw({ picture, strings, refusal }: Model): void {
+    if (picture === null) return;
+    const say = sayIn(strings);
+    const { source, clock, findings, reason, runs, prediction } = picture;
+    // The sentence about the cluster may answer a lesson's question.
+    const isAsking = prediction?.kind === "asked" && source.lesson !== undefined;
+    const pieces: readonly Piece[] = isAsking
+      ? [{ kind: "muted", text: say("The run waits for your guess.") }]
+      : sentenceOf(picture, say);
+    const event = isAsking ? null : happenedNow(picture, pieces);
+    const why = reason?.why.map(({ text }) => text) ?? [];
+    const faults = faultsText(picture, say);
+    const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
+    const seen = [pieces, ...parts, prediction, clock.seq === clock.count];
+    const key = JSON.stringify(seen);
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    render(
+      template`${runsHead(runs, say, this.#surroundings)} ${this.#head(picture, say)}
+        <p class="say">${pieces.map(pieceOf)}</p>
+        <div class="chips">${this.#chips(picture, say)}</div>
+        ${event === null ? null : template`<p class="status-event">${event}</p>`}
+        ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}`,
+      this.#shown,
+    );
+    if (isAsking && !this.#wasAsking) this.#focusQuestion();
+    this.#wasAsking = isAsking;
+    const happened = [causeAbove(source), event].flatMap((text) => (text ? [`${text}.`] : []));
+    this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
+  }
+
+  /** No button gets the focus: it would look like the favoured one, and a key might press it by accident. */
+  #focusQuestion(): void {
+    if (!document.hasFocus()) return;
+    this.#shown.querySelector<HTMLElement>(".prediction")?.focus({ preventScroll: true });
+  }
+
+  /** Describes the run, unless it is the user's own cluster. */
+  #head(picture: Picture, say: Say): TemplateResult | null {
+    const { source, runs } = picture;
+    const { about, file, lesson, verdict, hasControl } = source;
+    if (file !== undefined) return runHead(source, file, say, this.#surroundings);
+    if (about?.kind === "ownNodes") return ownNodesHead(source, about, say, this.#surroundings);
+    if (lesson !== undefined) return scenarioHead(picture, lesson, say, this.#surroundings);
+    if (verdict !== undefined) return recordingHead(source, verdict, say, this.#surroundings);
+    const seed = hasControl ? seedOf(source.about) : null;
+    return seed === null ? null : simulationHead(source, seed, runs, say, this.#surroundings);
+  }
+
+  #speak(text: string): void {
+    if (text === this.#told) return;
+    this.#told = text;
+    if (this.#isWaiting) return;
+    this.#isWaiting = true;
+    setTimeout(() => {
+      this.#isWaiting = false;
+      this.#spoken.textContent = this.#told;
+    }, tellMillis);
+  }
+
+  #chips(picture: Picture, say: Say): readonly TemplateResult[] {
+    const { source, clock, findings } = picture;
+    const certain = findings.filter(({ isHint }) => isHint !== true);
+    const isLikely = certain.length === 0;
+    const counted = isLikely ? findings : certain;
+    const count = counted.length;
+    const [first] = counted;
+    const isPast = clock.position === "past";
+    return [
+      isPast ? this.#pastChip(source, say) : sourceChip(source, say),
+      ...faultsChip(picture, say, this.#surroundings),
+      first === undefined
+        ? quietChip(picture, say)
+        : template`<button class="chip violation" title=${say("Go to the first violation")} @click=${() => this.#goTo(first)}>
+            <i class="codicon codicon-error" aria-hidden="true"></i>${
+              isLikely
+                ? count === 1
+                  ? say("1 hint")
+                  : say("{0} hints", count)
+                : count === 1
+                  ? say("1 violation")
+                  : say("{0} violations", count)
+            }</button>`,
+    ];
+  }
+
+  /**
+   * Says that the panel shows the past, and leads back to live. A simulation has no present, so it
+   * is called simulated.
+   */
+  #pastChip(source: Picture["source"], say: Say): TemplateResult {
+    const isSimulated = source.lesson !== undefined || source.isGuided;
+    const icon = isSimulated ? "beaker" : "history";
+    return template`<button class="chip past" @click=${() => this.#surroundings.send({ kind: "run", command: "goLive" })}>
+      <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${isSimulated ? say("Simulated") : say("Past")} ·
+      <b>${isGoingOn(source) ? say("Return to live") : say("Go to the end")}</b>
+    </button>`;
+  }
+
+  #goTo({ seq, check }: FindingLine): void {
+    this.#surroundings.select({ kind: "finding", seq, check });
+    this.#surroundings.send({ kind: "seek", seq });
+  }
+}
+
+function chip(icon: string, text: string, look = "chip"): TemplateResult {
+  return template`<span class=${look}><i class="codicon codicon-${icon}" aria-hidden="true"></i>${text}</span>`;
+}
+
+/** Says that there is no finding. That is no good news while no node is known to have a term. */
+function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
+  if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
+    return chip("question", say("nothing to judge yet"));
+  }
+  return chip("check", source.isObserved ? say("no findings") : say("checks pass"));
+}
+
+function sourceChip(source: Picture["source"], say: Say): TemplateResult {
+  if (source.file !== undefined) return chip("archive", say("Saved run"));
+  if (source.hasControl) {
+    if (source.state === "running") return chip("broadcast", say("Live"));
+    return source.state === "paused"
+      ? chip("debug-pause", say("Paused"), "chip strong")
+      : chip("debug-stop", say("Stopped"), "chip strong");
+  }
+  if (!source.isObserved) return chip("beaker", say("Simulated"));
+  return isGoingOn(source) ? chip("record", say("Recording")) : chip("archive", say("Recorded"));
+}
+
+function pieceOf(piece: Piece): TemplateResult {
+  switch (piece.kind) {
+    case "strong":
+      return template`<b>${piece.text}</b> `;
+    case "plain":
+      return template`${piece.text} `;
+    case "muted":
+      return template`<span class="muted">${piece.text}</span> `;
+    case "term": {
+      const term = html("span", "term-chip", `t${piece.term}`);
+      term.style.setProperty("--term", termColour(piece.term));
+      return template`${term} `;
+    }
+    default:
+      return unreachable(piece);
+  }
+}

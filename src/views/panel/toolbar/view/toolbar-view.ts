@@ -1,0 +1,177 @@
+import { html as template, nothing, render, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { Model } from "../../model.ts";
+import type { Picture } from "../../protocol/protocol.ts";
+import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
+import { sayIn, timeText, type Say } from "../../../wording/index.ts";
+import { html } from "../../drawing/view/html.ts";
+import { used } from "../../drawing/view/rove.ts";
+import { say as tell } from "../../drawing/view/svg.ts";
+import type { Surroundings, View } from "../../drawing/view/view.ts";
+
+/** The commands of the usual lab as buttons, and all others in a menu. */
+export class ToolbarView implements View {
+  readonly element = html("div", "toolbar");
+  readonly #send: Surroundings["send"];
+  readonly #select: Surroundings["select"];
+  readonly #now = html("b");
+  readonly #place = html("span");
+  #width = 0;
+  #model: Model | null = null;
+  #drawn = "";
+  #isMenuOpen = false;
+
+  constructor({ send, select }: Surroundings) {
+    this.#send = send;
+    this.#select = select;
+    this.element.setAttribute("role", "toolbar");
+    this.element.addEventListener("keydown", (event) => this.#key(event));
+    this.element.addEventListener("focusout", ({ relatedTarget }) => {
+      const isInside = relatedTarget instanceof Node && this.element.contains(relatedTarget);
+      // The focus also leaves a button that is being removed, and a drawing cannot begin within another.
+      if (!isInside && this.#isMenuOpen) queueMicrotask(() => this.#showMenu(false));
+    });
+  }
+
+  resize(width: number): void {
+    if (width === this.#width) return;
+    this.#width = width;
+    this.#drawTools();
+    if (this.#isMenuOpen) this.#showMenu(true);
+  }
+
+  draw(model: Model, time: number): void {
+    const { picture } = model;
+    if (picture === null) return;
+    if (model !== this.#model) {
+      this.#model = model;
+      this.#drawTools();
+    }
+    this.#drawClock(picture, time, sayIn(model.strings));
+  }
+
+  #drawTools(): void {
+    if (this.#model?.picture == null) return;
+    const { picture, selection, strings } = this.#model;
+    const say = sayIn(strings);
+    const selected = selection?.kind === "node" ? selection.node : undefined;
+    const node = picture.nodes.find(({ id }) => id === selected);
+    const { buttons, menu } = toolbarOf(picture, node, this.#width, say);
+    const hasRules = selection?.kind === "rules";
+    const key = JSON.stringify([buttons, menu, this.#isMenuOpen, hasRules]);
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    this.element.setAttribute("aria-label", say("Cluster"));
+    render(
+      template`${buttons.map((tools) => this.#buttons(tools))}
+        <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
+          aria-haspopup="menu" aria-expanded=${String(this.#isMenuOpen)} @click=${() => this.#toggleMenu()}>
+          <i class="codicon codicon-ellipsis" aria-hidden="true"></i>
+        </button>
+        <div class="menu" role="menu" aria-label=${say("More Actions…")} ?hidden=${!this.#isMenuOpen}>
+          ${menu.map((tools) => template`<div role="group">${repeat(tools, commandOf, (tool) => this.#item(tool))}</div>`)}
+          <div role="group">${this.#rulesItem(hasRules, say)}</div>
+        </div>
+        <span class="clock mono">${this.#now}${this.#place}</span>`,
+      this.element,
+    );
+  }
+
+  /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
+  #drawClock({ clock }: Picture, time: number, say: Say): void {
+    tell(this.#now, timeText(time, clock.runs ? 100 : 1));
+    tell(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
+  }
+
+  #buttons(tools: Toolbar["buttons"][number]): TemplateResult {
+    const buttons = repeat(tools, commandOf, (tool) => this.#button(tool, tool.words));
+    return template`<span class="tools">${buttons}</span>`;
+  }
+
+  #button(tool: Tool, words: string): TemplateResult {
+    const title = tool.key === "" ? tool.title : `${tool.title} (${tool.key})`;
+    const label = title.includes(words) ? title : `${words}, ${title}`;
+    return template`<button class=${words === "" ? "tool" : "tool wordy"}
+      data-command=${tool.command} title=${title} aria-label=${label} ?disabled=${!tool.isEnabled}
+      @click=${() => this.#run(tool)}
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${words === "" ? nothing : template`<span>${words}</span>`}</button>`;
+  }
+
+  #item(tool: Tool): TemplateResult {
+    return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
+      ?disabled=${!tool.isEnabled} @click=${() => this.#run(tool)}
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}<kbd>${tool.key}</kbd></button>`;
+  }
+
+  /** Opens the list of rules in the inspector. The page does that without the host. */
+  #rulesItem(isOpen: boolean, say: Say): TemplateResult {
+    const toggle = () => {
+      this.#leaveMenu();
+      this.#select(isOpen ? null : { kind: "rules" });
+    };
+    return template`<button class="item" role="menuitemcheckbox" tabindex="-1" data-rules
+      aria-checked=${String(isOpen)} @click=${toggle}
+    ><i class=${`codicon codicon-${isOpen ? "check" : "law"}`} aria-hidden="true"></i>${say("Rules of Figure 2")}</button>`;
+  }
+
+  #run({ command, node, isAgain }: Tool): void {
+    this.#leaveMenu();
+    this.#send({
+      kind: "run",
+      command,
+      ...(node === undefined ? {} : { node }),
+      ...(isAgain && { isAgain }),
+    });
+  }
+
+  #toggleMenu(): void {
+    this.#showMenu(!this.#isMenuOpen);
+    if (this.#isMenuOpen) this.#enabled(".item")[0]?.focus();
+  }
+
+  #showMenu(isOpen: boolean): void {
+    this.#isMenuOpen = isOpen;
+    const button = this.#enabled(".more")[0]?.getBoundingClientRect();
+    this.element.style.setProperty("--menu-top", `${button?.bottom ?? 0}px`);
+    this.element.style.setProperty("--menu-end", `${button?.right ?? 0}px`);
+    this.#drawTools();
+  }
+
+  /** Closes the menu. Its button gets the focus, which would otherwise be lost with the menu. */
+  #leaveMenu(): void {
+    if (!this.#isMenuOpen) return;
+    this.#enabled(".more")[0]?.focus();
+    this.#showMenu(false);
+  }
+
+  #enabled(selector: string): readonly HTMLElement[] {
+    return [...this.element.querySelectorAll<HTMLElement>(`${selector}:enabled`)];
+  }
+
+  /** The space bar and the Enter key press a button. VS Code must not use them too. */
+  #key(event: KeyboardEvent): void {
+    const { key, target } = event;
+    if (key === " " || key === "Enter") return event.stopPropagation();
+    if (key === "Escape" && this.#isMenuOpen) {
+      used(event);
+      return this.#leaveMenu();
+    }
+    if (key === "ArrowDown" && !this.#isMenuOpen && target === this.#enabled(".more")[0]) {
+      used(event);
+      return this.#toggleMenu();
+    }
+    const [before, after] = this.#isMenuOpen
+      ? ["ArrowUp", "ArrowDown"]
+      : ["ArrowLeft", "ArrowRight"];
+    const all = this.#enabled(this.#isMenuOpen ? ".item" : ".tool");
+    const at = all.findIndex((each) => each === target);
+    const next = { [before]: at - 1, [after]: (at + 1) % all.length, Home: 0, End: -1 }[key];
+    if (next === undefined) return;
+    used(event);
+    all.at(next)?.focus();
+  }
+}
+
+function commandOf({ command }: Tool): string {
+  return command;
+}

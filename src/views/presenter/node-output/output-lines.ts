@@ -1,0 +1,151 @@
+import { Account, type AccountLine } from "../../../run/node-output/index.ts";
+import type { Member } from "../../../cluster/index.ts";
+import type { History } from "../../../run/history/index.ts";
+import type { FollowedLine } from "../../node-output/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import type { Moment, TraceEvent } from "../../../trace/index.ts";
+
+/** How many events are read before the clock is checked again. */
+const pieceSize = 128;
+
+/** How many lines are kept, or up to a tenth more. Older lines are only in the files. */
+const defaultKeep = 20_000;
+
+/** The events that a terminal of the node would show. */
+const ofProcess: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "printed",
+  "appeared",
+  "crashed",
+  "failed",
+]);
+
+export interface FollowLinesOptions {
+  readonly keep?: number;
+  /** True if the nodes are processes. Our lines between theirs would look like their own. */
+  readonly hasOwnLines?: boolean;
+}
+
+/** The accounts of all nodes of one run, read from its trace. All lines are in the order of time. */
+export class FollowLines {
+  readonly #history: History;
+  readonly #members: readonly Member[];
+  readonly #keep: number;
+  readonly #hasOwnLines: boolean;
+  #accounts = new Map<NodeId, Account>();
+  #lines: FollowedLine[] = [];
+  /** How many events have been read. */
+  #read = 0;
+  /** The number of the next line. */
+  #end = 0;
+
+  /** `members` are the members of the cluster before its first event. */
+  constructor(
+    history: History,
+    members: readonly Member[],
+    { keep = defaultKeep, hasOwnLines = false }: FollowLinesOptions = {},
+  ) {
+    this.#hasOwnLines = hasOwnLines;
+    this.#history = history;
+    this.#members = members;
+    this.#keep = keep;
+    this.#begin(members);
+  }
+
+  /** The number of the first line that is kept. */
+  get start(): number {
+    return this.#end - this.#lines.length;
+  }
+
+  /** The number that the next line will get. */
+  get end(): number {
+    return this.#end;
+  }
+
+  /** Reads the events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  read(isLate: () => boolean, horizon = Infinity): boolean {
+    const history = this.#history;
+    const end = Math.min(history.count, horizon);
+    while (this.#read < end) {
+      if (history.start.seq > this.#read) this.#skipTo(history.start.seq);
+      const events = history.events(this.#read, Math.min(this.#read + pieceSize, end));
+      for (const event of events) this.#take(event);
+      this.#read += events.length;
+      if (isLate()) break;
+    }
+    return this.#read >= end;
+  }
+
+  /** The lines with the numbers from `from` to `to - 1`. Lines that are no longer kept are left out. */
+  between(from: number, to: number): readonly FollowedLine[] {
+    const { start } = this;
+    return this.#lines.slice(Math.max(0, from - start), Math.max(0, to - start));
+  }
+
+  /**
+   * The last line of each node before the line `at`, if it is kept. These lines show what each node
+   * was. A line about a lost request does not show that, because it may come after a crash. So it
+   * is skipped.
+   */
+  lastBefore(at: number): readonly FollowedLine[] {
+    const wanted = new Set(this.#accounts.keys());
+    const found: FollowedLine[] = [];
+    for (let place = at - this.start - 1; place >= 0 && wanted.size > 0; place--) {
+      const line = this.#lines[place];
+      if (line !== undefined && line.sign !== "lost" && wanted.delete(line.node)) found.push(line);
+    }
+    return found;
+  }
+
+  /** The number of the first line about an event after the moment `seq`. */
+  after(seq: number): number {
+    let [low, high] = [0, this.#lines.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.#lines[middle]?.seq ?? Infinity) >= seq) high = middle;
+      else low = middle + 1;
+    }
+    return this.start + low;
+  }
+
+  #begin(members: readonly Member[], moment?: Moment): void {
+    const accounts = members.map(({ id }): [NodeId, Account] => {
+      const node = moment?.view.nodes.get(id);
+      const known = moment && node && { term: node.currentTerm, role: node.role, moment };
+      return [id, new Account(id, members, known)];
+    });
+    this.#accounts = new Map(accounts);
+  }
+
+  /**
+   * Skips events that the history has dropped before they were read. The accounts continue from
+   * the state at `seq`.
+   */
+  #skipTo(seq: number): void {
+    this.#begin(this.#history.membersAt(seq, this.#members), this.#history.moment(seq));
+    this.#read = seq;
+  }
+
+  #take(event: TraceEvent): void {
+    if (event.kind === "testBegan") this.#accounts.clear();
+    if (event.kind === "appeared" && !this.#accounts.has(event.node)) {
+      const members = this.#history.membersAt(event.seq + 1, this.#members);
+      this.#accounts.set(event.node, new Account(event.node, members));
+    }
+    if (event.node !== null) {
+      const told = this.#accounts.get(event.node)?.tell(event) ?? [];
+      const isShown = !this.#hasOwnLines || ofProcess.has(event.kind);
+      return isShown ? this.#keepAll(told) : undefined;
+    }
+    if (event.kind !== "nodeAdded") return;
+    const { member: id, name, address } = event;
+    const newcomer = { id, name, address };
+    const members = this.#history.membersAt(event.seq + 1, this.#members);
+    for (const account of this.#accounts.values()) account.know(newcomer);
+    this.#accounts.set(id, new Account(id, members));
+  }
+
+  #keepAll(told: readonly AccountLine[]): void {
+    for (const line of told) this.#lines.push({ ...line, at: this.#end++ });
+    if (this.#lines.length > this.#keep * 1.1) this.#lines = this.#lines.slice(-this.#keep);
+  }
+}

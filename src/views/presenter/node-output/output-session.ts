@@ -1,0 +1,150 @@
+import type { Member } from "../../../cluster/index.ts";
+import type { History, Moment } from "../../../run/history/index.ts";
+import type {
+  FollowedNode,
+  FollowRequest,
+  FollowUpdate,
+  Strings,
+  Surroundings,
+} from "../../node-output/index.ts";
+import { paperTiming } from "../../../raft/index.ts";
+import { FollowLines, type FollowLinesOptions } from "./output-lines.ts";
+
+export interface FollowOptions extends Pick<FollowLinesOptions, "hasOwnLines"> {
+  readonly history: History;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  readonly hasFiles: boolean;
+  /** Translations of the page's own texts. */
+  readonly strings?: Strings;
+}
+
+/** The moment that the panel shows. */
+export interface PanelMoment {
+  readonly seq: number;
+  readonly isPast: boolean;
+}
+
+/**
+ * The page gets `usually` lines at once. New lines are added until it has `most` lines; then it
+ * gets only the newest ones again.
+ */
+const shown = { usually: 600, most: 900 };
+
+/**
+ * The part of a run's accounts that one page shows, and what that page has been told. This class
+ * uses neither VS Code nor the page itself.
+ */
+export class FollowSession {
+  readonly #options: FollowOptions;
+  readonly #lines: FollowLines;
+  /** The numbers of the lines that the page has; null if it has none yet, or needs others. */
+  #told: { readonly from: number; readonly to: number } | null = null;
+  /** The line in the middle of those that the page shows; null if the page follows the newest line. */
+  #around: number | null = null;
+  #moment: number | null = null;
+  #surroundings = "";
+
+  constructor(options: FollowOptions) {
+    this.#options = options;
+    this.#lines = new FollowLines(options.history, options.members, options);
+  }
+
+  /** Reads new events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
+  read(isLate: () => boolean, horizon?: number): boolean {
+    return this.#lines.read(isLate, horizon);
+  }
+
+  /** Handles the requests that concern only this page. */
+  hear(request: FollowRequest): void {
+    if (request.kind === "ready") this.reset();
+    if (request.kind === "look") this.#lookAround(request.at);
+    if (request.kind === "newest") this.#lookAround(null);
+  }
+
+  /** The page has lost everything, so the next update holds everything. */
+  reset(): void {
+    this.#told = null;
+  }
+
+  /** The next update for the page; undefined if nothing has changed. */
+  nextUpdate({ seq, isPast }: PanelMoment): FollowUpdate | undefined {
+    const moment = isPast ? seq : null;
+    if (moment !== this.#moment) this.#travelled(moment);
+    const told = this.#told;
+    const lines = this.#lines;
+    if (told === null || (this.#around === null && lines.end - told.from > shown.most)) {
+      return this.#open(seq);
+    }
+    const to = this.#around === null ? lines.end : told.to;
+    this.#told = { from: told.from, to };
+    const surroundings = this.#surroundingsAt(seq);
+    const text = JSON.stringify(surroundings);
+    if (to === told.to && text === this.#surroundings) return undefined;
+    this.#surroundings = text;
+    return { kind: "changed", surroundings, lines: lines.between(told.to, to) };
+  }
+
+  /** Makes sure that the page has the line of the shown moment. */
+  #travelled(moment: number | null): void {
+    this.#moment = moment;
+    if (moment === null) {
+      if (this.#around !== null) this.#lookAround(null);
+      return;
+    }
+    const now = this.#lines.after(moment) - 1;
+    const isThere = this.#told !== null && now >= this.#told.from && now < this.#told.to;
+    if (!isThere && now >= this.#lines.start) this.#lookAround(now);
+  }
+
+  #lookAround(at: number | null): void {
+    const isNewest = at === null || at + shown.usually / 2 >= this.#lines.end;
+    this.#around = isNewest ? null : at;
+    this.#told = null;
+  }
+
+  #open(seq: number): FollowUpdate {
+    const lines = this.#lines;
+    const to = Math.min(lines.end, (this.#around ?? lines.end) + shown.usually / 2);
+    const from = Math.max(lines.start, to - shown.usually);
+    this.#told = { from, to };
+    const surroundings = this.#surroundingsAt(seq);
+    this.#surroundings = JSON.stringify(surroundings);
+    const { strings = {} } = this.#options;
+    const [found, before] = [lines.between(from, to), lines.lastBefore(from)];
+    return { kind: "opened", surroundings, lines: found, before, strings };
+  }
+
+  #surroundingsAt(seq: number): Surroundings {
+    const { history, hasFiles } = this.#options;
+    const moment = history.moment(seq);
+    const { heartbeatMillis } = moment.timing ?? paperTiming;
+    const { from, to } = this.#told ?? { from: 0, to: 0 };
+    return {
+      nodes: this.#members(seq, from, to).map((member) => nodeOf(member, moment)),
+      moment: this.#moment,
+      closeMillis: heartbeatMillis / 2,
+      hasEarlier: from > this.#lines.start,
+      hasLater: to < this.#lines.end,
+      hasFiles,
+    };
+  }
+
+  /** The members of the cluster at a moment, and all other nodes that have a line among these. */
+  #members(seq: number, from: number, to: number): readonly Member[] {
+    const { history, members } = this.#options;
+    const present = history.membersAt(seq, members);
+    const others = new Set(this.#lines.between(from, to).map(({ node }) => node));
+    for (const { id } of present) others.delete(id);
+    const known = [...others].map(
+      (id) => members.find((member) => member.id === id) ?? history.newcomer(id),
+    );
+    return [...present, ...known.filter((member) => member !== undefined)];
+  }
+}
+
+function nodeOf({ id, name, address }: Member, { view }: Moment): FollowedNode {
+  const node = view.nodes.get(id);
+  const what = node?.life.kind === "running" ? node.role : "down";
+  return { id, name, address, what, term: node?.currentTerm ?? 0 };
+}

@@ -1,0 +1,104 @@
+import {
+  outlookOfCluster,
+  outlookOfEntry,
+  outlookOfNode,
+  type Coming,
+  type History,
+  type Moment,
+} from "../../../run/history/index.ts";
+import type { OutlookPicture, ReadingAids, Selection } from "../../panel/index.ts";
+import type { Bookmarks } from "./bookmarks.ts";
+import { outlookTexts } from "../sentences/outlook-texts.ts";
+import type { Playhead } from "./playhead.ts";
+import { replacementText } from "../sentences/replacement-text.ts";
+import type { Words } from "../sentences/words.ts";
+
+/** While time goes on, a rule stays lit for this long after it was followed, in real time. */
+const litMillis = 400;
+
+/** The status names replaced commands for this long, in the cluster's time. */
+const replacedShownMillis = 15_000;
+
+export interface AidsOptions {
+  readonly history: History;
+  readonly bookmarks: Bookmarks;
+  readonly playhead: Playhead;
+  readonly words: Words;
+}
+
+/** The reading aids of one panel: bookmarks, rules, outlook and replaced commands. */
+export class Aids {
+  readonly #options: AidsOptions;
+  /**
+   * The moment and the selection of the last outlook. It is costly, so it is worked out again only
+   * if these change.
+   */
+  #outlookOf: { readonly moment: Moment; readonly selection: Selection | null } | null = null;
+  #outlook: OutlookPicture = { about: "cluster", lines: [] };
+
+  constructor(options: AidsOptions) {
+    this.#options = options;
+  }
+
+  at(moment: Moment, selection: Selection | null): ReadingAids {
+    return {
+      bookmarks: this.#bookmarks(),
+      rules: this.#rules(),
+      outlook: this.#outlookAt(moment, selection),
+      replaced: this.#replaced(moment),
+    };
+  }
+
+  /** Several nodes may lose the same commands. The status has room for the newest news only. */
+  #replaced({ seq }: Moment): string {
+    const { history, playhead, words } = this.#options;
+    const since = history.seqAt(playhead.time - replacedShownMillis);
+    const recent = history.replacedBetween(since, seq);
+    return recent
+      .filter((replacement) => replacement.seq === recent.at(-1)?.seq)
+      .map((replacement) => replacementText(replacement, words))
+      .join(" ");
+  }
+
+  /**
+   * Leaves out the bookmarks at the beginning of a long run that is no longer kept. Nobody can
+   * travel there.
+   */
+  #bookmarks(): ReadingAids["bookmarks"] {
+    const { history, bookmarks } = this.#options;
+    return bookmarks.items
+      .filter(({ seq }) => seq >= history.start.seq)
+      .map(({ seq, text }) => ({ seq, time: history.timeAt(seq), text }));
+  }
+
+  #rules(): ReadingAids["rules"] {
+    const { history, playhead } = this.#options;
+    const { seq, time, runs, speed } = playhead;
+    const followed = runs
+      ? history.rulesBetween(history.seqAt(time - litMillis * speed), seq)
+      : history.rulesAt(seq);
+    return { followed, counts: Object.fromEntries(history.ruleCounts) };
+  }
+
+  #outlookAt(moment: Moment, selection: Selection | null): OutlookPicture {
+    const before = this.#outlookOf;
+    if (before?.moment === moment && before.selection === selection) return this.#outlook;
+    this.#outlookOf = { moment, selection };
+    const { about, coming } = this.#comingTo(moment, selection);
+    return (this.#outlook = { about, lines: outlookTexts(coming, this.#options.words) });
+  }
+
+  #comingTo(
+    moment: Moment,
+    selection: Selection | null,
+  ): { readonly about: OutlookPicture["about"]; readonly coming: readonly Coming[] } {
+    if (selection?.kind === "node") {
+      return { about: "node", coming: outlookOfNode(selection.node, moment) };
+    }
+    if (selection?.kind === "entry") {
+      const standing = this.#options.history.standingOf(selection.index, moment);
+      return { about: "entry", coming: outlookOfEntry(standing, moment) };
+    }
+    return { about: "cluster", coming: outlookOfCluster(moment) };
+  }
+}

@@ -1,0 +1,115 @@
+import { shortened, valueText, type Member } from "../../../cluster/index.ts";
+import { entryHeldBy, type Journey, type Moment } from "../../../run/history/index.ts";
+import type { Detail, EntryCopy, EntryLine, Selection, Why } from "../../panel/index.ts";
+import {
+  lastIndex,
+  slice,
+  unreachable,
+  type Entry,
+  type LogIndex,
+  type NodeId,
+} from "../../../raft/index.ts";
+import type { Words } from "../sentences/words.ts";
+import { flightPicture } from "./flight-feed.ts";
+import { entryText } from "../sentences/entry-text.ts";
+import { messageFields } from "../sentences/message-text.ts";
+import { programDetail, type ProgramOptions } from "./program-detail.ts";
+import { stepTexts, whyTexts } from "../sentences/why.ts";
+
+/**
+ * The limits of what the panel shows of a node: its last entries, and some of the values in its
+ * state machine.
+ */
+const shownEntries = 12;
+const shownValues = 50;
+const textLength = 200;
+
+export interface DetailOptions extends ProgramOptions {
+  readonly members: readonly Member[];
+}
+
+/** The details of the selected thing; null if it does not exist at this moment. */
+export function detailOf(
+  selection: Selection | null,
+  moment: Moment,
+  options: DetailOptions,
+): Detail | null {
+  if (selection === null) return null;
+  switch (selection.kind) {
+    case "node":
+      return nodeDetail(selection.node, moment, options);
+    case "entry":
+      return entryDetail(selection.index, moment, options);
+    case "message": {
+      const journey = options.history.journey(selection.id);
+      if (journey === undefined || journey.sentSeq > moment.seq) return null;
+      const fields = messageFields(journey.message, options.words);
+      const flight = flightPicture(journey, moment.seq, options.words);
+      const why = receiptTexts(journey, moment, options);
+      const { original } = journey;
+      return { kind: "message", flight, fields, ...(original && { original }), why };
+    }
+    // The panel already has all that it shows of links, findings and rules.
+    case "link":
+    case "finding":
+    case "rules":
+      return null;
+    default:
+      return unreachable(selection);
+  }
+}
+
+/** Why the receiver treated the message as it did. Empty before the message has arrived. */
+function receiptTexts(
+  { end }: Journey,
+  { seq }: Moment,
+  { history, words }: DetailOptions,
+): readonly Why[] {
+  if (end?.how !== "received" || end.seq > seq) return [];
+  return stepTexts(history.explain(end.seq), words);
+}
+
+function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): Detail | null {
+  const { history, words } = options;
+  const seen = moment.view.nodes.get(node);
+  if (seen === undefined) return null;
+  const first = Math.max(1, lastIndex(seen.log) - shownEntries + 1);
+  const entries = slice(seen.log, first).map((entry, at) => entryLine(first + at, entry, words));
+  const values = history.stateMachine(node, moment, { limit: shownValues });
+  const state = [...values].map(
+    ([name, value]) => [shortened(name, textLength), valueText(value, textLength)] as const,
+  );
+  const program = programDetail(seen, moment.seq, options);
+  return { kind: "node", node, entries, earlier: first - 1, state, ...(program && { program }) };
+}
+
+function entryDetail(
+  index: LogIndex,
+  moment: Moment,
+  { history, members, words }: DetailOptions,
+): Detail | null {
+  const standing = history.standingOf(index, moment);
+  if (standing.entry === null) return null;
+  const isCommitted = standing.verdict.kind === "committed";
+  const copies = members.map(({ id: node }): EntryCopy => {
+    const seen = moment.view.nodes.get(node);
+    const entry = seen && entryHeldBy(seen, index, standing.entry ?? undefined);
+    const isUp = seen?.life.kind === "running";
+    if (seen === undefined || entry === undefined) {
+      return { node, entry: null, isUp, isSaved: false, isCommitted: false, isApplied: false };
+    }
+    return {
+      node,
+      entry: entryLine(index, entry, words),
+      isUp,
+      isSaved: seen.savedIndex >= index,
+      isCommitted: isCommitted && entry.term === standing.entry?.term,
+      isApplied: isUp && seen.lastApplied >= index,
+    };
+  });
+  return { kind: "entry", index, copies, why: whyTexts(standing, words) };
+}
+
+function entryLine(index: LogIndex, entry: Entry, words: Words): EntryLine {
+  return { index, term: entry.term, text: shortened(entryText(entry, words), textLength) };
+}

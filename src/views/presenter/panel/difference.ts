@@ -1,0 +1,84 @@
+import type { History } from "../../../run/history/index.ts";
+import { isSameHappening, type TraceEvent } from "../../../trace/index.ts";
+
+/** The first event that is different in two runs. */
+export interface Difference {
+  readonly here: TraceEvent;
+  /** What happened in the other run instead. */
+  readonly there: TraceEvent;
+}
+
+/** How many events are compared in one go, so that a long run does not block the host. */
+const atOnce = 1000;
+
+/**
+ * Finds where two runs first differ. Up to the moment `from`, they were the same run.
+ *
+ * Both runs may still go on. Events that only one of them has reached do not count as a difference.
+ */
+export class DifferenceSearch {
+  readonly #here: Side;
+  readonly #there: Side;
+  #found: Difference | undefined;
+
+  constructor(here: History, there: History, from: number) {
+    const start = Math.max(from, here.start.seq, there.start.seq);
+    this.#here = new Side(here, start);
+    this.#there = new Side(there, start);
+  }
+
+  /** Compares some more events. Undefined while no difference is found. */
+  look(): Difference | undefined {
+    for (let i = 0; i < atOnce && this.#found === undefined; i++) {
+      const [here, there] = [this.#here.next(), this.#there.next()];
+      if (here === undefined || there === undefined) return undefined;
+      if (isSameHappening(here, there)) {
+        this.#here.pass();
+        this.#there.pass();
+      } else this.#found = { here, there };
+    }
+    return this.#found;
+  }
+}
+
+/**
+ * The events of one run, one after the other. Events that pause the cluster or change its speed are
+ * left out.
+ */
+class Side {
+  readonly #history: History;
+  #seq: number;
+  #events: readonly TraceEvent[] = [];
+  #place = 0;
+
+  constructor(history: History, seq: number) {
+    this.#history = history;
+    this.#seq = seq;
+  }
+
+  next(): TraceEvent | undefined {
+    for (;;) {
+      if (this.#place === this.#events.length && !this.#load()) return undefined;
+      const event = this.#events[this.#place];
+      if (event === undefined || !ofTheClock.has(event.kind)) return event;
+      this.#place++;
+    }
+  }
+
+  pass(): void {
+    this.#place++;
+  }
+
+  #load(): boolean {
+    this.#seq += this.#events.length;
+    this.#events = this.#history.events(this.#seq, this.#seq + atOnce);
+    this.#place = 0;
+    return this.#events.length > 0;
+  }
+}
+
+const ofTheClock: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "paused",
+  "resumed",
+  "speedSet",
+] satisfies TraceEvent["kind"][]);

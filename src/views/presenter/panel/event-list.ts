@@ -1,0 +1,184 @@
+import type { Finding } from "../../../rules/index.ts";
+import type { History } from "../../../run/history/index.ts";
+import { keptEvents, type EventLine } from "../../panel/index.ts";
+import type { MessageId, TraceEvent } from "../../../trace/index.ts";
+import { inNames, type Words } from "../sentences/words.ts";
+import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
+import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
+import type { ListedEvents } from "./print-feed.ts";
+import { replacementText } from "../sentences/replacement-text.ts";
+
+/** How many lines the list has before the shown moment, and after it if that moment is in the past. */
+const linesBefore = 60;
+const linesAfter = 40;
+/** How many events are searched for these lines at most. Many events have no line. */
+const mostLookedAt = 4096;
+/** This many prints may come on top of those events, so that they do not hide the lines. */
+const mostPrintsPassed = 60_000;
+const pieceSize = 512;
+
+/** The events around the moment that one panel shows, as lines. */
+export class EventList {
+  readonly #history: History;
+  readonly #words: Words;
+  readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
+  /** The findings of the checks, by the `seq` of the event that showed them. */
+  readonly #found = new Map<number, Finding>();
+  #findingCount = 0;
+  /** The panel has been told the lines up to this moment. */
+  #toldTo = 0;
+  /** The moments of the lines that the panel has. */
+  #moments: readonly number[] = [];
+
+  constructor(history: History, words: Words) {
+    this.#history = history;
+    this.#words = words;
+  }
+
+  get listed(): ListedEvents {
+    return { moments: this.#moments, end: this.#toldTo };
+  }
+
+  /** All lines around the moment. Later events are included only if the moment is in the past. */
+  whole(seq: number, isPast: boolean): readonly EventLine[] {
+    this.#readFindings();
+    const before = this.#linesBefore(seq);
+    this.#toldTo = this.#reach(seq, isPast);
+    const lines = [...before, ...this.#lines(seq, this.#toldTo)];
+    this.#moments = lines.map((line) => line.seq);
+    return lines;
+  }
+
+  /** The lines that are new since the last call. If there are many, only the newest of them. */
+  change(seq: number, isPast: boolean): readonly EventLine[] {
+    this.#readFindings();
+    const from = this.#toldTo;
+    this.#toldTo = Math.max(from, this.#reach(seq, isPast));
+    const start = Math.max(from, this.#toldTo - this.#mostLookedAt);
+    const lines = this.#lines(start, this.#toldTo, linesBefore);
+    this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-keptEvents);
+    return lines;
+  }
+
+  /** The moment of the newest line up to `seq`; undefined if many events before it have no line. */
+  newest(seq: number): number | undefined {
+    this.#readFindings();
+    const oldest = Math.max(0, seq - mostLookedAt);
+    for (let to = seq; to > oldest; to -= pieceSize) {
+      const events = this.#history.events(Math.max(oldest, to - pieceSize), to);
+      const found = events.findLast((event) => this.#hasLine(event));
+      if (found !== undefined) return found.seq + 1;
+    }
+    return undefined;
+  }
+
+  /** The line of the event that led to a moment, even if the list leaves out events of its kind. */
+  at(seq: number): EventLine | null {
+    const event = this.#history.eventBefore(seq);
+    if (event === undefined) return null;
+    this.#readFindings();
+    const [line] = this.#line(event);
+    if (line !== undefined) return line;
+    const text = lineText(event, this.#messageOf, this.#words);
+    return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
+  }
+
+  /** The moment up to which the panel is told lines. */
+  #reach(seq: number, isPast: boolean): number {
+    if (!isPast) return seq;
+    let left = linesAfter;
+    const end = Math.min(this.#history.count, seq + this.#mostLookedAt);
+    for (let from = seq; from < end; from += pieceSize) {
+      for (const event of this.#history.events(from, Math.min(end, from + pieceSize))) {
+        if (this.#hasLine(event) && --left === 0) return event.seq + 1;
+      }
+    }
+    return end;
+  }
+
+  get #mostLookedAt(): number {
+    return mostLookedAt + Math.min(this.#history.prints.all.length, mostPrintsPassed);
+  }
+
+  #linesBefore(seq: number): readonly EventLine[] {
+    let lines: readonly EventLine[] = [];
+    const oldest = Math.max(0, seq - this.#mostLookedAt);
+    for (let to = seq; to > oldest && lines.length < linesBefore; to -= pieceSize) {
+      const more = this.#lines(Math.max(oldest, to - pieceSize), to, linesBefore - lines.length);
+      lines = [...more, ...lines];
+    }
+    return lines;
+  }
+
+  /** The lines of the events between two moments. If there are more than `most`, only the newest of them. */
+  #lines(from: number, to: number, most = Infinity): readonly EventLine[] {
+    const newestFirst: EventLine[] = [];
+    for (const event of this.#history.events(from, to).toReversed()) {
+      if (this.#hasLine(event)) newestFirst.push(...this.#line(event));
+      if (newestFirst.length >= most) break;
+    }
+    return newestFirst.toReversed();
+  }
+
+  #hasLine(event: TraceEvent): boolean {
+    if (this.#found.has(event.seq)) return true;
+    return lookOf(event, this.#messageOf) !== null && !this.#goesOn(event);
+  }
+
+  /**
+   * True if the tester cuts or heals another link right after this one. Only the last of these
+   * links gets a line.
+   */
+  #goesOn(event: TraceEvent): boolean {
+    if (!this.#history.isObserved || !isOfLinks([event])) return false;
+    const next = this.#history.eventBefore(event.seq + 2);
+    return next !== undefined && isSameWork(event, next);
+  }
+
+  /** The events, up to this one, in which the tester cut or healed links in one go. */
+  #linksUpTo(event: TraceEvent): readonly TraceEvent[] {
+    const links = [event];
+    let before = this.#history.eventBefore(event.seq);
+    while (before !== undefined && isSameWork(before, event)) {
+      links.push(before);
+      before = this.#history.eventBefore(before.seq);
+    }
+    return links;
+  }
+
+  #textOf(event: TraceEvent): string {
+    const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
+    return links.length > 1 && isOfLinks(links)
+      ? linksText(links, this.#words)
+      : lineText(event, this.#messageOf, this.#words);
+  }
+
+  /**
+   * The line of an event, if it has one. If the event shows a violation, the line tells the
+   * violation.
+   */
+  #line(event: TraceEvent): readonly EventLine[] {
+    const at = { seq: event.seq + 1, time: event.time };
+    const finding = this.#found.get(event.seq);
+    if (finding !== undefined) {
+      const text = inNames(finding.text, this.#words);
+      return [{ ...at, icon: "violation", text, section: finding.section }];
+    }
+    const look = lookOf(event, this.#messageOf);
+    if (look === null || this.#goesOn(event)) return [];
+    const replaced = this.#history
+      .replacedBetween(event.seq, at.seq)
+      .map((replacement) => replacementText(replacement, this.#words));
+    // The line of a deletion would only repeat this, without naming the commands.
+    const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
+    return [{ ...at, ...look, text: [...replaced, ...own].join(" ") }];
+  }
+
+  #readFindings(): void {
+    const { findings } = this.#history;
+    for (const finding of findings.slice(this.#findingCount)) {
+      if (!this.#found.has(finding.at.seq)) this.#found.set(finding.at.seq, finding);
+    }
+    this.#findingCount = findings.length;
+  }
+}

@@ -1,0 +1,31 @@
+import type { FindingLine } from "../../panel/index.ts";
+import { detailsOf, type Finding } from "../../../rules/index.ts";
+import { eventText } from "../sentences/event-text.ts";
+import { inNames, type Words } from "../sentences/words.ts";
+
+/** What the checks have found, as the panel shows it. */
+export function findingLines(findings: readonly Finding[], words: Words): readonly FindingLine[] {
+  return findings.map((finding) => {
+    const { code, section, text, at, because, method, places: [place] = [] } = finding;
+    return {
+      check: code,
+      text: inNames(text, words),
+      details: inNames(detailsOf(finding), words),
+      section,
+      seq: at.seq + 1,
+      because: because.map((event) => ({ seq: event.seq + 1, text: eventText(event, words) })),
+      ...(finding.certainty === "likely" && { isHint: true }),
+      ...(method !== undefined && { method }),
+      ...(place && { place }),
+      ...hangOf(finding),
+    };
+  });
+}
+
+/** The panel marks a node that hangs, but not on a guess. */
+function hangOf({ rule, certainty, node, text, at }: Finding): Pick<FindingLine, "hang"> {
+  if (rule !== "no-deadlock" || certainty !== "proved") return {};
+  // A saved finding has its node only in its sentence.
+  const number = node ?? /^node (\d{1,3}) hangs:/.exec(text)?.[1];
+  return number === undefined ? {} : { hang: { node: `n${number}`, time: at.time } };
+}

@@ -1,0 +1,129 @@
+import {
+  lostShownMillis,
+  type History,
+  type Journey,
+  type Moment,
+} from "../../../run/history/index.ts";
+import { strandsAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
+import type { Message, Millis } from "../../../raft/index.ts";
+import type { MessageId } from "../../../trace/index.ts";
+import { messageLabel } from "../sentences/message-text.ts";
+import type { Words } from "../sentences/words.ts";
+
+/**
+ * Of the messages that were sent since the last update, at most this many are told, the newest
+ * ones.
+ */
+const mostAtOnce = 400;
+
+/** The messages that one panel shows: first all that are on their way, then what has changed. */
+export class FlightFeed {
+  readonly #history: History;
+  readonly #words: Words;
+  /** The messages that the panel shows as on their way, or as lost a short while ago. */
+  #told = new Map<MessageId, "flying" | "lost">();
+  #toldTo = 0;
+
+  constructor(history: History, words: Words) {
+    this.#history = history;
+    this.#words = words;
+  }
+
+  /** How long a lost message is shown. The page uses the same time: see `lostShownIn`. */
+  get #lostShown(): Millis {
+    return this.#history.isObserved ? lostShownMillis / 10 : lostShownMillis;
+  }
+
+  whole(moment: Moment, time: Millis): readonly FlightPicture[] {
+    this.#told = new Map();
+    this.#toldTo = moment.seq;
+    const flights: FlightPicture[] = [];
+    for (const id of moment.inFlight.keys()) this.#tell(id, moment, flights);
+    for (const [id, { lost }] of moment.lost) {
+      if (lost.time >= time - this.#lostShown) this.#tell(id, moment, flights);
+    }
+    return flights;
+  }
+
+  /**
+   * What has changed since the last call. A message may have been sent and have ended since then,
+   * so it is told with its end. If a message arrived on time, only `landed` tells its end.
+   */
+  change(moment: Moment, time: Millis): Pick<PictureChange, "flights" | "landed"> {
+    const flights: FlightPicture[] = [];
+    const landed: MessageId[] = [];
+    for (const [id, was] of this.#told) {
+      if (moment.inFlight.has(id)) continue;
+      const lost = moment.lost.get(id)?.lost;
+      if (lost !== undefined && lost.time >= time - this.#lostShown) {
+        if (was === "flying") this.#tell(id, moment, flights);
+        continue;
+      }
+      this.#told.delete(id);
+      const journey = this.#history.journey(id);
+      if (was === "flying" && journey !== undefined && !isOnTime(journey)) {
+        flights.push(flightPicture(journey, moment.seq, this.#words));
+      }
+      landed.push(id);
+    }
+    const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, mostAtOnce);
+    for (const { id } of fresh) this.#tell(id, moment, flights);
+    for (const id of moment.inFlight.keys()) {
+      if (!this.#told.has(id)) this.#tell(id, moment, flights);
+    }
+    this.#toldTo = moment.seq;
+    return {
+      ...(flights.length === 0 ? {} : { flights }),
+      ...(landed.length === 0 ? {} : { landed }),
+    };
+  }
+
+  /** The messages that were on their way around this time, as they were known at the moment `seq`. */
+  around(time: Millis, seq: number): readonly FlightPicture[] {
+    const { before, after, limit } = strandsAround;
+    const around = { from: time - before, time, to: time + after, limit };
+    return this.#history.strands(around).map((journey) => flightPicture(journey, seq, this.#words));
+  }
+
+  #tell(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {
+    const journey = this.#history.journey(id);
+    if (journey === undefined) return;
+    const picture = flightPicture(journey, seq, this.#words);
+    flights.push(picture);
+    if (picture.end === null) this.#told.set(id, "flying");
+    else if (picture.end.how !== "received") this.#told.set(id, "lost");
+  }
+}
+
+function isOnTime({ arrival, end }: Journey): boolean {
+  return end?.how === "received" && end.time === arrival;
+}
+
+/** A message as it was known at the moment `seq`. What happened to it later is left out. */
+export function flightPicture(journey: Journey, seq: number, words: Words): FlightPicture {
+  const { id, message, sent, end } = journey;
+  // In a recording, the arrival of a message is known only after it has arrived.
+  const arrival = journey.arrival ?? (end?.how === "received" ? end.time : null);
+  const { kind, from, to, term } = message;
+  return {
+    id,
+    kind,
+    from,
+    to,
+    term,
+    success: successOf(message),
+    entries: message.kind === "AppendEntries" ? message.entries.length : 0,
+    label: messageLabel(message, words),
+    sent,
+    arrival,
+    end: end === null || end.seq > seq ? null : { time: end.time, how: end.how },
+  };
+}
+
+function successOf(message: Message): boolean | null {
+  if (message.kind === "RequestVoteReply" || message.kind === "PreVoteReply") {
+    return message.voteGranted;
+  }
+  if (message.kind === "ReadIndexReply") return message.index !== null;
+  return message.kind === "AppendEntriesReply" ? message.outcome.success : null;
+}

@@ -1,0 +1,43 @@
+import type { NodeId } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { eventText } from "../sentences/event-text.ts";
+import type { Words } from "../sentences/words.ts";
+
+/** Whether all of these events cut or heal links. */
+export function isOfLinks(group: readonly TraceEvent[]): group is readonly LinkEvent[] {
+  return group.every(({ kind }) => kind === "linkCut" || kind === "linkHealed");
+}
+
+type LinkEvent = Extract<TraceEvent, { readonly kind: "linkCut" | "linkHealed" }>;
+
+/** The tester cuts off a node link by link. Links that it cuts within this time belong together. */
+const togetherMillis = 5;
+
+/** Whether the tester cut, or healed, two links in one go. The earlier event comes first. */
+export function isSameWork(one: TraceEvent, other: TraceEvent): boolean {
+  return one.kind === other.kind && isOfLinks([one]) && other.time - one.time < togetherMillis;
+}
+
+/**
+ * Names the nodes whose links were cut or healed, and no more nodes than necessary: if one node is cut
+ * off from all others, only that node.
+ */
+export function linksText(links: readonly LinkEvent[], words: Words): string {
+  const [first] = links;
+  if (links.length === 1 && first !== undefined) return eventText(first, words);
+  const nodes: NodeId[] = [];
+  let others = links;
+  while (others.length > 0) {
+    const counts = new Map<NodeId, number>();
+    for (const node of others.flatMap(({ from, to }) => [from, to])) {
+      counts.set(node, (counts.get(node) ?? 0) + 1);
+    }
+    const [[most] = [""]] = [...counts].toSorted(([, one], [, other]) => other - one);
+    nodes.push(most);
+    others = others.filter(({ from, to }) => from !== most && to !== most);
+  }
+  const names = nodes.toSorted().map(words.nameOf).join(", ");
+  return first?.kind === "linkCut"
+    ? words.say("The links to and from {0} are cut", names)
+    : words.say("The links to and from {0} are healed", names);
+}

@@ -1,0 +1,62 @@
+import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts";
+import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history/index.ts";
+import type { LedgerPicture, OtherCommand } from "../../panel/index.ts";
+import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
+import type { Words } from "../sentences/words.ts";
+import { entryText } from "../sentences/entry-text.ts";
+
+/** The part of the logs that a panel can show. */
+export interface LedgerWindow {
+  /** Null follows the end of the longest log. */
+  readonly first: LogIndex | null;
+  readonly columns: number;
+}
+
+const commandLength = 40;
+
+export function ledgerPicture(
+  moment: Moment,
+  members: readonly Member[],
+  { first: wanted, columns }: LedgerWindow,
+  words: Words,
+): LedgerPicture {
+  const nodes = members.map(({ id }) => [id, moment.view.nodes.get(id)] as const);
+  const last = Math.max(
+    0,
+    ...nodes.map(([, node]) => (node === undefined ? 0 : lastIndex(node.log))),
+  );
+  const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
+  const to = Math.min(last, first + columns - 1);
+  const textOf = (entry: Entry) => shortened(entryText(entry, words), commandLength);
+  const commandOf = (entry: Entry | undefined, index: LogIndex) =>
+    entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
+  /**
+   * Compares the terms first. Two entries with the same index and the same term differ only if Raft
+   * is broken.
+   */
+  const saysTheSame = (one: Entry, other: Entry | undefined) => {
+    if (one === other) return true;
+    if (one.term !== other?.term || one.kind !== other.kind) return false;
+    if (one.kind === "command") return other.kind === "command" && one.command === other.command;
+    return textOf(one) === textOf(other);
+  };
+  const entryOf = entriesThatCount(moment);
+  const counted = Array.from({ length: Math.max(0, to - first + 1) }, (_, at) =>
+    entryOf(first + at),
+  );
+  const others: OtherCommand[] = [];
+  const rows = nodes.map(([id, node]) => {
+    const end = node === undefined ? first - 1 : Math.min(to, lastIndex(node.log));
+    const terms = counted.slice(0, Math.max(0, end - first + 1)).map((counting, at) => {
+      const entry = node && entryHeldBy(node, first + at, counting);
+      if (entry === undefined) return null;
+      if (!saysTheSame(entry, counting)) {
+        others.push({ node: id, index: first + at, command: commandOf(entry, first + at) });
+      }
+      return entry.term;
+    });
+    return [id, terms] as const;
+  });
+  const commands = counted.map((entry, at) => commandOf(entry, first + at));
+  return { first, last, rows: Object.fromEntries(rows), commands, others };
+}

@@ -1,0 +1,118 @@
+import type { Member } from "../../../cluster/index.ts";
+import { ballotsOf, type Moment } from "../../../run/history/index.ts";
+import type { MemberPicture, NodePicture, PeerPicture } from "../../panel/index.ts";
+import {
+  emptyLog,
+  lastIndex,
+  lastTerm,
+  type NodeId,
+  type RaftState,
+  simpleConfiguration,
+} from "../../../raft/index.ts";
+import { recogniseVariables, type NodeView } from "../../../trace/index.ts";
+import { failureText } from "../sentences/failure-text.ts";
+import type { Words } from "../sentences/words.ts";
+
+export function memberPicture({ id, name, address }: Member): MemberPicture {
+  return { id, name, address };
+}
+
+/** True if the node may look different at the two moments. */
+export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean {
+  return (
+    before.view.nodes.get(id) !== after.view.nodes.get(id) ||
+    before.states.get(id) !== after.states.get(id) ||
+    before.refusals.get(id) !== after.refusals.get(id)
+  );
+}
+
+export function nodePicture(
+  id: NodeId,
+  moment: Moment,
+  words: Words,
+  hasTimers = true,
+): NodePicture {
+  const seen = moment.view.nodes.get(id) ?? unborn(id);
+  const state = moment.states.get(id);
+  const ballots = ballotsOf(moment, id);
+  const { life, role, leaderId, currentTerm, votedFor, log } = seen;
+  return {
+    id,
+    life: life.kind,
+    failure: life.kind === "failed" ? failureText(life.failure, words) : null,
+    role,
+    leaderId,
+    currentTerm,
+    votedFor,
+    lastLogIndex: lastIndex(log),
+    lastLogTerm: lastTerm(log),
+    savedIndex: seen.savedIndex,
+    commitIndex: seen.commitIndex,
+    lastApplied: seen.lastApplied,
+    ...deadlines(hasTimers ? state : undefined),
+    ballots: ballots === null ? null : Object.fromEntries(ballots),
+    peers: peersOf(state) ?? recordedPeersOf(seen),
+    configuration: seen.configuration,
+  };
+}
+
+/** A node that has not started yet is shown like a node that is down and knows nothing. */
+function unborn(id: NodeId): NodeView {
+  return {
+    id,
+    life: { kind: "crashed" },
+    role: "follower",
+    leaderId: null,
+    currentTerm: 0,
+    votedFor: null,
+    log: emptyLog,
+    logStart: 0,
+    savedIndex: 0,
+    configuration: simpleConfiguration([]),
+    commitIndex: 0,
+    lastApplied: 0,
+  };
+}
+
+function deadlines(
+  state: RaftState | undefined,
+): Pick<NodePicture, "electionDeadline" | "heartbeatDeadline"> {
+  if (state === undefined) return { electionDeadline: null, heartbeatDeadline: null };
+  const { role, electionDeadline } = state;
+  return role.kind === "leader"
+    ? { electionDeadline: null, heartbeatDeadline: role.heartbeatDeadline }
+    : { electionDeadline, heartbeatDeadline: null };
+}
+
+function peersOf(state: RaftState | undefined): Readonly<Record<NodeId, PeerPicture>> | null {
+  if (state?.role.kind !== "leader") return null;
+  return Object.fromEntries(
+    state.role.progress.map(({ peer, nextIndex, matchIndex }): [NodeId, PeerPicture] => [
+      peer,
+      { nextIndex, matchIndex },
+    ]),
+  );
+}
+
+/**
+ * What a recorded leader holds in its own nextIndex and matchIndex. Null unless both are recognised, and we
+ * know how the program counts its entries.
+ */
+function recordedPeersOf(seen: NodeView): Readonly<Record<NodeId, PeerPicture>> | null {
+  const { id, life, role, variables, indexShift, configuration } = seen;
+  if (life.kind !== "running" || role !== "leader") return null;
+  if (variables === undefined || indexShift === undefined) return null;
+  const { nextIndex, matchIndex } = recogniseVariables(variables);
+  const { voters } = configuration;
+  if (nextIndex?.value.length !== voters.length || matchIndex?.value.length !== voters.length) {
+    return null;
+  }
+  const peers = voters.map((peer, at): [NodeId, PeerPicture] => [
+    peer,
+    {
+      nextIndex: (nextIndex.value[at] ?? 0) + indexShift,
+      matchIndex: (matchIndex.value[at] ?? 0) + indexShift,
+    },
+  ]);
+  return Object.fromEntries(peers.filter(([peer]) => peer !== id));
+}

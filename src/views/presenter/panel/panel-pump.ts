@@ -1,0 +1,61 @@
+import type { PanelUpdate } from "../../panel/index.ts";
+import { Pump, type PumpOptions } from "../pump.ts";
+
+/** Thirty updates a second at most. */
+const usualRestMillis = 33;
+/** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
+const [quietRestMillis, quietAfterMillis] = [50, 3000];
+/** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */
+const unattendedRestMillis = 100;
+/**
+ * A step of a played past is at most this long. So the past does not jump ahead after the host was
+ * busy.
+ */
+const longestTick = 100;
+
+/** The parts of a session that the pump needs. */
+export interface Pumped {
+  /**
+   * True while time goes on by itself. The page then gets the new time even if nothing else
+   * happens.
+   */
+  readonly runs: boolean;
+  readonly isPlaying: boolean;
+  tick(realMillis: number): void;
+  nextUpdate(): PanelUpdate | undefined;
+}
+
+export interface PanelPumpOptions extends Omit<PumpOptions<PanelUpdate>, "subject" | "restMillis"> {
+  readonly session: () => Pumped | undefined;
+  /** True while the page says that nothing happens and nobody uses it. */
+  readonly isUnattended: () => boolean;
+}
+
+/** Sends the panel's updates to its page, and moves the time on while a past is played. */
+export class PanelPump extends Pump<PanelUpdate> {
+  constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
+    let ticked = page.now();
+    let lastNews = ticked;
+    const next = (session: Pumped) => {
+      const time = page.now();
+      if (session.isPlaying) session.tick(Math.min(time - ticked, longestTick));
+      ticked = time;
+      const update = session.nextUpdate();
+      if (session.isPlaying || !session.runs || hasNews(update)) lastNews = time;
+      return update;
+    };
+    const subject = () => {
+      const session = sessionNow();
+      return session && { runs: session.runs, next: () => next(session) };
+    };
+    const restMillis = () => {
+      if (isUnattended()) return unattendedRestMillis;
+      return ticked - lastNews < quietAfterMillis ? usualRestMillis : quietRestMillis;
+    };
+    super({ ...page, restMillis, subject });
+  }
+}
+
+function hasNews(update: PanelUpdate | undefined): boolean {
+  return update !== undefined && (update.kind !== "changed" || update.change.events !== undefined);
+}

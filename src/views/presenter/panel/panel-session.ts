@@ -1,0 +1,512 @@
+import type { Member } from "../../../cluster/index.ts";
+import { entriesThatCount, type History, type Moment } from "../../../run/history/index.ts";
+import {
+  decodePanelRequest,
+  isOfOwnNodes,
+  isPlayedByHand,
+  virtualSeedOf,
+  type MomentPicture,
+  type NodePicture,
+  type PanelCommand,
+  type PanelUpdate,
+  type Picture,
+  type PictureChange,
+  type Selection,
+  type Source,
+  type Strings,
+  type Target,
+  type TourPicture,
+} from "../../panel/index.ts";
+import {
+  invariant,
+  paperTiming,
+  unreachable,
+  type LogIndex,
+  type Millis,
+  type NodeId,
+} from "../../../raft/index.ts";
+import { cutLinksAmong } from "../../../trace/index.ts";
+import { Aids } from "./aids.ts";
+import { Bookmarks } from "./bookmarks.ts";
+import type { Bookmark, Caption, Prediction } from "../../../run/index.ts";
+import { inEnglish, inNames, namesOf, type Words } from "../sentences/words.ts";
+import { detailOf } from "./detail.ts";
+import { EventList } from "./event-list.ts";
+import { findingLines } from "./finding-lines.ts";
+import { FlightFeed } from "./flight-feed.ts";
+import { ledgerPicture, type LedgerWindow } from "./log-table.ts";
+import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
+import { nodeText } from "../sentences/node-text.ts";
+import { Playhead } from "./playhead.ts";
+import { Predictions } from "./predictions.ts";
+import { PrintFeed } from "./print-feed.ts";
+import { RunList, type OpenRun } from "./run-list.ts";
+import { Remembered } from "./remembered.ts";
+import { TapeFeed } from "./timeline-feed.ts";
+import { commandText, entryText } from "../sentences/entry-text.ts";
+import { stepTexts } from "../sentences/why.ts";
+import { withoutFuture } from "./without-future.ts";
+
+export interface SessionOptions {
+  readonly history: History;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  readonly source: () => Source;
+  /** The current time of a running cluster. No new event will have an earlier time. */
+  readonly now?: () => Millis;
+  /** Translates texts. If it is left out, they are in English. */
+  readonly say?: Words["say"];
+  /** Translations of the panel's own texts. */
+  readonly strings?: Strings;
+  readonly tour?: () => TourPicture | null;
+  /** All runs that the panel can show, including this one. */
+  readonly runs?: () => readonly OpenRun[];
+  /** How fast a past is played, compared to real time. By default, as fast as the cluster ran. */
+  readonly speed?: number;
+  /** The bookmarks that a saved run contains. */
+  readonly bookmarks?: readonly Bookmark[];
+  /** The questions that are asked on the way, in order. The run must have ended. */
+  readonly predictions?: readonly Prediction[];
+  /** The texts that explain parts of a lesson. */
+  readonly captions?: readonly Caption[];
+  /** Called when the run was played to its end. A jump to the end does not count. */
+  readonly playedToEnd?: () => void;
+}
+
+/** A command that the extension must run, because it goes beyond this panel. */
+export interface RunCommand {
+  readonly kind: "run";
+  readonly command: PanelCommand;
+  readonly target: Target;
+}
+
+/** A request to show another run. */
+export interface ShowRun {
+  readonly kind: "showRun";
+  readonly id: number;
+}
+
+/** These parts are sent whole when they have changed. */
+type SmallParts = Omit<
+  MomentPicture,
+  "timing" | "nodes" | "flights" | "strands" | "events" | "findings"
+>;
+
+const defaultColumns = 40;
+
+/**
+ * What one panel shows of a history: the moment, the selection, and what the panel has been
+ * told. This class uses neither VS Code nor the page itself.
+ */
+export class PanelSession {
+  /** The moments of this run that the user has marked. */
+  readonly bookmarks: Bookmarks;
+  /** The id of this run. No other run has the same id, even in another window. */
+  readonly #run = crypto.randomUUID();
+  readonly #options: SessionOptions;
+  readonly #words: Words;
+  readonly #playhead: Playhead;
+  readonly #flights: FlightFeed;
+  readonly #tape: TapeFeed;
+  readonly #events: EventList;
+  readonly #prints: PrintFeed;
+  readonly #runs: RunList;
+  readonly #aids: Aids;
+  readonly #predictions: Predictions;
+  readonly #told = new Remembered<SmallParts>();
+  #window: LedgerWindow = { first: null, columns: defaultColumns };
+  #selection: Selection | null = null;
+  /** The node that the page shows while nothing is selected. */
+  #inspected: Selection | null = null;
+  /** The variable whose changes the page lists. */
+  #variable: string | null = null;
+  /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
+  #moment: Moment | undefined;
+  /** The question whose future the panel was not told. */
+  #withheld: Prediction | undefined;
+  #jumps = 0;
+  #findingCount = 0;
+
+  constructor(options: SessionOptions) {
+    const { history, members, say = inEnglish } = options;
+    this.#options = options;
+    this.#words = { say, nameOf: namesOf(members, history) };
+    this.#playhead = new Playhead(options);
+    this.#flights = new FlightFeed(history, this.#words);
+    this.#tape = new TapeFeed(history, this.#words);
+    this.#events = new EventList(history, this.#words);
+    this.#prints = new PrintFeed(history, this.#words);
+    this.#runs = new RunList(history, this.#words);
+    this.#predictions = new Predictions(options.predictions ?? [], this.#playhead, this.#words);
+    this.bookmarks = new Bookmarks(options.bookmarks);
+    this.#aids = new Aids({
+      history,
+      bookmarks: this.bookmarks,
+      playhead: this.#playhead,
+      words: this.#words,
+    });
+  }
+
+  get isPast(): boolean {
+    return this.#playhead.isPast;
+  }
+
+  /** True while the past is played. `tick` must then be called. */
+  get isPlaying(): boolean {
+    return this.#playhead.isPlaying;
+  }
+
+  /** True while the run waits for the user to answer a question. */
+  get isAsking(): boolean {
+    return this.#predictions.asked() !== undefined;
+  }
+
+  /** The moment of the next question. No view may show what happens after it. */
+  get horizon(): number | undefined {
+    return this.#predictions.next()?.seq;
+  }
+
+  /** True while time goes on by itself, so there is news even if nothing happens. */
+  get runs(): boolean {
+    return this.#playhead.runs;
+  }
+
+  /** The moment that is shown. */
+  get seq(): number {
+    return this.#playhead.seq;
+  }
+
+  /** True if the user can travel to a moment. The beginning of a long run is dropped. */
+  isKept(seq: number): boolean {
+    const { start, count } = this.#options.history;
+    return seq >= start.seq && seq <= count;
+  }
+
+  timeAt(seq: number): Millis {
+    return this.#options.history.timeAt(seq);
+  }
+
+  get selection(): Selection | null {
+    return this.#selection;
+  }
+
+  /** The values of Figure 2 for a node at the moment shown, as text; undefined if the node is unknown. */
+  textOf(node: NodeId): string | undefined {
+    const moment = this.#options.history.moment(this.seq);
+    if (this.#members(moment).every(({ id }) => id !== node)) return undefined;
+    return nodeText(this.#node(node, moment), this.#words);
+  }
+
+  /** The whole command at an index, at the moment shown. If logs differ, it is from the entry that counts. */
+  commandAt(index: LogIndex): string | undefined {
+    const moment = this.#options.history.moment(this.seq);
+    const entry = entriesThatCount(moment)(index);
+    if (entry?.kind !== "command") return entry && entryText(entry, this.#words);
+    return commandText(entry.command, Infinity);
+  }
+
+  /** Handles a request from the panel. Answers what the extension must still do, or a refusal. */
+  request(raw: unknown): PanelUpdate | RunCommand | ShowRun | undefined {
+    const request = decodePanelRequest(raw);
+    if (request === undefined) {
+      const { say } = this.#words;
+      return { kind: "refused", text: say("This panel is out of date. Reopen it.") };
+    }
+    switch (request.kind) {
+      case "ready":
+        this.reset();
+        return undefined;
+      case "seek":
+        this.seek(request.seq);
+        return undefined;
+      case "seekTime":
+        this.#seekTime(request.time);
+        return undefined;
+      case "predict":
+        if (!this.#predictions.guess(request.choice)) return undefined;
+        return { kind: "run", command: "playOrPause", target: {} };
+      case "showRun":
+        return request;
+      case "run": {
+        const { kind, command, ...target } = request;
+        return { kind, command, target };
+      }
+      case "look":
+        this.#window = { first: request.first, columns: request.columns };
+        return undefined;
+      case "select":
+        this.#selection = request.selection;
+        return undefined;
+      case "inspect":
+        this.#inspected = { kind: "node", node: request.node };
+        return undefined;
+      case "choosePrints":
+        this.#prints.choose(request.choice);
+        return undefined;
+      case "lookAtLanes":
+        this.#prints.lookAt(request.from, request.to);
+        return undefined;
+      case "chooseVariable":
+        this.#variable = request.name;
+        return undefined;
+      case "removeBookmark":
+        this.bookmarks.remove(request.seq);
+        return undefined;
+      case "toRule": {
+        const seq = this.#options.history.nextFollowing(request.rule, this.seq);
+        if (seq !== undefined) this.seek(seq);
+        return undefined;
+      }
+      // These do not depend on the run, so the panel handles them and not its session.
+      case "answered":
+      case "attention":
+      case "focus":
+        return undefined;
+      default:
+        return unreachable(request);
+    }
+  }
+
+  /** The panel has lost everything, so the next update is the whole picture. */
+  reset(): void {
+    this.#moment = undefined;
+  }
+
+  /** Travels to the moment after `seq` events. The last moment is live. */
+  seek(seq: number): void {
+    this.#playhead.seek(seq);
+  }
+
+  /** The timeline ends at the next question. Its end must not lead past it, to later events of the same time. */
+  #seekTime(time: Millis): void {
+    const next = this.#predictions.next();
+    if (next !== undefined && time >= this.timeAt(next.seq)) this.seek(next.seq);
+    else this.#playhead.seekTime(time);
+  }
+
+  /** Asks the questions from the shown moment on once more. */
+  askAgain(): void {
+    this.#predictions.askAgain();
+  }
+
+  goLive(): void {
+    this.#playhead.goLive();
+  }
+
+  /** Travels to the next or the previous event, of whatever kind. */
+  step(direction: 1 | -1): void {
+    this.seek(this.seq + direction);
+  }
+
+  /** Travels to the next or the previous moment that is marked on the tape. */
+  jump(direction: 1 | -1): void {
+    const { history } = this.#options;
+    const end = direction === 1 ? history.count : history.start.seq;
+    this.seek(history.nextInteresting(this.seq, direction) ?? end);
+  }
+
+  /**
+   * Starts or stops playing the past, up to the next question. At a question, this skips it. Answers false
+   * if the panel is live and has no past to play.
+   */
+  playOrPause(): boolean {
+    this.#predictions.guess(null);
+    return this.#playhead.playOrPause(this.horizon);
+  }
+
+  /** How fast a past is played, compared to real time. */
+  get speed(): number {
+    return this.#playhead.speed;
+  }
+
+  setSpeed(speed: number): void {
+    this.#playhead.setSpeed(speed);
+  }
+
+  /** Plays from the shown moment to the moment `until`, then stops. */
+  playTo(until: number, speed: number): void {
+    this.#playhead.playTo(until, speed);
+  }
+
+  /** Moves a played past on by this much real time. */
+  tick(realMillis: number): void {
+    if (!this.isPlaying) return;
+    this.#playhead.tick(realMillis);
+    if (this.seq === this.#options.history.count) this.#options.playedToEnd?.();
+  }
+
+  /** The first update for a new panel, at this moment or at another time. This session does not change. */
+  opened(time?: Millis): Extract<PanelUpdate, { readonly kind: "opened" }> {
+    const other = new PanelSession({ ...this.#options, predictions: [] });
+    other.#window = this.#window;
+    if (time !== undefined) other.#playhead.seekTime(time);
+    else if (this.isPast) other.seek(this.seq);
+    const update = other.nextUpdate();
+    invariant(update?.kind === "opened", "whoever was told nothing is told everything");
+    return update;
+  }
+
+  /** The next update for the panel; undefined if nothing has changed. */
+  nextUpdate(): PanelUpdate | undefined {
+    const next = this.#predictions.next();
+    if (next !== this.#withheld) this.reset();
+    this.#withheld = next;
+    const update = this.#update();
+    if (update === undefined || next === undefined) return update;
+    return withoutFuture(update, { seq: next.seq, time: this.timeAt(next.seq) });
+  }
+
+  #update(): PanelUpdate | undefined {
+    const { history, strings = {} } = this.#options;
+    this.#playhead.keepWithin();
+    const moment = history.moment(this.seq);
+    const before = this.#moment;
+    const hasJumped = this.#jumps !== this.#playhead.jumps;
+    this.#jumps = this.#playhead.jumps;
+    this.#moment = moment;
+    // The timing becomes known with the first event. A `changed` update cannot carry it, so the
+    // panel gets the whole picture again.
+    if (before === undefined || before.timing !== moment.timing) {
+      const picture = { ...this.#momentPicture(moment), tape: this.#tape.whole() };
+      return { kind: "opened", run: this.#run, picture, strings };
+    }
+    if (hasJumped) {
+      const tape = this.#tape.change();
+      const picture = this.#momentPicture(moment);
+      return { kind: "moved", picture, ...(tape === undefined ? {} : { tape }) };
+    }
+    const change = this.#change(before, moment);
+    return Object.keys(change).length === 0 ? undefined : { kind: "changed", change };
+  }
+
+  /** The members of the cluster at a moment. */
+  #members({ seq }: Moment): readonly Member[] {
+    return this.#options.history.membersAt(seq, this.#options.members);
+  }
+
+  #node(id: NodeId, moment: Moment): NodePicture {
+    return nodePicture(id, moment, this.#words, !isPlayedByHand(this.#options.source()));
+  }
+
+  /** The source. A lesson with captions has the one of the shown moment. */
+  #source(): Source {
+    const { history, source, captions = [] } = this.#options;
+    const { lesson } = source();
+    if (lesson === undefined || captions.length === 0) return source();
+    const { seq, time } = this.#playhead;
+    // After the last event, the time stands still.
+    const now = seq === history.count ? Infinity : time;
+    const text = captions.findLast((each) => each.seq <= seq && each.time <= now)?.text ?? null;
+    const caption = text === null ? null : inNames(text, this.#words);
+    return { ...source(), lesson: { ...lesson, caption } };
+  }
+
+  #momentPicture(moment: Moment): MomentPicture {
+    const { history } = this.#options;
+    const { isPast, time } = this.#playhead;
+    this.#findingCount = history.findings.length;
+    // The prints go between these lines, so the lines are made first.
+    const events = this.#events.whole(moment.seq, isPast);
+    return {
+      ...this.#told.tell(this.#smallParts(moment)),
+      timing: moment.timing ?? paperTiming,
+      nodes: this.#members(moment).map(({ id }) => this.#node(id, moment)),
+      flights: this.#flights.whole(moment, time),
+      // In the past, the lanes also show messages that were sent later.
+      strands: this.#flights.around(time, isPast ? history.count : moment.seq),
+      events,
+      findings: findingLines(history.findings, this.#words),
+    };
+  }
+
+  #change(before: Moment, moment: Moment): PictureChange {
+    const { history } = this.#options;
+    const { isPast, time } = this.#playhead;
+    const known = this.#members(before);
+    const nodes = this.#members(moment)
+      .filter((member) => !known.includes(member) || isDifferent(member.id, before, moment))
+      .map(({ id }) => this.#node(id, moment));
+    const events = this.#events.change(moment.seq, isPast);
+    const tape = this.#tape.change();
+    const hasFindings = this.#findingCount !== history.findings.length;
+    this.#findingCount = history.findings.length;
+    return {
+      ...this.#told.news(this.#smallParts(moment)),
+      ...this.#flights.change(moment, time),
+      ...(nodes.length === 0 ? {} : { nodes }),
+      ...(tape === undefined ? {} : { tape }),
+      ...(events.length === 0 ? {} : { events }),
+      ...(hasFindings ? { findings: findingLines(history.findings, this.#words) } : {}),
+    };
+  }
+
+  #smallParts(moment: Moment): SmallParts {
+    const { source, tour, runs } = this.#options;
+    const members = this.#members(moment);
+    const hasPrints = virtualSeedOf(source().about) !== undefined || isOfOwnNodes(source());
+    const aids = this.#aids.at(moment, this.#selection);
+    return {
+      ...aids,
+      outlook: this.#outlook(aids.outlook),
+      source: this.#source(),
+      members: members.map(memberPicture),
+      clock: this.#playhead.clock(moment),
+      cutLinks: cutLinksAmong(members, moment.view),
+      disturbances: moment.view.disturbances,
+      ledger: ledgerPicture(moment, members, this.#window, this.#words),
+      event: this.#event(),
+      reason: this.#reason(),
+      prints: hasPrints ? this.#prints.picture(moment.seq, this.#events.listed) : null,
+      printMarks: this.#prints.marks(),
+      detail: this.#detail(moment),
+      tour: tour?.() ?? null,
+      prediction: this.#predictions.picture(),
+      runs: this.#runs.pictures(runs?.() ?? []),
+    };
+  }
+
+  #outlook(outlook: Picture["outlook"]): Picture["outlook"] {
+    // The outlook would answer the question.
+    if (this.isAsking) return { ...outlook, lines: [] };
+    if (!isPlayedByHand(this.#options.source())) return outlook;
+    // A line with a time rests on a timer, or on a message that the script may never deliver.
+    return { ...outlook, lines: outlook.lines.filter(({ at }) => at === null) };
+  }
+
+  /** Only for a past that stands still. The list lacks routine events, so the panel gets this one apart. */
+  #event(): Picture["event"] {
+    return this.isPast && !this.isPlaying ? this.#events.at(this.seq) : null;
+  }
+
+  /** Only for a past that stands still, because nobody can read sentences that pass by. Not at a question. */
+  #reason(): Picture["reason"] {
+    if (!this.isPast || this.isPlaying || this.isAsking) return null;
+    const seq = this.#events.newest(this.seq);
+    if (seq === undefined) return null;
+    const { history } = this.#options;
+    const details = history.findings
+      .filter(({ at }) => at.seq + 1 === seq)
+      .flatMap(({ details: text = "" }) =>
+        text === "" ? [] : [{ text: inNames(text, this.#words), section: "" }],
+      );
+    const why = [...details, ...stepTexts(history.explain(seq), this.#words)];
+    return why.length === 0 ? null : { seq, why };
+  }
+
+  #detail(moment: Moment): Picture["detail"] {
+    const { history } = this.#options;
+    const members = this.#members(moment);
+    const shown = this.#selection ?? this.#inspected;
+    const detail = detailOf(shown, moment, {
+      history,
+      members,
+      words: this.#words,
+      variable: this.#variable,
+    });
+    if (detail?.kind !== "entry" || !this.isAsking) return detail;
+    const text = this.#words.say(
+      "Answer or skip the question first. The reason would give it away.",
+    );
+    return { ...detail, why: [{ text, section: "" }] };
+  }
+}

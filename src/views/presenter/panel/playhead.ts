@@ -1,0 +1,207 @@
+import type { History, Moment } from "../../../run/history/index.ts";
+import { isGoingOn, isOnlyWatched, type ClockPicture, type Source } from "../../panel/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+
+type Position =
+  /** At the end of the run, even while the end moves on. */
+  | { readonly kind: "live" }
+  | {
+      readonly kind: "past";
+      readonly seq: number;
+      /** From the moment `seq` to just before the next event. */
+      readonly time: Millis;
+      readonly play: Play | null;
+    };
+
+/** A past that is being played. */
+interface Play {
+  /** How fast the past is played, compared to real time. */
+  readonly speed: number;
+  /** The moment at which it stops; null if it plays to the end. */
+  readonly until: number | null;
+}
+
+/** A student's messages arrive within milliseconds. At this speed, the user can follow them. */
+const watchingSpeed = 0.1;
+
+export interface PlayheadOptions {
+  readonly history: History;
+  readonly source: () => Source;
+  /** The current time of a running cluster. If it is left out, the time of the last event counts. */
+  readonly now?: () => Millis;
+  /** If it is left out, a past is played as fast as the cluster ran. */
+  readonly speed?: number;
+}
+
+/** The place of one panel in time. */
+export class Playhead {
+  readonly #history: History;
+  readonly #source: () => Source;
+  readonly #now: () => Millis;
+  #speed: number | undefined;
+  #position: Position = { kind: "live" };
+  #jumps = 0;
+  #known: Millis = 0;
+
+  constructor({ history, source, now = () => history.end, speed }: PlayheadOptions) {
+    this.#history = history;
+    this.#source = source;
+    this.#now = now;
+    this.#speed = speed;
+  }
+
+  get isPast(): boolean {
+    return this.#position.kind === "past";
+  }
+
+  get isPlaying(): boolean {
+    return this.#position.kind === "past" && this.#position.play !== null;
+  }
+
+  /** True while time goes on by itself: live, or while a past is played. */
+  get runs(): boolean {
+    return this.isPast ? this.isPlaying : this.#isRunning;
+  }
+
+  /** How often the panel has jumped to another moment. */
+  get jumps(): number {
+    return this.#jumps;
+  }
+
+  /** The moment that the panel shows. */
+  get seq(): number {
+    return this.#position.kind === "live" ? this.#history.count : this.#position.seq;
+  }
+
+  get time(): Millis {
+    return this.#position.kind === "live" ? this.#end : this.#position.time;
+  }
+
+  /** The newest time up to which we know all events. It stays the same when the cluster stops. */
+  get #end(): Millis {
+    if (this.#isRunning) this.#known = this.#now();
+    return Math.max(this.#history.end, this.#known);
+  }
+
+  get #isRunning(): boolean {
+    return this.#source().state === "running";
+  }
+
+  /** How fast this past is played, compared to real time. */
+  get speed(): number {
+    return this.#speedIn(this.#history.moment(this.seq).view);
+  }
+
+  #speedIn(view: Moment["view"]): number {
+    return this.#speed ?? (this.#source().isObserved ? watchingSpeed : view.speed);
+  }
+
+  /** The clock as the panel shows it at this moment. */
+  clock({ view }: Moment): ClockPicture {
+    const { seq, time, runs } = this;
+    const end = this.isPast ? this.#end : time;
+    const at = { time, seq, count: this.#history.count, end };
+    if (this.#position.kind === "past") {
+      const { play } = this.#position;
+      return { position: "past", ...at, runs, speed: play?.speed ?? this.#speedIn(view) };
+    }
+    // We cannot slow down the student's program while it runs.
+    const speed = runs && this.#source().isObserved ? 1 : this.#speedIn(view);
+    return { position: "live", ...at, runs, speed };
+  }
+
+  /** Travels to a moment. If that is the last one or later, the panel goes live and stays live. */
+  seek(seq: number): void {
+    if (seq >= this.#history.count) return this.goLive();
+    this.#stand(Math.max(seq, this.#history.start.seq));
+  }
+
+  seekTime(time: Millis): void {
+    const seq = this.#history.seqAt(time);
+    if (seq >= this.#history.count) return this.goLive();
+    this.#stand(seq, Math.max(time, this.#history.start.time));
+  }
+
+  goLive(): void {
+    if (this.#position.kind === "past") this.#jumps++;
+    this.#position = { kind: "live" };
+  }
+
+  /** Sets how fast a past is played from now on. */
+  setSpeed(speed: number): void {
+    this.#speed = speed;
+    const position = this.#position;
+    if (position.kind === "live") return;
+    const { play } = position;
+    this.#position = { ...position, play: play && { ...play, speed } };
+  }
+
+  /**
+   * Starts or stops playing. It plays to the next moment with a finding, to `latest`, or to the end. A
+   * scenario or a saved run starts again if it is at its end. Answers false if there was nothing to play
+   * or to pause.
+   */
+  playOrPause(latest: number | null = null): boolean {
+    const { count, start } = this.#history;
+    const source = this.#source();
+    if (isOnlyWatched(source) && this.seq === count) {
+      // The user cannot pause the student's test, but can stop the picture to look at it.
+      if (isGoingOn(source)) {
+        if (this.isPast) this.goLive();
+        else this.#stand(count);
+        return true;
+      }
+      this.#stand(start.seq);
+    }
+    const position = this.#position;
+    if (position.kind === "live") return false;
+    const { speed } = this;
+    const next = this.#history.findings.find(({ at: { seq } }) => seq >= position.seq);
+    const until = next === undefined ? latest : Math.min(next.at.seq + 1, latest ?? Infinity);
+    this.#position = { ...position, play: position.play === null ? { speed, until } : null };
+    return true;
+  }
+
+  /** Plays from the shown moment to the moment `until`, then stops. */
+  playTo(until: number, speed: number): void {
+    const { seq, time } = this;
+    this.#position = { kind: "past", seq, time, play: { speed, until } };
+  }
+
+  /** Moves a played past on by this much real time. */
+  tick(realMillis: number): void {
+    const position = this.#position;
+    if (position.kind === "live" || position.play === null) return;
+    const { play } = position;
+    const { count } = this.#history;
+    const time = position.time + realMillis * play.speed;
+    const seq = this.#history.seqAt(time);
+    if (play.until !== null && play.until < count && seq >= play.until) {
+      this.#position = this.#at(play.until);
+    } else if (seq < count) {
+      this.#position = { kind: "past", seq, time, play };
+    } else if (isGoingOn(this.#source())) {
+      this.#position = { kind: "live" };
+    } else {
+      this.#position = this.#at(count);
+    }
+  }
+
+  /** If the shown moment was dropped from the run, goes to the first moment that is kept. */
+  keepWithin(): void {
+    const { start } = this.#history;
+    const position = this.#position;
+    if (position.kind === "live" || position.seq >= start.seq) return;
+    this.#position = { ...position, ...start };
+    this.#jumps++;
+  }
+
+  #stand(seq: number, time?: Millis): void {
+    this.#position = this.#at(seq, time);
+    this.#jumps++;
+  }
+
+  #at(seq: number, time = this.#history.timeAt(seq)): Position {
+    return { kind: "past", seq, time, play: null };
+  }
+}

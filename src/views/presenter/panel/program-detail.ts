@@ -1,0 +1,86 @@
+import { shortened } from "../../../cluster/index.ts";
+import { assignedBy, printedBy, type History } from "../../../run/history/index.ts";
+import type { NodeView } from "../../../trace/index.ts";
+import type { ProgramDetail, VariablePast } from "../../panel/index.ts";
+import { printLine } from "./print-feed.ts";
+import type { Words } from "../sentences/words.ts";
+
+const shownPrints = 3;
+/** The changes of a variable come in fixed pages, so that a line stays under the pointer that clicks it. */
+const pageSize = 8;
+const valueLength = 200;
+
+export interface ProgramOptions {
+  readonly history: History;
+  readonly words: Words;
+  /** The name of the variable that the user has chosen. */
+  readonly variable?: string | null;
+}
+
+/** The variables and the last prints of a node at the moment `seq`; undefined if it has neither. */
+export function programDetail(
+  { id, variables = new Map<string, string>(), indexShift = 0 }: NodeView,
+  seq: number,
+  { history, words, variable = null }: ProgramOptions,
+): ProgramDetail | undefined {
+  const test = testAround(seq, history);
+  const own = history.prints.byNode.get(id) ?? [];
+  const printed = printedBy(own, seq);
+  const prints = own
+    .slice(Math.max(printedBy(own, test.from), printed - shownPrints), printed)
+    .map((print) => printLine(print, words))
+    .toReversed();
+  if (variables.size === 0 && prints.length === 0) return undefined;
+  const values = [...variables].map(([name, value]) => {
+    const assignments = history.assignments.of(id, name);
+    return { name, value, last: assignments[assignedBy(assignments, seq) - 1] };
+  });
+  const newest = Math.max(0, ...values.map(({ last }) => last?.seq ?? 0));
+  return {
+    variables: values.map(({ name, value, last }) => ({
+      name,
+      value: shortened(value, valueLength),
+      before: last?.seq === newest ? short(last.before) : null,
+    })),
+    indexShift,
+    changed: newest === 0 ? null : { seq: newest, time: history.timeAt(newest) },
+    past: variable !== null && variables.has(variable) ? pastOf(variable) : null,
+    prints,
+  };
+
+  function pastOf(name: string): VariablePast {
+    const all = history.assignments.of(id, name);
+    const [first, end] = [assignedBy(all, test.from), assignedBy(all, test.to)];
+    const page = Math.floor(Math.max(0, assignedBy(all, seq) - 1 - first) / pageSize);
+    const from = first + page * pageSize;
+    const to = Math.min(end, from + pageSize);
+    const others = (count: number, nearest: number) =>
+      count === 0 ? null : { count, seq: all[nearest]?.seq ?? seq };
+    return {
+      name,
+      changes: all.slice(from, to).map((each) => ({
+        seq: each.seq,
+        time: each.time,
+        value: short(each.value),
+        before: short(each.before),
+      })),
+      earlier: others(from - first, from - 1),
+      later: others(end - to, to),
+    };
+  }
+}
+
+/** The moments of the test that is shown. Another test has other nodes with the same ids. */
+function testAround(
+  seq: number,
+  { tape }: History,
+): { readonly from: number; readonly to: number } {
+  return {
+    from: tape.chapters.findLast((chapter) => chapter.seq <= seq)?.seq ?? 0,
+    to: tape.chapters.find((chapter) => chapter.seq > seq)?.seq ?? Infinity,
+  };
+}
+
+function short(value: string | null): string | null {
+  return value === null ? null : shortened(value, valueLength);
+}

@@ -1,0 +1,87 @@
+import type { History } from "../../../run/history/index.ts";
+import type { RunPicture } from "../../panel/index.ts";
+import { DifferenceSearch } from "./difference.ts";
+import { eventText } from "../sentences/event-text.ts";
+import type { Words } from "../sentences/words.ts";
+
+/**
+ * A run that can be shown: the run of a cluster, or a branch that continues from a moment of
+ * another run.
+ */
+export interface OpenRun {
+  /** Different for each run. */
+  readonly id: number;
+  readonly name: string;
+  readonly history: History;
+  /** The run and the moment from which a branch continues; null if the run is not a branch. */
+  readonly origin: { readonly of: OpenRun; readonly seq: number } | null;
+}
+
+/** Tells the panel which runs there are, and where each of them first differs from the shown one. */
+export class RunList {
+  readonly #shown: History;
+  readonly #words: Words;
+  readonly #searches = new WeakMap<History, DifferenceSearch>();
+
+  constructor(shown: History, words: Words) {
+    this.#shown = shown;
+    this.#words = words;
+  }
+
+  /** Empty if there is no other run. */
+  pictures(runs: readonly OpenRun[]): readonly RunPicture[] {
+    const shown = runs.find(({ history }) => history === this.#shown);
+    if (shown === undefined || runs.length < 2) return [];
+    return runs.map((run) => {
+      const { id, name, origin } = run;
+      const from = origin && {
+        id: origin.of.id,
+        seq: origin.seq,
+        time: origin.of.history.timeAt(origin.seq),
+      };
+      return { id, name, isShown: run === shown, from, difference: this.#difference(shown, run) };
+    });
+  }
+
+  #difference(shown: OpenRun, other: OpenRun): RunPicture["difference"] {
+    if (other === shown) return null;
+    let search = this.#searches.get(other.history);
+    if (search === undefined) {
+      const common = commonPast(shown, other);
+      if (common === undefined) return null;
+      search = new DifferenceSearch(this.#shown, other.history, common);
+      this.#searches.set(other.history, search);
+    }
+    const found = search.look();
+    if (found === undefined) return null;
+    const { here, there } = found;
+    return {
+      seq: here.seq + 1,
+      time: here.time,
+      here: eventText(here, this.#words),
+      there: eventText(there, this.#words),
+    };
+  }
+}
+
+/** The last moment that two runs have in common; undefined if they have no common past. */
+function commonPast(one: OpenRun, other: OpenRun): number | undefined {
+  const reached = pastsOf(one);
+  let common: number | undefined;
+  for (const [run, seq] of pastsOf(other)) {
+    const until = reached.get(run);
+    if (until !== undefined) common = Math.max(common ?? 0, Math.min(seq, until));
+  }
+  return common;
+}
+
+/** The run itself and all runs that it continues. The number is the last moment that it shares with each. */
+function pastsOf(run: OpenRun): ReadonlyMap<OpenRun, number> {
+  let seq = Number.POSITIVE_INFINITY;
+  const pasts = new Map([[run, seq]]);
+  for (let { origin } = run; origin !== null; { origin } = origin.of) {
+    seq = Math.min(seq, origin.seq);
+    pasts.set(origin.of, seq);
+  }
+  return pasts;
+}

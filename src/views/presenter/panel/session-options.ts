@@ -1,0 +1,61 @@
+import { rules } from "../../../raft/index.ts";
+import type { Run } from "../../../run/index.ts";
+import type { Source, TourPicture } from "../../panel/index.ts";
+import type { SessionOptions } from "./panel-session.ts";
+
+/** What a session of the panel needs to show a run. `tour` is given if the guided tour plays the run. */
+export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): SessionOptions {
+  const { history, members, control } = run;
+  const { speed, bookmarks, predictions, captions } = run.description;
+  return {
+    history,
+    members,
+    source: () => sourceOf(run, tour !== undefined),
+    ...(control && { now: () => control.readTime() }),
+    ...(tour && { tour }),
+    ...(speed !== undefined && { speed }),
+    ...(bookmarks && { bookmarks }),
+    ...(captions && { captions }),
+    ...(predictions && { predictions }),
+  };
+}
+
+function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boolean): Source {
+  const {
+    about,
+    recorded,
+    date = null,
+    ignoring = [],
+    advice,
+    file,
+    lesson,
+    verdict,
+    group,
+    diagnoses,
+    remarks,
+    guesses,
+    missing,
+    warnings,
+  } = description;
+  const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
+  return {
+    about,
+    state: !isGoingOn ? "ended" : watch.view.paused ? "paused" : "running",
+    hasControl: control !== undefined,
+    isGuided,
+    isObserved: recorded !== "everything",
+    without: rules
+      .filter(({ id }) => ignoring.includes(id))
+      .map(({ says, section }) => ({ text: says, section })),
+    ...(advice !== undefined && { advice }),
+    ...(file && { file: { ...file, date } }),
+    ...(lesson && { lesson }),
+    ...(verdict && { verdict: { ...verdict, outcome } }),
+    ...(group !== undefined && { group }),
+    ...(diagnoses && { diagnoses }),
+    ...(remarks && { remarks }),
+    ...(guesses && { guesses }),
+    ...(missing && { missing }),
+    ...(warnings && { warnings }),
+  };
+}

@@ -1,0 +1,137 @@
+import type { History, Mark, Stretch, Tape } from "../../../run/history/index.ts";
+import type { Mark as MarkPicture, TapeChange, TapePicture } from "../../panel/index.ts";
+import type { Millis, NodeId } from "../../../raft/index.ts";
+import { eventText } from "../sentences/event-text.ts";
+import type { Words } from "../sentences/words.ts";
+import { inNames } from "../sentences/words.ts";
+
+/** If there are more marks of one kind, or more stretches of one node, some are left out. */
+const mostMarks = 300;
+const mostStretches = 400;
+
+/** The tape for one panel: first all of it, then what is new at its end. */
+export class TapeFeed {
+  readonly #history: History;
+  readonly #words: Words;
+  readonly #pictures = new WeakMap<Mark, MarkPicture>();
+  readonly #lanes = new Map<NodeId, number>();
+  #terms = 0;
+  #marks = 0;
+  #chapters: Tape["chapters"] = [];
+  #start: Millis = 0;
+  #end: Millis = 0;
+
+  constructor(history: History, words: Words) {
+    this.#history = history;
+    this.#words = words;
+  }
+
+  whole(): TapePicture {
+    const { tape, start, end } = this.#history;
+    this.#note();
+    const apart = (end - start.time) / mostMarks;
+    const lanes = [...tape.lanes].map(
+      ([id, { items }]) => [id, seenStretches(items, apart)] as const,
+    );
+    return {
+      start: start.time,
+      forgotten: start.seq,
+      end,
+      terms: thinned(tape.terms.items, mostMarks, ({ from }) => from, apart),
+      marks: this.#seenMarks(tape.marks.items, apart),
+      lanes: Object.fromEntries(lanes),
+      ...(tape.chapters.length === 0 ? {} : { chapters: tape.chapters }),
+    };
+  }
+
+  /** What is new since the last call; undefined if nothing is. */
+  change(): TapeChange | undefined {
+    const { tape, start, end } = this.#history;
+    const terms = tape.terms.since(this.#terms);
+    const marks = tape.marks.since(this.#marks);
+    const { chapters } = tape;
+    const hasChapters = chapters !== this.#chapters;
+    const lanes = [...tape.lanes].flatMap(([id, lane]) => {
+      const stretches = lane.since(this.#lanes.get(id) ?? 0);
+      return stretches.length === 0 ? [] : [[id, stretches] as const];
+    });
+    const isSame = this.#start === start.time && this.#end === end && marks.length === 0;
+    if (isSame && !hasChapters && terms.length === 0 && lanes.length === 0) return undefined;
+    this.#note();
+    return {
+      start: start.time,
+      forgotten: start.seq,
+      end,
+      ...(terms.length === 0 ? {} : { terms }),
+      ...(marks.length === 0 ? {} : { marks: marks.flatMap((mark) => this.#picture(mark)) }),
+      ...(lanes.length === 0 ? {} : { lanes: Object.fromEntries(lanes) }),
+      ...(hasChapters ? { chapters } : {}),
+    };
+  }
+
+  #note(): void {
+    const { tape, start, end } = this.#history;
+    this.#terms = tape.terms.end;
+    this.#marks = tape.marks.end;
+    this.#chapters = tape.chapters;
+    for (const [id, lane] of tape.lanes) this.#lanes.set(id, lane.end);
+    this.#start = start.time;
+    this.#end = end;
+  }
+
+  /**
+   * If there are too many marks of a kind, one mark stands for several that are close to each
+   * other.
+   */
+  #seenMarks(marks: readonly Mark[], apart: Millis): readonly MarkPicture[] {
+    const kinds = new Set(marks.map(({ kind }) => kind));
+    const seen = [...kinds].flatMap((kind) => {
+      const ofKind = marks.filter((mark) => mark.kind === kind);
+      return thinned(ofKind, mostMarks, ({ time }) => time, apart);
+    });
+    return seen
+      .toSorted((one, other) => one.seq - other.seq)
+      .flatMap((mark) => this.#picture(mark));
+  }
+
+  /** The start and the end of a test have no mark of their own: the test's chapter shows them. */
+  #picture(mark: Mark): MarkPicture | readonly [] {
+    let picture = this.#pictures.get(mark);
+    if (picture === undefined) {
+      const { kind, time, seq, event, finding } = mark;
+      if (kind === "test") return [];
+      const text =
+        finding === null ? eventText(event, this.#words) : inNames(finding.text, this.#words);
+      this.#pictures.set(mark, (picture = { kind, time, seq, text }));
+    }
+    return picture;
+  }
+}
+
+/**
+ * If there are more than `most` items, leaves out each one that begins less than `apart` after the
+ * last kept one.
+ */
+function thinned<Item>(
+  items: readonly Item[],
+  most: number,
+  timeOf: (item: Item) => Millis,
+  apart: Millis,
+): readonly Item[] {
+  if (items.length <= most) return items.slice();
+  let kept = -Infinity;
+  return items.filter((item) => {
+    if (timeOf(item) < kept + apart) return false;
+    kept = timeOf(item);
+    return true;
+  });
+}
+
+/**
+ * If there are many stretches, leaves out those that are too short to be seen. The last one is
+ * always kept.
+ */
+function seenStretches(stretches: readonly Stretch[], apart: Millis): readonly Stretch[] {
+  if (stretches.length <= mostStretches) return stretches.slice();
+  return stretches.filter(({ from }, at) => (stretches[at + 1]?.from ?? Infinity) - from >= apart);
+}

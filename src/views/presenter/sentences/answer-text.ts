@@ -1,0 +1,93 @@
+import { unreachable, type MembershipOutcome, type TransferOutcome } from "../../../raft/index.ts";
+import type { Answer } from "../../../trace/index.ts";
+import type { Words } from "./words.ts";
+
+/** What a node answered a client. */
+export function answerText(answer: Answer, words: Words): string {
+  switch (answer.kind) {
+    case "committed":
+      return words.say("Entry {0} is committed in term {1}.", answer.index, answer.term);
+    case "superseded":
+      return words.say(
+        "The command was not applied: another leader's entry {0} was committed instead. Submit it again.",
+        answer.index,
+      );
+    case "notLeader":
+      return answer.leaderId === null
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(answer.leaderId));
+    case "sessionExpired":
+      return words.say(
+        "This command is too old: the cluster no longer remembers whether it was applied.",
+      );
+    case "busy":
+      return words.say("The leader is not accepting entries right now. Try again in a moment.");
+    case "read":
+      return words.say("The value was read as of entry {0}.", answer.index);
+    case "confirmed":
+      return answer.value === undefined
+        ? words.say("The node says that the value is written.")
+        : words.say("The node has answered the read.");
+    case "readRefused":
+      return answer.leaderId === null
+        ? words.say(
+            "The read failed: the node knows of no leader that could confirm the latest value.",
+          )
+        : words.say(
+            "The read failed: {0} did not confirm the latest value in time.",
+            words.nameOf(answer.leaderId),
+          );
+    default:
+      return unreachable(answer);
+  }
+}
+
+/** How a transfer of the leadership ended. */
+export function transferText(outcome: TransferOutcome, words: Words): string {
+  switch (outcome.kind) {
+    case "steppedDown":
+      return words.say(
+        "{0} was asked to start an election, and a new term has begun.",
+        words.nameOf(outcome.to),
+      );
+    case "timedOut":
+      return words.say(
+        "{0} did not start an election in time, so the leader stays in office.",
+        words.nameOf(outcome.to),
+      );
+    case "replaced":
+      return words.say("A newer leadership transfer replaced this one.");
+    case "notLeader":
+      return outcome.leaderId === null
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
+    case "noPeer":
+      return words.say("{0} is already the leader.", words.nameOf(outcome.to));
+    default:
+      return unreachable(outcome);
+  }
+}
+
+/** How a change of the members ended, as a sentence. */
+export function membershipText(outcome: MembershipOutcome, words: Words): string {
+  switch (outcome.kind) {
+    case "done":
+      return words.say("The new configuration is committed.");
+    case "steppedDown":
+      return words.say(
+        "The leader changed in the meantime. The new leader may still finish the change. Look at the nodes, then try again.",
+      );
+    case "timedOut":
+      return words.say("{0} did not answer, so it was not added.", words.nameOf(outcome.node));
+    case "busy":
+      return words.say("Another change is in progress. Try again when it has finished.");
+    case "noVoters":
+      return words.say("No voter would be left.");
+    case "notLeader":
+      return outcome.leaderId === null
+        ? words.say("It is not the leader, and does not know who is.")
+        : words.say("It is not the leader; {0} is.", words.nameOf(outcome.leaderId));
+    default:
+      return unreachable(outcome);
+  }
+}

@@ -1,0 +1,50 @@
+import { typedCommand } from "../../../cluster/index.ts";
+import type { Configuration, Entry, NodeId } from "../../../raft/index.ts";
+import type { Words } from "./words.ts";
+
+/**
+ * The texts of the entries that were shown last. The map is weak, so it keeps no long command in memory. It is
+ * replaced when it is full, because adding to a large WeakMap can block the process for 100 ms.
+ */
+let shown = { texts: new WeakMap<Entry, string>(), count: 0 };
+const mostShown = 2000;
+const entryTextLength = 200;
+
+/**
+ * The content of an entry, as a user types it: `x=1`. The entry with which a leader begins its term
+ * is `no-op`.
+ */
+export function entryText(entry: Entry, words: Words): string {
+  if (entry.kind === "noOp") return "no-op";
+  if (entry.kind === "configuration") {
+    return words.say("members {0}", configurationText(entry.configuration, words));
+  }
+  let text = shown.texts.get(entry);
+  if (text === undefined) {
+    if (shown.count === mostShown) shown = { texts: new WeakMap(), count: 0 };
+    text = commandText(entry.command);
+    shown.texts.set(entry, text);
+    shown.count++;
+  }
+  return text;
+}
+
+/** A command as a user types it. A long command is cut to `most` characters. */
+export function commandText(command: string, most = entryTextLength): string {
+  return typedCommand(command, most);
+}
+
+/** `n1 n2 n3`, or `n1 n2 n3 → n1 n2` during a change of the members. Learners follow after a plus. */
+export function configurationText(
+  { voters, outgoing, learners }: Configuration,
+  words: Words,
+): string {
+  const names = (nodes: readonly NodeId[]): string => nodes.map(words.nameOf).join(" ");
+  const old = outgoing.length === 0 ? "" : `${names(outgoing)} → `;
+  const added = learners.length === 0 ? "" : ` + ${names(learners)}`;
+  return `${old}${names(voters)}${added}`;
+}
+
+export function entriesText(count: number, words: Words): string {
+  return count === 1 ? words.say("1 entry") : words.say("{0} entries", count);
+}

@@ -1,0 +1,207 @@
+import { unreachable, type Message } from "../../../raft/index.ts";
+import type { LossCause } from "../../../trace/index.ts";
+import { entriesText } from "./entry-text.ts";
+import type { Words } from "./words.ts";
+
+export function messageText(message: Message, id: number, words: Words): string {
+  const [from, to] = [words.nameOf(message.from), words.nameOf(message.to)];
+  return words.say(
+    "{0} → {1}, message {2} in term {3}: {4}",
+    from,
+    to,
+    id,
+    message.term,
+    gist(message, words),
+  );
+}
+
+/** The content of a message, without its term. */
+function gist(message: Message, words: Words): string {
+  switch (message.kind) {
+    case "RequestVote":
+      return words.say(
+        "asks for a vote; its log ends at index {0}, term {1}",
+        message.lastLogIndex,
+        message.lastLogTerm,
+      );
+    case "RequestVoteReply":
+      return message.voteGranted ? words.say("grants its vote") : words.say("denies its vote");
+    case "PreVote":
+      return words.say(
+        "asks whether it would get a vote; its log ends at index {0}, term {1}",
+        message.lastLogIndex,
+        message.lastLogTerm,
+      );
+    case "PreVoteReply":
+      return message.voteGranted
+        ? words.say("would vote for it")
+        : words.say("would not vote for it");
+    case "TimeoutNow":
+      return words.say("transfers leadership");
+    case "InstallSnapshot":
+      return message.done
+        ? words.say("the last chunk of a snapshot up to entry {0}", message.lastIncludedIndex)
+        : words.say("a chunk of a snapshot up to entry {0}", message.lastIncludedIndex);
+    case "InstallSnapshotReply":
+      return message.outcome.kind === "installed"
+        ? words.say("has the snapshot up to entry {0}", message.lastIncludedIndex)
+        : words.say(
+            "needs the snapshot up to entry {0} from character {1} on",
+            message.lastIncludedIndex,
+            message.outcome.offset,
+          );
+    case "AppendEntries": {
+      const { entries, prevLogIndex, leaderCommit } = message;
+      return entries.length === 0
+        ? words.say("a heartbeat; the commit index is {0}", leaderCommit)
+        : words.say(
+            "{0} to append after entry {1}",
+            entriesText(entries.length, words),
+            prevLogIndex,
+          );
+    }
+    case "AppendEntriesReply": {
+      const { outcome } = message;
+      return outcome.success
+        ? words.say("the logs match up to index {0}", outcome.matchIndex)
+        : words.say("rejects the request at index {0}", outcome.prevLogIndex);
+    }
+    case "ReadIndex":
+      return words.say("asks which entries it must apply before it reads");
+    case "ReadIndexReply":
+      return message.index === null
+        ? words.say("is not the leader, so it cannot confirm the read")
+        : words.say("allows the read once entry {0} is applied", message.index);
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The content of a message, in the few words that fit beside it. */
+export function messageLabel(message: Message, words: Words): string {
+  switch (message.kind) {
+    case "RequestVote":
+      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+    case "RequestVoteReply":
+      return message.voteGranted ? words.say("vote granted") : words.say("vote refused");
+    case "PreVote":
+      return words.say("last {0}/t{1}", message.lastLogIndex, message.lastLogTerm);
+    case "PreVoteReply":
+      return message.voteGranted ? words.say("would vote") : words.say("would not vote");
+    case "TimeoutNow":
+      return words.say("time out now");
+    case "InstallSnapshot":
+      return words.say("snapshot up to {0}", message.lastIncludedIndex);
+    case "InstallSnapshotReply":
+      return message.outcome.kind === "installed"
+        ? words.say("match {0}", message.lastIncludedIndex)
+        : words.say("needs offset {0}", message.outcome.offset);
+    case "AppendEntries": {
+      const { prevLogIndex, entries } = message;
+      const first = prevLogIndex + 1;
+      if (entries.length === 0) return words.say("heartbeat");
+      return entries.length === 1
+        ? words.say("entry {0}", first)
+        : words.say("entries {0} to {1}", first, prevLogIndex + entries.length);
+    }
+    case "AppendEntriesReply": {
+      const { outcome } = message;
+      return outcome.success
+        ? words.say("match {0}", outcome.matchIndex)
+        : words.say("rejected at {0}", outcome.prevLogIndex);
+    }
+    case "ReadIndex":
+      return words.say("read?");
+    case "ReadIndexReply":
+      return message.index === null
+        ? words.say("read refused")
+        : words.say("read at {0}", message.index);
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The fields of a message as Figure 2 names them. */
+export function messageFields(
+  message: Message,
+  words: Words,
+): readonly (readonly [string, string])[] {
+  const { term } = message;
+  switch (message.kind) {
+    case "RequestVote": {
+      const { from, lastLogIndex, lastLogTerm } = message;
+      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+    }
+    case "PreVote": {
+      const { from, lastLogIndex, lastLogTerm } = message;
+      return fields({ term, candidateId: words.nameOf(from), lastLogIndex, lastLogTerm });
+    }
+    case "TimeoutNow":
+      return fields({ term, leaderId: words.nameOf(message.from) });
+    case "InstallSnapshot": {
+      const { from, lastIncludedIndex, lastIncludedTerm, offset, data, done: isLast } = message;
+      const leaderId = words.nameOf(from);
+      const more = { offset, "data[]": data.length, done: isLast };
+      return fields({ term, leaderId, lastIncludedIndex, lastIncludedTerm, ...more });
+    }
+    case "InstallSnapshotReply": {
+      const { lastIncludedIndex, outcome } = message;
+      const more = outcome.kind === "wanted" ? { offset: outcome.offset } : { installed: true };
+      return fields({ term, lastIncludedIndex, ...more });
+    }
+    case "PreVoteReply":
+    case "RequestVoteReply":
+      return fields({ term, voteGranted: message.voteGranted });
+    case "AppendEntries": {
+      const { from, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
+      const leaderId = words.nameOf(from);
+      const count = entries.length;
+      return fields({
+        term,
+        leaderId,
+        prevLogIndex,
+        prevLogTerm,
+        "entries[]": count,
+        leaderCommit,
+        ...roundOf(message),
+      });
+    }
+    case "AppendEntriesReply":
+      return fields({ term, ...message.outcome, ...roundOf(message) });
+    case "ReadIndex":
+      return fields({ term });
+    case "ReadIndexReply":
+      return fields({ term, readIndex: message.index });
+    default:
+      return unreachable(message);
+  }
+}
+
+/** The number of the round of heartbeats that confirms reads, if the message has one. */
+function roundOf({ round }: { readonly round?: number }): Readonly<Record<string, number>> {
+  return round === undefined ? {} : { round };
+}
+
+function fields(
+  values: Readonly<Record<string, string | number | boolean | null>>,
+): readonly (readonly [string, string])[] {
+  return Object.entries(values).map(([name, value]) => [name, String(value)] as const);
+}
+
+/** Why a message did not arrive. The text is the end of a sentence about the message. */
+export function dropText(reason: LossCause, words: Words): string {
+  switch (reason) {
+    case "lost":
+      return words.say("the network dropped it");
+    case "cut":
+      return words.say("the link is cut");
+    case "down":
+      return words.say("the receiver is down");
+    case "disconnected":
+      return words.say("the connection broke");
+    case "byHand":
+      return words.say("dropped by hand");
+    default:
+      return unreachable(reason);
+  }
+}

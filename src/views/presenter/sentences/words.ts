@@ -1,0 +1,34 @@
+import type { Member } from "../../../cluster/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import { sayIn, type Say } from "../../wording/index.ts";
+
+/** Finds the name that users know for a node. */
+export type NameOf = (id: NodeId) => string;
+
+/** How to write texts about a run: the language, and the names of its nodes. */
+export interface Words {
+  readonly say: Say;
+  readonly nameOf: NameOf;
+}
+
+/** The names of a cluster's first members, and of the nodes that joined later. */
+export function namesOf(
+  first: readonly Member[],
+  later?: { newcomer(node: NodeId): Member | undefined },
+): NameOf {
+  const names = new Map(first.map(({ id, name }) => [id, name]));
+  return (id) => names.get(id) ?? later?.newcomer(id)?.name ?? id;
+}
+
+/**
+ * Checks use the ids of nodes, but users know their names. Text in quotes stays as it is, because a
+ * user wrote it.
+ */
+export function inNames(text: string, { nameOf }: Words): string {
+  return text.replace(/"(?:[^"\\]|\\.)*"?|\bn\d{1,4}\b/g, (found) =>
+    found.startsWith('"') ? found : nameOf(found),
+  );
+}
+
+/** Writes a text as it is in the source, which is English. */
+export const inEnglish = sayIn({});

@@ -1,0 +1,29 @@
+/** Sample data for the page of the accounts outside VS Code, made by simulated clusters. */
+import { FollowSession } from "../../src/views/presenter/node-output/output-session.ts";
+import type { FollowUpdate } from "../../src/views/node-output/index.ts";
+import { SampleCluster } from "./sample-pictures.ts";
+
+/**
+ * A leader takes entries and crashes, the next leader takes entries, too, and the first one comes back. If
+ * `isPast`, the panel shows the moment right after the crash.
+ */
+export function sampleAccounts(size: number, isPast = false): FollowUpdate {
+  const cluster = new SampleCluster(size, 4);
+  cluster.elect();
+  cluster.submit(2, 900);
+  const first = cluster.leader ?? "n1";
+  const crash = cluster.history.count + 1;
+  cluster.act({ kind: "crash", node: first });
+  cluster.run(60_000, () => cluster.leader !== undefined && cluster.leader !== first);
+  cluster.run(1500);
+  cluster.submit(2, 900);
+  cluster.act({ kind: "restart", node: first });
+  cluster.run(4000);
+  const { history } = cluster;
+  const { members } = cluster.simulator;
+  const session = new FollowSession({ history, members, hasFiles: true });
+  session.read(() => false);
+  const update = session.nextUpdate({ seq: isPast ? crash : history.count, isPast });
+  if (update === undefined) throw new Error("a page that knows nothing is told everything");
+  return update;
+}

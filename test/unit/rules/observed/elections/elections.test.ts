@@ -1,0 +1,35 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Happened } from "../../../../../src/rules/observed/index.ts";
+import { findingsIn, heartbeat, vote } from "../facts.ts";
+
+function found(...facts: readonly (readonly Happened[])[]): readonly string[] {
+  return findingsIn(facts.flat(), "").map(
+    ({ certainty, code, text }) => `${certainty} ${code}: ${text}`,
+  );
+}
+
+test("a node that votes twice in a term makes two leaders, and both are reported", () => {
+  assert.deepEqual(
+    found(vote(0, 1, 3, true), vote(2, 1, 3, true), heartbeat(0, 1, 3), heartbeat(2, 1, 3)),
+    [
+      "proved one-vote-per-term: node 1 votes for 0 and for 2 in term 3",
+      "proved one-leader-per-term: nodes 0 and 2 both lead term 3: both send AppendEntries",
+    ],
+  );
+});
+
+test("a node may repeat its vote and its heartbeat, and another node may lead the next term", () => {
+  const first = [vote(0, 1, 3, true), vote(0, 1, 3, true), heartbeat(0, 1, 3), heartbeat(0, 2, 3)];
+  assert.deepEqual(found(...first, vote(2, 1, 4, true), heartbeat(2, 1, 4)), []);
+});
+
+test("a vote counts for the term of the request, even if the reply names an older term", () => {
+  assert.deepEqual(found(vote(0, 1, 3, true), vote(2, 1, 4, true, 3)), []);
+});
+
+test("a node that asks for votes in the term in which it voted gets only a hint", () => {
+  assert.deepEqual(found(vote(0, 1, 3, true), vote(1, 2, 3)), [
+    "likely candidate-votes-for-itself: node 1 asks for votes in term 3, and votes for 0 in the same term",
+  ]);
+});

@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Happened, NodeNumber } from "../../../../../src/rules/observed/index.ts";
+import { findingsIn, heartbeat, vote } from "../facts.ts";
+
+function said(facts: readonly Happened[], complaint?: string): readonly string[] {
+  return findingsIn(facts, complaint).map(({ text }) => text);
+}
+
+/** The receiver has saved a log with one entry of term 1. */
+function savedEntry(node: NodeNumber): Happened {
+  const placed = { start: 0, startTerm: 0, entries: [{ kind: "noOp", term: 1 } as const] };
+  return { kind: "saved", node, state: { numbers: [1, -1], placed } };
+}
+
+test("if no node leads in the end, a vote that was refused without a reason is named", () => {
+  assert.deepEqual(said([...vote(0, 1, 2), ...vote(0, 1, 3)]), [
+    "node 1 refuses its vote to node 0 in term 3, but it has not voted in this term, and its own log is not newer",
+  ]);
+});
+
+test("a refusal has a reason if the node has voted, stands itself, knows a newer term or has a newer log", () => {
+  assert.deepEqual(said([...vote(2, 1, 3, true), ...vote(0, 1, 3)]), []);
+  assert.deepEqual(said([...vote(0, 1, 3), ...vote(1, 2, 3, true)]), []);
+  assert.deepEqual(said(vote(0, 1, 3, false, 4)), []);
+  assert.deepEqual(said([savedEntry(1), ...vote(0, 1, 3)]), []);
+});
+
+test("a refusal is not named if the node votes later, a leader follows, or the node was killed", () => {
+  assert.deepEqual(said([...vote(0, 1, 3), ...vote(0, 1, 4, true)]), []);
+  const elected = [...vote(0, 1, 3), ...vote(0, 2, 3, true), ...heartbeat(0, 1, 3)];
+  assert.deepEqual(said(elected), []);
+  assert.deepEqual(said(vote(0, 1, 3, false, 0)), []);
+});
+
+test("a refusal is not named if the test failed for another reason", () => {
+  assert.deepEqual(said(vote(0, 1, 3), "config.go:90: too slow"), []);
+});
+
+test("if most elections were split, the election timeouts are named", () => {
+  const split = (term: number) => [
+    ...vote(0, 1, term),
+    ...vote(1, 0, term),
+    ...vote(0, 2, term, true),
+  ];
+  const terms = [3, 4, 5, 6];
+  assert.match(
+    said(terms.flatMap(split)).join(),
+    /^in 4 of the last 4 terms, several nodes asked for votes/,
+  );
+  assert.deepEqual(said([3, 4, 5].flatMap(split)), []);
+  const single = [7, 8, 9, 10].flatMap((term) => vote(0, 1, term, true));
+  assert.deepEqual(said([...terms.flatMap(split), ...single]), []);
+  assert.deepEqual(said([...terms.flatMap(split), ...heartbeat(0, 1, 6)]), []);
+});
+
+test("if the tester complains about a command or about too many RPCs, a hint says what happened", () => {
+  const led = [...vote(0, 1, 1, true), ...heartbeat(0, 1, 1), ...heartbeat(0, 2, 1)];
+  assert.deepEqual(said(led, "config.go:594: one(101) failed to reach agreement"), [
+    "no log holds the command 101; the last leader was node 0, in term 1",
+  ]);
+  assert.deepEqual(said(led, "test_test.go:640: too many RPCs (90) for 1 second of idleness"), [
+    "node 0 sent the most messages: 2 calls of AppendEntries, 2 of them without entries",
+  ]);
+});

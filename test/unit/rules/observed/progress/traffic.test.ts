@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { append, every, exchange, saidBy, yes, type Story } from "../story.ts";
+
+const tooManyBytes = "test_test.go:184: too many RPC bytes; got 300000, expected 150000";
+
+function heartbeats(step: number, until: number): Story {
+  return every(step, 0, until, (time) => exchange(time, [0, 1], append(1), yes));
+}
+
+test("heartbeats that come far too often explain too many RPCs and too many bytes", () => {
+  for (const complaint of [tooManyBytes, "too many RPCs (200) for 1 second of idleness"]) {
+    assert.equal(
+      saidBy("messages-are-few", complaint, 1000, heartbeats(5, 1000)),
+      "0: node 0 sent the most messages: 200 calls of AppendEntries, 200 of them without entries. Each follower gets about 201 heartbeats a second, but the lab allows ten: the leader must wait longer between them",
+    );
+  }
+  assert.equal(saidBy("messages-are-few", null, 1000, heartbeats(5, 1000)), "");
+});
+
+test("heartbeats are not blamed for the bytes if they are rare, or if the leader repeats stored entries", () => {
+  assert.equal(saidBy("messages-are-few", tooManyBytes, 9000, heartbeats(50, 9000)), "");
+  const repeats = every(100, 0, 1000, (time) => exchange(time, [0, 1], append(1, 0, 3), yes));
+  assert.equal(saidBy("messages-are-few", tooManyBytes, 1000, heartbeats(5, 1000), repeats), "");
+});

@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { newerGoIn } from "../../../../../src/sources/go-tests/running/go-environment.ts";
+import { triesToBuild } from "../../../../../src/sources/go-tests/lab/go.ts";
+import { TesterOutput } from "../../../../../src/sources/go-tests/output/tester-output.ts";
+
+test("a Go before 1.21 tries a lab that asks for up to 1.21, and a later Go tries no newer lab", () => {
+  const asked = ["1.16", "1.20", "1.21", "1.21.5", "1.22", "1.99"];
+  const triedBy = (version: string) => asked.filter((each) => triesToBuild(version, each));
+  assert.deepEqual(triedBy("1.15.2"), []);
+  assert.deepEqual(triedBy("1.19.8"), ["1.16", "1.20", "1.21"]);
+  assert.deepEqual(triedBy("1.21.0"), ["1.16", "1.20", "1.21"]);
+  assert.deepEqual(triedBy("1.22.4"), ["1.16", "1.20", "1.21", "1.21.5", "1.22"]);
+});
+
+test("if an older Go has tried and the build has failed, the version is named", () => {
+  const of = (note: string) => {
+    const output = new TesterOutput();
+    output.add(`# lab/raft\n./raft.go:9:2: undefined: min\n${note}FAIL\tlab/raft [build failed]\n`);
+    return newerGoIn(output.lastWords).join();
+  };
+  assert.match(of("note: module requires Go 1.21\n"), /this lab asks for Go 1\.21, and this Go is/);
+  assert.equal(of(""), "");
+});

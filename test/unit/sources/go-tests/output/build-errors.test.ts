@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { BuildErrors } from "../../../../../src/sources/go-tests/output/build-errors.ts";
+
+function take(...texts: readonly string[]) {
+  let told = "";
+  const errors = new BuildErrors((text) => (told += text));
+  for (const text of texts) errors.take(text);
+  return { told, held: errors.text };
+}
+
+test("compiler errors are held back, with all output after them", () => {
+  const error = "# 6.5840/raft\n./config.go:3:5: undefined: x\n";
+  const end = "FAIL\t6.5840/raft [build failed]\n";
+  const { told, held } = take("go: downloading a\n", error, end);
+  assert.equal(told, "go: downloading a\n");
+  assert.equal(held, error + end);
+});
+
+test("the output of a test is never held back, even if it looks like a compiler error", () => {
+  const texts = ["Test (3A): initial election ...\n", "# leader 2\n", "PASS\n"];
+  assert.deepEqual(take(...texts), { told: texts.join(""), held: "" });
+});

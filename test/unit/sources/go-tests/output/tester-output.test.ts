@@ -1,0 +1,83 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  isUnsafeVerdict,
+  TesterOutput,
+} from "../../../../../src/sources/go-tests/output/tester-output.ts";
+
+function outputOf(...texts: readonly string[]): TesterOutput {
+  const output = new TesterOutput();
+  for (const text of texts) output.add(text);
+  return output;
+}
+
+test("the tester's reason is the text below the name of the failed test", () => {
+  const output = outputOf(
+    "Test (2B): basic agreement ...\n--- FAIL: TestBasic",
+    "Agree2B (4.75s)\n    config.go:143: one(200) failed to reach agreement\nTest (2B): more\n",
+  );
+  const verdict = "config.go:143: one(200) failed to reach agreement";
+  assert.equal(output.verdictOf("TestBasicAgree2B"), verdict);
+  assert.equal(output.verdictOf("TestCount2B"), undefined);
+  assert.deepEqual([...output.failed], ["TestBasicAgree2B"]);
+});
+
+test("a line with Fatal belongs only to the test that fails next", () => {
+  const output = outputOf(
+    "Fatal: one(99) failed to reach agreement\n--- FAIL: TestRPCBytes3B (10.04s)\n",
+    "--- FAIL: TestCount3B (0.96s)\n    raft_test.go:680: Start() failed\nFAIL\n",
+  );
+  assert.equal(output.verdictOf("TestRPCBytes3B"), "one(99) failed to reach agreement");
+  assert.equal(output.verdictOf("TestCount3B"), "raft_test.go:680: Start() failed");
+});
+
+test("if a program ends in the middle of a test, its last line or its panic is the reason", () => {
+  const end = "exit status 1\nFAIL\tstandin/raft\t0.4s\n";
+  const error = "2026/12/19 22:00:00 apply error: server 1 apply out of order 3";
+  assert.equal(outputOf("Test ...\n", `${error}\n`, end).lastWords, error);
+  const panic = "panic: runtime error: index out of range [3] with length 3";
+  assert.equal(outputOf(`${panic}\n\ngoroutine 7 [running]:\n`, end).lastWords, panic);
+});
+
+test("a failed test and its reason are known after any amount of later output", () => {
+  const flood = Array.from({ length: 10 }, () => "node 1 sends a heartbeat\n".repeat(2000));
+  const output = outputOf(
+    "--- FAIL: TestCount2B (1.00s)\n    config.go:9: too many RPCs\n",
+    ...flood,
+  );
+  assert.deepEqual([...output.failed], ["TestCount2B"]);
+  assert.equal(output.verdictOf("TestCount2B"), "config.go:9: too many RPCs");
+});
+
+test("the reason is kept if the test has logged many lines before it", () => {
+  const logged = "    config.go:5: still waiting\n".repeat(100);
+  const output = outputOf(
+    `--- FAIL: TestCount2B (1.00s)\n${logged}    config.go:9: too many RPCs\n`,
+  );
+  assert.match(output.verdictOf("TestCount2B") ?? "", /waiting\nconfig.go:9: too many RPCs$/);
+});
+
+test("under harsh faults, a verdict counts only if no delay can explain it", () => {
+  const unsafe = [
+    "config.go:1: term 4 has 2 (>1) leaders",
+    "apply error: commit index=3 server=1 7 != server=0 8",
+    "server 2 apply out of order, expected index 10, got 12",
+    "history is not linearizable",
+  ];
+  const late = [
+    "one(7) failed to reach agreement",
+    "expected one leader, got none",
+    "got index 3 but expected 2",
+    "term changed too often",
+    "too many RPCs (90) for 10 entries",
+    "",
+  ];
+  assert.deepEqual([...unsafe, ...late].filter(isUnsafeVerdict), unsafe);
+});
+
+test("the last words of a test that virtual time has ended are the reason, and not the stack", () => {
+  const output = new TesterOutput();
+  output.add("\nRaft Lab: deadlock: the test has waited for 35 s.\n\ngoroutine 6 [semacquire]:\n");
+  output.add("lab/raft.(*Raft).Start(0xc000)\n\t/lab/raft/raft.go:292 +0x1d\n\nexit status 2\n");
+  assert.equal(output.lastWords, "deadlock: the test has waited for 35 s");
+});

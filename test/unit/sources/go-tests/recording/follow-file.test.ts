@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { followFile } from "../../../../../src/sources/go-tests/recording/follow-file.ts";
+
+test("the reader learns that it has caught up, although the file grows before each read", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-follow-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const path = join(folder, "recording");
+  await writeFile(path, Buffer.alloc(300_000));
+  let pieces = 0;
+  const calls: string[] = [];
+  await followFile(
+    path,
+    () => pieces >= 4,
+    () => [void pieces++],
+    (isIdle) => void calls.push(`${pieces} ${isIdle}`),
+    () => (pieces < 4 ? appendFile(path, "more") : undefined),
+  );
+  assert.deepEqual(calls, ["2 false", "3 false", "4 false"]);
+});
+
+test("a piece does not change when the next one is read", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-follow-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const path = join(folder, "recording");
+  const written = Buffer.alloc(600_000, "seven b");
+  await writeFile(path, written);
+  const pieces: Buffer[] = [];
+  await followFile(
+    path,
+    () => true,
+    (piece) => [void pieces.push(piece)],
+    () => {},
+  );
+  assert(Buffer.concat(pieces).equals(written));
+});

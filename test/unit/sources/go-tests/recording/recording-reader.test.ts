@@ -1,0 +1,87 @@
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import type { Finding } from "../../../../../src/rules/index.ts";
+import { RecordingReader } from "../../../../../src/sources/go-tests/recording/recording-reader.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
+
+/**
+ * A recording of `TestBasicAgree2B` in test/recorder/lab. The nodes did not save the entries that they
+ * took.
+ */
+const recording = await readFile(
+  join(import.meta.dirname, "../../../../fixtures/recordings/entries-not-saved.bin"),
+);
+
+function read(bytes: Buffer, pieceLength: number) {
+  const events: TraceEvent[] = [];
+  const findings: Finding[] = [];
+  const reader = new RecordingReader({
+    onEvent: (event) => events.push(event),
+    onFinding: (finding) => findings.push(finding),
+    verdictOf: () => "",
+  });
+  for (let at = 0; at < bytes.length; at += pieceLength) {
+    for (const _ of reader.take(Buffer.from(bytes.subarray(at, at + pieceLength))));
+  }
+  reader.end(null);
+  return { events, findings, missing: reader.missing, messages: reader.messages };
+}
+
+const whole = read(recording, recording.length);
+
+test("a recording becomes a trace with the test, its nodes, their messages and applied entries", () => {
+  const { events, missing, messages } = whole;
+  assert.deepEqual(missing, []);
+  assert(messages > 10);
+  assert.deepEqual(events[0], {
+    seq: 0,
+    time: 0,
+    node: null,
+    kind: "testBegan",
+    name: "TestBasicAgree2B",
+  });
+  const appeared = events.filter(({ kind }) => kind === "appeared");
+  assert.deepEqual(
+    appeared.map(({ node }) => node),
+    ["n0", "n1", "n2"],
+  );
+  const applied = events.flatMap((event) => (event.kind === "applied" ? event.entries : []));
+  const commands = applied.map((entry) => (entry.kind === "command" ? entry.command : ""));
+  assert.deepEqual([...new Set(commands)], ["101", "102", "103", "104", "105"]);
+  assert.equal(events.at(-1)?.kind, "testEnded");
+});
+
+test("a message has the student's names beside the paper's, and arrives after it was sent", () => {
+  const sent = whole.events.find((event) => event.kind === "sent");
+  assert(sent?.kind === "sent");
+  assert.equal(sent.message.kind, "RequestVote");
+  assert.equal(sent.original?.method, "RequestVote");
+  assert.deepEqual(sent.original.fields[0], ["Term", "1"]);
+  assert(sent.arrival !== null && sent.arrival >= sent.time);
+});
+
+test("a finding reports entries that were not saved, and names the handler", () => {
+  const [first] = whole.findings;
+  assert.equal(first?.code, "entries-are-saved");
+  assert.equal(first.method, "AppendEntries");
+  assert.equal(first.certainty, "proved");
+  assert.match(
+    first.text,
+    /^node \d says that it holds entry 1 from node \d, but it has saved only/,
+  );
+  assert.equal(first.at.kind, "sent");
+});
+
+test("the result does not depend on the length of the pieces", () => {
+  for (const length of [1000, 77]) assert.deepEqual(read(recording, length), whole);
+});
+
+test("a damaged recording is read up to the damage", () => {
+  const damaged = Buffer.from(recording);
+  damaged.fill(0, recording.length / 2);
+  const { events, missing } = read(damaged, 1000);
+  assert(events.length > 10 && events.length < whole.events.length);
+  assert.match(missing.join(), /damaged/);
+});

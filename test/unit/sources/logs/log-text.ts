@@ -1,0 +1,26 @@
+import type { FormerLeader, Statement } from "../../../../src/sources/logs/lines/statement.ts";
+
+/** Writes a statement in short, as `S0 votes S1 in 2`. */
+export function inShort({ group, node, ownTerm, said }: Statement): string {
+  const { kind, ...rest } = said;
+  const former = "former" in said ? said.former : undefined;
+  const isNickname = "isNickname" in said;
+  const words = Object.entries(rest).flatMap(([name, value]) => {
+    if (name === "former" || name === "isNickname") return [];
+    if (value === null || value === "") return [];
+    if (name === "term") return [`in ${String(value)}`];
+    return [typeof value === "object" ? JSON.stringify(value) : String(value)];
+  });
+  const own = ownTerm === null ? [] : [`(own term ${ownTerm})`];
+  const asides = [
+    isNickname ? "(nickname)" : "",
+    former === undefined ? "" : formerInShort(former),
+  ];
+  return [group, node ?? "", kind, ...words, ...own, ...asides]
+    .filter((word) => word !== "")
+    .join(" ");
+}
+
+function formerInShort({ leader, term, why }: FormerLeader): string {
+  return `(after ${leader ?? "itself"}${term === null ? "" : ` in ${term}`}${why === undefined ? "" : `: ${why}`})`;
+}

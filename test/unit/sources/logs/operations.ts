@@ -1,0 +1,44 @@
+import { lab } from "../files/lab.ts";
+
+/** The ids of three members of etcd. */
+export const [a, b, c] = ["a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"] as const;
+
+/** A line of etcd, this many seconds after ten o'clock. */
+export function etcd(seconds: number, message: string): string {
+  const time = new Date(Date.UTC(2025, 2, 2, 10, 0, 0, seconds * 1000)).toISOString();
+  return `{"level":"info","ts":"${time}","logger":"raft","msg":"${message}"}`;
+}
+
+/** The lines of the leader in an election of etcd. */
+export function wins(
+  seconds: number,
+  leader: string,
+  term: number,
+  voter: string,
+): readonly string[] {
+  return [
+    etcd(seconds, `${leader} became candidate at term ${term}`),
+    etcd(seconds, `${leader} received MsgVoteResp from ${voter} at term ${term}`),
+    etcd(seconds, `${leader} became leader at term ${term}`),
+  ];
+}
+
+/** A line of Consul's raft library, this many seconds after ten o'clock. */
+export function consul(seconds: number, message: string): string {
+  const time = new Date(Date.UTC(2025, 2, 2, 10, 0, 0, seconds * 1000)).toISOString();
+  return `${time} [INFO]  agent.server.raft: ${message}`;
+}
+
+/** Everything that is found in these files, each as `FILE:LINE CODE`, with its message. */
+export function foundIn(files: Readonly<Record<string, readonly string[]>>) {
+  const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
+  const problems = lab(Object.fromEntries(texts)).allProblems();
+  return [...problems].flatMap(([file, each]) =>
+    each.map(({ at: { range }, code, severity, text: message }) => ({
+      at: `${file}:${range.start.line + 1}`,
+      code,
+      severity,
+      message,
+    })),
+  );
+}

@@ -1,0 +1,69 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { lab } from "../../files/lab.ts";
+
+// Tests elections that follow each other: there is one finding for all of them, with the lines that
+// prove it.
+
+const line = (time: number, words: string) => `${String(time * 10).padStart(6, "0")} VOTE ${words}`;
+
+/** The lines of an election every 600 ms, by the nodes in turn. */
+function elections(terms: readonly number[], haveLeaders: boolean): readonly string[] {
+  return terms.flatMap((term) => {
+    const node = `S${term % 3}`;
+    const stands = line(term * 600, `${node} starts election for T${term}`);
+    return haveLeaders
+      ? [stands, line(term * 600 + 5, `${node} becomes leader of T${term}`)]
+      : [stands];
+  });
+}
+
+function found(...lines: readonly string[]) {
+  return lab({ "out.log": `${lines.join("\n")}\n` })
+    .problems("out.log")
+    .map(({ code, severity, at, text: message, because }) => {
+      const proof = because.map((each) => each.range.start.line + 1);
+      return { code, severity, line: at.range.start.line + 1, message, proof };
+    });
+}
+
+const ten = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+
+test("an election every 600 ms, each with a leader, is one finding", () => {
+  const [storm, ...others] = found(...elections(ten, true));
+  assert.deepEqual(others, []);
+  assert.deepEqual(storm, {
+    code: "election-storm",
+    severity: "information",
+    line: 1,
+    message:
+      "An election every 600 ms from here to line 19, though each has a leader. If no node is stopped or cut off, the election timeouts are too short, or a heartbeat does not reset them.",
+    proof: [3, 5, 7, 9, 11, 13, 15, 19],
+  });
+});
+
+test("several elections in a row without a leader are a warning", () => {
+  const lines = [...elections([1], true), ...elections(ten.slice(1, 8), false)];
+  const [leaderless, ...others] = found(...lines);
+  assert.deepEqual(others, []);
+  assert.deepEqual(
+    [leaderless?.code, leaderless?.severity, leaderless?.line, leaderless?.proof.length],
+    ["elections-without-leader", "warning", 3, 6],
+  );
+  assert.match(
+    leaderless?.message ?? "",
+    /every 600 ms .* understood shows that one of these 7 has a leader/,
+  );
+});
+
+test("few elections are no storm, nor are those of a test that passed or of a log that never names a leader", () => {
+  assert.deepEqual(found(...elections(ten.slice(0, 5), true)), []);
+  assert.deepEqual(found(...elections(ten, false)), []);
+  const begins = "Test (3A): multiple elections ...";
+  assert.deepEqual(found(begins, ...elections(ten, true), "  ... Passed --   6.0  3   58"), []);
+  const failed = found(begins, ...elections(ten, true), "--- FAIL: TestManyElections3A (6.02s)");
+  assert.deepEqual(
+    failed.map(({ code }) => code),
+    ["election-storm", "tester-complaint"],
+  );
+});

@@ -1,0 +1,32 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { LabFolder } from "../../../../../src/sources/files/index.ts";
+import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
+import { splitByStarts } from "../../../../../src/sources/logs/runs/starts.ts";
+import { a, b, etcd } from "../operations.ts";
+
+test("if a node starts without data again and again, each line is read a few times only", () => {
+  const starts = Array.from({ length: 500 }, (_, at) =>
+    etcd(10 + at, `${b} became follower at term 0`),
+  );
+  const lines = [
+    etcd(1, `${a} became leader at term 5`),
+    etcd(2, `${b} became follower at term 5`),
+    ...starts,
+    etcd(999, `${a} became follower at term 6`),
+  ];
+  const folder = new LabFolder();
+  folder.set("etcd.log", `${lines.join("\n")}\n`, "labLog");
+  const [cluster] = clustersIn(folder.view().labLogs);
+  let reads = 0;
+  const counted = (cluster?.statements ?? []).map((statement) => ({
+    ...statement,
+    get said() {
+      reads++;
+      return statement.said;
+    },
+  }));
+  assert.equal(counted.length, lines.length);
+  assert.equal(splitByStarts(counted).length, 1);
+  assert(reads < 20 * lines.length, `${reads} reads`);
+});

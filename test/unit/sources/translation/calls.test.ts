@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { replyOf, requestOf } from "../../../../src/sources/translation/calls.ts";
+import { Entries } from "../../../../src/sources/translation/entries.ts";
+import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
+
+function read(method: string, values: Fields) {
+  return requestOf(method, values, { entries: new Entries(), stream: "" });
+}
+
+test("a request for a vote is recognized by many different field names", () => {
+  const vote = { kind: "RequestVote", term: 2, lastLogIndex: 3, lastLogTerm: 1 };
+  for (const values of [
+    { Term: 2, CandidateId: 1, LastLogIndex: 3, LastLogTerm: 1 },
+    { CandidateTerm: 2, From: 1, LastLogIdx: 3, Last_Log_Term: 1 },
+    { CurrentTerm: 2, Id: 1, LastIndex: 3, LastTerm: 1 },
+  ]) {
+    assert.deepEqual(read("RequestVote", values), vote);
+  }
+});
+
+test("before the first entry, a student's term -1 is read as 0", () => {
+  const values = { Term: 1, LastLogIndex: 0, LastLogTerm: -1 };
+  const vote = { kind: "RequestVote", term: 1, lastLogIndex: 0, lastLogTerm: 0 };
+  assert.deepEqual(read("RequestVote", values), vote);
+});
+
+test("a PreVote is recognized by the name of the method or by a field", () => {
+  const values = { Term: 2, LastLogIndex: 3, LastLogTerm: 1 };
+  assert.equal(read("PreVote", values)?.kind, "PreVote");
+  assert.equal(read("RequestVote", { ...values, IsPreVote: true })?.kind, "PreVote");
+  assert.equal(read("RequestVote", { ...values, IsPreVote: false })?.kind, "RequestVote");
+});
+
+test("any method with a field for prevLogIndex is read as AppendEntries", () => {
+  const values = {
+    LeaderTerm: 2,
+    PreLogIndex: 4,
+    PreLogTerm: 1,
+    Logs: [{ Term: 2, Cmd: 7 }],
+    CommitIndex: 3,
+  };
+  assert.deepEqual(read("Heartbeat", values), {
+    kind: "AppendEntries",
+    term: 2,
+    prevLogIndex: 4,
+    prevLogTerm: 1,
+    entries: [{ kind: "command", term: 2, command: "7" }],
+    leaderCommit: 3,
+  });
+  assert.equal(read("Ping", { Term: 2, From: 1 }), undefined);
+});
+
+test("the answer is the field with a known name, or else the only boolean field", () => {
+  const vote = read("RequestVote", { Term: 2, LastLogIndex: 0, LastLogTerm: 0 });
+  assert(vote !== undefined);
+  assert.deepEqual(replyOf(vote, { FollowerTerm: 2, Voted: true }), { term: 2, isGranted: true });
+  assert.deepEqual(replyOf(vote, { Term: 2, Yes: false }), { term: 2, isGranted: false });
+  assert.deepEqual(replyOf(vote, { Term: 2, A: true, B: true }), { term: 2, isGranted: undefined });
+});

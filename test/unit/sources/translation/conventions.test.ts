@@ -1,0 +1,263 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Request } from "../../../../src/rules/observed/index.ts";
+import { Conventions } from "../../../../src/sources/translation/conventions.ts";
+import { readCorrections } from "../../../../src/sources/translation/corrections.ts";
+import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
+import type { FieldValue } from "../../../../src/sources/translation/field-value.ts";
+
+/** A solution whose node 0 leads term 1. Each function answers what the rules get. */
+function solution(corrections = "{}") {
+  const conventions = new Conventions(readCorrections(corrections));
+  const send = (method: string, values: Fields, reply?: Fields, from = 0) => {
+    const route = { from, to: 1, method };
+    const request = conventions.request(route, values, method)?.request;
+    const answer = request && reply && conventions.reply({ ...route, request }, reply);
+    return { request, answer };
+  };
+  return {
+    conventions,
+    send,
+    missing: () => conventions.missing.join("\n"),
+    /** The last index and the last term. */
+    vote: (LastLogIndex: number, LastLogTerm: number, from = 0) => {
+      const values = { Term: 1, LastLogIndex, LastLogTerm };
+      const { request } = send("RequestVote", values, { Term: 1, VoteGranted: true }, from);
+      assert(request?.kind === "RequestVote");
+      return [request.lastLogIndex, request.lastLogTerm];
+    },
+    append: (
+      PrevLogIndex: number,
+      PrevLogTerm: number,
+      commands: FieldValue[],
+      LeaderCommit = 0,
+    ) => {
+      const Entries = commands.map((Command) => ({ Term: 1, Command }));
+      const values = { Term: 1, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit };
+      return appendOf(send("AppendEntries", values, { Term: 1, Success: true }).request);
+    },
+    apply: (index: number, command: number) => conventions.counting.applied(0, index, `${command}`),
+  };
+}
+
+function appendOf(request: Request | undefined) {
+  assert(request?.kind === "AppendEntries");
+  return request;
+}
+
+test("a heartbeat with prevLogIndex -1 says nothing about the log, and shifts no later index", () => {
+  const { vote, append, conventions, missing } = solution();
+  vote(0, 0);
+  assert.equal(append(-1, 0, []).prevLogIndex, undefined);
+  assert.equal(append(0, 0, [101]).prevLogIndex, 0);
+  assert.equal(append(-1, 0, []).prevLogIndex, undefined);
+  assert.equal(append(1, 1, [], 1).leaderCommit, 1);
+  assert.equal(append(1, -1, []).prevLogIndex, undefined);
+  conventions.beginTest();
+  assert.equal(append(0, 0, [101]).prevLogIndex, 0);
+  assert.equal(missing(), "");
+});
+
+test("a solution that counts from 0 gets the paper's indexes, in later tests too", () => {
+  const { vote, append, conventions } = solution();
+  assert.deepEqual(vote(-1, -1), [0, 0]);
+  assert.equal(append(-1, -1, [101, 102], -1).prevLogIndex, 0);
+  assert.deepEqual(vote(1, 1), [2, 1]);
+  const unset = append(0, 0, []);
+  assert.deepEqual([unset.prevLogIndex, unset.leaderCommit], [undefined, undefined]);
+  conventions.beginTest();
+  const later = append(1, 1, [], 0);
+  assert.deepEqual([later.prevLogIndex, later.leaderCommit], [2, 1]);
+});
+
+test("a lastLogIndex that is a length counts only after the logs have shown it", () => {
+  const { vote, append } = solution();
+  assert.deepEqual(vote(1, 0), [0, 0]);
+  append(0, 0, [101, 102]);
+  assert.deepEqual([vote(3, 1, 1)[0], vote(3, 1, 1)[0]], [undefined, 2]);
+});
+
+test("a lastLogIndex that is -1 only for an empty log shifts nothing", () => {
+  const { vote, append } = solution();
+  vote(-1, 0);
+  assert.equal(append(0, 0, [101, 102]).prevLogIndex, 0);
+  assert.deepEqual([vote(2, 1, 1)[0], vote(2, 1, 1)[0]], [undefined, 2]);
+});
+
+test("in a log that counts from 0, the applied entries show whether leaderCommit is an index or a count", () => {
+  for (const value of [1, 2]) {
+    const { vote, append, apply } = solution();
+    vote(-1, 0);
+    append(-1, 0, [101, 102]);
+    apply(1, 101);
+    apply(2, 102);
+    const commits = Array.from({ length: 8 }, () => append(1, 1, [], value).leaderCommit);
+    assert.deepEqual([commits[0], commits[7]], [undefined, 2]);
+  }
+});
+
+test("in a log that counts from 0, the tester shows how lastIncludedIndex counts", () => {
+  for (const value of [9, 10]) {
+    const { vote, append, send, conventions } = solution();
+    vote(-1, 0);
+    append(-1, 0, [101]);
+    const values = { Term: 1, LastIncludedIndex: value, LastIncludedTerm: 1 };
+    const snapshot = { kind: "InstallSnapshot", term: 1, lastIncludedTerm: 1 };
+    const sent = () => send("InstallSnapshot", values).request;
+    assert.deepEqual(sent(), { ...snapshot, lastIncludedIndex: undefined });
+    conventions.counting.restored(1, 10);
+    assert.deepEqual(sent(), { ...snapshot, lastIncludedIndex: 10 });
+  }
+});
+
+test("a placeholder with the term 1 is no entry", () => {
+  const { vote, append, conventions } = solution();
+  const saved = conventions.state([1, 0, [{ Term: 1, Command: null }]], "save");
+  assert.equal(saved.hasPlaceholder, true);
+  assert.deepEqual(vote(0, 1), [0, 0]);
+  const first = append(0, 1, [101]);
+  assert.deepEqual([first.prevLogIndex, first.prevLogTerm], [0, 0]);
+  assert.equal(append(1, 1, []).prevLogTerm, 1);
+});
+
+test("a placeholder that the leader sends along is no entry, unless it is sent as one", () => {
+  const { vote, send } = solution();
+  vote(0, 0);
+  const Entries = [0, 1].map((Term) => ({ Term, Command: Term === 0 ? null : 101 }));
+  const values = { Term: 1, PrevLogIndex: -1, PrevLogTerm: -1, Entries };
+  const { prevLogIndex, entries } = appendOf(send("AppendEntries", values).request);
+  assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
+  const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
+  assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
+  const again = appendOf(send("AppendEntries", values).request);
+  assert.deepEqual([again.hasPlaceholder, wrong.hasPlaceholder], [true, undefined]);
+});
+
+test("a number that packs the term and the answer is no term", () => {
+  const { send, missing } = solution();
+  const termIn = (reply: Fields) => send("RequestVote", { Term: 2 }, reply).answer?.term;
+  assert.equal(termIn({ TermAndGranted: 5 }), undefined);
+  assert.equal(termIn({ Term: 5 }), 5);
+  assert.equal(termIn({ Term: 2 * 2 ** 32 + 1 }), undefined);
+  assert.equal(termIn({ Term: 1 }), undefined);
+  assert.match(missing(), /reply of RequestVote has no field that looks like term/);
+});
+
+test("a saved log with unused places is not judged, and the result says so", () => {
+  const { conventions, missing } = solution();
+  const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
+  assert.equal(conventions.state([1, 0, log], "save").log, undefined);
+  assert.match(missing(), /has 10000 places.*cannot judge/);
+});
+
+test("if the tester contradicts our count, no index is given to the rules", () => {
+  const { vote, append, apply, missing, conventions } = solution();
+  vote(0, 0);
+  append(0, 0, [101]);
+  apply(0, 101);
+  assert.equal(append(1, 1, [102]).prevLogIndex, undefined);
+  assert.equal(conventions.state([], "save").isCounted, false);
+  assert.match(missing(), /applies 101 as entry 0, but .* entry 1.*raft-conventions\.jsonc/);
+});
+
+test("after the tester has confirmed our count, only a hidden empty entry refutes it", () => {
+  const { vote, append, apply, missing } = solution();
+  vote(0, 0);
+  append(0, 0, [101, 102, 103]);
+  for (const index of [1, 2]) apply(index, 100 + index);
+  apply(4, 103);
+  assert.equal(append(3, 1, [null, 104]).prevLogIndex, 3);
+  apply(4, 104);
+  assert.equal(append(5, 1, []).prevLogIndex, undefined);
+  assert.match(missing(), /leave out your empty entries/);
+});
+
+test("if the first requests disagree, the indexes count once the tester confirms them", () => {
+  const { vote, append, apply, missing } = solution();
+  vote(0, 0);
+  assert.equal(append(-1, 0, [101, 102]).prevLogIndex, undefined);
+  assert.match(missing(), /index 0 or 1/);
+  for (const index of [1, 2]) apply(index, 100 + index);
+  assert.equal(append(1, 1, []).prevLogIndex, 2);
+  assert.equal(missing(), "");
+});
+
+test("an AppendEntries with only a term shows who leads, and the result names what it lacks", () => {
+  const { send, missing } = solution();
+  const { term, prevLogIndex } = appendOf(send("AppendEntries", { Term: 2, LeaderId: 0 }).request);
+  assert.deepEqual([term, prevLogIndex], [2, undefined]);
+  assert.match(missing(), /AppendEntries has no field that looks like prevLogIndex.*\.jsonc/);
+});
+
+test("a request may have one entry, or one command with its term", () => {
+  const head = { Term: 2, IndexBeforeNewEntries: 0, TermBeforeNewEntries: 0, LeaderCommit: 0 };
+  const shapes: readonly (readonly [none: Fields, one: Fields])[] = [
+    [{ Entry: { Term: 0, Command: null } }, { Entry: { Term: 1, Command: 7 } }],
+    [
+      { Command: null, EntryTerm: 0 },
+      { Command: 7, EntryTerm: 1 },
+    ],
+    [{ Entries: [] }, { Entries: [{ Epoch: 1, Command: 7 }] }],
+    [{ NewEntries: [] }, { NewEntries: [{ Term: 1, Payload: 7 }] }],
+  ];
+  for (const [none, one] of shapes) {
+    const { send, missing } = solution();
+    assert.deepEqual(appendOf(send("AppendEntries", { ...head, ...none }).request).entries, []);
+    const { prevLogIndex, entries } = appendOf(send("AppendEntries", { ...head, ...one }).request);
+    assert.deepEqual([prevLogIndex, entries], [0, [{ kind: "command", term: 1, command: "7" }]]);
+    assert.equal(missing(), "");
+  }
+});
+
+test("commands without terms have no place for the rules, nor have the heartbeats after them", () => {
+  const { send, missing } = solution();
+  for (const [PrevLogIndex, Command] of [7, null].entries()) {
+    const { request } = send("AppendEntries", { Term: 1, PrevLogIndex, Command });
+    assert.equal(appendOf(request).prevLogIndex, undefined);
+  }
+  assert.match(missing(), /entries whose indexes or terms are not clear/);
+});
+
+test("a reply that is sent as a call makes nobody a leader, and the result counts such calls", () => {
+  const { send, missing } = solution();
+  assert.equal(send("AppendEntriesReply", { Term: 1, Success: true }).request, undefined);
+  assert.match(missing(), /1 call of AppendEntriesReply was not checked.*raft-conventions\.jsonc/);
+});
+
+test("a boolean that sounds like a refusal is not taken for consent", () => {
+  const { send, missing } = solution();
+  const { answer } = send("RequestVote", { Term: 1 }, { Term: 1, Rejected: true });
+  assert.deepEqual(answer, { term: 1, isGranted: undefined });
+  assert.match(missing(), /reply of RequestVote has no field that looks like voteGranted/);
+});
+
+test("the student's corrections name methods, fields and the first index", () => {
+  const { send, missing } = solution(`{
+    // My own names.
+    "methods": {
+      "Sync": {
+        "is": "AppendEntries",
+        "request": { "term": "E", "prevLogIndex": "At", "prevLogTerm": null, "entries": "New", "leaderCommit": null },
+        "reply": { "success": "B" },
+      },
+      "AppendNote": { "is": "other" },
+    },
+    "entry": { "term": "E", "command": "C" },
+    "firstIndex": 0,
+  }`);
+  const values = { E: 2, At: 3, New: [{ E: 2, C: 7, D: 8 }] };
+  const { request, answer } = send("Sync", values, { A: false, B: true });
+  const { prevLogIndex, entries } = appendOf(request);
+  assert.deepEqual([prevLogIndex, entries], [4, [{ kind: "command", term: 2, command: "7" }]]);
+  assert.equal(answer?.isGranted, true);
+  assert.equal(send("AppendNote", { Term: 1 }).request, undefined);
+  assert.equal(missing(), "");
+});
+
+test("a correction that names no field of the struct is reported", () => {
+  const { vote, missing } = solution(
+    `{ "methods": { "RequestVote": { "request": { "lastLogTerm": "toString" } } } }`,
+  );
+  assert.deepEqual(vote(0, 0), [0, undefined]);
+  assert.match(missing(), /names the field toString, but the request of RequestVote has only Term/);
+});

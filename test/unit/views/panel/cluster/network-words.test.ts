@@ -1,0 +1,157 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  faultsText,
+  linkLabel,
+  linkState,
+} from "../../../../../src/views/panel/cluster/link-look.ts";
+import type { NodePicture, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { holding, picture } from "../pictures.ts";
+
+// Tests the sentence at the top for a network that a user has cut or disturbed.
+
+const say = sayIn({});
+const leading = { role: "leader", currentTerm: 4 } as const;
+const ids = ["n1", "n2", "n3", "n4", "n5"];
+
+/** Five nodes that hold three entries. */
+function nodes(more: Readonly<Record<string, Partial<NodePicture>>> = { n1: leading }) {
+  return ids.map((id) => holding(id, 3, 3, { currentTerm: 4, ...more[id] }));
+}
+
+/** Cut links: `n1-n2` is cut both ways, `n1>n2` only from n1 to n2. */
+function cuts(...links: readonly string[]): Picture["cutLinks"] {
+  return links.flatMap((link) => {
+    const [from = "", to = ""] = link.split(/[->]/);
+    return link.includes(">")
+      ? [{ from, to }]
+      : [
+          { from, to },
+          { from: to, to: from },
+        ];
+  });
+}
+
+/** Cuts all links between these groups. */
+function apart(...groups: readonly (readonly string[])[]): Picture["cutLinks"] {
+  return groups.flatMap((group, at) =>
+    groups.slice(at + 1).flatMap((other) => {
+      return cuts(...group.flatMap((one) => other.map((another) => `${one}-${another}`)));
+    }),
+  );
+}
+
+const sentence = (shown: Picture) => sentenceText(sentenceOf(shown, say), say);
+
+test("a leader that is cut off with one other commits nothing, and the others can elect another", () => {
+  const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
+  assert.equal(
+    sentence(picture(nodes(), { cutLinks })),
+    "node1 leads term 4. 3 of 3 entries committed; it is cut off with node2, so it cannot commit anything new. The others can elect another leader.",
+  );
+  assert.match(
+    sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
+    /cut off from all other nodes, so it cannot commit anything new\./,
+  );
+});
+
+test("an old leader on the smaller side still believes that it leads, beside the new one", () => {
+  const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
+  const newer = { currentTerm: 5 };
+  const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
+  assert.equal(
+    sentence(picture(shown, { cutLinks })),
+    "node3 leads term 5. 3 of 3 entries committed; cannot lose another node. node1 still believes it leads term 4 but is cut off with node2 and cannot commit anything.",
+  );
+});
+
+test("where no side has a majority nobody can be elected", () => {
+  const cutLinks = apart(["n1", "n2"], ["n3", "n4"], ["n5"]);
+  assert.match(
+    sentence(picture(nodes(), { cutLinks })),
+    /cut off with node2, so it cannot commit anything new\. No other node can reach a majority, so no new leader can be elected\./,
+  );
+  assert.equal(
+    sentence(picture(nodes({}), { cutLinks })),
+    "No leader. No node can reach a majority, so none can be elected until links are healed.",
+  );
+});
+
+test("a leader that reaches too few, though the cluster is in one piece, is told how many", () => {
+  const cutLinks = cuts("n1-n2", "n1-n3", "n1-n4");
+  assert.match(
+    sentence(picture(nodes(), { cutLinks })),
+    /; it reaches only 2 of 5 voters, so it cannot commit anything new\. The others can elect/,
+  );
+});
+
+test("a link that is cut one way is told by who hears whom", () => {
+  assert.match(
+    sentence(picture(nodes(), { cutLinks: cuts("n1>n2") })),
+    /can lose 2 more nodes\. node2 gets no messages from node1, so it will time out\.$/,
+  );
+  assert.match(
+    sentence(picture(nodes(), { cutLinks: cuts("n2>n1") })),
+    /node1 gets no replies from node2\.$/,
+  );
+  assert.doesNotMatch(sentence(picture(nodes(), { cutLinks: cuts("n2>n3") })), /hear/);
+});
+
+test("late and lost messages are told by where they are", () => {
+  const usual = { min: 0, max: 0 };
+  const late = { delay: { min: 300, max: 900 }, loss: 0 };
+  const told = (...disturbances: Picture["disturbances"]) =>
+    sentence(picture(nodes(), { disturbances })).replace(/^.*nodes\. ?/, "");
+  assert.equal(
+    told({ from: null, to: null, ...late }),
+    "Messages on all links: delayed by 300 to 900 ms.",
+  );
+  assert.equal(
+    told({ from: "n1", to: "n2", delay: usual, loss: 0.2 }),
+    "Messages between node1 and node2: 20% lost.",
+  );
+  assert.equal(
+    told({ from: "n1", to: "n2", ...late }, { from: "n3", to: "n2", ...late }),
+    "2 links are slow or lose messages.",
+  );
+  // One link is an exception from the rule for all others.
+  assert.equal(
+    told({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: usual, loss: 0 }),
+    "10 links are slow or lose messages.",
+  );
+});
+
+test("a link says how it is, each way where the two differ", () => {
+  const shown = picture(nodes(), { cutLinks: cuts("n1-n2", "n3>n4") });
+  const label = (from: string, to: string) => {
+    return linkLabel(shown, { from, to }, (id) => id.replace("n", "node"), say);
+  };
+  assert.equal(label("n1", "n2"), "Link between node1 and node2: cut: no messages get through");
+  assert.equal(
+    label("n3", "n4"),
+    "Link from node3 to node4: cut: no messages get through; back: normal",
+  );
+  assert.equal(label("n4", "n5"), "Link between node4 and node5: normal");
+  const states = [
+    ["n1", "n2"],
+    ["n3", "n4"],
+    ["n4", "n5"],
+  ].map(([from = "", to = ""]) => linkState(shown, { from, to }));
+  assert.deepEqual(states, ["cut", "cutOneWay", "whole"]);
+});
+
+test("a few words say what there is to heal", () => {
+  const words = (more: Partial<Picture>) => faultsText(picture(nodes(), more), say);
+  assert.equal(words({}), "");
+  assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "partition 2 | 3");
+  assert.equal(words({ cutLinks: cuts("n1-n2") }), "1 link cut");
+  assert.equal(words({ cutLinks: cuts("n1-n2", "n1>n3") }), "2 links cut");
+  const trouble = { from: null, to: null, delay: { min: 5, max: 5 }, loss: 0.5 };
+  assert.equal(words({ disturbances: [trouble] }), "slow and lossy links");
+  assert.equal(
+    words({ cutLinks: cuts("n1-n2"), disturbances: [{ ...trouble, loss: 0 }] }),
+    "1 link cut, slow links",
+  );
+});

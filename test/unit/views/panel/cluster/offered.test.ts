@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { nodeActions } from "../../../../../src/views/panel/inspector/model.ts";
+import type { Picture, Source } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { toolbarOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
+import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { liveSource } from "../../../../support/sources.ts";
+import { node, picture } from "../pictures.ts";
+
+const say = sayIn({});
+const about = { kind: "ownNodes", name: "raft", wire: "grpc" } as const;
+const source: Source = { ...liveSource, about, isObserved: true };
+const live = picture([node("n1"), node("n2")], { source });
+
+function tools(shown: Picture): readonly string[] {
+  const { buttons, menu } = toolbarOf(shown, undefined, 1200, say);
+  return [...buttons, ...menu].flat().map(({ command }) => command);
+}
+
+test("a student's own nodes have the tools that work with them, and no pause", () => {
+  const wanted = ["crashNode", "restartNode", "partition", "runFaultSeries", "stopCluster"];
+  const unwanted = ["playOrPause", "setSpeed", "addNode", "checkCluster", "openReplicatedLog"];
+  const offered = [...wanted, ...unwanted].filter((command) => tools(live).includes(command));
+  assert.deepEqual(offered, wanted);
+  assert.deepEqual(
+    nodeActions(node("n1"), live, say).map(({ text }) => text),
+    ["Crash", "Submit Here", "Read Here", "Isolate", "Output of All Nodes"],
+  );
+});
+
+test("their past can be played, and after a stop the button starts them and not our cluster", () => {
+  const past = tools({ ...live, clock: { ...live.clock, position: "past" } });
+  assert(past.includes("playOrPause") && past.includes("setSpeed"));
+  const stopped = tools({ ...live, source: { ...source, state: "ended" } });
+  assert(stopped.includes("startOwnNodes") && !stopped.includes("startCluster"));
+});

@@ -1,0 +1,121 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { filteredEvents, iconOf } from "../../../../../src/views/panel/events/event-filter.ts";
+import {
+  flightStanding,
+  nodeActions,
+  tabAfter,
+  tabOf,
+} from "../../../../../src/views/panel/inspector/model.ts";
+import type {
+  EventLine,
+  MemberPicture,
+  Picture,
+} from "../../../../../src/views/panel/protocol/protocol.ts";
+import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { liveSource, stoppedSource } from "../../../../support/sources.ts";
+import { flight, holding, picture } from "../pictures.ts";
+
+const sent = flight(1, { sent: 100, arrival: 200 });
+
+const members: readonly MemberPicture[] = ["1", "2", "10"].map((number) => ({
+  id: `127.0.0.1:${number}`,
+  name: `node${number}`,
+  address: `127.0.0.1:${number}`,
+}));
+
+test("an empty filter lets everything through, as the same list", () => {
+  const lines = [line("node1 votes for node2")];
+  assert.equal(filteredEvents(lines, "  ", members), lines);
+});
+
+test("the name of a node finds that node and not those whose names begin alike", () => {
+  const lines = [
+    line("node1 crashes"),
+    line("node10 crashes"),
+    line("node2 → node1 AppendEntries"),
+    line("column1 and btn1"),
+  ];
+  assert.deepEqual(texts(filteredEvents(lines, "NODE1", members)), [
+    "node1 crashes",
+    "node2 → node1 AppendEntries",
+  ]);
+  assert.deepEqual(texts(filteredEvents(lines, "node10", members)), ["node10 crashes"]);
+});
+
+test("any other text is found wherever it stands, in the section as well", () => {
+  const lines = [line("node1 votes for node2", "§5.2"), line("node1 crashes")];
+  assert.equal(filteredEvents(lines, "VOTES", members).length, 1);
+  assert.equal(filteredEvents(lines, "5.2", members).length, 1);
+  assert.equal(filteredEvents(lines, "nothing like it", members).length, 0);
+});
+
+test("signs that mean something in patterns are text like any other", () => {
+  assert.equal(filteredEvents([line("log[N].term")], "[n].", members).length, 1);
+});
+
+test("an event has an icon", () => {
+  assert.equal(iconOf("store"), "database");
+});
+
+test("each kind of selection has its tab", () => {
+  assert.equal(tabOf({ kind: "entry", index: 3 }), "entry");
+  assert.equal(tabOf({ kind: "message", id: 3 }), "message");
+  assert.equal(tabOf({ kind: "finding", seq: 3, check: "x" }), "findings");
+  assert.equal(tabOf({ kind: "node", node: "n1" }), "node");
+  assert.equal(tabOf(null), "node");
+});
+
+test("arrows go round the tabs, Home and End to the first and the last", () => {
+  assert.equal(tabAfter("node", "ArrowRight"), "entry");
+  assert.equal(tabAfter("node", "ArrowLeft"), "rules");
+  assert.equal(tabAfter("rules", "ArrowRight"), "node");
+  assert.equal(tabAfter("entry", "End"), "rules");
+  assert.equal(tabAfter("message", "Home"), "node");
+  assert.equal(tabAfter("node", "x"), undefined);
+});
+
+test("a message says how long it still takes, and how it ended once that time has come", () => {
+  const say = sayIn({});
+  assert.equal(flightStanding(sent, 150, say), "in flight, 50 ms left");
+  assert.equal(flightStanding(sent, 199.8, say), "about to arrive");
+  const ended = { ...sent, end: { time: 190, how: "cut" } } as const;
+  assert.equal(flightStanding(ended, 150, say), "in flight, 50 ms left");
+  assert.equal(flightStanding(ended, 190, say), "lost: the link is cut");
+  assert.equal(flightStanding(sent, 50, say), "not sent yet");
+});
+
+function line(text: string, section = ""): EventLine {
+  return { seq: 1, time: 0, icon: "note", text, section };
+}
+
+function texts(lines: readonly EventLine[]): readonly string[] {
+  return lines.map(({ text }) => text);
+}
+
+test("a node offers all that can be done with it: transfer, reading and removal, too", () => {
+  const nodes = [
+    holding("n1", 3, 3, { role: "leader", peers: {} }),
+    holding("n2", 3, 3),
+    holding("n3", 3, 3, { life: "crashed" }),
+  ];
+  const offered = (id: string, source: Picture["source"]) => {
+    const node = nodes.find((each) => each.id === id) ?? assert.fail();
+    return nodeActions(node, picture(nodes, { source }), sayIn({}))
+      .filter(({ isEnabled }) => isEnabled)
+      .map(({ command }) => command)
+      .join(" ");
+  };
+  const live = liveSource;
+  const files = "openNodeAccount openReplicatedLog followAccounts";
+  assert.equal(
+    offered("n2", live),
+    `crashNode submitEntryToNode readValue transferLeadership isolateNode timeOutNode ${files} removeNode`,
+  );
+  assert.equal(
+    offered("n1", live),
+    `crashNode submitEntryToNode readValue isolateNode ${files} removeNode`,
+  );
+  assert.equal(offered("n3", live), `restartNode isolateNode ${files} removeNode`);
+  assert.equal(offered("n2", stoppedSource), files, "the files are there after a stop");
+});

@@ -1,0 +1,115 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { flightPlace } from "../../../../../src/views/panel/ring/flight-place.ts";
+import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { lostShownIn } from "../../../../../src/views/panel/protocol/source.ts";
+import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
+import { longTest } from "../../../../support/long-test.ts";
+
+const scenario = (lines: string) => `title A test\nshows It works.\nnodes 3\n${lines}`;
+
+/** What the page knows at each moment of a scenario, from the first to the last. */
+async function picturesOf(text: string) {
+  const { run, session } = await lessonRun(text);
+  let model = loading;
+  return Array.from({ length: run.history.count + 1 }, (_, seq) => {
+    session.seek(seq);
+    const update = session.nextUpdate();
+    if (update !== undefined) model = modelAfter(model, update);
+    return model.picture ?? assert.fail();
+  });
+}
+
+/** The captions in the order in which they are shown; null for a stretch without one. */
+async function captionsIn(text: string) {
+  const all = (await picturesOf(text)).map(({ source }) => source.lesson?.caption);
+  return all.filter((caption, at) => at === 0 || caption !== all[at - 1]);
+}
+
+longTest(
+  "a caption lasts until the next one, an answer or the end, and names the nodes",
+  async () => {
+    const steps = `by hand
+caption "n1 times out."
+wake n1
+caption "n2 too."
+ask "Who leads?" "Nobody" n1
+wake n2
+expect no leader
+answer "Nobody" because "No request has arrived."
+wake n3
+caption "Again."
+wake n1`;
+    const expected = [null, "node1 times out.", "node2 too.", null, "Again.", null];
+    assert.deepEqual(await captionsIn(scenario(steps)), expected);
+    assert.deepEqual(await captionsIn(scenario('run 1 ms\ncaption "Last."')), [null, "Last."]);
+    assert.deepEqual(await captionsIn(scenario("run 1 ms")), [undefined]);
+  },
+);
+
+test("a pause before a caption belongs to the caption before it", async () => {
+  const steps = 'by hand\ncaption "One."\nrun 20 ms\ncaption "Two."\nwake n1';
+  const { session } = await lessonRun(scenario(steps));
+  const captionAt = (time: number) => session.opened(time).picture.source.lesson?.caption;
+  assert.deepEqual([captionAt(19), captionAt(21)], ["One.", "Two."]);
+});
+
+longTest("by hand, the panel shows no timer, and says nothing that rests on one", async () => {
+  const timersIn = async (lines: string) => {
+    const pictures = await picturesOf(scenario(lines));
+    const nodes = pictures.flatMap((picture) => picture.nodes);
+    return [
+      nodes.some(({ electionDeadline }) => electionDeadline !== null),
+      nodes.some(({ heartbeatDeadline }) => heartbeatDeadline !== null),
+      pictures.some(({ outlook }) => outlook.lines.some(({ at }) => at !== null)),
+      pictures.some((each) =>
+        /time out/.test(sentenceText(sentenceOf(each, inEnglish), inEnglish)),
+      ),
+    ];
+  };
+  assert.deepEqual(await timersIn("expect leader within 1 s"), [true, true, true, true]);
+  assert.deepEqual(await timersIn("by hand\nelect n1 by n2"), [false, false, false, false]);
+});
+
+test("a lost message of a scenario fades within the time between two heartbeats", async () => {
+  const pictures = await picturesOf(scenario("by hand\nwake n1\nsync n1\nlose n1 to n2"));
+  const { flights, source, timing, clock } = pictures.at(-1) ?? assert.fail();
+  const lost = flights.find(({ end }) => end !== null) ?? assert.fail();
+  const placeAfter = (millis: number) =>
+    flightPlace(lost, clock.time + millis, lostShownIn(source, timing));
+  assert.equal(placeAfter(10)?.isLost, true);
+  assert.equal(placeAfter(timing.heartbeatMillis + 1), null);
+});
+
+longTest(
+  "an entry that a node starts with shows only its term, and each event is a sentence",
+  async () => {
+    const steps = "node n1 log 1\nby hand\nelect n1 by n2\nlose n1 to n3\ntalk n1 n2";
+    const pictures = await picturesOf(scenario(`messages of 1 entry\n${steps}`));
+    assert.deepEqual(pictures.at(-1)?.ledger.commands, ["", "no-op"]);
+    const told = pictures.map(({ event }) => event?.text).join("\n");
+    assert.doesNotMatch(told, /entry=/);
+    assert.match(told, /^node2 appends entry 1, from term 1$/m);
+    assert.match(told, /^node1 receives RequestVoteReply from node2: vote granted$/m);
+    assert.match(
+      told,
+      /^RequestVote from node1 to node3 \(.{1,30}\) is lost: the network dropped it$/m,
+    );
+  },
+);
+
+longTest("the Figure 8 lessons name (a) to (e), and leave time to read each caption", async () => {
+  const parts = new Set<string>();
+  for (const name of ["figure-8", "figure-8-committed"]) {
+    const { captions = [], speed = 1 } = (await lessonRun(lessonText(name))).run.description;
+    for (const [at, { time, text }] of captions.entries()) {
+      if (text === null) continue;
+      if (text.startsWith("(")) parts.add(text.charAt(1));
+      const seconds = ((captions[at + 1]?.time ?? 0) - time) / speed / 1000;
+      assert(seconds >= text.length / 25, `${seconds} s for “${text}”`);
+    }
+  }
+  assert.equal([...parts].join(""), "abcde");
+});

@@ -1,0 +1,185 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
+import { FollowSession } from "../../../../../src/views/presenter/index.ts";
+import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
+import { longTest } from "../../../../support/long-test.ts";
+
+const lesson = `title  A test
+shows  It works.
+nodes  3
+node   n2 timeout 50 ms
+expect role leader on n2 within 1 s
+crash n2
+ask "Is n2 replaced?" "No" "Yes, by n1 or n3"
+expect leader within 1 s
+answer "Yes, by n1 or n3" because "n2 sends no heartbeats."
+run 100 ms`;
+
+const question = "Is node2 replaced?";
+const told = { question, answer: "Yes, by node1 or node3", why: "node2 sends no heartbeats." };
+
+/** A lesson on its way to the question. `page` answers what the page knows after the next update. */
+async function begun(text = lesson) {
+  const { run, session, arrive } = await lessonRun(text);
+  let model = loading;
+  const page = () => {
+    const update = session.nextUpdate();
+    if (update !== undefined) model = modelAfter(model, update);
+    return model.picture ?? assert.fail();
+  };
+  const predict = (choice: number | null) => {
+    const next = session.request({ kind: "predict", choice });
+    if (next?.kind === "run" && next.command === "playOrPause") session.playOrPause();
+  };
+  const { seq = 0, shownAt = 0 } = run.description.predictions?.[0] ?? {};
+  return { run, session, arrive, page, predict, seq, shownAt };
+}
+
+test("a lesson stops at its question, and calls the nodes by their names", async () => {
+  const { run, session, arrive, page } = await begun();
+  assert.deepEqual(page().prediction, { kind: "coming" });
+  arrive();
+  assert.equal(run.history.eventBefore(session.seq)?.kind, "crashed");
+  const choices = ["No", told.answer].map((text) => ({ text, node: null }));
+  assert.deepEqual(page().prediction, { kind: "asked", question, choices });
+});
+
+for (const [choice, guess, isRight] of [
+  [0, "No", false],
+  [1, told.answer, true],
+  [null, null, false],
+] as const) {
+  test(`after the guess ${guess} the run plays on, and the verdict waits until it is shown`, async () => {
+    const { run, session, arrive, page, predict, shownAt } = await begun();
+    arrive();
+    predict(choice);
+    assert(session.isPlaying);
+    while (session.seq < shownAt) {
+      assert.deepEqual(page().prediction, { kind: "waiting", question, guess });
+      session.tick(500);
+    }
+    arrive();
+    assert.equal(session.seq, run.history.count);
+    assert.deepEqual(page().prediction, { kind: "shown", ...told, guess, isRight });
+  });
+}
+
+test("Play, a step and a jump to the end each skip the question, and it is not asked again", async () => {
+  for (const way of ["play", "step", "end"]) {
+    const { run, session, arrive, page } = await begun();
+    arrive();
+    if (way === "play") session.playOrPause();
+    else if (way === "step") session.step(1);
+    else session.goLive();
+    assert.deepEqual(page().prediction?.kind, way === "end" ? "shown" : "waiting");
+    session.seek(3);
+    session.playOrPause();
+    arrive();
+    assert.equal(session.seq, run.history.count, way);
+  }
+});
+
+test("a guess counts only at the question, once, and only if it is one of the choices", async () => {
+  const { session, arrive, page, predict } = await begun();
+  predict(0);
+  arrive();
+  predict(2);
+  assert.equal(page().prediction?.kind, "asked");
+  predict(1);
+  predict(0);
+  assert(session.isPlaying);
+  assert.deepEqual(page().prediction, { kind: "waiting", question, guess: told.answer });
+});
+
+test("until the guess, the page knows nothing of what follows the question; then it knows all", async () => {
+  const { run, session, page, predict, seq } = await begun();
+  const time = run.history.timeAt(seq);
+  const later = () => {
+    const { events, tape, strands, clock } = page();
+    const spans = [...tape.terms, ...Object.values(tape.lanes).flat()];
+    return [
+      events.some((line) => line.seq > seq),
+      tape.marks.some((mark) => mark.seq > seq),
+      spans.some(({ from }) => from > time),
+      strands.some(({ sent }) => sent > time),
+      tape.end > time,
+      clock.end > time,
+    ];
+  };
+  for (; session.isPlaying; session.tick(300)) assert(!later().includes(true));
+  session.step(-1);
+  assert(!later().includes(true));
+  session.request({ kind: "seekTime", time: time + 500 });
+  assert(session.isAsking && !later().includes(true));
+  assert.deepEqual([page().outlook.lines, page().reason], [[], null]);
+  predict(0);
+  assert(!later().includes(false));
+  assert(page().outlook.lines.length > 0);
+});
+
+test("until the guess, the node output ends at the question, and no entry is explained", async () => {
+  const { run, session, arrive, page, predict, seq } = await begun(
+    lesson.replace("crash n2", "run 100 ms\ncrash n2"),
+  );
+  const output = new FollowSession({ history: run.history, members: run.members, hasFiles: false });
+  const hasLaterLines = () => {
+    assert(output.read(() => false, session.horizon));
+    const update = output.nextUpdate(session) ?? assert.fail();
+    return "lines" in update && update.lines.some((line) => line.seq >= seq);
+  };
+  const why = () => {
+    const { detail } = page();
+    return detail?.kind === "entry" ? detail.why.map(({ text }) => text).join(" ") : assert.fail();
+  };
+  arrive();
+  session.request({ kind: "select", selection: { kind: "entry", index: 1 } });
+  assert.equal(hasLaterLines(), false);
+  assert.match(why(), /^Answer or skip the question/);
+  predict(0);
+  assert.equal(hasLaterLines(), true);
+  assert.match(why(), /committed/);
+});
+
+test("an exported picture has the whole run, and does not skip the question", async () => {
+  const { run, session, arrive } = await begun();
+  arrive();
+  const { tape, prediction } = session.opened().picture;
+  assert.deepEqual([tape.end, prediction, session.isAsking], [run.history.end, null, true]);
+});
+
+test("a question in the first line is asked before anything plays", async () => {
+  const first =
+    'ask "Who leads?" n1 n2\nexpect role leader on n2 within 1 s\nanswer n2 because "So."';
+  const { session, page } = await begun(lesson.replace(/^expect[^]*/m, first));
+  assert.equal(session.isPlaying, false);
+  const choices = [1, 2].map((at) => ({ text: `node${at}`, node: `n${at}` }));
+  assert.deepEqual(page().prediction, { kind: "asked", question: "Who leads?", choices });
+});
+
+test("a scenario asks nothing if it fails, or if the answer is not among the kept events", async () => {
+  const failing = await lessonRun(lesson.replace("expect leader within 1 s", "expect leader"));
+  assert.deepEqual(failing.run.description.predictions, []);
+  const { shownAt } = await begun();
+  assert.deepEqual((await lessonRun(lesson, shownAt - 1)).run.description.predictions, []);
+});
+
+longTest("six lessons ask, and each takes a moment to show its answer", async () => {
+  const rights = new Set<number>();
+  for (const name of [
+    "split-vote",
+    "majority",
+    "crash-and-restart",
+    "network-partition",
+    "conflicting-logs",
+    "figure-8",
+  ]) {
+    const { run, session, arrive } = await lessonRun(lessonText(name));
+    arrive();
+    assert(session.isAsking, name);
+    const { seq, shownAt, right } = run.description.predictions?.[0] ?? assert.fail(name);
+    assert(run.history.timeAt(shownAt) > run.history.timeAt(seq), name);
+    rights.add(right);
+  }
+  assert.equal(rights.size, 3, "the place of a choice does not tell that it is right");
+});

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  eventText,
+  eventLevelOf,
+} from "../../../../../src/views/presenter/sentences/event-text.ts";
+import { events, words } from "../stormy-cluster.ts";
+
+test("every event of a stormy cluster is a sentence that names its node", () => {
+  const kinds = new Set(events.map(({ kind }) => kind));
+  assert(kinds.size >= 20, `only ${[...kinds].join(", ")}`);
+  for (const event of events) {
+    const text = eventText(event, words);
+    if (event.node !== null) assert(text.includes(words.nameOf(event.node)), text);
+    assert.doesNotMatch(text, /undefined|null|\[object|\{\d|\bn[123]\b/);
+  }
+});
+
+test("a cluster whose logs are played is not called a test", () => {
+  const begins = { seq: 0, time: 0, node: null, kind: "testBegan", name: "region 8" } as const;
+  assert.equal(eventText(begins, words), "Beginning of region 8");
+});
+
+test("what a reader of the output sees at the usual level is what changes a cluster", () => {
+  const shown = new Set(
+    events.flatMap((event) =>
+      ["trace", "debug"].includes(eventLevelOf(event)) ? [] : [event.kind],
+    ),
+  );
+  for (const kind of ["roleChanged", "started", "crashed", "paused", "answered"] as const) {
+    assert(shown.has(kind), kind);
+  }
+  for (const kind of ["sent", "received", "woke", "saved", "committed"] as const) {
+    assert(!shown.has(kind), kind);
+  }
+});

@@ -1,0 +1,117 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Copy, Standing, Verdict } from "../../../../../src/run/history/index.ts";
+import { whyTexts } from "../../../../../src/views/presenter/sentences/why.ts";
+import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+
+const words = { say: inEnglish, nameOf: (id: string) => id };
+const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };
+
+function standing(verdict: Verdict, copies: readonly Copy[] = [holding]): Standing {
+  const entry = { kind: "noOp", term: 2 } as const;
+  return { index: 4, entry, copies, needed: 2, joint: null, verdict, isObserved: false };
+}
+
+function why(verdict: Verdict, copies?: readonly Copy[]): string {
+  return whyTexts(standing(verdict, copies), words)
+    .map(({ text, section }) => `${text} ${section}`)
+    .join("\n");
+}
+
+test("§6: while two configurations are joint, both majorities are told", () => {
+  const joint = {
+    incoming: { held: 2, of: 5, needed: 3 },
+    outgoing: { held: 2, of: 3, needed: 2 },
+  };
+  const verdict = { kind: "spreading", leader: "n1", acknowledged: ["n1"] } as const;
+  const told = whyTexts({ ...standing(verdict), joint }, words);
+  assert.match(told[0]?.text ?? "", /stored on 2 of 5 new members \(3 needed\)/);
+  assert.match(told[0]?.text ?? "", /on 2 of 3 old members \(2 needed\): n1/);
+  assert.match(told[1]?.text ?? "", /majorities of both the new and the old members/);
+  assert.deepEqual(
+    told.map(({ section }) => section),
+    ["§6", "§6"],
+  );
+});
+
+test("why an entry is committed or not is told with the section that says so", () => {
+  const counted = { kind: "counted", by: "n1", term: 2, index: 4 } as const;
+  const committed = why({ kind: "committed", knownBy: ["n1", "n3"], how: counted });
+  assert.match(
+    committed,
+    /n1 created it as leader of term 2 and replicated it on a majority\. §5\.3/,
+  );
+  assert.match(committed, /know it is committed: n1, n3\. §5\.3/);
+  assert.match(committed, /Every future leader will have it.* §5\.4\.1/);
+  const along = { kind: "takenAlong", by: "n2", term: 3, index: 6 } as const;
+  assert.match(
+    why({ kind: "committed", knownBy: ["n2"], how: along }),
+    /n2, leader of term 3, .* its own entry 6 .* commits all earlier entries\. §5\.4\.2/,
+  );
+  assert.match(
+    why({ kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: 7 }),
+    /not committed: it is from term 2, and n1 is the leader of term 4\..* §5\.4\.2\nIt is committed as soon as a majority has entry 7/,
+  );
+  assert.match(
+    why({ kind: "olderTerm", leader: "n1", leaderTerm: 4, ownEntry: null }),
+    /n1 has no entry from its own term yet/,
+  );
+  assert.match(
+    why({ kind: "spreading", leader: "n1", acknowledged: ["n1"] }),
+    /stored on 1 of 1 nodes: n1\. A majority is 2\. §5\.3\n.*the leader, n1, has counted 1 of the 2 copies/,
+  );
+  assert.match(
+    why({ kind: "uncounted", leader: "n1", acknowledged: [] }),
+    /the leader, n1, has acknowledgements for 0 of the 2/,
+  );
+  assert.match(why({ kind: "leaderLacks", leader: "n2" }), /The leader, n2, has no entry 4/);
+  assert.match(why({ kind: "noLeader" }), /There is no leader to commit it\..* §5\.2/);
+  const nowhere = { ...standing({ kind: "nowhere" }, []), entry: null };
+  assert.deepEqual(whyTexts(nowhere, words), [{ text: "No log has an entry 4.", section: "" }]);
+});
+
+test("of each node without a durable copy it is told why", () => {
+  const lacks = { kind: "lacks", isCut: false, isComing: false, nextIndex: null } as const;
+  const told = why({ kind: "noLeader" }, [
+    { node: "n1", isUp: true, what: { kind: "saving" } },
+    { node: "n2", isUp: false, what: { kind: "saving" } },
+    { node: "n3", isUp: true, what: { kind: "conflicts", term: 1 } },
+    { node: "n4", isUp: false, what: lacks },
+    { node: "n5", isUp: true, what: lacks },
+    { node: "n6", isUp: true, what: { ...lacks, isComing: true } },
+    { node: "n7", isUp: true, what: { ...lacks, nextIndex: 3 } },
+    { node: "n8", isUp: true, what: { ...lacks, isCut: true, nextIndex: 3 } },
+  ]);
+  assert.match(told, /not on any disk yet/);
+  assert.match(told, /n1 is still saving it/);
+  assert.match(told, /n2 went down before saving it/);
+  assert.match(told, /n3 has a different entry there, from term 1/);
+  assert.match(told, /n4 is down and does not have it\. §5\.5/);
+  assert.match(told, /n5 does not have it\. /);
+  assert.match(told, /on its way to n6/);
+  assert.match(told, /n7 does not have it yet; its nextIndex is 3/);
+  assert.match(told, /n8 does not have it: its link from the leader is cut\./);
+});
+
+test("nodes that lack an entry for the same reason share a sentence", () => {
+  const lacks = { kind: "lacks", isCut: false, isComing: false, nextIndex: 3 } as const;
+  const copyOf = (isUp: boolean, what: object) => (node: string) => ({
+    node,
+    isUp,
+    what: { ...lacks, ...what },
+  });
+  const told = why({ kind: "noLeader" }, [
+    ...["n1", "n2", "n3"].map(copyOf(true, { isCut: true })),
+    ...["n4", "n5"].map(copyOf(false, { isCut: true })),
+    ...["n6", "n7"].map(copyOf(true, { isComing: true })),
+    ...["n8", "n9"].map(copyOf(true, {})),
+  ]);
+  const lines = told.split("\n").filter((line) => /n[1-9]/.test(line));
+  assert.deepEqual(lines, [
+    "n1, n2 and n3 do not have it: their links from the leader are cut. §5.3",
+    "n4 and n5 are down and do not have it. §5.5",
+    "It is on its way to n6 and n7. §5.3",
+    "n8 does not have it yet; its nextIndex is 3. §5.3",
+    "n9 does not have it yet; its nextIndex is 3. §5.3",
+  ]);
+});

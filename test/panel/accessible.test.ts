@@ -67,7 +67,7 @@ for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
     try {
       await showSample(preview, shown);
       if (selection !== null) {
-        const chosen = ".ledger-picture .is-selected, .inspector .tab.is-chosen:not(#tab-node)";
+        const chosen = ".log-table-picture .is-selected, .inspector .tab.is-chosen:not(#tab-node)";
         assert((await page.locator(chosen).count()) > 0, "nothing is selected");
       }
       if (isRefusal) await followToRefusal(preview, shown);

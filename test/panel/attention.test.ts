@@ -56,7 +56,7 @@ test("most frames of a page at rest change nothing but the messages", async () =
         parts.add(isMessage ? "messages" : "more");
       }
     });
-    for (const part of document.querySelectorAll(".ring, .tape, .toolbar")) {
+    for (const part of document.querySelectorAll(".ring, .timeline, .toolbar")) {
       observer.observe(part, watched);
     }
     return parts;

@@ -30,19 +30,19 @@ async function withPage(
 }
 
 for (const width of [400, 1000]) {
-  test(`at ${width} px the tape marks them, and tells their notes to whoever points at one`, async () => {
+  test(`at ${width} px the timeline marks them, and tells their notes to whoever points at one`, async () => {
     await withPage("marked", width, async ({ page }) => {
-      const flags = page.locator(".tape-flag");
+      const flags = page.locator(".timeline-flag");
       assert.equal(await flags.count(), 3);
-      assert.equal(await page.locator(".tape-note:visible").count(), 0);
+      assert.equal(await page.locator(".timeline-note:visible").count(), 0);
       const last = flags.last();
       await last.hover();
       assert.match(
-        await last.locator(".tape-note").innerText(),
+        await last.locator(".timeline-note").innerText(),
         /^\d+\.\d{3} s <img src=x onerror=alert\(1\)> \*\*n1\*\* still believes it leads$/,
       );
-      // Neither the edge of the page nor the parts above the tape cut off the note.
-      const seen = await last.locator(".tape-note").evaluate(
+      // Neither the edge of the page nor the parts above the timeline cut off the note.
+      const seen = await last.locator(".timeline-note").evaluate(
         (note) =>
           new Promise<number>((tell) => {
             new IntersectionObserver(([entry]) => tell(entry?.intersectionRatio ?? 0)).observe(
@@ -57,18 +57,18 @@ for (const width of [400, 1000]) {
 
 test("by keys one goes through them, reads each, travels to one, and removes it", async () => {
   await withPage("marked", 1000, async ({ page, requests }, act) => {
-    await page.locator(".tape-flag").first().focus();
-    assert.equal(await page.locator(".tape-note:visible").count(), 1);
+    await page.locator(".timeline-flag").first().focus();
+    assert.equal(await page.locator(".timeline-note:visible").count(), 1);
     await page.keyboard.press("ArrowRight");
-    const label = await page.locator(".tape-flag:focus").getAttribute("aria-label");
+    const label = await page.locator(".timeline-flag:focus").getAttribute("aria-label");
     assert.match(label ?? "", /^Bookmark at \d+\.\d{3} s$/);
     await act(() => page.keyboard.press("Enter"));
     assert.deepEqual((await requests()).at(-1), { kind: "seek", seq: 650 });
-    assert.equal(await page.locator(".tape-flag.is-here").count(), 1);
+    assert.equal(await page.locator(".timeline-flag.is-here").count(), 1);
     await act(() => page.keyboard.press("Delete"));
-    assert.equal(await page.locator(".tape-flag").count(), 2);
+    assert.equal(await page.locator(".timeline-flag").count(), 2);
     // The bookmark with the focus is gone, so another one gets the focus.
-    assert.equal(await page.locator(".tape-flag:focus").count(), 1);
+    assert.equal(await page.locator(".timeline-flag:focus").count(), 1);
   });
 });
 

@@ -130,12 +130,12 @@ test("a click on the empty stage lets go of the chosen nodes, and all nodes cann
   });
 });
 
-test("in a narrow page, which has no ring, the rows of the ledger are chosen", async () => {
+test("in a narrow page, which has no ring, the rows of the log table are chosen", async () => {
   await withPage(
     "n5",
     async (preview) => {
       const { page } = preview;
-      await page.locator('.ledger [data-node="n2"]').click({ modifiers: ["Shift"] });
+      await page.locator('.log-table [data-node="n2"]').click({ modifiers: ["Shift"] });
       await bar(page).locator("button", { hasText: "Cut Off" }).click();
       assert.deepEqual(await runs(preview), [{ kind: "run", command: "partition", nodes: ["n2"] }]);
     },

@@ -115,7 +115,7 @@ test("a branch says where it comes from and where it differs, and leads to both"
     const head = page.locator(".scenario");
     assert.match(await head.innerText(), /branched from Your Cluster at \d/);
     assert.match(await head.innerText(), /in this run, node\d crashed; in that one, /);
-    assert.equal(await page.locator(".tape-picture .tape-mark.is-branch").count(), 1);
+    assert.equal(await page.locator(".timeline-picture .timeline-mark.is-branch").count(), 1);
     await head.locator(".link-button").click();
     assert.notEqual(await lastOf(preview, "seek"), undefined);
     const tabs = page.locator(".run");
@@ -145,7 +145,7 @@ test("VS Code offers Cut, Copy and Paste for texts only", async () => {
         const context: object = Object.assign({}, ...contexts);
         return Reflect.get(context, "preventDefaultContextMenuItems") !== true;
       }, selector);
-    for (const part of [".tape-picture", ".ring", ".toolbar", ".event", ".say", ".inspector"]) {
+    for (const part of [".timeline-picture", ".ring", ".toolbar", ".event", ".say", ".inspector"]) {
       assert.equal(await isOffered(part), false, part);
     }
     await page.locator(".events-head .tool").last().click();
@@ -237,28 +237,28 @@ test("events are counted once on the page: which one it is, of how many there ar
   });
 });
 
-test("a run whose beginning is no longer kept says so where its tape begins", async () => {
+test("a run whose beginning is no longer kept says so where its timeline begins", async () => {
   const { opened } = openSample("normal-past", null);
   assert(opened.kind === "opened");
-  const tape = { ...opened.picture.tape, start: 3000, forgotten: 1234 };
+  const timeline = { ...opened.picture.timeline, start: 3000, forgotten: 1234 };
   const beginning = /^…3 s$/;
   for (const width of [1400, 400]) {
     await withPage(
       "normal-past",
       async ({ page, tell }) => {
-        const told = page.locator(".tape-picture text:visible", { hasText: beginning });
+        const told = page.locator(".timeline-picture text:visible", { hasText: beginning });
         assert.equal(await told.count(), 0);
-        await tell({ ...opened, picture: { ...opened.picture, tape } });
+        await tell({ ...opened, picture: { ...opened.picture, timeline } });
         await told.waitFor();
         const why = "The 1234 events before this time are no longer kept.";
-        assert.equal(await page.locator(".tape-picture title", { hasText: why }).count(), 1);
+        assert.equal(await page.locator(".timeline-picture title", { hasText: why }).count(), 1);
       },
       { width },
     );
   }
 });
 
-test("a run that comes after another has its own tape and its own events", async () => {
+test("a run that comes after another has its own timeline and its own events", async () => {
   await withPage("scenario", async (preview) => {
     const { page } = preview;
     const short = openSample("n3", null).opened;
@@ -284,7 +284,7 @@ test("a run that comes after another has its own tape and its own events", async
 
 /** The seconds between the first and the last time that are written below the lanes. */
 async function shownSeconds({ page }: Preview): Promise<number> {
-  const texts = await page.locator(".tape-tick.mono").allTextContents();
+  const texts = await page.locator(".timeline-tick.mono").allTextContents();
   const times = texts.filter((text) => text !== "").map((text) => Number.parseFloat(text));
   return Math.max(...times) - Math.min(...times);
 }

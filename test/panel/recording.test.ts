@@ -82,19 +82,22 @@ test("a hint is not counted as a violation", async () => {
   await page.close();
 });
 
-test("each test is a chapter on the tape, with its verdict at its end", async () => {
+test("each test is a chapter on the timeline, with its verdict at its end", async () => {
   await withPage("recorded", async ({ page }) => {
-    const chapters = page.locator(".tape-chapter");
+    const chapters = page.locator(".timeline-chapter");
     const titles = await chapters.locator("title").allTextContents();
     assert.deepEqual(
       titles.map((title) => title.replace(/^[^:]*: /, "")),
       ["TestInitialElection3A: passed", "TestBackup3B: failed"],
     );
-    assert.deepEqual(await chapters.locator(".tape-chapter-sign").allTextContents(), ["✓", "✗"]);
+    assert.deepEqual(await chapters.locator(".timeline-chapter-sign").allTextContents(), [
+      "✓",
+      "✗",
+    ]);
   });
   await withPage("recording", async ({ page }) => {
     assert.match(await page.locator(".chips").innerText(), /Recording/);
-    assert.equal(await page.locator(".tape-chapter.is-failed").count(), 0);
+    assert.equal(await page.locator(".timeline-chapter.is-failed").count(), 0);
   });
 });
 
@@ -142,7 +145,7 @@ test("in virtual time the prints stand among the events and on the timeline, sta
     const now = page.locator(".event.is-now");
     await click(".event.is-folded");
     assert.match(await now.innerText(), /node 2: ticker wakes, 605 ms/);
-    await click("g.tape-print:has(title:text('wakes, 304 ms'))");
+    await click("g.timeline-print:has(title:text('wakes, 304 ms'))");
     assert.match(await now.innerText(), /node 1: ticker wakes, 304 ms/);
     await click(".ring [data-node='n2']");
     await click(".print-switch button");
@@ -191,12 +194,12 @@ test("the term of a node never covers its entries, however high the term is", as
       const nodes = opened.picture.nodes.map((node) => ({ ...node, currentTerm }));
       await tell({ ...opened, picture: { ...opened.picture, nodes } });
       await page
-        .locator(".ledger-row", { hasText: `term ${currentTerm},` })
+        .locator(".log-table-row", { hasText: `term ${currentTerm},` })
         .first()
         .waitFor();
       const room = await page.evaluate(() => {
         const [term, cell] = [".row-term", ".cell"].map((part) =>
-          document.querySelector(`.ledger-row ${part}`)?.getBoundingClientRect(),
+          document.querySelector(`.log-table-row ${part}`)?.getBoundingClientRect(),
         );
         return (cell?.left ?? 0) - (term?.right ?? 0);
       });

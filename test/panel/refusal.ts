@@ -8,11 +8,11 @@ import { answering, type Preview } from "./preview.ts";
 export async function followToRefusal(preview: Preview, sample: Sample): Promise<void> {
   const { page, tell } = preview;
   if (sample.opened.kind !== "opened") throw new Error("there is no cluster to look at");
-  const { strands, events } = sample.opened.picture;
-  const refused = strands.findLast(({ kind, success }) => {
+  const { messages, events } = sample.opened.picture;
+  const refused = messages.findLast(({ kind, success }) => {
     return kind === "RequestVoteReply" && success === false;
   });
-  const asked = strands.findLast(({ kind, from, to, end }) => {
+  const asked = messages.findLast(({ kind, from, to, end }) => {
     const isAnswered = (end?.time ?? Infinity) <= (refused?.sent ?? 0);
     return kind === "RequestVote" && from === refused?.to && to === refused.from && isAnswered;
   });

@@ -24,7 +24,7 @@ for (let nodes = 1; nodes <= 9; nodes++) {
   });
 }
 
-test("all nodes of a recording are in sight, too, although its tests take room above the tape", async () => {
+test("all nodes of a recording are in sight, too, although its tests take room above the timeline", async () => {
   assert.deepEqual(await hiddenOf("recorded-past"), []);
 });
 
@@ -56,7 +56,7 @@ test("in a low page, as with a large zoom, the toolbar does not cover the senten
 
 test("a page in which a node is selected looks as if the node had been selected from the start", async () => {
   const selection: Selection = { kind: "node", node: "n2" };
-  // At this size, the inspector takes the lanes of the tape away.
+  // At this size, the inspector takes the lanes of the timeline away.
   const room = { theme: "dark", width: 1084, height: 500 } as const;
   const found: unknown[] = [];
   for (const from of [selection, null]) {
@@ -72,12 +72,12 @@ test("a page in which a node is selected looks as if the node had been selected 
   assert.deepEqual(found[1], found[0]);
 });
 
-/** The heights of the ring and of the tape, once they no longer change. */
+/** The heights of the ring and of the timeline, once they no longer change. */
 function settledHeights(page: Page): Promise<readonly number[]> {
   return page.evaluate(async () => {
     const frame = () => new Promise((next) => requestAnimationFrame(next));
     const measured = () =>
-      [".ring", ".tape-region"].map((part) => {
+      [".ring", ".timeline-region"].map((part) => {
         const element = document.querySelector(part);
         return Math.round(element?.getBoundingClientRect().height ?? 0);
       });
@@ -143,7 +143,7 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
       const told: string[] = [];
       const stage = document.querySelector<HTMLElement>(".stage");
       const hasRing = stage?.dataset["ring"] !== "none" && stage?.dataset["inspector"] !== "ring";
-      const rows = [...document.querySelectorAll(".ledger-row .row-label .node")];
+      const rows = [...document.querySelectorAll(".log-table-row .row-label .node")];
       const marks = [...document.querySelectorAll(".ring .node-outline")];
       const toolbar = document.querySelector(".toolbar");
       if (toolbar === null || toolbar.scrollWidth > toolbar.clientWidth) {
@@ -155,11 +155,11 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
       for (const [at, mark] of marks.entries()) {
         if (hasRing && !isSeen(mark)) told.push(`mark ${at + 1}`);
       }
-      for (const text of document.querySelectorAll("text.ledger-empty")) {
+      for (const text of document.querySelectorAll("text.log-table-empty")) {
         const isWritten = text.textContent !== "" && getComputedStyle(text).display !== "none";
         if (isWritten && !isSeen(text)) told.push(`“${text.textContent}”`);
       }
-      const leader = document.querySelector(".ledger-row.is-leading .row-label .node");
+      const leader = document.querySelector(".log-table-row.is-leading .row-label .node");
       if (leader === null || !isSeen(leader)) told.push("the leader");
       return told;
     };

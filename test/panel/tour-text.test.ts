@@ -82,11 +82,11 @@ test("a step shows only the part of the panel that it speaks of", async () => {
   const preview = await server.open({ theme: "dark", width: 1200, height: 800 });
   const { page } = preview;
   await showSample(preview, sample);
-  const parts = [".toolbar", ".ring", ".ledger", ".events", ".tape"];
+  const parts = [".toolbar", ".ring", ".log-table", ".events", ".timeline"];
   for (const [focus, expected] of [
     ["ring", [".ring"]],
-    ["ledger", [".ledger"]],
-    ["tape", [".ring", ".tape"]],
+    ["logTable", [".log-table"]],
+    ["timeline", [".ring", ".timeline"]],
     [null, parts],
   ] as const) {
     await preview.tell({ kind: "changed", change: { tour: { ...tour, focus } } });

@@ -47,7 +47,7 @@ const ring = (id: string) => `.ring [data-node="${id}"]`;
 const neighbour = (id: string) => `n${(Number(id.slice(1)) % 5) + 1}`;
 
 /** Entries of the old leader that conflict with those of the new leader. */
-const conflicts = ".ledger .cell.is-conflicting";
+const conflicts = ".log-table .cell.is-conflicting";
 
 suite(`faults in VS Code ${version}, by clicks`, () => {
   let workbench: Workbench;

@@ -62,18 +62,18 @@ async function eventShown(panel: Frame): Promise<{ readonly event: number; reado
   });
 }
 
-/** Drags a line of the tape a little to the left, from the middle of the line. */
+/** Drags a line of the timeline a little to the left, from the middle of the line. */
 async function dragToTheLeft({ page }: Workbench, line: Locator): Promise<void> {
   const { x, y } = await line.evaluate((element) => {
     const own = element.getBoundingClientRect();
     const around = element.closest("svg")?.getBoundingClientRect() ?? own;
     return { x: own.x + own.width / 2 - around.x, y: own.y + own.height / 2 - around.y };
   });
-  const tape = line.locator("xpath=ancestor::*[local-name()='svg']");
-  await tape.hover({ position: { x, y } });
+  const timeline = line.locator("xpath=ancestor::*[local-name()='svg']");
+  await timeline.hover({ position: { x, y } });
   await page.mouse.down();
-  await tape.hover({ position: { x: x - 40, y } });
-  await tape.hover({ position: { x: x - 120, y } });
+  await timeline.hover({ position: { x: x - 40, y } });
+  await timeline.hover({ position: { x: x - 120, y } });
   await page.mouse.up();
 }
 
@@ -127,10 +127,10 @@ suite(`a journey in VS Code ${version}`, () => {
     assert.match(await sentence(panel), new RegExp(`^${second} leads`));
   });
 
-  test("who drags a line of the tape is in the past, goes from event to event, and misses nothing", async () => {
+  test("who drags a line of the timeline is in the past, goes from event to event, and misses nothing", async () => {
     const panel = await workbench.panel();
     const isPast = panel.locator(".chip.past");
-    const lines = panel.locator(".tape-picture .tape-playhead");
+    const lines = panel.locator(".timeline-picture .timeline-playhead");
     assert.equal(await lines.count(), 2);
     for (const line of await lines.all()) {
       // The line moves on, so the mouse may miss it. Then we try again.

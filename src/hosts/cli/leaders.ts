@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { errorName } from "../../cluster/index.ts";
 import {
   clustersIn,
-  leadershipOf,
+  leaderHistoryOf,
   noLinesRead,
   whatWasRead,
   type LabLog,
@@ -19,7 +19,7 @@ import {
 } from "../../sources/files/node/index.ts";
 import { readingFindings } from "./check-folder.ts";
 import { foldersFrom } from "./folders.ts";
-import { leadershipText } from "./leadership-text.ts";
+import { leaderHistoryText } from "./leader-history-text.ts";
 import { readingText, withLogsRead, type LogsRead } from "./reading-text.ts";
 import { findingsText } from "./report.ts";
 import type { Terminal } from "./terminal.ts";
@@ -68,9 +68,9 @@ export async function leaders(words: readonly string[], terminal: Terminal): Pro
   const texts = groups.flatMap((logs) => {
     const clusters = clustersIn(logs);
     read = withLogsRead(read, { read: whatWasRead(logs, clusters), skipped: [] }, (file) => file);
-    const told = clusters.map((cluster) => leadershipOf(cluster));
+    const told = clusters.map((cluster) => leaderHistoryOf(cluster));
     const lists = told.filter(
-      ({ reigns, elections, refusals }) => reigns.length + elections + refusals.size > 0,
+      ({ leaderships, elections, refusals }) => leaderships.length + elections + refusals.size > 0,
     );
     const hasAsked = clusters.some(({ statements }) =>
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess),
@@ -84,7 +84,7 @@ export async function leaders(words: readonly string[], terminal: Terminal): Pro
             3,
           )}:\n`;
     if (lists.length === 0) return heading + onlyAsked;
-    return heading + lists.map((each) => leadershipText(each)).join("\n");
+    return heading + lists.map((each) => leaderHistoryText(each)).join("\n");
   });
   const remarks = [...gathered.remarks, readingText(read)].join("");
   if (texts.length > 0) {

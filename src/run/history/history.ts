@@ -31,7 +31,7 @@ import {
 import { Scene } from "./scene.ts";
 import { clusterCommit, standingOf, type Standing } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
-import { Tape, type Cut } from "./timeline.ts";
+import { Timeline, type Cut } from "./timeline.ts";
 
 export interface HistoryOptions extends Partial<Retention> {
   /** The moment at which the trace begins. By default it is the moment before event 0. */
@@ -51,14 +51,14 @@ const keptExplanations = 16;
 interface Chunk extends Totals {
   readonly from: Moment;
   readonly events: TraceEvent[];
-  /** The state of the tape at the start of the chunk. */
+  /** The state of the timeline at the start of the chunk. */
   readonly cut: Cut;
   /** The deleted commands whose fate was still open at the start of the chunk. */
   readonly replacements: Replacements;
 }
 
 /**
- * The trace of one run, and everything that is computed from it: the tape, the messages, the commits and
+ * The trace of one run, and everything that is computed from it: the timeline, the messages, the commits and
  * the members.
  *
  * A moment is a number: how many events had happened by then. The trace is stored in chunks. Each chunk
@@ -69,7 +69,7 @@ export class History {
   readonly #retention: Retention;
   /** The sum of `charactersIn` over all events so far. */
   #characters = 0;
-  #tape: Tape;
+  #timeline: Timeline;
   #journeys: Journeys;
   #commits: Commits;
   #members: Members;
@@ -96,7 +96,7 @@ export class History {
   constructor(options: HistoryOptions = {}) {
     const { from = beginning, landed, ...retention } = options;
     this.#retention = { ...usualRetention, ...retention };
-    this.#tape = new Tape(from);
+    this.#timeline = new Timeline(from);
     this.#journeys = new Journeys(from, landed);
     this.#commits = new Commits(clusterCommit(from));
     this.#members = Members.of(from);
@@ -116,7 +116,7 @@ export class History {
     const { from, cut } = chunk;
     const fork = new History({ ...this.#retention, from });
     fork.#characters = chunk.characters;
-    fork.#tape = this.#tape.upTo(cut);
+    fork.#timeline = this.#timeline.upTo(cut);
     fork.#journeys = this.#journeys.upTo(from.seq);
     fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
     fork.#members = this.#members.upTo(from.seq);
@@ -137,9 +137,9 @@ export class History {
     return fork;
   }
 
-  /** The overview of the run that the panel draws as its tape. */
-  get tape(): Pick<Tape, "terms" | "marks" | "lanes" | "chapters"> {
-    return this.#tape;
+  /** The overview of the run that the panel draws as its timeline. */
+  get timeline(): Pick<Timeline, "terms" | "marks" | "lanes" | "chapters"> {
+    return this.#timeline;
   }
 
   /** What a program in virtual time has printed. */
@@ -175,7 +175,7 @@ export class History {
 
   /** Whether the run is a recording of a student's program. No simulation can go on from it. */
   get isObserved(): boolean {
-    return this.#newest.isObserved || this.#tape.chapters.length > 0;
+    return this.#newest.isObserved || this.#timeline.chapters.length > 0;
   }
 
   get findings(): readonly Finding[] {
@@ -194,7 +194,7 @@ export class History {
     if (!this.#newest.isObserved) this.#rules.take(event, step());
     const { view } = this.#newest;
     this.#journeys.take(event, this.#inFlight);
-    this.#tape.take(event, before, view);
+    this.#timeline.take(event, before, view);
     if (!this.#newest.isObserved) this.#commits.take(event, view);
     this.#members.take(event);
     this.#replaced.take(event, before, view);
@@ -206,7 +206,7 @@ export class History {
   /** Adds a finding about an event that was taken before. */
   note(finding: Finding): void {
     this.#findings.push(finding);
-    this.#tape.note(finding);
+    this.#timeline.note(finding);
   }
 
   /**
@@ -260,13 +260,13 @@ export class History {
     return this.eventBefore(this.#within(seq))?.time ?? this.start.time;
   }
 
-  /** The nearest moment that has a mark on the tape, after `seq` (direction 1) or before it (-1). */
+  /** The nearest moment that has a mark on the timeline, after `seq` (direction 1) or before it (-1). */
   nextInteresting(seq: number, direction: 1 | -1): number | undefined {
-    return this.#tape.next(seq, direction)?.seq;
+    return this.#timeline.next(seq, direction)?.seq;
   }
 
   /** The messages that were under way around a time. If there are too many, the nearest to that time. */
-  strands(around: Around): readonly Journey[] {
+  messages(around: Around): readonly Journey[] {
     return this.#journeys.around(around);
   }
 
@@ -400,7 +400,7 @@ export class History {
   }
 
   #chunkFrom(from: Moment): Chunk {
-    const cut = this.#tape.cut(from.seq);
+    const cut = this.#timeline.cut(from.seq);
     const totals = { committed: clusterCommit(from), characters: this.#characters };
     return { from, events: [], cut, replacements: this.#replaced.cut(), ...totals };
   }
@@ -412,7 +412,7 @@ export class History {
     const { from } = this.#firstChunk;
     // This scene would keep the logs of a forgotten moment in memory.
     if (this.#looked !== undefined && this.#looked.seq < from.seq) this.#looked = undefined;
-    this.#tape.forgetBefore(from.time);
+    this.#timeline.forgetBefore(from.time);
     this.#commits.forgetBefore(from.seq);
     this.#replaced.forgetBefore(from.seq);
     this.#rules.forgetBefore(from.seq);

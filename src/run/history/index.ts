@@ -24,6 +24,6 @@ export {
 } from "./standing.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";
-export type { Chapter, Mark, MarkKind, Stretch, Tape, TermSpan } from "./timeline.ts";
+export type { Chapter, Mark, MarkKind, Stretch, Timeline, TermSpan } from "./timeline.ts";
 export { NewestEvents } from "./newest-events.ts";
 export { runningRetention } from "./retention.ts";

@@ -16,7 +16,7 @@ export type MarkKind =
   /** A test begins, or ends. */
   | "test";
 
-/** An event that users want to find on the tape. */
+/** An event that users want to find on the timeline. */
 export interface Mark {
   readonly kind: MarkKind;
   readonly time: Millis;
@@ -63,10 +63,10 @@ export interface ChapterEnd {
  */
 const spacingMillis = 100;
 
-/** The greatest number of marks. A tape with more would be too dense to read. */
+/** The greatest number of marks. A timeline with more would be too dense to read. */
 const markLimit = 10_000;
 
-/** The state of a tape at some moment. From it, `upTo` can rebuild the tape as it was then. */
+/** The state of a timeline at some moment. From it, `upTo` can rebuild the timeline as it was then. */
 export interface Cut {
   readonly seq: number;
   readonly terms: number;
@@ -78,7 +78,7 @@ export interface Cut {
 }
 
 /** An overview of the run: its terms, its important events, and the role of each node at any time. */
-export class Tape {
+export class Timeline {
   #terms = new Growing<TermSpan>();
   #marks = new Growing<Mark>();
   readonly #lanes = new Map<NodeId, Growing<Stretch>>();
@@ -97,7 +97,7 @@ export class Tape {
     }
   }
 
-  /** The state of the tape after `seq` events. */
+  /** The state of the timeline after `seq` events. */
   cut(seq: number): Cut {
     return {
       seq,
@@ -110,22 +110,22 @@ export class Tape {
     };
   }
 
-  /** A copy of the tape as it was at that moment. */
-  upTo({ seq, terms, lanes, born, lastOf, term, commitIndex }: Cut): Tape {
-    const tape = new Tape(beginning);
+  /** A copy of the timeline as it was at that moment. */
+  upTo({ seq, terms, lanes, born, lastOf, term, commitIndex }: Cut): Timeline {
+    const timeline = new Timeline(beginning);
     const marks = this.#marks.items.filter((mark) => mark.seq <= seq);
-    tape.#terms = this.#terms.upTo(terms);
-    tape.#marks = new Growing(marks, this.#marks.end - this.#marks.items.length);
+    timeline.#terms = this.#terms.upTo(terms);
+    timeline.#marks = new Growing(marks, this.#marks.end - this.#marks.items.length);
     for (const [id, end] of lanes) {
       const lane = this.#lanes.get(id);
-      if (lane !== undefined) tape.#lanes.set(id, lane.upTo(end));
+      if (lane !== undefined) timeline.#lanes.set(id, lane.upTo(end));
     }
-    tape.#chapters = this.#chapters.filter((chapter) => chapter.seq <= seq);
-    tape.#born = new Set(born);
-    tape.#lastOf = new Map(lastOf);
-    tape.#term = term;
-    tape.#commitIndex = commitIndex;
-    return tape;
+    timeline.#chapters = this.#chapters.filter((chapter) => chapter.seq <= seq);
+    timeline.#born = new Set(born);
+    timeline.#lastOf = new Map(lastOf);
+    timeline.#term = term;
+    timeline.#commitIndex = commitIndex;
+    return timeline;
   }
 
   get terms(): Pick<Growing<TermSpan>, "items" | "since" | "end"> {

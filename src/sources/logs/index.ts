@@ -1,8 +1,12 @@
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";
-export { leadershipOf, leadershipsIn, type Leadership } from "./leaders/leader-history.ts";
-export type { Reign, Sequel } from "./leaders/leaderships.ts";
+export {
+  leaderHistoryOf,
+  leaderHistoriesIn,
+  type LeaderHistory,
+} from "./leaders/leader-history.ts";
+export type { Leadership, Sequel } from "./leaders/leaderships.ts";
 export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
 export { LogSample } from "./learning/log-sample.ts";
 export { KeptStatements } from "./lines/kept-statements.ts";

@@ -4,7 +4,7 @@ import { agreedLength, canWin, oneOf, shuffled, votersFor, type DrawnLog } from 
 import { holdsEntry } from "./survival.ts";
 
 /** The time of one leader: it is elected, appends entries, copies some of them, and crashes. */
-export interface DrawnReign {
+export interface DrawnLeadership {
   readonly term: Term;
   readonly leader: NodeId;
   /** The other nodes that have voted for the leader. */
@@ -24,26 +24,34 @@ const longestLog = 5;
  *
  * Any change to the order of the draws changes the question of every seed.
  */
-export function drawReigns(chance: Chance, size: number, count: number): readonly DrawnReign[] {
+export function drawLeaderships(
+  chance: Chance,
+  size: number,
+  count: number,
+): readonly DrawnLeadership[] {
   let nodes: readonly DrawnLog[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, log: [] };
   });
-  const reigns: DrawnReign[] = [];
-  while (reigns.length < count) {
-    const previous = reigns.at(-1);
+  const leaderships: DrawnLeadership[] = [];
+  while (leaderships.length < count) {
+    const previous = leaderships.at(-1);
     const leader = drawLeader(chance, nodes, previous?.log ?? []);
     if (leader.log.length === longestLog) break;
     // An election without a winner leaves a term without entries.
     const term = previous === undefined ? 1 : previous.term + (chance.happens(0.15) ? 2 : 1);
-    const reign = drawReign(chance, nodes, { leader, term, isLast: reigns.length === count - 1 });
-    reigns.push(reign);
-    nodes = reign.after;
+    const leadership = drawLeadership(chance, nodes, {
+      leader,
+      term,
+      isLast: leaderships.length === count - 1,
+    });
+    leaderships.push(leadership);
+    nodes = leadership.after;
   }
-  return reigns;
+  return leaderships;
 }
 
 /** The followers that get new entries from this leader, with their logs at the end. */
-export function reachedIn({ leader, before, after }: DrawnReign): readonly DrawnLog[] {
+export function reachedIn({ leader, before, after }: DrawnLeadership): readonly DrawnLog[] {
   return after.filter(
     ({ id, log }) => id !== leader && before.some((old) => old.id === id && !holdsEntry(old, log)),
   );
@@ -55,11 +63,11 @@ function drawLeader(chance: Chance, nodes: readonly DrawnLog[], newest: readonly
   return oneOf(chance, behind.length > 0 && chance.happens(0.85) ? behind : able);
 }
 
-function drawReign(
+function drawLeadership(
   chance: Chance,
   before: readonly DrawnLog[],
   { leader, term, isLast }: { leader: DrawnLog; term: Term; isLast: boolean },
-): DrawnReign {
+): DrawnLeadership {
   const others = before.filter((node) => node !== leader);
   const needed = majorityOf(before.length) - 1;
   const voters = shuffled(chance, votersFor(leader, others)).slice(0, needed);

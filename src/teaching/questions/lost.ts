@@ -6,7 +6,7 @@ import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns } from "./leaderships.ts";
+import { drawLeaderships } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 import {
   copiesOf,
@@ -84,7 +84,7 @@ function drawCase(chance: Chance): Case {
   const size = oneOf(chance, [3, 5, 5]);
   const teaches = oneOf(chance, lessons);
   for (;;) {
-    const nodes = drawReigns(chance, size, 4 + chance.below(2)).at(-1)?.after ?? [];
+    const nodes = drawLeaderships(chance, size, 4 + chance.below(2)).at(-1)?.after ?? [];
     const entries = nodes.flatMap(({ log }, at) =>
       prefixesOf(log).filter((entry) => nodes.findIndex((node) => holdsEntry(node, entry)) === at),
     );

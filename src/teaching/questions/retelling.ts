@@ -5,7 +5,7 @@ import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 import { Rehearsal } from "./rehearsal.ts";
-import { reachedIn, type DrawnReign } from "./leaderships.ts";
+import { reachedIn, type DrawnLeadership } from "./leaderships.ts";
 import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
 import { whyVotes } from "./why-vote.ts";
 
@@ -63,15 +63,18 @@ export class Retelling extends Rehearsal {
    * One frame for the election, and one for all that the leader does. The last reply of each `unheard`
    * follower is lost. Needs `isStepwise`.
    */
-  *showReign(reign: DrawnReign, unheard: readonly DrawnLog[] = []): Generator<void, void> {
-    const { term, leader, voters, log } = reign;
+  *showLeadership(
+    leadership: DrawnLeadership,
+    unheard: readonly DrawnLog[] = [],
+  ): Generator<void, void> {
+    const { term, leader, voters, log } = leadership;
     const { say } = this;
     yield;
     this.showElection(leader, term, voters);
     const name = nodeName(leader);
     const first = this.diskOf(leader).log.length;
     this.fill(leader, log.length);
-    const reached = reachedIn(reign);
+    const reached = reachedIn(leadership);
     for (const node of reached) {
       yield;
       this.#sendUpTo(leader, node.id, node.log.length);

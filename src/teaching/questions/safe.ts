@@ -7,7 +7,7 @@ import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
-import { drawReigns, reachedIn, type DrawnReign } from "./leaderships.ts";
+import { drawLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 import {
   entryNameOf,
@@ -32,7 +32,7 @@ import {
  */
 export function safeQuestion(seed: number, say: Say): Question {
   const asked = drawCase(new Chance(seed));
-  const { leader, term, after } = asked.reign;
+  const { leader, term, after } = asked.leadership;
   return {
     situation: say(
       "{0} leads term {1}, and no message is under way. A matchIndex is the last index for which that follower's reply has reached the leader. Replies can be lost.",
@@ -47,7 +47,7 @@ export function safeQuestion(seed: number, say: Say): Question {
 
 /** A leader, and up to which index its entries have each property. */
 interface Case {
-  readonly reign: DrawnReign;
+  readonly leadership: DrawnLeadership;
   /** The followers whose last reply was lost. */
   readonly unheard: readonly DrawnLog[];
   readonly matchIndexOf: (id: NodeId) => LogIndex;
@@ -66,7 +66,7 @@ function isCommittedAlong({ onAll, committed, safe }: Case): boolean {
 
 /** The last entry is not committed, although it has the leader's term. */
 function hasLoneEnd(asked: Case): boolean {
-  return isCommittedAlong(asked) && asked.safe < asked.reign.log.length;
+  return isCommittedAlong(asked) && asked.safe < asked.leadership.log.length;
 }
 
 /** One more entry is on a majority than the leader knows of. */
@@ -101,25 +101,26 @@ function drawCase(chance: Chance): Case {
   const size = oneOf(chance, [3, 5, 5]);
   const teaches = oneOf(chance, lessons);
   for (;;) {
-    const reign = drawReigns(chance, size, 3 + chance.below(3)).at(-1);
-    const asked = reign && caseOf(reign, drawUnheard(chance, reign));
+    const leadership = drawLeaderships(chance, size, 3 + chance.below(3)).at(-1);
+    const asked = leadership && caseOf(leadership, drawUnheard(chance, leadership));
     if (asked !== undefined && teaches(asked)) return asked;
   }
 }
 
 /** Only followers that got several entries, so that the leader has heard of all but the last one. */
-function drawUnheard(chance: Chance, reign: DrawnReign): readonly DrawnLog[] {
-  return reachedIn(reign).filter(
+function drawUnheard(chance: Chance, leadership: DrawnLeadership): readonly DrawnLog[] {
+  return reachedIn(leadership).filter(
     ({ id, log }) =>
-      reign.before.some((old) => old.id === id && agreedLength(log, old.log) < log.length - 1) &&
-      chance.happens(0.4),
+      leadership.before.some(
+        (old) => old.id === id && agreedLength(log, old.log) < log.length - 1,
+      ) && chance.happens(0.4),
   );
 }
 
 /** Undefined for a board that teaches nothing, or whose answer is debatable or has no proof. */
-function caseOf(reign: DrawnReign, unheard: readonly DrawnLog[]): Case | undefined {
-  const { leader, log, term, after } = reign;
-  const reached = reachedIn(reign);
+function caseOf(leadership: DrawnLeadership, unheard: readonly DrawnLog[]): Case | undefined {
+  const { leader, log, term, after } = leadership;
+  const reached = reachedIn(leadership);
   const matchIndexOf = (id: NodeId): LogIndex => {
     if (id === leader) return log.length;
     const node = reached.find((each) => each.id === id);
@@ -135,10 +136,10 @@ function caseOf(reign: DrawnReign, unheard: readonly DrawnLog[]): Case | undefin
   const onMajority = entries.filter((entry) => isOnMajority(entry, after)).length;
   const safe = entries.filter((entry) => rivalsOf(entry, after).length === 0).length;
   if (guardOf(log.slice(0, safe), after) === undefined) return undefined;
-  return { reign, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
+  return { leadership, unheard, matchIndexOf, onAll, onMajority, acknowledged, committed, safe };
 }
 
-function optionsOf({ leader, log }: DrawnReign, say: Say): readonly Option[] {
+function optionsOf({ leader, log }: DrawnLeadership, say: Say): readonly Option[] {
   const entries = log.map((term, at): Option => {
     const index = at + 1;
     const label = say("Entry {0} of term {1}", index, term);
@@ -148,36 +149,40 @@ function optionsOf({ leader, log }: DrawnReign, say: Say): readonly Option[] {
 }
 
 /** The ids of the leader's entries up to `last`, without the first `skipped`. */
-function upTo({ leader, log }: DrawnReign, last: LogIndex, skipped = 0): readonly string[] {
+function upTo({ leader, log }: DrawnLeadership, last: LogIndex, skipped = 0): readonly string[] {
   return orNone(log.map((_, at) => `${leader}:${at + 1}`).slice(skipped, last));
 }
 
 /** The mistakes that both parts have in common. The right answer ends at `last`. */
-function countingMistakes({ reign, onAll }: Case, last: LogIndex, say: Say): AskedPart["mistakes"] {
-  const { log, term } = reign;
+function countingMistakes(
+  { leadership, onAll }: Case,
+  last: LogIndex,
+  say: Say,
+): AskedPart["mistakes"] {
+  const { log, term } = leadership;
   const ownTermOnly = {
-    picked: upTo(reign, last, log.indexOf(term)),
+    picked: upTo(leadership, last, log.indexOf(term)),
     text: say("The earlier entries count too, whatever their terms."),
   };
   const onAllOnly = {
-    picked: upTo(reign, onAll),
+    picked: upTo(leadership, onAll),
     text: say("An entry need not be on all nodes."),
   };
   return [
     ...(log[last - 1] === term ? [ownTermOnly] : []),
     ...(onAll < last ? [onAllOnly] : []),
     {
-      picked: upTo(reign, log.length),
+      picked: upTo(leadership, log.length),
       text: say("It is not enough that the leader has an entry. The leader can crash."),
     },
   ];
 }
 
 function committedPart(asked: Case, say: Say): AskedPart {
-  const { reign, onAll, onMajority, acknowledged, committed } = asked;
-  const right = upTo(reign, committed);
+  const { leadership, onAll, onMajority, acknowledged, committed } = asked;
+  const right = upTo(leadership, committed);
   const onEveryNode = {
-    picked: upTo(reign, onAll),
+    picked: upTo(leadership, onAll),
     text: say(
       "What is on every node is safe, as §5.4.2 notes. But this leader does not know it, and the commit rule makes no use of it.",
     ),
@@ -185,21 +190,21 @@ function committedPart(asked: Case, say: Say): AskedPart {
   return {
     prompt: say(
       "The commit index of {0} is still 0. Which entries does it commit now, by the commit rule of the paper's Figure 2?",
-      nodeName(reign.leader),
+      nodeName(leadership.leader),
     ),
     picks: "many",
-    options: optionsOf(reign, say),
-    marked: [{ kind: "node", node: reign.leader }],
+    options: optionsOf(leadership, say),
+    marked: [{ kind: "node", node: leadership.leader }],
     right,
     why: whyCommitted(asked, say),
     mistakes: mistakesBeside(right, [
       ...(onAll > committed ? [onEveryNode] : []),
       {
-        picked: upTo(reign, acknowledged),
+        picked: upTo(leadership, acknowledged),
         text: say("A majority is not enough for an entry of an earlier term (Figure 8)."),
       },
       {
-        picked: upTo(reign, onMajority),
+        picked: upTo(leadership, onMajority),
         text: say("The leader cannot see the followers' logs. It counts only by matchIndex."),
       },
       ...countingMistakes(asked, committed, say),
@@ -208,10 +213,13 @@ function committedPart(asked: Case, say: Say): AskedPart {
 }
 
 function whyCommitted(
-  { reign, acknowledged, committed }: Case,
+  { leadership, acknowledged, committed }: Case,
   say: Say,
 ): readonly CitedSentence[] {
-  const [name, last] = [nodeName(reign.leader), entryNameOf(reign.log.slice(0, acknowledged), say)];
+  const [name, last] = [
+    nodeName(leadership.leader),
+    entryNameOf(leadership.log.slice(0, acknowledged), say),
+  ];
   const text =
     committed > 0
       ? say(
@@ -224,28 +232,28 @@ function whyCommitted(
           "{0} commits nothing. It counts a majority only up to {1}, and the rule needs an entry of its current term, {2}.",
           name,
           last,
-          reign.term,
+          leadership.term,
         );
   return [{ text, section: "§5.4.2" }];
 }
 
 function safePart(asked: Case, say: Say): AskedPart {
-  const { reign, onMajority, committed, safe } = asked;
-  const right = upTo(reign, safe);
+  const { leadership, onMajority, committed, safe } = asked;
+  const right = upTo(leadership, safe);
   return {
     prompt: say(
       "Which entries of {0} can never be overwritten, whichever nodes crash and whichever messages are lost?",
-      nodeName(reign.leader),
+      nodeName(leadership.leader),
     ),
     picks: "many",
-    options: optionsOf(reign, say),
-    marked: [{ kind: "node", node: reign.leader }],
+    options: optionsOf(leadership, say),
+    marked: [{ kind: "node", node: leadership.leader }],
     right,
     why: whySafe(asked, say),
     mistakes: mistakesBeside(right, [
-      { picked: upTo(reign, onMajority), text: majorityCorrection(say) },
+      { picked: upTo(leadership, onMajority), text: majorityCorrection(say) },
       {
-        picked: upTo(reign, committed),
+        picked: upTo(leadership, committed),
         text: say("An entry can be safe before the leader commits it."),
       },
       ...countingMistakes(asked, safe, say),
@@ -254,14 +262,14 @@ function safePart(asked: Case, say: Say): AskedPart {
 }
 
 /** The first entry that can be lost, and a node that would overwrite it. Undefined if all are safe. */
-function firstLoss({ reign, safe }: Case): { entry: LogPrefix; rival: DrawnLog } | undefined {
-  const entry = reign.log.slice(0, safe + 1);
-  const [rival] = rivalsOf(entry, reign.after);
+function firstLoss({ leadership, safe }: Case): { entry: LogPrefix; rival: DrawnLog } | undefined {
+  const entry = leadership.log.slice(0, safe + 1);
+  const [rival] = rivalsOf(entry, leadership.after);
   return rival && { entry, rival };
 }
 
 function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
-  const { log, after: nodes } = asked.reign;
+  const { log, after: nodes } = asked.leadership;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
   const point = say("The log is safe up to index {0}.", asked.safe);
@@ -278,23 +286,23 @@ function claimWith(claim: string, { text, section }: CitedSentence): CitedSenten
 }
 
 function* proofOf(asked: Case, say: Say): Generator<void, Film> {
-  const { reign, unheard, safe } = asked;
+  const { leadership, unheard, safe } = asked;
   const title = say("How these logs came about, and what can follow");
-  const retelling = new Retelling(reign.before, say, { isStepwise: true });
+  const retelling = new Retelling(leadership.before, say, { isStepwise: true });
   retelling.showStart(
     say(
       "This run begins earlier than the question, before {0} is elected.",
-      nodeName(reign.leader),
+      nodeName(leadership.leader),
     ),
   );
-  yield* retelling.showReign(reign, unheard);
+  yield* retelling.showLeadership(leadership, unheard);
   retelling.showCommit(
-    reign.leader,
+    leadership.leader,
     say("This is the moment of the question."),
     whyCommitted(asked, say),
   );
   yield;
-  retelling.showBestRefused(reign.log.slice(0, safe));
+  retelling.showBestRefused(leadership.log.slice(0, safe));
   yield;
   const loss = firstLoss(asked);
   if (loss === undefined) return retelling.film(title, whySafe(asked, say));

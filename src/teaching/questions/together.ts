@@ -8,7 +8,7 @@ import { mistakesBeside, nodeOption } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
-import { drawReigns, type DrawnReign } from "./leaderships.ts";
+import { drawLeaderships, type DrawnLeadership } from "./leaderships.ts";
 import { Retelling } from "./retelling.ts";
 
 /**
@@ -27,13 +27,13 @@ export function togetherQuestion(seed: number, say: Say): Question {
     "These 3 nodes follow every rule of Raft. Messages can be lost, and nodes can crash and come back.",
   );
   if (chance.happens(0.5)) {
-    const { reigns, nodes } = drawPossible(chance);
-    const why = whyPossible(reigns, say);
+    const { leaderships, nodes } = drawPossible(chance);
+    const why = whyPossible(leaderships, say);
     return {
       situation,
       board: boardOfLogs(nodes),
       parts: [possiblePart("yes", why, say)],
-      proof: () => historyFilm(reigns, say),
+      proof: () => historyFilm(leaderships, say),
     };
   }
   const asksPlace = chance.happens(0.5);
@@ -52,13 +52,13 @@ export function togetherQuestion(seed: number, say: Say): Question {
 const newestTerm = 5;
 
 function drawPossible(chance: Chance): {
-  reigns: readonly DrawnReign[];
+  leaderships: readonly DrawnLeadership[];
   nodes: readonly DrawnLog[];
 } {
   for (;;) {
-    const reigns = drawReigns(chance, 3, 3 + chance.below(2));
-    const { term, after: nodes } = reigns.at(-1) ?? { term: 0, after: [] };
-    if (term <= newestTerm && looksSuspicious(nodes)) return { reigns, nodes };
+    const leaderships = drawLeaderships(chance, 3, 3 + chance.below(2));
+    const { term, after: nodes } = leaderships.at(-1) ?? { term: 0, after: [] };
+    if (term <= newestTerm && looksSuspicious(nodes)) return { leaderships, nodes };
   }
 }
 
@@ -192,8 +192,10 @@ function whyNot(say: Say): readonly CitedSentence[] {
   ];
 }
 
-function whyPossible(reigns: readonly DrawnReign[], say: Say): readonly CitedSentence[] {
-  const leaders = reigns.map(({ leader, term }) => say("{0} in term {1}", nodeName(leader), term));
+function whyPossible(leaderships: readonly DrawnLeadership[], say: Say): readonly CitedSentence[] {
+  const leaders = leaderships.map(({ leader, term }) =>
+    say("{0} in term {1}", nodeName(leader), term),
+  );
   return [
     {
       text: say(
@@ -211,10 +213,10 @@ function whyPossible(reigns: readonly DrawnReign[], say: Say): readonly CitedSen
   ];
 }
 
-function* historyFilm(reigns: readonly DrawnReign[], say: Say): Generator<void, Film> {
-  const retelling = new Retelling(reigns[0]?.before ?? [], say, { isStepwise: true });
+function* historyFilm(leaderships: readonly DrawnLeadership[], say: Say): Generator<void, Film> {
+  const retelling = new Retelling(leaderships[0]?.before ?? [], say, { isStepwise: true });
   retelling.showStart(say("This run begins with empty logs, and ends with those of the question."));
-  for (const reign of reigns) yield* retelling.showReign(reign);
+  for (const leadership of leaderships) yield* retelling.showLeadership(leadership);
   const text = say("These are the logs of the question, and every node has followed every rule.");
   return retelling.film(say("How these logs come about"), [{ text, section: "" }]);
 }

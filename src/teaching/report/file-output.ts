@@ -1,4 +1,4 @@
-import { leadershipsIn } from "../../sources/logs/index.ts";
+import { leaderHistoriesIn } from "../../sources/logs/index.ts";
 import type { AccountDocument, FolderView } from "../../sources/files/index.ts";
 import type { Words } from "../../views/presenter/index.ts";
 import { inColumns, type ToldLine } from "./node-output.ts";
@@ -104,13 +104,15 @@ export function leadersTable({ accounts }: FolderView, { say }: Words): readonly
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
 export function leadersInLogs({ labLogs }: FolderView, { say }: Words): readonly Table[] {
-  return leadershipsIn(labLogs)
-    .filter(({ reigns }) => reigns.length > 0)
+  return leaderHistoriesIn(labLogs)
+    .filter(({ leaderships }) => leaderships.length > 0)
     .slice(-mostTables)
-    .map(({ name, reigns }) => {
-      const shown = reigns.slice(-24);
+    .map(({ name, leaderships }) => {
+      const shown = leaderships.slice(-24);
       const leaders =
-        shown.length === reigns.length ? say("Leaders") : say("The last {0} leaders", shown.length);
+        shown.length === leaderships.length
+          ? say("Leaders")
+          : say("The last {0} leaders", shown.length);
       return {
         kind: "table",
         caption: name === "" ? leaders : `${name}: ${leaders}`,

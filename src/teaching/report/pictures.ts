@@ -1,6 +1,6 @@
 import type { Member } from "../../cluster/index.ts";
 import {
-  strandsAround,
+  messagesAround,
   type DrawnPicture,
   type PictureKind,
   type PictureRequest,
@@ -44,7 +44,7 @@ function widthOf(kind: PictureKind, { picture }: PictureRequest["opened"]): numb
 }
 
 /** This many entries fit beside each other on a page. */
-const ledgerColumns = 24;
+const logTableColumns = 24;
 
 /** Draws the figures of one run and numbers them. */
 export class Figures {
@@ -85,7 +85,7 @@ export class Figures {
       say: words.say,
       source: () => stoppedSource,
     });
-    session.request({ kind: "look", first: null, columns: ledgerColumns });
+    session.request({ kind: "look", first: null, columns: logTableColumns });
     session.seek(seq);
     const update = session.nextUpdate();
     invariant(update?.kind === "opened", "a panel that knows nothing is told everything");
@@ -119,11 +119,11 @@ function alternativeOf(kind: PictureKind, { say }: Words): string {
  * earlier would lack some.
  */
 function seenSpan({ from, to }: Span, { picture }: PictureRequest["opened"]): Span {
-  const { strands } = picture;
-  const [first] = strands;
+  const { messages } = picture;
+  const [first] = messages;
   return {
     from:
-      strands.length < strandsAround.limit || first === undefined
+      messages.length < messagesAround.limit || first === undefined
         ? from
         : Math.max(from, first.sent),
     to,

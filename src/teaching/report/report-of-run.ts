@@ -112,7 +112,7 @@ function leftOutTexts(
       say("The report begins at {0}. It does not show the earlier part of the run.", time),
     );
   }
-  const { length } = story.history.tape.chapters;
+  const { length } = story.history.timeline.chapters;
   if (length > 1)
     texts.push(say("The recording contains {0} tests. This report is about one of them.", length));
   if (shown < all) {

@@ -42,7 +42,7 @@ export interface Telling {
 
 /**
  * In milliseconds. A picture covers at most this time, because the panel knows no older messages
- * (`strandsAround`).
+ * (`messagesAround`).
  */
 const longestSpan = 18_000;
 

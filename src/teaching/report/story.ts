@@ -70,8 +70,8 @@ export function storyOf(history: History): Story {
 /**
  * Chooses the test with the first certain finding, or else the first test that failed, or else the last test.
  */
-function testToTell({ tape, findings, start }: History): Chapter | undefined {
-  const kept = tape.chapters.filter(({ end }) => end === null || end.seq > start.seq);
+function testToTell({ timeline, findings, start }: History): Chapter | undefined {
+  const kept = timeline.chapters.filter(({ end }) => end === null || end.seq > start.seq);
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
   if (finding !== undefined) return kept.findLast(({ seq }) => seq <= finding.at.seq + 1);

@@ -14,7 +14,7 @@ export interface TourStop {
   /** The section of the paper; empty if the stop is about the whole paper. */
   readonly section: string;
   /** The part of the panel to look at during the stop. */
-  readonly focus: "ring" | "ledger" | "tape" | null;
+  readonly focus: "ring" | "logTable" | "timeline" | null;
   readonly isEnd: boolean;
 }
 
@@ -129,7 +129,7 @@ const pages: Readonly<Record<StopId, Page>> = {
       ),
     ],
     section: "§5.2",
-    focus: "tape",
+    focus: "timeline",
   }),
   copies: ({ first, firstCopy, entry, size }, say) => ({
     watch: say("A client sends the leader a command: x=1."),
@@ -147,7 +147,7 @@ const pages: Readonly<Record<StopId, Page>> = {
       ),
     ],
     section: "§5.3",
-    focus: "ledger",
+    focus: "logTable",
   }),
   committed: ({ first, entry, majority, size }, say) => ({
     watch: say("Each follower replies once it has saved the entry."),
@@ -166,7 +166,7 @@ const pages: Readonly<Record<StopId, Page>> = {
       ),
     ],
     section: "§5.3",
-    focus: "ledger",
+    focus: "logTable",
   }),
   known: ({ entry }, say) => ({
     watch: say("The next heartbeats carry the news."),
@@ -179,7 +179,7 @@ const pages: Readonly<Record<StopId, Page>> = {
       say("All nodes apply the same commands in the same order, so they all reach the same state."),
     ],
     section: "§5.3",
-    focus: "ledger",
+    focus: "logTable",
   }),
   crash: ({ first }, say) => ({
     watch: say("Everything is quiet, until…"),
@@ -244,7 +244,7 @@ const pages: Readonly<Record<StopId, Page>> = {
       ),
     ],
     section: "§5.4.2",
-    focus: "ledger",
+    focus: "logTable",
   }),
   returns: ({ first, firstTerm, secondTerm }, say) => ({
     watch: say("What about the node that crashed?"),

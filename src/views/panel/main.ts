@@ -93,7 +93,7 @@ class Page {
     return new StageView(this.#surroundings, () => this.#drawNext());
   }
 
-  /** Gives each run a new page, with its own time and its own visible part of the tape and the logs. */
+  /** Gives each run a new page, with its own time and its own visible part of the timeline and the logs. */
   #beginRun(): void {
     const before = this.#stage;
     this.#clock = new DisplayClock();

@@ -10,8 +10,8 @@ import {
   type PictureChange,
   type Selection,
   type Strings,
-  type TapeChange,
-  type TapePicture,
+  type TimelineChange,
+  type TimelinePicture,
 } from "./protocol/protocol.ts";
 
 /** All that the page knows. A part that an update does not change stays the same object. */
@@ -49,7 +49,7 @@ export const loading: Model = {
 };
 
 /** The page keeps only this many messages and marks. Older ones are not shown. */
-const keptStrands = 500;
+const keptMessages = 500;
 const keptMarks = 3000;
 /**
  * A message that has arrived is still drawn for this long, because the page draws a little behind
@@ -82,10 +82,10 @@ export function modelAfter(model: Model, update: PanelUpdate): Model {
     }
     case "moved": {
       if (model.picture === null) return model;
-      const { picture, tape } = update;
-      const before = model.picture.tape;
-      const known = tape === undefined ? before : tapeAfter(before, tape);
-      return { ...model, refusal: null, picture: { ...picture, tape: known } };
+      const { picture, timeline } = update;
+      const before = model.picture.timeline;
+      const known = timeline === undefined ? before : timelineAfter(before, timeline);
+      return { ...model, refusal: null, picture: { ...picture, timeline: known } };
     }
     case "changed":
       if (model.picture === null) return model;
@@ -107,7 +107,7 @@ export function choiceBy(selection: Selection | null, { picture }: Model): numbe
 
 /** The picture with its changed parts in place of the old ones. */
 export function pictureAfter(picture: Picture, change: PictureChange): Picture {
-  const { source, members, clock, nodes, cutLinks, disturbances, ledger, tape } = change;
+  const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
   const { events, event, reason, findings, detail, tour, prediction, runs } = change;
   const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;
   return {
@@ -120,7 +120,7 @@ export function pictureAfter(picture: Picture, change: PictureChange): Picture {
     ...(clock === undefined ? {} : { clock }),
     ...(cutLinks === undefined ? {} : { cutLinks }),
     ...(disturbances === undefined ? {} : { disturbances }),
-    ...(ledger === undefined ? {} : { ledger }),
+    ...(logTable === undefined ? {} : { logTable }),
     ...(event === undefined ? {} : { event }),
     ...(reason === undefined ? {} : { reason }),
     ...(prints === undefined ? {} : { prints }),
@@ -134,7 +134,7 @@ export function pictureAfter(picture: Picture, change: PictureChange): Picture {
     ...(nodes === undefined && members === undefined
       ? {}
       : { nodes: nodesAfter(picture, members ?? picture.members, nodes ?? []) }),
-    ...(tape === undefined ? {} : { tape: tapeAfter(picture.tape, tape) }),
+    ...(timeline === undefined ? {} : { timeline: timelineAfter(picture.timeline, timeline) }),
     ...(events === undefined ? {} : { events: eventsAfter(picture.events, events) }),
     ...flightsAfter(picture, change),
   };
@@ -157,20 +157,20 @@ function nodesAfter(
 function flightsAfter(
   picture: Picture,
   { flights = [], landed = [], clock }: PictureChange,
-): Pick<Picture, "flights" | "strands"> {
+): Pick<Picture, "flights" | "messages"> {
   if (flights.length === 0 && landed.length === 0) {
-    const { strands } = picture;
-    return { flights: withoutOld(picture.flights, clock?.time), strands };
+    const { messages } = picture;
+    return { flights: withoutOld(picture.flights, clock?.time), messages };
   }
   const time = (clock ?? picture.clock).time;
   const gone = new Set(landed);
   const merged = merge(picture.flights, flights).map((flight) =>
     gone.has(flight.id) ? arrived(flight, time) : flight,
   );
-  const strands = merge(picture.strands, flights).map((flight) =>
+  const messages = merge(picture.messages, flights).map((flight) =>
     gone.has(flight.id) ? arrived(flight, time) : flight,
   );
-  return { flights: withoutOld(merged, time), strands: strands.slice(-keptStrands) };
+  return { flights: withoutOld(merged, time), messages: messages.slice(-keptMessages) };
 }
 
 function arrived(flight: FlightPicture, time: number): FlightPicture {
@@ -206,7 +206,7 @@ function eventsAfter(
   return [...before, ...added.filter(({ seq }) => seq > last)].slice(-keptEvents);
 }
 
-function tapeAfter(before: TapePicture, change: TapeChange): TapePicture {
+function timelineAfter(before: TimelinePicture, change: TimelineChange): TimelinePicture {
   const { start, forgotten, end, terms = [], marks = [], lanes = {} } = change;
   const chapters = change.chapters ?? before.chapters;
   const all = { ...before.lanes };

@@ -1,17 +1,17 @@
 import { unreachable } from "../../raft/index.ts";
 import { mostSingleRows } from "./log-table/model.ts";
-import { ledgerHeight, ledgerShape, mostFullRows } from "./log-table/shape.ts";
+import { logTableHeight, logTableShape, mostFullRows } from "./log-table/shape.ts";
 import { mostInRing } from "./ring/ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node and its log must be visible. */
 export interface StagePlan {
-  /** If there is no ring, the rows of the ledger show the same. */
+  /** If there is no ring, the rows of the log table show the same. */
   readonly ring: "beside" | "above" | "alone" | "none";
   readonly hasLegend: boolean;
-  readonly hasTape: boolean;
+  readonly hasTimeline: boolean;
   readonly hasLanes: boolean;
   readonly hasEvents: boolean;
-  /** The rows of the ledger are as low as their cells allow. */
+  /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
   readonly inspector: InspectorPlace;
   readonly tour: "rail" | "top" | "none";
@@ -20,11 +20,11 @@ export interface StagePlan {
 export type InspectorPlace =
   /** A column of its own at the right. */
   | "rail"
-  /** In place of the events, below the ledger. */
+  /** In place of the events, below the log table. */
   | "events"
-  /** Over the ring. The rows of the ledger still show every node. */
+  /** Over the ring. The rows of the log table still show every node. */
   | "ring"
-  /** Below the ledger of a page without a ring. */
+  /** Below the log table of a page without a ring. */
   | "below"
   | "none";
 
@@ -37,9 +37,9 @@ export interface StageRoom {
   /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
   readonly isLesson?: boolean;
   /** The part of the panel that the guided tour explains; undefined without a tour. */
-  readonly tourFocus: "ring" | "ledger" | "tape" | null | undefined;
-  /** The height of the tape with a lane for each node, and without these lanes. */
-  readonly tape: { readonly lanes: number; readonly run: number };
+  readonly tourFocus: "ring" | "logTable" | "timeline" | null | undefined;
+  /** The height of the timeline with a lane for each node, and without these lanes. */
+  readonly timeline: { readonly lanes: number; readonly run: number };
 }
 
 /** The width of the right column, which holds the inspector or the tour's card. */
@@ -52,33 +52,33 @@ export const railWidth = 312;
 const [widthForRail, leastForRail] = [1280, 720];
 /** A step of the tour shows only one part, so its card has a column in a narrower page too. */
 const leastForTourRail = 620;
-/** Below this width there is no ring, and the ledger is drawn small. */
+/** Below this width there is no ring, and the log table is drawn small. */
 export const narrowBelow = 520;
 /**
- * From the first width on, a ring fits beside the ledger. From the second width on, the ring always
+ * From the first width on, a ring fits beside the log table. From the second width on, the ring always
  * stands there.
  */
 const [leastForBoth, leastForWide] = [580, 880];
-/** The height of the lines that explain the signs in the ledger, and of the ledger's scroll bar. */
+/** The height of the lines that explain the signs in the log table, and of the log table's scroll bar. */
 const [keyHeight, scrollHeight] = [24, 16];
 const legendHeight = 56;
-/** Beside the ledger, a ring may be this much lower, because the rows show what it leaves out. */
+/** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
 const [oneEvent, leastEvents, leastInspector] = [40, 96, 210];
 
 /** Ways to save height, from the best page to the lowest one. */
 const savings = [
-  { hasTape: true, hasLanes: true, isLow: false },
-  { hasTape: true, hasLanes: true, isLow: true },
-  { hasTape: true, hasLanes: false, isLow: false },
-  { hasTape: true, hasLanes: false, isLow: true },
+  { hasTimeline: true, hasLanes: true, isLow: false },
+  { hasTimeline: true, hasLanes: true, isLow: true },
+  { hasTimeline: true, hasLanes: false, isLow: false },
+  { hasTimeline: true, hasLanes: false, isLow: true },
 ] as const;
-const withoutTape = { hasTape: false, hasLanes: false, isLow: true } as const;
-type Saving = (typeof savings)[number] | typeof withoutTape;
+const withoutTimeline = { hasTimeline: false, hasLanes: false, isLow: true } as const;
+type Saving = (typeof savings)[number] | typeof withoutTimeline;
 
-/** The tape goes if a node would otherwise be out of sight. A large cluster keeps it, and its rows scroll. */
+/** The timeline goes if a node would otherwise be out of sight. A large cluster keeps it, and its rows scroll. */
 function lowest(nodes: number): Saving {
-  return nodes <= mostFullRows ? withoutTape : savings[3];
+  return nodes <= mostFullRows ? withoutTimeline : savings[3];
 }
 
 export function stagePlan(room: StageRoom): StagePlan {
@@ -115,7 +115,7 @@ type Arrangement = Omit<StagePlan, "tour">;
 /** A step of the tour shows only the part that it speaks of. */
 function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arrangement {
   const nothing = {
-    ...withoutTape,
+    ...withoutTimeline,
     hasLegend: false,
     hasEvents: false,
     inspector: "none",
@@ -123,30 +123,30 @@ function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arr
   switch (focus) {
     case "ring":
       return { ...nothing, ring: "alone" };
-    case "ledger": {
-      const isLow = parts.height < heightOfLedger({ ...parts, width: narrowBelow }, false);
+    case "logTable": {
+      const isLow = parts.height < heightOfLogTable({ ...parts, width: narrowBelow }, false);
       return { ...nothing, ring: "none", isLow };
     }
-    case "tape": {
+    case "timeline": {
       // The lanes are explained as the ring over time, so the ring stays above them.
-      const hasLanes = parts.height - parts.tape.lanes >= heightOfRing(1).least;
-      return { ...nothing, ring: "alone", hasTape: true, hasLanes };
+      const hasLanes = parts.height - parts.timeline.lanes >= heightOfRing(1).least;
+      return { ...nothing, ring: "alone", hasTimeline: true, hasLanes };
     }
     default:
       return unreachable(focus);
   }
 }
 
-/** The height of the ledger with all its rows. */
-function heightOfLedger({ nodes, width }: StageRoom, isLow: boolean): number {
-  const shape = ledgerShape(nodes, { isNarrow: width < narrowBelow, isLow });
+/** The height of the log table with all its rows. */
+function heightOfLogTable({ nodes, width }: StageRoom, isLow: boolean): number {
+  const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow });
   const rows = Math.min(nodes, mostSingleRows);
   const key = shape.density === "narrow" ? 0 : keyHeight;
-  return ledgerHeight(shape, rows) + key + scrollHeight;
+  return logTableHeight(shape, rows) + key + scrollHeight;
 }
 
-function heightWithout({ height, tape }: StageRoom, { hasTape, hasLanes }: Saving): number {
-  return height - (hasLanes ? tape.lanes : hasTape ? tape.run : 0);
+function heightWithout({ height, timeline }: StageRoom, { hasTimeline, hasLanes }: Saving): number {
+  return height - (hasLanes ? timeline.lanes : hasTimeline ? timeline.run : 0);
 }
 
 /** The least height of a ring, and the height at which it looks good. */
@@ -158,7 +158,7 @@ function heightOfRing(nodes: number): { readonly least: number; readonly good: n
 function above(parts: Parts): Arrangement | undefined {
   const { least, good } = heightOfRing(parts.nodes);
   const left = (saving: Saving) =>
-    heightWithout(parts, saving) - heightOfLedger(parts, saving.isLow);
+    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow);
   const saving =
     savings.find((each) => left(each) >= good) ?? savings.find((each) => left(each) >= least);
   if (saving === undefined) return undefined;
@@ -173,10 +173,10 @@ function beside(parts: Parts): Arrangement | undefined {
   const isRead = inspector === "events";
   const fits = (saving: Saving, below: number) => {
     const height = heightWithout(parts, saving);
-    return height >= Math.max(least - lowerBeside, heightOfLedger(parts, saving.isLow) + below);
+    return height >= Math.max(least - lowerBeside, heightOfLogTable(parts, saving.isLow) + below);
   };
   const roomy = savings.find((each) => fits(each, isRead ? leastInspector : leastEvents));
-  // The inspector covers the ring if there is no room for it below the ledger.
+  // The inspector covers the ring if there is no room for it below the log table.
   const saving = roomy ?? [...savings, lowest(nodes)].find((each) => fits(each, 0));
   if (saving === undefined) return undefined;
   const isOverRing = isRead && roomy === undefined;
@@ -193,21 +193,21 @@ function beside(parts: Parts): Arrangement | undefined {
 function forLesson(parts: Parts): Arrangement | undefined {
   const usual = beside(parts);
   if (usual === undefined || parts.inspector !== "none") return usual;
-  const below = heightWithout(parts, savings[2]) - heightOfLedger(parts, false);
+  const below = heightWithout(parts, savings[2]) - heightOfLogTable(parts, false);
   if (below < 0 || (usual.hasLanes && !usual.isLow)) return usual;
   return { ...usual, ...savings[2], hasEvents: below >= leastEvents };
 }
 
-/** There is no ring, and the inspector stands below the ledger. */
+/** There is no ring, and the inspector stands below the log table. */
 function withoutRing(parts: Parts): Arrangement {
   const { width, inspector, tourFocus } = parts;
   const isNarrow = width < narrowBelow;
   const isRead = inspector === "events" || (isNarrow && tourFocus === undefined);
   const possible = isNarrow ? savings.filter(({ hasLanes }) => !hasLanes) : savings;
   const fits = (saving: Saving) =>
-    heightWithout(parts, saving) - heightOfLedger(parts, saving.isLow) >=
+    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow) >=
     (isRead ? leastInspector : leastEvents);
-  const hasRows = heightWithout(parts, savings[3]) >= heightOfLedger(parts, true);
+  const hasRows = heightWithout(parts, savings[3]) >= heightOfLogTable(parts, true);
   const saving = possible.find(fits) ?? (hasRows ? savings[3] : lowest(parts.nodes));
   const place = inspector === "rail" ? "rail" : isRead ? "below" : "none";
   return {

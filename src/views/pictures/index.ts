@@ -1,7 +1,7 @@
 import type { PanelUpdate } from "../panel/index.ts";
 import { openPage } from "./page.ts";
 
-export { strandsAround } from "../panel/index.ts";
+export { messagesAround } from "../panel/index.ts";
 
 /** The nodes in a ring, the table of their logs, or a space-time diagram. */
 export type PictureKind = "cluster" | "logs" | "time";

@@ -1,5 +1,5 @@
 import { render } from "lit";
-import { hatchPatterns, ledgerHatch, svg } from "../panel/view/index.ts";
+import { hatchPatterns, logTableHatch, svg } from "../panel/view/index.ts";
 import { sayIn } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import { decodePracticeUpdate } from "./decode-update.ts";
@@ -47,7 +47,7 @@ class Page {
     const stripes = svg(
       "svg",
       { class: "stripes", "aria-hidden": "true" },
-      hatchPatterns(ledgerHatch, 1.1),
+      hatchPatterns(logTableHatch, 1.1),
     );
     document.body.append(this.#main, this.#spoken, stripes);
     listenToInput(this.#main);

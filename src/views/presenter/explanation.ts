@@ -74,7 +74,7 @@ interface Matter {
  */
 function matterOf(history: History): Matter {
   const { start, count, findings } = history;
-  const { chapters } = history.tape;
+  const { chapters } = history.timeline;
   const known = findings.filter(({ at }) => at.seq >= start.seq);
   const finding = known.find(({ certainty }) => certainty === "proved") ?? known.at(-1);
   const test =
@@ -90,7 +90,7 @@ function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History
   const finding = history.findings.find(({ at, code }) => {
     return at.seq + 1 === seq && code === cause?.check;
   });
-  const test = history.tape.chapters.findLast((each) => each.name === name && each.seq <= seq);
+  const test = history.timeline.chapters.findLast((each) => each.name === name && each.seq <= seq);
   return { finding, test, verdict: test && verdictOf(test, history), seq };
 }
 
@@ -173,7 +173,7 @@ function leadersText(
   { seq, test }: Matter,
   { say, nameOf }: Words,
 ): readonly string[] {
-  const leaders = history.tape.marks.items.flatMap(({ event }) => {
+  const leaders = history.timeline.marks.items.flatMap(({ event }) => {
     const isLater = event.seq >= seq || event.seq < (test?.seq ?? 0);
     if (isLater || event.kind !== "roleChanged" || event.role !== "leader") return [];
     const time = timeText(event.time, 10);

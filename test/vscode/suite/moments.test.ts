@@ -42,7 +42,7 @@ suite("moments of a run", function () {
     assert.deepEqual(await run<Reached>("runUntil", { until: "leader" }), elected);
   });
 
-  test("by the menu a bookmark is set with a note, and the tape shows it", async function () {
+  test("by the menu a bookmark is set with a note, and the timeline shows it", async function () {
     if (!hasWindow) this.skip();
     await run<Simulated>("startSimulation", { size: 3, seed: 7, speed: 10 });
     await run<Reached>("runUntil", { until: "leader" });
@@ -55,8 +55,8 @@ suite("moments of a run", function () {
     await texts(".quick-input-widget");
     await type("It *leads*");
     await press("Enter");
-    await hover(".tape-flag");
-    const [note] = await texts(".tape-note");
+    await hover(".timeline-flag");
+    const [note] = await texts(".timeline-note");
     assert.match(note ?? "", / s It \*leads\*$/);
   });
 });

@@ -150,7 +150,7 @@ suite("the panel", function () {
   test("an entry has a menu that opens a log where it stands", async () => {
     await start();
     for (const text of ["x=1", "x=2", "x=3"]) await run<Stored>("submitEntry", text);
-    await rightClick('.ledger [data-index="3"]');
+    await rightClick('.log-table [data-index="3"]');
     const items = await texts(".monaco-menu .action-label");
     await screenshot("panel-menu-entry");
     assert.deepEqual(

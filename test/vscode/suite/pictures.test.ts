@@ -49,7 +49,7 @@ suite("Export Picture", function () {
     if (!hasWindow) this.skip();
     await executeCommand("notifications.clearAll");
     await executeCommand("raftLab.showPanel");
-    await rightClick(".ledger-caption");
+    await rightClick(".log-table-caption");
     await click(".monaco-menu .action-label:has-text('Export Picture')");
     await click(".quick-input-list .monaco-list-row:has-text('PNG')");
     await nameFile(join(folder(), "the logs"));

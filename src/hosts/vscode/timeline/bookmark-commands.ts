@@ -10,7 +10,7 @@ import type { Parts } from "../window/parts.ts";
 
 type PanelOnly = Pick<Parts, "panel">;
 
-/** The greatest length of a note in characters. A note must be readable beside the tape. */
+/** The greatest length of a note in characters. A note must be readable beside the timeline. */
 const longestNote = 2000;
 
 /**

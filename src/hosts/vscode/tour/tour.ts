@@ -76,7 +76,7 @@ export class Tour {
     const session = sessionNow();
     if (here === undefined || session === undefined) return;
     if (session.seq < here.seq && session.isPlaying) return session.seek(here.seq);
-    // The user may have moved past the next stop on the tape.
+    // The user may have moved past the next stop on the timeline.
     if (next !== undefined && session.seq >= next.seq) session.seek(here.seq);
     this.play();
   }

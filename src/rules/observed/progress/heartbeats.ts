@@ -16,7 +16,7 @@ import {
 /** A follower has started an election, although its leader was running and could reach it. */
 interface Revolt {
   readonly follower: NodeNumber;
-  readonly reign: Tenure<"AppendEntries" | "InstallSnapshot">;
+  readonly leadership: Tenure<"AppendEntries" | "InstallSnapshot">;
   /** The last call of the leader that had to reset the follower's timer. */
   readonly last: Exchange;
   /** The time from that call to the election. */
@@ -41,17 +41,17 @@ export const leaderSendsHeartbeats = stallRule(
     const revolts = revoltsIn(calm, cluster, (revolt) => isNeglected(revolt, interval));
     const revolt = revolts.find((each) => awaitedBy(each).length === 0) ?? revolts[0];
     if (revolt === undefined) return undefined;
-    const { follower, reign, quiet, election } = revolt;
-    const { call } = reign.first;
+    const { follower, leadership, quiet, election } = revolt;
+    const { call } = leadership.first;
     const awaited = awaitedBy(revolt);
-    const gap = `node ${reign.node} leads term ${reign.term}, but sends nothing to node ${follower} for ${durationText(quiet)}, until that node starts an election (this happens ${revolts.length} times)`;
+    const gap = `node ${leadership.node} leads term ${leadership.term}, but sends nothing to node ${follower} for ${durationText(quiet)}, until that node starts an election (this happens ${revolts.length} times)`;
     const waits = revolts.filter((each) => awaitedBy(each).length > 0);
     const [wait] = waits;
-    const blame = { call, node: reign.node, at: election.call.requestEvent };
+    const blame = { call, node: leadership.node, at: election.call.requestEvent };
     if (wait !== undefined && (awaited.length > 0 || isMostly(waits, revolts, interval))) {
-      const text = `node ${wait.reign.node} leads term ${wait.reign.term}, but waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off. It sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election: a leader must not wait for any reply before its next ${call.method}`;
+      const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off. It sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election: a leader must not wait for any reply before its next ${call.method}`;
       const clues = [{ kind: "caller", method: call.method, mentions: ["Wait(", "<-"] }] as const;
-      return { text, call, node: wait.reign.node, at: wait.election.call.requestEvent, clues };
+      return { text, call, node: wait.leadership.node, at: wait.election.call.requestEvent, clues };
     }
     const advice =
       interval === undefined
@@ -74,9 +74,9 @@ function isMostly(
 
 /** Whether the leader sent nothing to the follower in a time in which it should have. */
 function isNeglected(revolt: Revolt, interval: Millis | undefined): boolean {
-  const { follower, reign, last, quiet, election } = revolt;
+  const { follower, leadership, last, quiet, election } = revolt;
   if (quiet < shortestTimeout || isTooEarly(revolt, interval)) return false;
-  return !reign.exchanges.some(({ call, sent }) => {
+  return !leadership.exchanges.some(({ call, sent }) => {
     return call.to === follower && sent > last.sent && sent < election.sent;
   });
 }
@@ -91,8 +91,8 @@ function isTooEarly({ last, quiet }: Revolt, interval: Millis | undefined): bool
 const longestInterval: Millis = 140;
 
 /** The nodes that cannot answer, and that the leader called in its last round. */
-function awaitedBy({ reign, last, election }: Revolt): readonly NodeNumber[] {
-  const round = reign.exchanges.filter(({ sent }) => sent >= last.sent - sameRound);
+function awaitedBy({ leadership, last, election }: Revolt): readonly NodeNumber[] {
+  const round = leadership.exchanges.filter(({ sent }) => sent >= last.sent - sameRound);
   return awaitedIn(round, election.sent - sameRound);
 }
 
@@ -108,13 +108,13 @@ export const heartbeatResetsTimer = stallRule(
     const revolts = revoltsIn(calm, cluster, (revolt) => isTooEarly(revolt, interval));
     const [revolt] = revolts.toSorted((one, other) => one.quiet - other.quiet);
     if (revolt === undefined) return undefined;
-    const { follower, reign, last, quiet, election } = revolt;
+    const { follower, leadership, last, quiet, election } = revolt;
     const { call } = last;
     const isRefused = revolts.every((each) => each.last.call.reply?.isGranted === false);
     const advice = isRefused
       ? "a request of the current leader must reset the election timer, even if the logs do not match"
       : "each request of the current leader must reset the election timer";
-    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${reign.node}, has arrived (this happens ${revolts.length} times): ${advice}`;
+    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${revolts.length} times): ${advice}`;
     const mentions = ["reset", "election", "timer", "time.Now"];
     const clues = [{ kind: "handler", method: call.method, mentions }] as const;
     const at = election.call.requestEvent;
@@ -130,17 +130,17 @@ function revoltsIn(
 ): readonly Revolt[] {
   const { exchanges } = cluster.past;
   const all = tenuresIn(exchanges, "AppendEntries", "InstallSnapshot")
-    .slice(-mostReigns)
-    .flatMap((reign) => revoltAgainst(reign, cluster) ?? []);
+    .slice(-mostLeaderships)
+    .flatMap((leadership) => revoltAgainst(leadership, cluster) ?? []);
   const revolts = all.filter(isOfKind);
   const isCause = revolts.length >= Math.max(leastRevolts, all.length / 2);
   return isCause && revolts.some(({ election }) => election.sent >= calm.from) ? revolts : [];
 }
 
-const mostReigns = 40;
+const mostLeaderships = 40;
 
-function revoltAgainst(reign: Revolt["reign"], cluster: Watched): Revolt | undefined {
-  const { node, term, first } = reign;
+function revoltAgainst(leadership: Revolt["leadership"], cluster: Watched): Revolt | undefined {
+  const { node, term, first } = leadership;
   const { exchanges } = cluster.past;
   const election = exchangesOf(exchanges, "RequestVote").find(({ call, sent, isReachable }) => {
     return isReachable && call.to === node && call.request.term === term + 1 && sent > first.sent;
@@ -155,7 +155,7 @@ function revoltAgainst(reign: Revolt["reign"], cluster: Watched): Revolt | undef
     return isReset && arrived < election.sent && (call.reply?.term ?? term) <= term;
   });
   if (last?.arrived === undefined || last.era !== election.era) return undefined;
-  return { follower, reign, last, quiet: election.sent - last.arrived, election };
+  return { follower, leadership, last, quiet: election.sent - last.arrived, election };
 }
 
 /** The usual time between two heartbeats to one follower; undefined if no leader has repeated one. */

@@ -178,10 +178,10 @@ export const leaderSaysSo = stallRule(
   "leader-says-so",
   ["noLeader", "noAgreement"],
   (calm, { services }, complaints) => {
-    const reign = tenuresIn(calm.exchanges, "AppendEntries").at(-1);
-    const last = reign?.exchanges.findLast(({ call }) => call.reply?.term === reign.term);
-    if (reign === undefined || last === undefined) return undefined;
-    const { node, term, first } = reign;
+    const leadership = tenuresIn(calm.exchanges, "AppendEntries").at(-1);
+    const last = leadership?.exchanges.findLast(({ call }) => call.reply?.term === leadership.term);
+    if (leadership === undefined || last === undefined) return undefined;
+    const { node, term, first } = leadership;
     const duration = last.sent - first.sent;
     if (duration < 1.5 * patience || calm.until - last.sent > patience / 2) return undefined;
     const leads = `node ${node} has sent ${last.call.method} in term ${term} for ${durationText(duration)}`;

@@ -81,7 +81,7 @@ function whatIsSent(appends: readonly Append[]): string {
 export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (calm, cluster) => {
   if (lacking(calm, cluster).length === 0) return undefined;
   const stuck = tenuresIn(calm.exchanges, "AppendEntries")
-    .flatMap((reign) => uncommittedIn(reign, cluster) ?? [])
+    .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
     .at(-1);
   if (stuck === undefined) return undefined;
   const { node, index, holders, commit, duration, last } = stuck;

@@ -22,11 +22,11 @@ const leastTries = 5;
 
 /** The lags that took much of the time, of followers that lack the last command. The longest comes first. */
 function lagsIn(calm: Calm, cluster: Watched): readonly Lag[] {
-  const lags = tenuresIn(calm.exchanges, "AppendEntries").flatMap((reign) => {
-    const { node: leader, term } = reign;
+  const lags = tenuresIn(calm.exchanges, "AppendEntries").flatMap((leadership) => {
+    const { node: leader, term } = leadership;
     const end = Math.min(endOfTerm(leader, term, cluster), calm.until);
     return lacking(calm, cluster).flatMap((follower) => {
-      const sent = reign.exchanges.filter(({ call }) => call.to === follower);
+      const sent = leadership.exchanges.filter(({ call }) => call.to === follower);
       const refusals = refusalsIn(sent, cluster);
       const [first, last] = [refusals[0], refusals.at(-1)];
       if (first === undefined || last === undefined || refusals.length < leastTries) return [];

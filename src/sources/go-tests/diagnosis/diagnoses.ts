@@ -10,7 +10,7 @@ import { showsLowIndex } from "./index-origins.ts";
 import { LastEvents, numberOf } from "./last-events.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
-import { Slips, type Circumstances, type FoundSlip } from "./mistakes.ts";
+import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
 import { distinctPlaces, placeAt, sourcePlacesOf } from "./source-places.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { complaintsIn, withoutLogged } from "../output/tester-output.ts";
@@ -33,7 +33,7 @@ interface FollowedTest {
 /** Follows the events and findings of a recording, and makes one diagnosis for each failed test. */
 export class Diagnoses {
   readonly #code: StudentCode;
-  readonly #slips: Slips;
+  readonly #mistakes: Mistakes;
   readonly #withService: StudentCode | undefined;
   readonly #tests: FollowedTest[] = [];
   readonly #variables = new QuotedVariables();
@@ -41,7 +41,7 @@ export class Diagnoses {
   /** `code` is the student's Raft. In a lab on top of Raft, `withService` also has the service. */
   constructor(code: StudentCode, withService?: StudentCode) {
     this.#code = code;
-    this.#slips = new Slips(code);
+    this.#mistakes = new Mistakes(code);
     this.#withService = withService;
   }
 
@@ -71,8 +71,10 @@ export class Diagnoses {
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
     const placed = { ...found, places: sourcePlacesOf(found, this.#code, this.#withService) };
     const isOpen = test !== undefined && !isExplained(found, test);
-    const slip = isOpen ? this.#slips.behind(symptomsOf(found), circumstancesOf(test)) : undefined;
-    const finding = slip ? withSlip(placed, slip) : placed;
+    const mistake = isOpen
+      ? this.#mistakes.behind(symptomsOf(found), circumstancesOf(test))
+      : undefined;
+    const finding = mistake ? withMistake(placed, mistake) : placed;
     test?.findings.push(finding);
     const quote = this.#variables.about(found);
     if (quote !== undefined) test?.quotes.set(finding, quote);
@@ -118,29 +120,29 @@ export class Diagnoses {
     });
   }
 
-  /** No finding explains the failure. A slip in the source may, if it fits the tester's complaint. */
+  /** No finding explains the failure. A mistake in the source may, if it fits the tester's complaint. */
   #guessed(unknown: Diagnosis, test: FollowedTest): Diagnosis {
     // The test of a service may as well fail because of the service.
     const complaints = this.#withService === undefined ? complaintsIn(unknown.complaint) : [];
     const symptoms = complaints.map(({ kind }) => kind);
-    const slip = this.#slips.behind(symptoms, circumstancesOf(test));
-    if (slip === undefined) return unknown;
+    const mistake = this.#mistakes.behind(symptoms, circumstancesOf(test));
+    if (mistake === undefined) return unknown;
     const cause = {
-      check: slip.rule,
-      text: `the recording does not show the cause, so this is a guess from the source: ${slip.text}`,
+      check: mistake.rule,
+      text: `the recording does not show the cause, so this is a guess from the source: ${mistake.text}`,
       isHint: true,
-      section: book[slip.rule].section,
+      section: book[mistake.rule].section,
       method: null,
       node: null,
       seconds: ((test.ended ?? test.began).time - test.began.time) / 1000,
       repeats: 0,
-      places: placesOf(slip),
+      places: placesOf(mistake),
     };
     return { ...unknown, cause, lastEvents: [] };
   }
 }
 
-/** Many slips could lead to an effect. None is worth a guess if the recording shows a cause. */
+/** Many mistakes could lead to an effect. None is worth a guess if the recording shows a cause. */
 function isExplained(finding: Finding, { findings, events }: FollowedTest): boolean {
   const cause = isOnlyEffect(finding) ? firstCause(findings, events.restarts) : undefined;
   return cause?.certainty === "proved" && !isOnlyEffect(cause);
@@ -164,23 +166,23 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
   ]);
 }
 
-/** The lines of a stack stay first. So does the rule's own line, unless the slip is a better line near it. */
-function withSlip(finding: Finding, slip: FoundSlip): Finding {
+/** The lines of a stack stay first. So does the rule's own line, unless the mistake is a better line near it. */
+function withMistake(finding: Finding, mistake: FoundMistake): Finding {
   const { text, places: own = [] } = finding;
-  const places = slip.isSufficient && slip.rule === finding.rule ? [] : own;
+  const places = mistake.isSufficient && mistake.rule === finding.rule ? [] : own;
   const isBetter =
-    slip.rule === finding.rule && slip.statements[0]?.owner.name === places[0]?.function;
+    mistake.rule === finding.rule && mistake.statements[0]?.owner.name === places[0]?.function;
   const first = places.filter(({ precision }, at) => {
     return precision === "exact" || (at === 0 && precision === "probable" && !isBetter);
   });
   return {
     ...finding,
-    text: `${text}. A guess from the source: ${slip.text}`,
-    places: distinctPlaces([...first, ...placesOf(slip), ...places]),
+    text: `${text}. A guess from the source: ${mistake.text}`,
+    places: distinctPlaces([...first, ...placesOf(mistake), ...places]),
   };
 }
 
-function placesOf({ statements }: FoundSlip) {
+function placesOf({ statements }: FoundMistake) {
   return statements.map(({ owner, line }) => placeAt(owner, line, "probable"));
 }
 

@@ -1,4 +1,4 @@
-import { ofNoLeader, ofStuckEntry, ofWrongEntry, type Slip } from "./mistake.ts";
+import { ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,
   conditionsOf,
@@ -20,7 +20,7 @@ const isOwnTerm = /^rf\.(?:current|cur)?term$/;
 const stepsDown = /follow|state|role|status|leader\b|<-/;
 
 /** Mistakes in terms, votes and elections. */
-export const electionSlips: readonly Slip[] = [
+export const electionMistakes: readonly Mistake[] = [
   {
     rule: "newer-term-is-adopted",
     symptoms: [...ofNoLeader, "refusal-has-reason", "heartbeat-resets-timer", "leaderChanges"],

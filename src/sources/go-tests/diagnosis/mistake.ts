@@ -16,7 +16,7 @@ export type Symptom =
  * A well-known mistake that can be seen in the source. Names alone show it, so it is only ever a guess, and
  * it is mentioned only if the run has one of its symptoms.
  */
-export interface Slip {
+export interface Mistake {
   /** The rule that such code breaks. */
   readonly rule: Extract<Symptom, BookRuleId>;
   /** Its other symptoms. */

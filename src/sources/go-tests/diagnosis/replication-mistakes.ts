@@ -1,4 +1,4 @@
-import { ofStuckEntry, ofWrongEntry, type Slip } from "./mistake.ts";
+import { ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,
   changesVariable,
@@ -18,7 +18,7 @@ const endOfLog = /^(?:len\(rf\.log\)-1|[\w.]{0,30}last(?:log)?index\w{0,6}\(&?[\
 const checksPrevious = /[=!]=\w{1,20}\.prevlogterm|\.prevlogterm[=!]=|,\w{1,20}\.prevlogterm\)/;
 
 /** Mistakes in sending, storing, committing and applying entries. */
-export const replicationSlips: readonly Slip[] = [
+export const replicationMistakes: readonly Mistake[] = [
   {
     rule: "request-describes-own-log",
     symptoms: [

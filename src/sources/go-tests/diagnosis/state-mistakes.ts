@@ -1,6 +1,6 @@
 import type { RestartFlaw } from "../../../rules/observed/index.ts";
 import { restartFlawIn } from "../faults/restart-flaws.ts";
-import { ofStuckEntry, ofWrongEntry, type Slip, type Symptom } from "./mistake.ts";
+import { ofStuckEntry, ofWrongEntry, type Mistake, type Symptom } from "./mistake.ts";
 import {
   anyMatches,
   changesVariable,
@@ -38,7 +38,7 @@ const ofLostOffset: readonly Symptom[] = [
 ];
 
 /** Mistakes in saving the state, and in snapshots. */
-export const stateSlips: readonly Slip[] = [
+export const stateMistakes: readonly Mistake[] = [
   {
     rule: "log-survives-restart",
     symptoms: [...ofLostVote, ...ofLostLog, "noAgreement"],

@@ -1,7 +1,7 @@
 import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
 import { writerOf, type LabLog, type LogLine } from "../runs/document.ts";
 import { placeIn, sendOf, type LabLogs } from "./messages.ts";
-import { reignsOf } from "../leaders/leaderships.ts";
+import { leadershipsOf } from "../leaders/leaderships.ts";
 import { lineText } from "../rules/places.ts";
 import { statementText } from "../lines/statement-text.ts";
 
@@ -20,14 +20,16 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   const isHere = (each: LogLine) => each.line === line && each.log.file === log.file;
   const statements = logs.clusters.find((each) => each.statements.some(isHere))?.statements ?? [];
   const writer = statements.find(isHere)?.node ?? node ?? writerOf(log.file);
-  const reign =
+  const leadership =
     said.kind === "leads" || said.kind === "wins"
-      ? reignsOf(statements).find((each) => each.line === line && each.file === log.file)
+      ? leadershipsOf(statements).find((each) => each.line === line && each.file === log.file)
       : undefined;
-  const text = statementText(said, shownText(writer), ownTerm ?? reign?.term ?? null);
+  const text = statementText(said, shownText(writer), ownTerm ?? leadership?.term ?? null);
   if (text === "") return [];
   const notes = [
-    ...(reign?.term != null && !reign.isTermPrinted ? ["The term is taken from other lines."] : []),
+    ...(leadership?.term != null && !leadership.isTermPrinted
+      ? ["The term is taken from other lines."]
+      : []),
     ...(isGuess
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),

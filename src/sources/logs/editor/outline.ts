@@ -3,7 +3,7 @@ import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
-import { reignsOf, type Reign } from "../leaders/leaderships.ts";
+import { leadershipsOf, type Leadership } from "../leaders/leaderships.ts";
 
 const itemLimit = 5_000;
 
@@ -57,32 +57,37 @@ function termsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem
     if (known !== undefined) known.last = statement;
     else if (newest > 0) terms.set(newest, { first: statement, last: statement });
   });
-  const itemOf = (term: number | null, reigns: readonly Reign[], from: number, to: number) => ({
+  const itemOf = (
+    term: number | null,
+    leaderships: readonly Leadership[],
+    from: number,
+    to: number,
+  ) => ({
     name: `term ${term ?? "unknown"}`,
-    detail: leadersText(reigns),
+    detail: leadersText(leaderships),
     kind: "term" as const,
     range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
     children: [],
   });
-  const reigns = reignsOf(cluster.statements);
-  const byTerm = new Map<number | null, Reign[]>();
-  for (const reign of reigns) {
-    const others = byTerm.get(reign.term);
-    if (others === undefined) byTerm.set(reign.term, [reign]);
-    else others.push(reign);
+  const leaderships = leadershipsOf(cluster.statements);
+  const byTerm = new Map<number | null, Leadership[]>();
+  for (const leadership of leaderships) {
+    const others = byTerm.get(leadership.term);
+    if (others === undefined) byTerm.set(leadership.term, [leadership]);
+    else others.push(leadership);
   }
   return [
     ...[...terms].map(([term, { first, last }]) => {
       return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);
     }),
-    ...reigns
+    ...leaderships
       .filter(({ term }) => term === null || !terms.has(term))
-      .map((reign) => itemOf(reign.term, [reign], reign.line, reign.line)),
+      .map((leadership) => itemOf(leadership.term, [leadership], leadership.line, leadership.line)),
   ].toSorted((one, other) => one.range.start.line - other.range.start.line);
 }
 
-function leadersText(reigns: readonly Reign[]): string {
-  const leaders = [...new Set(reigns.map(({ leader }) => shownText(leader)))];
+function leadersText(leaderships: readonly Leadership[]): string {
+  const leaders = [...new Set(leaderships.map(({ leader }) => shownText(leader)))];
   if (leaders.length === 0) return "no leader";
   return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}`;
 }

@@ -4,14 +4,14 @@ import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { retoldRefusal } from "../programs/refusals.ts";
-import { reignsOf, type Reign } from "./leaderships.ts";
+import { leadershipsOf, type Leadership } from "./leaderships.ts";
 import { wasRemoved } from "../programs/trouble.ts";
 
 /** The leaders of a cluster and the time that each of them led, from the logs of other programs. */
-export interface Leadership {
+export interface LeaderHistory {
   /** The name of the test, the region or the range; empty if there is only one cluster. */
   readonly name: string;
-  readonly reigns: readonly Reign[];
+  readonly leaderships: readonly Leadership[];
   /** How many elections the lines show. The candidates of one term count as one election. */
   readonly elections: number;
   /** How often votes were refused, by reason. The reason is empty if the log does not tell it. */
@@ -24,14 +24,21 @@ export interface Leadership {
   readonly clocks: readonly string[];
 }
 
-export function leadershipsIn(logs: readonly LabLog[]): readonly Leadership[] {
+export function leaderHistoriesIn(logs: readonly LabLog[]): readonly LeaderHistory[] {
   return clustersIn(logs)
-    .map((cluster) => leadershipOf(cluster))
-    .filter(({ reigns, elections, refusals }) => reigns.length + elections + refusals.size > 0);
+    .map((cluster) => leaderHistoryOf(cluster))
+    .filter(
+      ({ leaderships, elections, refusals }) => leaderships.length + elections + refusals.size > 0,
+    );
 }
 
-export function leadershipOf({ statements, test, group, wrongClocks }: LoggedCluster): Leadership {
-  const reigns = reignsOf(statements);
+export function leaderHistoryOf({
+  statements,
+  test,
+  group,
+  wrongClocks,
+}: LoggedCluster): LeaderHistory {
+  const leaderships = leadershipsOf(statements);
   const refusals = new Map<string, number>();
   for (const { said } of statements) {
     if (said.kind !== "refuses" || said.why === wasRemoved) continue;
@@ -42,8 +49,8 @@ export function leadershipOf({ statements, test, group, wrongClocks }: LoggedClu
   const [from, to] = [first?.time, statements.findLast(({ time }) => time !== null)?.time];
   return {
     name: test?.name ?? group,
-    reigns,
-    elections: electionsIn(statements, reigns),
+    leaderships,
+    elections: electionsIn(statements, leaderships),
     refusals,
     span: from == null || to == null ? null : { from, to },
     offset: first?.offset ?? 0,
@@ -51,7 +58,10 @@ export function leadershipOf({ statements, test, group, wrongClocks }: LoggedClu
   };
 }
 
-function electionsIn(statements: readonly NodeStatement[], reigns: readonly Reign[]): number {
+function electionsIn(
+  statements: readonly NodeStatement[],
+  leaderships: readonly Leadership[],
+): number {
   const terms = new Set<Term>();
   let [triesWithoutTerm, winsWithoutTerm] = [0, 0];
   let before: NodeStatement | null = null;
@@ -68,7 +78,7 @@ function electionsIn(statements: readonly NodeStatement[], reigns: readonly Reig
     }
     before = each;
   }
-  for (const { term, basis } of reigns) {
+  for (const { term, basis } of leaderships) {
     if (term !== null) terms.add(term);
     else if (basis === "win") winsWithoutTerm++;
   }

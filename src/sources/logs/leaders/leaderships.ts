@@ -5,7 +5,7 @@ import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { leaderIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The time in which one node led. */
-export interface Reign {
+export interface Leadership {
   /** The file and the line that show best that the node leads. */
   readonly file: string;
   readonly line: number;
@@ -22,13 +22,13 @@ export interface Reign {
   readonly isGuess: boolean;
   /** The time of the line; null if it has none. */
   readonly from: Millis | null;
-  readonly end: ReignEnd;
+  readonly end: LeadershipEnd;
   /** Why the leader gave up, such as `node 2 had a newer term`. Not set if no line says it. */
   readonly why?: string;
 }
 
 /** Each time is null if the line that shows it has none. */
-export type ReignEnd =
+export type LeadershipEnd =
   /** The leader's own line shows the end. For `restarted`, `time` is that of the new start. */
   | { readonly kind: OwnEnd; readonly time: Millis | null }
   /** A leader of a higher term came first. */
@@ -52,7 +52,7 @@ export interface Sequel {
 }
 
 /** Who led when, in the order of the terms. Lines with a time also show where the terms begin again. */
-export function reignsOf(statements: readonly NodeStatement[]): readonly Reign[] {
+export function leadershipsOf(statements: readonly NodeStatement[]): readonly Leadership[] {
   const found = resultOf(claimsIn(statements));
   const course = courseOf(statements);
   const claims = found.every(({ first }) => first.at.time !== null)
@@ -68,8 +68,19 @@ export function reignsOf(statements: readonly NodeStatement[]): readonly Reign[]
     const { file } = log;
     const isHandedOver = claim.heir !== undefined && claim.heir === successors[row]?.leader;
     const why = isHandedOver ? `it handed over to ${claim.heir}` : claim.why;
-    const reign = { file, line, leader, term, isTermPrinted, basis, witness, isGuess, from, end };
-    return why === undefined ? reign : { ...reign, why };
+    const leadership = {
+      file,
+      line,
+      leader,
+      term,
+      isTermPrinted,
+      basis,
+      witness,
+      isGuess,
+      from,
+      end,
+    };
+    return why === undefined ? leadership : { ...leadership, why };
   });
 }
 
@@ -215,7 +226,7 @@ function endOf(
   successor: LeaderClaim | null,
   isLast: boolean,
   course: Course,
-): ReignEnd {
+): LeadershipEnd {
   const { term, lost, first, basis } = claim;
   const end = clearEndOf(claim);
   if (basis === "hearsay" && end === null && lost !== undefined) {
@@ -254,7 +265,10 @@ function endOf(
 }
 
 /** The last leader leads on only if no later line speaks against it, or could do so without being understood. */
-function openEndOf({ leader, term, basis, first, last }: LeaderClaim, course: Course): ReignEnd {
+function openEndOf(
+  { leader, term, basis, first, last }: LeaderClaim,
+  course: Course,
+): LeadershipEnd {
   if (term !== null && course.highest > term) return { kind: "unclear" };
   const isCurrent = (at: NodeStatement) => {
     const printed = ("term" in at.said ? at.said.term : null) ?? at.ownTerm;

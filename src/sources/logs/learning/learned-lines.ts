@@ -1,6 +1,6 @@
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
-import { leadershipOf } from "../leaders/leader-history.ts";
+import { leaderHistoryOf } from "../leaders/leader-history.ts";
 import { readByForm, type LineForm } from "../programs/line-form.ts";
 import { readTemplate, startPlace } from "../lines/line-template.ts";
 import { readStatement } from "../programs/read-line.ts";
@@ -164,7 +164,7 @@ export function* resultWith(
   const withLeader: LoggedCluster[] = [];
   let count = 0;
   for (const cluster of yield* clustersInSteps(logs)) {
-    const { length } = leadershipOf(cluster).reigns;
+    const { length } = leaderHistoryOf(cluster).leaderships;
     if (length > 0) withLeader.push(cluster);
     count += length;
     yield;

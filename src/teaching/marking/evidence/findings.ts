@@ -1,4 +1,4 @@
-import { leadershipsIn } from "../../../sources/logs/index.ts";
+import { leaderHistoriesIn } from "../../../sources/logs/index.ts";
 import type { FolderView } from "../../../sources/files/index.ts";
 import type { Problem } from "../../../sources/text/index.ts";
 import { packedIn } from "./entries.ts";
@@ -61,7 +61,8 @@ export function rulesIn(view: FolderView, problems: readonly Problem[]): Found {
     const { file, range } = hint.at;
     return untold(`${file}: ${hint.text}`, { file, line: range.start.line + 1 });
   }
-  if (leadershipsIn(view.labLogs).length > 0) return met("No line shows that a rule was broken.");
+  if (leaderHistoriesIn(view.labLogs).length > 0)
+    return met("No line shows that a rule was broken.");
   if (view.logs.every(({ shape }) => shape.entries.length === 0)) {
     return untold("No log holds an entry, so nothing shows whether a rule was broken.");
   }

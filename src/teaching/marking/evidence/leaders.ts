@@ -1,4 +1,4 @@
-import { leadershipsIn, type Reign } from "../../../sources/logs/index.ts";
+import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { AccountDocument, FolderView } from "../../../sources/files/index.ts";
 import { met, missed, partly, untold, type Found, type FoundPlace } from "./found.ts";
 
@@ -20,8 +20,8 @@ export function leaderIn(view: FolderView): Found {
   if (first !== undefined) return met(`${first.node} was leader.`, first.place);
   const [change] = changesIn(view);
   if (change !== undefined) return met(`${change.leader} was leader.`, change.place);
-  const [reign] = reignsIn(view);
-  if (reign !== undefined) return met(`${reign.leader} was leader.`, placeOf(reign));
+  const [leadership] = leadershipsIn(view);
+  if (leadership !== undefined) return met(`${leadership.leader} was leader.`, placeOf(leadership));
   const log = view.logs.find(({ shape }) => shape.entries.length > 0);
   if (log !== undefined) {
     return met("The logs hold entries, and only a leader appends them.", {
@@ -67,10 +67,10 @@ export function crashIn(view: FolderView): Found {
 
 /** Judges the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
 function changeToldIn(view: FolderView): Found | undefined {
-  const reigns = reignsIn(view);
-  const [first] = reigns;
+  const leaderships = leadershipsIn(view);
+  const [first] = leaderships;
   if (first === undefined) return undefined;
-  const next = reigns.find(({ leader }) => leader !== first.leader);
+  const next = leaderships.find(({ leader }) => leader !== first.leader);
   if (next === undefined) {
     return missed(`${first.leader} was the only leader.`, placeOf(first));
   }
@@ -81,14 +81,14 @@ function changeToldIn(view: FolderView): Found | undefined {
 /**
  * The leaders of one cluster. Each test has its own cluster, and we judge only the one with the most leaders.
  */
-function reignsIn({ labLogs }: FolderView): readonly Reign[] {
-  const [most] = leadershipsIn(labLogs).toSorted(
-    (one, other) => other.reigns.length - one.reigns.length,
+function leadershipsIn({ labLogs }: FolderView): readonly Leadership[] {
+  const [most] = leaderHistoriesIn(labLogs).toSorted(
+    (one, other) => other.leaderships.length - one.leaderships.length,
   );
-  return most?.reigns ?? [];
+  return most?.leaderships ?? [];
 }
 
-function placeOf({ file, line }: Reign): FoundPlace {
+function placeOf({ file, line }: Leadership): FoundPlace {
   return { file, line: line + 1 };
 }
 

@@ -34,10 +34,13 @@ export function isStaleLeader(
 }
 
 /** True if the node was found to hang by the moment shown, and has not crashed since. */
-export function isHanging({ id, life }: NodePicture, { findings, clock, tape }: Picture): boolean {
+export function isHanging(
+  { id, life }: NodePicture,
+  { findings, clock, timeline }: Picture,
+): boolean {
   return findings.some(({ seq, hang }) => {
     if (hang?.node !== id || seq > clock.seq || life !== "running") return false;
-    const since = tape.lanes[id]?.filter(({ from }) => from >= hang.time && from < clock.time);
+    const since = timeline.lanes[id]?.filter(({ from }) => from >= hang.time && from < clock.time);
     return since?.some(({ what }) => what === "down") !== true;
   });
 }

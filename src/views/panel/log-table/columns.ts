@@ -1,8 +1,8 @@
-import { isEmpty, type LedgerCell } from "./model.ts";
-import type { LedgerShape } from "./shape.ts";
+import { isEmpty, type LogTableCell } from "./model.ts";
+import type { LogTableShape } from "./shape.ts";
 
 /** Where the columns stand, and which of them are wide enough for commands. */
-export interface LedgerColumns {
+export interface LogTableColumns {
   /**
    * The left edge of each column. One more column follows the last entry, because nextIndex may
    * point there.
@@ -30,7 +30,7 @@ const mostLetters = [48, 24, 12] as const;
  * How many columns fit, not counting the empty column after the last entry, to which nextIndex may
  * point.
  */
-export function columnsThatFit(shape: LedgerShape, width: number): number {
+export function columnsThatFit(shape: LogTableShape, width: number): number {
   const { left, right, least, commands } = shape;
   const room = width - left - right - least;
   const told = Math.min(commands, Math.floor(room / usualCommand));
@@ -43,8 +43,8 @@ export function columnsThatFit(shape: LedgerShape, width: number): number {
  * if possible. The inspector shows the whole command.
  */
 export function commandWidths(
-  columns: readonly (readonly LedgerCell[])[],
-  { left, right, least }: LedgerShape,
+  columns: readonly (readonly LogTableCell[])[],
+  { left, right, least }: LogTableShape,
   width: number,
 ): readonly number[] {
   let widths: readonly number[] = [];
@@ -57,7 +57,7 @@ export function commandWidths(
 }
 
 /** The width at which each of these cells shows up to `most` letters of its command. */
-function commandWidth(cells: readonly LedgerCell[], most: number): number {
+function commandWidth(cells: readonly LogTableCell[], most: number): number {
   let widest = 0;
   for (const cell of cells) {
     if (isEmpty(cell)) continue;
@@ -75,11 +75,11 @@ function commandWidth(cells: readonly LedgerCell[], most: number): number {
  * only terms.
  */
 export function placeColumns(
-  shape: LedgerShape,
+  shape: LogTableShape,
   width: number,
   wanted: readonly number[],
   chosen: number | null = null,
-): LedgerColumns {
+): LogTableColumns {
   const { left, right, least, most, commands } = shape;
   const widths = wanted.map(() => least);
   const hasCommand = wanted.map(() => false);

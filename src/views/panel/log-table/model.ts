@@ -7,7 +7,7 @@ import {
   type NodeId,
   type Term,
 } from "../../../raft/index.ts";
-import type { LedgerPicture, NodePicture, Picture } from "../protocol/protocol.ts";
+import type { LogTablePicture, NodePicture, Picture } from "../protocol/protocol.ts";
 import { isSavingKnown } from "../cluster/node-look.ts";
 import {
   configurationOf,
@@ -18,16 +18,16 @@ import {
 } from "../cluster/voting.ts";
 
 /**
- * All that the ledger shows at one moment: a column for each visible index, and a row for each
+ * All that the log table shows at one moment: a column for each visible index, and a row for each
  * node.
  */
-export interface LedgerModel {
+export interface LogTableModel {
   /** The first index of the window. */
   readonly first: LogIndex;
   /** The last index of the longest log. */
   readonly last: LogIndex;
-  readonly columns: readonly LedgerColumn[];
-  readonly rows: readonly LedgerRow[];
+  readonly columns: readonly LogTableColumn[];
+  readonly rows: readonly LogTableRow[];
   /** The number of voters. */
   readonly count: number;
   /** The number of copies that an entry needs at least; null if we do not know all members. */
@@ -39,7 +39,7 @@ export interface LedgerModel {
   readonly leader: NodePicture | null;
 }
 
-export interface LedgerColumn {
+export interface LogTableColumn {
   readonly index: LogIndex;
   /**
    * The term of the entry in the reference log (see `referenceIn`). Null beyond the end of that log, and for
@@ -60,12 +60,12 @@ export interface LedgerColumn {
 }
 
 /** One node. In a large cluster, nodes whose logs end alike share a row. */
-export interface LedgerRow {
+export interface LogTableRow {
   readonly key: string;
   /** The node, or the first of several. */
   readonly node: NodePicture;
   readonly nodes: readonly NodePicture[];
-  readonly cells: readonly LedgerCell[];
+  readonly cells: readonly LogTableCell[];
   /** The lowest commitIndex of the nodes in this row. */
   readonly commitIndex: LogIndex;
   /**
@@ -76,7 +76,7 @@ export interface LedgerRow {
   readonly matchIndex: LogIndex | null;
 }
 
-export interface LedgerCell {
+export interface LogTableCell {
   readonly kind: CellKind;
   readonly term: Term;
   /** The command in this node's own entry: `x=1`. */
@@ -88,12 +88,12 @@ export interface LedgerCell {
 }
 
 /** Whether the cell has no entry to show. */
-export function isEmpty({ kind }: LedgerCell): boolean {
+export function isEmpty({ kind }: LogTableCell): boolean {
   return kind === "missing" || kind === "replaced";
 }
 
 /** Whether only snapshots have the entry at this index. */
-export function isReplaced({ first, rows }: LedgerPicture, index: LogIndex): boolean {
+export function isReplaced({ first, rows }: LogTablePicture, index: LogIndex): boolean {
   return Object.values(rows).some((terms) => terms[index - first] === null);
 }
 
@@ -113,19 +113,19 @@ export const mostSingleRows = 31;
 const mostGroups = 8;
 const mostDownRows = 8;
 
-export function ledgerModel(picture: Picture, selected: NodeId | null = null): LedgerModel {
-  const { ledger, nodes } = picture;
+export function logTableModel(picture: Picture, selected: NodeId | null = null): LogTableModel {
+  const { logTable, nodes } = picture;
   const reference = referenceIn(picture);
   const leader = leaderIn(picture) ?? null;
   const commitIndex = Math.max(0, ...nodes.map((node) => node.commitIndex));
-  const counted = reference === undefined ? [] : (ledger.rows[reference.id] ?? []);
-  const width = Math.max(0, ...Object.values(ledger.rows).map((terms) => terms.length));
+  const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
+  const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
   const configuration = configurationOf(picture);
   const scene: Scene = { picture, counted, width, commitIndex, leader, configuration };
   const rows = rowsOf(scene, selected);
   return {
-    first: ledger.first,
-    last: ledger.last,
+    first: logTable.first,
+    last: logTable.last,
     columns: columnsOf(scene),
     rows,
     count: votersIn(configuration).length,
@@ -139,7 +139,7 @@ export function ledgerModel(picture: Picture, selected: NodeId | null = null): L
 }
 
 /**
- * The node with the reference log, to which the ledger compares all others: the leader, else the
+ * The node with the reference log, to which the log table compares all others: the leader, else the
  * node whose log is the most up-to-date (§5.4.1). The leader is not used if any log holds entries
  * of a newer term, because another node has led since.
  */
@@ -171,16 +171,16 @@ interface Scene {
   readonly configuration: Configuration;
 }
 
-function columnsOf(scene: Scene): readonly LedgerColumn[] {
+function columnsOf(scene: Scene): readonly LogTableColumn[] {
   const { picture, counted, width, commitIndex, leader, configuration } = scene;
-  const { ledger, nodes } = picture;
+  const { logTable, nodes } = picture;
   const voters = votersIn(configuration);
   const isKnown = isMajorityKnown(picture);
-  return Array.from({ length: width }, (_, at): LedgerColumn => {
-    const index = ledger.first + at;
+  return Array.from({ length: width }, (_, at): LogTableColumn => {
+    const index = logTable.first + at;
     const held = counted[at];
     const term = held ?? null;
-    const isCopied = (id: NodeId) => held !== undefined && ledger.rows[id]?.[at] === held;
+    const isCopied = (id: NodeId) => held !== undefined && logTable.rows[id]?.[at] === held;
     const isCommitted = held !== undefined && index <= commitIndex;
     const isOld = leader !== null && term !== null && term < leader.currentTerm;
     return {
@@ -190,26 +190,26 @@ function columnsOf(scene: Scene): readonly LedgerColumn[] {
       isCommitted,
       isWaiting: !isCommitted && isOld && isKnown && isQuorum(configuration, isCopied),
       isBroken: nodes.some((node) => isBrokenAt(scene, node, at)),
-      command: ledger.commands[at] ?? "",
+      command: logTable.commands[at] ?? "",
     };
   });
 }
 
 function isBrokenAt({ picture, counted }: Scene, node: NodePicture, at: number): boolean {
-  const term = picture.ledger.rows[node.id]?.[at];
+  const term = picture.logTable.rows[node.id]?.[at];
   if (term === undefined || term === null || term === counted[at]) return false;
-  return picture.ledger.first + at <= node.commitIndex;
+  return picture.logTable.first + at <= node.commitIndex;
 }
 
-function cellsOf(scene: Scene, node: NodePicture): readonly LedgerCell[] {
+function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
   const { picture, counted, width, commitIndex } = scene;
-  const { first, rows, commands, others } = picture.ledger;
+  const { first, rows, commands, others } = picture.logTable;
   const isDown = node.life !== "running";
   const areSavesKnown = isSavingKnown(picture);
   const own = new Map(
     others.filter((other) => other.node === node.id).map(({ index, command }) => [index, command]),
   );
-  return Array.from({ length: width }, (_, at): LedgerCell => {
+  return Array.from({ length: width }, (_, at): LogTableCell => {
     const index = first + at;
     const term = rows[node.id]?.[at];
     if (term === undefined || term === null) {
@@ -236,7 +236,7 @@ function cellsOf(scene: Scene, node: NodePicture): readonly LedgerCell[] {
   });
 }
 
-function rowsOf(scene: Scene, selected: NodeId | null): readonly LedgerRow[] {
+function rowsOf(scene: Scene, selected: NodeId | null): readonly LogTableRow[] {
   const { nodes } = scene.picture;
   if (nodes.length <= mostSingleRows) return nodes.map((node) => rowOf(scene, [node]));
   const { leader } = scene;
@@ -263,7 +263,7 @@ function rowsOf(scene: Scene, selected: NodeId | null): readonly LedgerRow[] {
 function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonly NodePicture[])[] {
   const groups = new Map<string, NodePicture[]>();
   for (const node of nodes) {
-    const terms = scene.picture.ledger.rows[node.id] ?? [];
+    const terms = scene.picture.logTable.rows[node.id] ?? [];
     const differs = terms.findIndex((term, at) => scene.counted[at] !== term);
     const key = `${node.life === "running"} ${node.lastLogIndex} ${differs}`;
     const group = groups.get(key);
@@ -277,7 +277,7 @@ function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonl
   return [...sorted.slice(0, mostGroups - 1), sorted.slice(mostGroups - 1).flat()];
 }
 
-function rowOf(scene: Scene, nodes: readonly NodePicture[]): LedgerRow {
+function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {
   const [node] = nodes;
   invariant(node !== undefined, "a row is of at least one node");
   const isSingle = nodes.length === 1;

@@ -19,10 +19,10 @@ export function firstAfter({ first, last, fit }: ScrollState, by: number): LogIn
 }
 
 /**
- * A place in the ledger. Row -1 holds the heads of the columns; an index of null is the label of a
+ * A place in the log table. Row -1 holds the heads of the columns; an index of null is the label of a
  * row.
  */
-export interface LedgerPlace {
+export interface LogTablePlace {
   readonly row: number;
   readonly index: LogIndex | null;
 }
@@ -30,14 +30,14 @@ export interface LedgerPlace {
 /** The place to which a key leads; null if it leads nowhere. */
 export function placeAfter(
   key: string,
-  { row, index }: LedgerPlace,
+  { row, index }: LogTablePlace,
   size: {
     readonly rows: number;
     readonly first: LogIndex;
     readonly last: LogIndex;
     readonly columns: number;
   },
-): LedgerPlace | null {
+): LogTablePlace | null {
   const { rows, first, last, columns } = size;
   const inside = (wanted: LogIndex) => Math.max(1, Math.min(last, wanted));
   const toRow = (wanted: number) => ({ row: Math.max(-1, Math.min(rows - 1, wanted)), index });

@@ -1,8 +1,8 @@
 import { mostSingleRows } from "./model.ts";
 
-/** The sizes of the ledger, in pixels. */
-export interface LedgerShape {
-  readonly density: LedgerDensity;
+/** The sizes of the log table, in pixels. */
+export interface LogTableShape {
+  readonly density: LogTableDensity;
   /** Where the first column begins; the labels of the rows stand before it. */
   readonly left: number;
   readonly right: number;
@@ -18,7 +18,7 @@ export interface LedgerShape {
   readonly commands: number;
 }
 
-export type LedgerDensity =
+export type LogTableDensity =
   /** Up to nine nodes. */
   | "full"
   /** A low row for each node. */
@@ -28,12 +28,12 @@ export type LedgerDensity =
   /** Small column heads, for a narrow or low page. */
   | "narrow";
 
-/** How much room there is for the ledger. */
-export interface LedgerRoom {
+/** How much room there is for the log table. */
+export interface LogTableRoom {
   readonly isNarrow: boolean;
   /** The rows are as low as their cells allow, so that all nodes are visible. */
   readonly isLow: boolean;
-  /** The ledger is drawn for a picture file, where nobody can click or point. */
+  /** The log table is drawn for a picture file, where nobody can click or point. */
   readonly isPaper?: boolean;
 }
 
@@ -42,7 +42,7 @@ export const mostFullRows = 9;
 /** So many entries, if they are short, say what they are before older ones are shown by their terms. */
 const mostTold = 10;
 
-export function ledgerShape(nodes: number, { isNarrow, isLow }: LedgerRoom): LedgerShape {
+export function logTableShape(nodes: number, { isNarrow, isLow }: LogTableRoom): LogTableShape {
   const isGrouped = nodes > mostSingleRows;
   const isMany = nodes > mostFullRows;
   if (isNarrow || (isLow && !isMany)) {
@@ -71,6 +71,6 @@ export function ledgerShape(nodes: number, { isNarrow, isLow }: LedgerRoom): Led
   return { density: "full", ...size, least: 30, most: 38, commands: mostTold };
 }
 
-export function ledgerHeight(shape: LedgerShape, rows: number): number {
+export function logTableHeight(shape: LogTableShape, rows: number): number {
   return Math.ceil(shape.top + rows * shape.row + shape.foot);
 }

@@ -1,11 +1,11 @@
 import { unreachable } from "../../../raft/index.ts";
-import { isEmpty, type CellKind, type LedgerModel, type LedgerRow } from "./model.ts";
+import { isEmpty, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
 import type { Say } from "../../wording/index.ts";
 
 /** What a screen reader says of a cell: `index 13, x=1, term 3, on node1: uncommitted`. */
 export function cellLabel(
-  model: LedgerModel,
-  row: LedgerRow,
+  model: LogTableModel,
+  row: LogTableRow,
   at: number,
   { name, say }: { readonly name: string; readonly say: Say },
 ): string {

@@ -129,7 +129,7 @@ const disturbances = list(
   }),
 );
 
-const ledger = v.object({
+const logTable = v.object({
   first: count,
   last: count,
   rows: v.record(text, list(v.nullable(count))),
@@ -173,7 +173,7 @@ const chapters = v.exactOptional(
   ),
 );
 
-const tape = v.object({
+const timeline = v.object({
   start: number,
   forgotten: count,
   end: number,
@@ -182,7 +182,7 @@ const tape = v.object({
   lanes,
   chapters,
 });
-const tapeChange = v.object({
+const timelineChange = v.object({
   start: number,
   forgotten: count,
   end: number,
@@ -317,7 +317,7 @@ const tour = v.object({
   title: text,
   text: list(text),
   section: text,
-  focus: orNull(v.picklist(["ring", "ledger", "tape"])),
+  focus: orNull(v.picklist(["ring", "logTable", "timeline"])),
   isEnd: v.boolean(),
 });
 
@@ -376,8 +376,8 @@ const momentParts = {
   flights: list(flight),
   cutLinks,
   disturbances,
-  ledger,
-  strands: list(flight),
+  logTable,
+  messages: list(flight),
   events: list(eventLine),
   event: orNull(eventLine),
   reason: orNull(reason),
@@ -390,7 +390,7 @@ const momentParts = {
   runs: list(run),
 };
 
-const picture = v.object({ ...momentParts, tape });
+const picture = v.object({ ...momentParts, timeline });
 
 const change = v.object({
   ...changedAids,
@@ -402,8 +402,8 @@ const change = v.object({
   landed: v.exactOptional(list(count)),
   cutLinks: v.exactOptional(cutLinks),
   disturbances: v.exactOptional(disturbances),
-  ledger: v.exactOptional(ledger),
-  tape: v.exactOptional(tapeChange),
+  logTable: v.exactOptional(logTable),
+  timeline: v.exactOptional(timelineChange),
   events: v.exactOptional(list(eventLine)),
   event: v.exactOptional(orNull(eventLine)),
   reason: v.exactOptional(orNull(reason)),
@@ -429,7 +429,7 @@ const update = v.variant("kind", [
   v.object({
     kind: v.literal("moved"),
     picture: v.object(momentParts),
-    tape: v.exactOptional(tapeChange),
+    timeline: v.exactOptional(timelineChange),
   }),
   v.object({ kind: v.literal("changed"), change }),
   v.object({ kind: v.literal("refused"), text }),

@@ -12,7 +12,7 @@ export type PageOrder =
       readonly svg: string;
       readonly scale: number;
     }
-  /** Asks which part of the run the lanes of the tape show. */
+  /** Asks which part of the run the lanes of the timeline show. */
   | { readonly kind: "tellLanes"; readonly ticket: number };
 
 const order = v.variant("kind", [

@@ -24,8 +24,8 @@ export type { Strings };
 // plain JSON. Each side decodes what it receives from `unknown`: see decode-update.ts and
 // decode-request.ts.
 
-/** `Picture.strands` holds at most `limit` messages, from this time around the moment, in milliseconds. */
-export const strandsAround = { before: 20_000, after: 5000, limit: 400 };
+/** `Picture.messages` holds at most `limit` messages, from this time around the moment, in milliseconds. */
+export const messagesAround = { before: 20_000, after: 5000, limit: 400 };
 
 /** The page keeps this many of the newest lines of events. */
 export const keptEvents = 300;
@@ -51,8 +51,8 @@ export type PanelUpdate =
       readonly picture: Picture;
       readonly strings: Strings;
     }
-  /** The whole picture of another moment of the same run, and what is new on its tape. */
-  | { readonly kind: "moved"; readonly picture: MomentPicture; readonly tape?: TapeChange }
+  /** The whole picture of another moment of the same run, and what is new on its timeline. */
+  | { readonly kind: "moved"; readonly picture: MomentPicture; readonly timeline?: TimelineChange }
   /** What has changed since the last update. */
   | { readonly kind: "changed"; readonly change: PictureChange }
   /** A request could not be done; the text says why and what to do. */
@@ -73,10 +73,10 @@ export interface Picture extends ReadingAids {
   readonly cutLinks: readonly { readonly from: NodeId; readonly to: NodeId }[];
   /** The delays and losses that users have set. `disturbanceOf` tells which one applies to a link. */
   readonly disturbances: readonly Disturbance[];
-  readonly ledger: LedgerPicture;
-  readonly tape: TapePicture;
+  readonly logTable: LogTablePicture;
+  readonly timeline: TimelinePicture;
   /** Messages that were on their way around this moment, for the lanes; newest last. */
-  readonly strands: readonly FlightPicture[];
+  readonly messages: readonly FlightPicture[];
   /** Events around the moment, oldest first. For a moment in the past, some later events too. */
   readonly events: readonly EventLine[];
   /** The event that led to this past moment, even if `events` lacks it. Null live, and while time goes on. */
@@ -96,8 +96,8 @@ export interface Picture extends ReadingAids {
   readonly runs: readonly RunPicture[];
 }
 
-/** A picture without the tape. The tape is long, and it is the same at every moment of a run. */
-export type MomentPicture = Omit<Picture, "tape">;
+/** A picture without the timeline. The timeline is long, and it is the same at every moment of a run. */
+export type MomentPicture = Omit<Picture, "timeline">;
 
 /** The changed parts of a picture. A part that is left out has not changed. */
 export interface PictureChange extends Partial<ReadingAids> {
@@ -113,8 +113,8 @@ export interface PictureChange extends Partial<ReadingAids> {
   readonly landed?: readonly number[];
   readonly cutLinks?: Picture["cutLinks"];
   readonly disturbances?: Picture["disturbances"];
-  readonly ledger?: LedgerChange;
-  readonly tape?: TapeChange;
+  readonly logTable?: LogTableChange;
+  readonly timeline?: TimelineChange;
   /** New events, oldest first. They follow the events that the page already has. */
   readonly events?: readonly EventLine[];
   readonly event?: EventLine | null;
@@ -237,7 +237,7 @@ export interface FlightEnd {
 }
 
 /** The part of the logs that the panel asked for. */
-export interface LedgerPicture {
+export interface LogTablePicture {
   /** The first index of the window. */
   readonly first: LogIndex;
   /** The last index of the longest log. */
@@ -260,11 +260,11 @@ export interface OtherCommand {
   readonly command: string;
 }
 
-/** Replaces the whole ledger. The window may have moved. */
-export type LedgerChange = LedgerPicture;
+/** Replaces the whole log table. The window may have moved. */
+export type LogTableChange = LogTablePicture;
 
 /** The part of the run that is kept, from `start` to `end`. */
-export interface TapePicture {
+export interface TimelinePicture {
   readonly start: Millis;
   /** How many earlier events were dropped. The user can no longer travel to them. */
   readonly forgotten: number;
@@ -279,8 +279,8 @@ export interface TapePicture {
   readonly chapters?: readonly Chapter[];
 }
 
-/** What is new at the end of the tape. `start` may have moved on. */
-export interface TapeChange {
+/** What is new at the end of the timeline. `start` may have moved on. */
+export interface TimelineChange {
   readonly start: Millis;
   readonly forgotten: number;
   readonly end: Millis;
@@ -513,7 +513,7 @@ export interface TourPicture {
   readonly text: readonly string[];
   readonly section: string;
   /** The part of the panel to look at. */
-  readonly focus: "ring" | "ledger" | "tape" | null;
+  readonly focus: "ring" | "logTable" | "timeline" | null;
   readonly isEnd: boolean;
 }
 
@@ -551,7 +551,7 @@ export type PanelRequest =
   | { readonly kind: "showRun"; readonly id: number }
   /** Runs a command, as a key or a menu can do too. */
   | ({ readonly kind: "run"; readonly command: PanelCommand } & Target)
-  /** Which columns of the ledger fit. If `first` is null, the ledger follows the end of the logs. */
+  /** Which columns of the log table fit. If `first` is null, the log table follows the end of the logs. */
   | { readonly kind: "look"; readonly first: LogIndex | null; readonly columns: number }
   | { readonly kind: "select"; readonly selection: Selection | null }
   /** The node that the inspector shows while nothing is selected. No key or command acts on it. */

@@ -3,17 +3,17 @@ import type { FlightPicture } from "../protocol/protocol.ts";
 import type { Scale, Span } from "./model.ts";
 
 /** A message between two lanes, as a line with a sign at its end. */
-export interface Strand {
+export interface TimelineMessage {
   readonly flight: FlightPicture;
   readonly start: { readonly x: number; readonly y: number };
   readonly end: { readonly x: number; readonly y: number };
-  readonly look: StrandLook;
+  readonly look: MessageLook;
   readonly isLost: boolean;
 }
 
-export type StrandLook = "entries" | "heartbeat" | "request" | "reply";
+export type MessageLook = "entries" | "heartbeat" | "request" | "reply";
 
-interface StrandScene {
+interface MessageScene {
   readonly scale: Scale;
   readonly window: Span;
   /** The middle of a node's lane; undefined if we do not know the node. */
@@ -29,7 +29,10 @@ interface StrandScene {
 const [leaving, reaching] = [5, 6];
 
 /** Null if the message is outside the window, or if one of its nodes has no lane. */
-export function strandOf(flight: FlightPicture, scene: StrandScene): Strand | null {
+export function timelineMessageOf(
+  flight: FlightPicture,
+  scene: MessageScene,
+): TimelineMessage | null {
   const { scale, window, laneOf, time } = scene;
   const { from, to, sent, arrival, end } = flight;
   const until = Math.max(sent, end?.time ?? arrival ?? time);
@@ -52,7 +55,7 @@ export function strandOf(flight: FlightPicture, scene: StrandScene): Strand | nu
   };
 }
 
-function lookOf({ kind, entries }: FlightPicture): StrandLook {
+function lookOf({ kind, entries }: FlightPicture): MessageLook {
   switch (kind) {
     case "RequestVote":
     case "PreVote":
@@ -75,7 +78,7 @@ function lookOf({ kind, entries }: FlightPicture): StrandLook {
 }
 
 /** The line of a message, as a part of an SVG path. */
-export function linePart({ start, end }: Strand): string {
+export function linePart({ start, end }: TimelineMessage): string {
   return `M${round(start.x)} ${round(start.y)}L${round(end.x)} ${round(end.y)}`;
 }
 
@@ -83,7 +86,7 @@ export function linePart({ start, end }: Strand): string {
  * The sign at the end of a message's line, as a part of an SVG path: a cross for a lost message, an
  * arrowhead for `request`, else a circle.
  */
-export function signPart({ start, end, look, isLost }: Strand): string {
+export function signPart({ start, end, look, isLost }: TimelineMessage): string {
   const [x, y] = [end.x, end.y];
   if (isLost) return `M${round(x - 3)} ${round(y - 3)}l6 6m0 -6l-6 6`;
   if (look === "request") {
@@ -99,7 +102,7 @@ export function signPart({ start, end, look, isLost }: Strand): string {
 
 /** Where a message is on its line at a given time; null while it is not on its way. */
 export function placeOn(
-  { start, end, flight, isLost }: Strand,
+  { start, end, flight, isLost }: TimelineMessage,
   time: number,
 ): { readonly x: number; readonly y: number } | null {
   const until = flight.end?.time ?? flight.arrival;

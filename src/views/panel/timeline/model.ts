@@ -4,7 +4,7 @@ import {
   type ClockPicture,
   type Picture,
   type Stretch,
-  type TapePicture,
+  type TimelinePicture,
   type TermSpan,
 } from "../protocol/protocol.ts";
 
@@ -15,15 +15,15 @@ export interface Span {
 }
 
 /**
- * The time that the upper tape shows: the whole run. While the run goes on, the tape ends at a
- * round time in the future. So the tape fills up, and its scale changes only now and then.
+ * The time that the upper timeline shows: the whole run. While the run goes on, the timeline ends at a
+ * round time in the future. So the timeline fills up, and its scale changes only now and then.
  */
 export function wholeSpan(
-  tape: TapePicture,
+  timeline: TimelinePicture,
   { clock, source }: Pick<Picture, "clock" | "source">,
 ): Span {
-  const from = tape.start;
-  const end = Math.max(tape.end, clock.end, from + 1);
+  const from = timeline.start;
+  const end = Math.max(timeline.end, clock.end, from + 1);
   if (!isGoingOn(source)) return { from, to: end };
   const length = Math.max(end - from, 5000);
   const step = roundStep(length / 8);
@@ -108,7 +108,7 @@ export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
   return { ...zoom, length, to: about + part * length };
 }
 
-/** Moves the visible part of the tape to `to`, but not beyond the ends of the run. */
+/** Moves the visible part of the timeline to `to`, but not beyond the ends of the run. */
 export function zoomedTo(zoom: Zoom, to: Millis, whole: Span): Zoom {
   const most = Math.max(whole.to, whole.from + zoom.length);
   return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(most, to)), isHeld: true };

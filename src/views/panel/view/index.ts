@@ -2,12 +2,12 @@
 // file is loaded.
 export { sayIn, timeText, type Say } from "../../wording/index.ts";
 export { characterWidth, columnsThatFit, commandSize } from "../log-table/columns.ts";
-export { ledgerShape } from "../log-table/shape.ts";
+export { logTableShape } from "../log-table/shape.ts";
 export { loading, modelAfter, type Model } from "../model.ts";
-export { strandsAround } from "../protocol/protocol.ts";
+export { messagesAround } from "../protocol/protocol.ts";
 export { nodeLabel } from "../cluster/node-look.ts";
 export { mostInRing } from "../ring/ring-layout.ts";
-export type { Strand } from "../timeline/message-paths.ts";
+export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {
   firstZoom,
   lanePieces,
@@ -20,8 +20,8 @@ export {
   type Span,
 } from "../timeline/model.ts";
 export { hatchPatterns } from "../drawing/view/hatch.ts";
-export { CellMark, ledgerHatch, type CellSize } from "../log-table/view/cell.ts";
-export { LedgerView } from "../log-table/view/log-table-view.ts";
+export { CellMark, logTableHatch, type CellSize } from "../log-table/view/cell.ts";
+export { LogTableView } from "../log-table/view/log-table-view.ts";
 export { LegendView } from "../ring/view/legend-view.ts";
 export { isMotionReduced } from "../drawing/view/motion.ts";
 export { BallotMark } from "../ring/view/node-mark.ts";
@@ -35,9 +35,9 @@ export {
   type NodeLook,
 } from "../drawing/view/shapes.ts";
 export { svg, termColour } from "../drawing/view/svg.ts";
-export { tapeHatch, TapeLanes } from "../timeline/view/lanes.ts";
+export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
 export type { LanesScene } from "../timeline/view/scene.ts";
-export { laneY, type TapeShape } from "../timeline/view/shape.ts";
-export { StrandLayer, strandsOf } from "../timeline/view/messages.ts";
+export { laneY, type TimelineShape } from "../timeline/view/shape.ts";
+export { MessageLayer, timelineMessagesOf } from "../timeline/view/messages.ts";
 export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
 export type { Surroundings } from "../drawing/view/view.ts";

@@ -4,15 +4,15 @@ import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
 import { html } from "../drawing/view/html.ts";
 import { InspectorView } from "../inspector/view/inspector-view.ts";
-import { LedgerView } from "../log-table/view/log-table-view.ts";
+import { LogTableView } from "../log-table/view/log-table-view.ts";
 import { LegendView } from "../ring/view/legend-view.ts";
 import { RingView } from "../ring/view/ring-view.ts";
 import { say as tell } from "../drawing/view/svg.ts";
 import { sayIn } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
-import { TapeKey } from "../timeline/view/legend.ts";
-import { loadOf, tapeShape } from "../timeline/view/shape.ts";
-import { TapeView } from "../timeline/view/timeline-view.ts";
+import { TimelineKey } from "../timeline/view/legend.ts";
+import { loadOf, timelineShape } from "../timeline/view/shape.ts";
+import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
 import { TourView } from "../heads/view/tour-view.ts";
 import type { Surroundings, View } from "../drawing/view/view.ts";
@@ -25,13 +25,13 @@ export class StageView implements View {
   readonly element = html("main", "stage");
   readonly #toolbar: ToolbarView;
   readonly #ring: RingView;
-  readonly #ledger: LedgerView;
-  readonly #tape: TapeView;
+  readonly #logTable: LogTableView;
+  readonly #timeline: TimelineView;
   readonly #legend = new LegendView();
-  readonly #tapeKey = new TapeKey();
+  readonly #timelineKey = new TimelineKey();
   readonly #heading = html("h1", "visually-hidden");
   readonly #parts: readonly View[];
-  readonly #regions: Readonly<Record<"ring" | "ledger" | "tape", HTMLElement>>;
+  readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
   readonly #resized: ResizeObserver;
   /** The parts above the picture. The plan is made for the height that they leave. */
   readonly #heads: readonly HTMLElement[];
@@ -44,8 +44,8 @@ export class StageView implements View {
 
   constructor(surroundings: Surroundings, changed: () => void) {
     this.#ring = new RingView(surroundings);
-    this.#ledger = new LedgerView(surroundings);
-    this.#tape = new TapeView(surroundings);
+    this.#logTable = new LogTableView(surroundings);
+    this.#timeline = new TimelineView(surroundings);
     const inspector = new InspectorView(surroundings);
     const events = new EventsView(surroundings);
     const status = new StatusView(surroundings);
@@ -59,9 +59,9 @@ export class StageView implements View {
       events,
       status,
       this.#toolbar,
-      this.#ledger,
-      this.#tape,
-      this.#tapeKey,
+      this.#logTable,
+      this.#timeline,
+      this.#timelineKey,
       this.#legend,
       tour,
       this.#ring,
@@ -69,13 +69,18 @@ export class StageView implements View {
     ];
     this.#regions = {
       ring: html("section", "region ring-region", this.#ring.element, this.#legend.element),
-      ledger: html("section", "region ledger-region", this.#ledger.element),
-      tape: html("section", "region tape-region", this.#tape.element, this.#tapeKey.element),
+      logTable: html("section", "region log-table-region", this.#logTable.element),
+      timeline: html(
+        "section",
+        "region timeline-region",
+        this.#timeline.element,
+        this.#timelineKey.element,
+      ),
     };
     const pictures = [
       [this.#regions.ring, "cluster"],
-      [this.#regions.ledger, "logs"],
-      [this.#regions.tape, "time"],
+      [this.#regions.logTable, "logs"],
+      [this.#regions.timeline, "time"],
     ] as const;
     for (const [region, picture] of pictures) {
       region.dataset["vscodeContext"] = JSON.stringify({ webviewSection: "picture", picture });
@@ -84,8 +89,8 @@ export class StageView implements View {
     const eventsRegion = html("section", "region events-region", events.element);
     this.#heads = [status.element, this.#toolbar.element, tour.element];
     this.element.append(this.#heading, ...this.#heads);
-    const { ring, ledger, tape } = this.#regions;
-    this.element.append(ring, group.element, ledger, eventsRegion, inspectorRegion, tape);
+    const { ring, logTable, timeline } = this.#regions;
+    this.element.append(ring, group.element, logTable, eventsRegion, inspectorRegion, timeline);
     this.#resized = new ResizeObserver(() => {
       this.#resize();
       changed();
@@ -94,9 +99,9 @@ export class StageView implements View {
     for (const region of measured) this.#resized.observe(region);
   }
 
-  /** The part of the run that the lanes of the tape show, if there are any. */
-  get lanes(): TapeView["lanes"] {
-    return this.#tape.lanes;
+  /** The part of the run that the lanes of the timeline show, if there are any. */
+  get lanes(): TimelineView["lanes"] {
+    return this.#timeline.lanes;
   }
 
   /** Puts another stage in the place of this one. */
@@ -145,9 +150,9 @@ export class StageView implements View {
       hasSelection: this.#model?.selection != null,
       isLesson: picture.source.lesson !== undefined,
       tourFocus: picture.tour?.focus,
-      tape: {
-        lanes: tapeShape(load, width, false).height + 1 + this.#keyHeight,
-        run: tapeShape(load, width, true).height + 1 + this.#keyHeight,
+      timeline: {
+        lanes: timelineShape(load, width, false).height + 1 + this.#keyHeight,
+        run: timelineShape(load, width, true).height + 1 + this.#keyHeight,
       },
     };
     const planned = JSON.stringify(room);
@@ -156,16 +161,16 @@ export class StageView implements View {
     const plan = stagePlan(room);
     this.#plan = plan;
     const { dataset, classList, style } = this.element;
-    // The height between the toolbar and the tape. If even this is too little, the ledger scrolls.
-    const tape = plan.hasLanes ? room.tape.lanes : plan.hasTape ? room.tape.run : 0;
+    // The height between the toolbar and the timeline. If even this is too little, the log table scrolls.
+    const timeline = plan.hasLanes ? room.timeline.lanes : plan.hasTimeline ? room.timeline.run : 0;
     // A height below 0 would make the whole grid invalid. All sizes that are measured later would
     // then be wrong.
-    style.setProperty("--picture-height", `${Math.max(leastPicture, room.height - tape)}px`);
+    style.setProperty("--picture-height", `${Math.max(leastPicture, room.height - timeline)}px`);
     dataset["ring"] = plan.ring;
     dataset["inspector"] = plan.inspector;
     dataset["tour"] = plan.tour;
     classList.toggle("has-events", plan.hasEvents);
-    classList.toggle("has-tape", plan.hasTape);
+    classList.toggle("has-timeline", plan.hasTimeline);
     classList.toggle("has-legend", plan.hasLegend);
     return true;
   }
@@ -180,8 +185,8 @@ export class StageView implements View {
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headHeight = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
-    // The key has no height while the tape is left out. The plan must know the height that it would have.
-    if (this.#plan?.hasTape !== false) this.#keyHeight = this.#tapeKey.element.offsetHeight;
+    // The key has no height while the timeline is left out. The plan must know the height that it would have.
+    if (this.#plan?.hasTimeline !== false) this.#keyHeight = this.#timelineKey.element.offsetHeight;
     this.#toolbar.resize(width);
     this.#arrange();
     this.#fit();
@@ -190,21 +195,21 @@ export class StageView implements View {
   /** Draws each part in the size of its region. */
   #fit(): void {
     if (this.#plan === null) return;
-    const { ring, tape } = this.#regions;
+    const { ring, timeline } = this.#regions;
     const { isLow, hasLanes } = this.#plan;
     this.#ring.resize(
       ring.clientWidth,
       Math.max(0, ring.clientHeight - this.#legend.element.clientHeight),
     );
-    // The tour magnifies the ledger, so its own pixels differ from those of its region.
-    const { clientWidth } = this.#ledger.element;
+    // The tour magnifies the log table, so its own pixels differ from those of its region.
+    const { clientWidth } = this.#logTable.element;
     const picture = this.#model?.picture;
     // The logs of the tour and of a lesson are short, so they have their full form in little room too.
     const isShort =
-      picture?.tour?.focus === "ledger" ||
+      picture?.tour?.focus === "logTable" ||
       (picture?.source.lesson !== undefined && this.#plan.ring === "beside");
     const isNarrow = clientWidth < narrowBelow && !isShort;
-    this.#ledger.resize(clientWidth, { isNarrow, isLow });
-    this.#tape.resize(tape.clientWidth, !hasLanes);
+    this.#logTable.resize(clientWidth, { isNarrow, isLow });
+    this.#timeline.resize(timeline.clientWidth, !hasLanes);
   }
 }

@@ -3,7 +3,7 @@ import {
   crown,
   laneY,
   lanePieces,
-  strandsOf,
+  timelineMessagesOf,
   svg,
   termColour,
   textWidth,
@@ -34,9 +34,9 @@ interface Note {
 export function laneNotes(scene: LanesScene, say: Say): SVGElement {
   const element = svg("g", {});
   const { picture, shape, window } = scene;
-  const known = { from: window.from, to: Math.min(window.to, picture.tape.end + 1) };
+  const known = { from: window.from, to: Math.min(window.to, picture.timeline.end + 1) };
   for (const [place, { id }] of picture.nodes.entries()) {
-    const pieces = lanePieces(picture.tape.lanes[id] ?? [], known);
+    const pieces = lanePieces(picture.timeline.lanes[id] ?? [], known);
     const y = laneY(shape, place);
     const notes = notesOf(pieces, scene, say);
     for (const [at, { x, above, texts }] of notes.entries()) {
@@ -53,7 +53,7 @@ export function laneNotes(scene: LanesScene, say: Say): SVGElement {
       }
     }
   }
-  for (const { flight, end, isLost } of strandsOf(scene)) {
+  for (const { flight, end, isLost } of timelineMessagesOf(scene)) {
     const hasArrived = flight.end !== null && !isLost;
     const isInside = end.x >= shape.left && end.x <= shape.right;
     if (flight.kind !== "RequestVoteReply" || !hasArrived || !isInside) continue;
@@ -76,7 +76,7 @@ function notesOf(
   for (const { what, term, from, to, hasStart } of pieces) {
     const x = scale.at(from);
     // A role that lasts no time is only a step to the next one, so it gets no text.
-    if (scale.at(to) - x < 1 && to < picture.tape.end) continue;
+    if (scale.at(to) - x < 1 && to < picture.timeline.end) continue;
     const isNews = term !== known && term > 0;
     known = term;
     const short = `t${term}`;

@@ -1,7 +1,7 @@
 import {
   columnsThatFit,
-  ledgerShape,
-  LedgerView,
+  logTableShape,
+  LogTableView,
   svg,
   type Model,
 } from "../../panel/view/index.ts";
@@ -15,11 +15,11 @@ const room = { isNarrow: false, isLow: false, isPaper: true };
 
 /** A row for each node and a column for each index, as far as there is room. */
 export function logsPicture(model: Model, picture: Picture, width: number): Sheet {
-  const view = new LedgerView(nobody);
+  const view = new LogTableView(nobody);
   view.resize(width, room);
   view.draw({ ...model, picture: fitting(picture, width) }, 0);
   const [drawn] = view.element.children;
-  const key = [...view.element.children].find(({ className }) => className === "ledger-key");
+  const key = [...view.element.children].find(({ className }) => className === "log-table-key");
   const height = Number(drawn?.getAttribute("height") ?? 0) + 8;
   const rows = legendRows([[...(key?.children ?? [])].map(itemOf)], { top: height, width });
   // The colours of the terms that the legend shows.
@@ -37,22 +37,22 @@ export function logsPicture(model: Model, picture: Picture, width: number): Shee
 
 /** Keeps only the columns that fit: the last ones, or the first ones if the user has scrolled back. */
 function fitting(picture: Picture, width: number): Picture {
-  const { ledger, members } = picture;
-  const fit = columnsThatFit(ledgerShape(members.length, room), width);
-  const known = Math.max(0, ...Object.values(ledger.rows).map((terms) => terms.length));
-  const isAtEnd = ledger.first + known > ledger.last;
+  const { logTable, members } = picture;
+  const fit = columnsThatFit(logTableShape(members.length, room), width);
+  const known = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
+  const isAtEnd = logTable.first + known > logTable.last;
   const left = isAtEnd ? Math.max(0, known - fit) : 0;
-  const rows = Object.entries(ledger.rows).map(([id, terms]) => [
+  const rows = Object.entries(logTable.rows).map(([id, terms]) => [
     id,
     terms.slice(left, left + fit),
   ]);
   return {
     ...picture,
-    ledger: {
-      ...ledger,
-      first: ledger.first + left,
+    logTable: {
+      ...logTable,
+      first: logTable.first + left,
       rows: Object.fromEntries(rows),
-      commands: ledger.commands.slice(left, left + fit),
+      commands: logTable.commands.slice(left, left + fit),
     },
   };
 }

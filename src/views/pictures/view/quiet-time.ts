@@ -8,7 +8,7 @@ import {
   type Say,
   type Scale,
   type Span,
-  type TapeShape,
+  type TimelineShape,
 } from "../../panel/view/index.ts";
 
 // After a leader has crashed, nothing happens until another node's timeout ends. This quiet time
@@ -24,15 +24,17 @@ const tickGap = 90;
 
 /** The longest time in which nothing happened, if it fills a large part of the window; else null. */
 export function quietIn(
-  { tape, strands }: NonNullable<Model["picture"]>,
+  { timeline, messages }: NonNullable<Model["picture"]>,
   { from, to }: Span,
 ): Span | null {
-  const changes = Object.values(tape.lanes).flatMap((lane) => lane.map((stretch) => stretch.from));
-  const messages = strands.flatMap(({ sent, arrival, end }) => [
+  const changes = Object.values(timeline.lanes).flatMap((lane) =>
+    lane.map((stretch) => stretch.from),
+  );
+  const flights = messages.flatMap(({ sent, arrival, end }) => [
     sent,
     end?.time ?? arrival ?? sent,
   ]);
-  const times = [from, ...changes, ...messages, Math.min(to, tape.end)]
+  const times = [from, ...changes, ...flights, Math.min(to, timeline.end)]
     .filter((time) => time >= from && time <= to)
     .toSorted((one, other) => one - other);
   let quiet = { from, to: from };
@@ -49,7 +51,7 @@ export function quietIn(
 }
 
 /** The scale of a diagram whose quiet time is cut short. */
-export function scaleAround(window: Span, quiet: Span, { left, right }: TapeShape): Scale {
+export function scaleAround(window: Span, quiet: Span, { left, right }: TimelineShape): Scale {
   const length = quiet.to - quiet.from;
   const perMilli = (right - left - cutWidth) / (window.to - window.from - length);
   const start = left + (quiet.from - window.from) * perMilli;
@@ -109,7 +111,7 @@ export function cutMark({ scale, shape, picture }: LanesScene, quiet: Span, say:
     }),
     svg(
       "text",
-      { class: "tape-tick", "text-anchor": "middle", x: middle, y: shape.height - 7 },
+      { class: "timeline-tick", "text-anchor": "middle", x: middle, y: shape.height - 7 },
       text,
     ),
   );

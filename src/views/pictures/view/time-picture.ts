@@ -4,12 +4,12 @@ import {
   hatchPatterns,
   scaleOf,
   spanOf,
-  StrandLayer,
-  strandsAround,
-  strandsOf,
+  MessageLayer,
+  messagesAround,
+  timelineMessagesOf,
   svg,
-  tapeHatch,
-  TapeLanes,
+  timelineHatch,
+  TimelineLanes,
   termColour,
   timeText,
   zoomAfter,
@@ -17,8 +17,8 @@ import {
   type Model,
   type Say,
   type Span,
-  type Strand,
-  type TapeShape,
+  type TimelineMessage,
+  type TimelineShape,
 } from "../../panel/view/index.ts";
 import { stoppedSource } from "../../panel/index.ts";
 import type { PictureRequest } from "../index.ts";
@@ -45,7 +45,7 @@ export function timePicture(
   width: number,
   span: PictureRequest["span"],
 ): Sheet {
-  const { start, end } = picture.tape;
+  const { start, end } = picture.timeline;
   const { from, to } = span ?? usualSpan(picture);
   // After the end of the run, there is room for a text about the last event.
   const begin = Math.max(start, from);
@@ -55,13 +55,13 @@ export function timePicture(
   // Draw the run like one that has stopped, so that no message is still on its way.
   const clock = { ...picture.clock, position: "past", time: window.to } as const;
   const hasMessages = areKnown(picture, window);
-  const strands = hasMessages ? picture.strands : [];
-  const quiet = strands.length === 0 ? null : quietIn(picture, window);
+  const messages = hasMessages ? picture.messages : [];
+  const quiet = messages.length === 0 ? null : quietIn(picture, window);
   const scale = quiet ? scaleAround(window, quiet, shape) : scaleOf(window, left, right);
   const ticks = quiet && ticksAround(window, quiet, { scale, shape });
-  const shown = { ...picture, source: stoppedSource, clock, strands };
+  const shown = { ...picture, source: stoppedSource, clock, messages };
   const scene: LanesScene = { picture: shown, shape, window, scale, ...(ticks && { ticks }) };
-  const lanes = new TapeLanes();
+  const lanes = new TimelineLanes();
   lanes.draw(scene);
   // A message that is still on its way at the end of the run is cut off there.
   const last = Math.min(right, scale.at(end));
@@ -77,8 +77,8 @@ export function timePicture(
   const element = svg(
     "svg",
     {},
-    hatchPatterns(tapeHatch, 2.4),
-    svg("defs", {}, svg("clipPath", { id: "tape-clip" }, clip)),
+    hatchPatterns(timelineHatch, 2.4),
+    svg("defs", {}, svg("clipPath", { id: "timeline-clip" }, clip)),
     lanes.element,
     ...(quiet ? [cutMark(scene, quiet, say)] : []),
     laneNotes(scene, say),
@@ -88,8 +88,8 @@ export function timePicture(
 }
 
 /** What happened in this part of the run. Commands and commits are left out, because there are many. */
-function toldOf({ tape }: Picture, { from, to }: Span): string {
-  return tape.marks
+function toldOf({ timeline }: Picture, { from, to }: Span): string {
+  return timeline.marks
     .filter(
       ({ kind, time }) => kind !== "submit" && kind !== "commit" && time >= from && time <= to,
     )
@@ -102,20 +102,20 @@ function toldOf({ tape }: Picture, { from, to }: Span): string {
  * True if the panel has all messages of a part of the run. A picture with only some of them would
  * mislead.
  */
-function areKnown({ strands, clock }: Picture, { from, to }: Span): boolean {
-  const { before, after, limit } = strandsAround;
+function areKnown({ messages, clock }: Picture, { from, to }: Span): boolean {
+  const { before, after, limit } = messagesAround;
   const isNear = from >= clock.time - before && to <= clock.time + after;
-  return isNear && (strands.length < limit || (strands[0]?.sent ?? to) <= from);
+  return isNear && (messages.length < limit || (messages[0]?.sent ?? to) <= from);
 }
 
 /** The part of the run that the panel's lanes show at first, around the moment. */
-function usualSpan({ tape, timing, clock }: Picture): Span {
+function usualSpan({ timeline, timing, clock }: Picture): Span {
   const zoom = firstZoom(timing.heartbeatMillis);
-  const whole = { from: tape.start, to: Number.POSITIVE_INFINITY };
+  const whole = { from: timeline.start, to: Number.POSITIVE_INFINITY };
   return spanOf(zoomAfter(zoom, clock.time, clock.position, whole));
 }
 
-function shapeOf({ nodes }: Picture, width: number): TapeShape {
+function shapeOf({ nodes }: Picture, width: number): TimelineShape {
   const lane = nodes.length > mostHighLanes ? lowLane : laneHeight;
   const lanesEnd = top + nodes.length * lane;
   const unused = { chapters: 0, marks: 0, band: 0, bandHeight: 0 };
@@ -126,7 +126,7 @@ function shapeOf({ nodes }: Picture, width: number): TapeShape {
 
 /** The legend: only the kinds of messages that appear in this part of the run. */
 function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem[] {
-  const strands = strandsOf(scene).filter(({ start }) => start.x < last - 1);
+  const messages = timelineMessagesOf(scene).filter(({ start }) => start.x < last - 1);
   const texts = {
     entries: say("AppendEntries"),
     heartbeat: say("heartbeat"),
@@ -134,16 +134,16 @@ function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem
     reply: say("reply"),
   };
   const found = Object.entries(texts).flatMap(([look, text]) => {
-    const strand = strands.find((each) => each.look === look && !each.isLost);
-    return strand === undefined ? [] : [strandItem(strand, text)];
+    const message = messages.find((each) => each.look === look && !each.isLost);
+    return message === undefined ? [] : [messageItem(message, text)];
   });
-  const lost = strands.find(({ isLost }) => isLost);
-  const votes = strands.filter(({ flight }) => flight.kind === "RequestVoteReply");
+  const lost = messages.find(({ isLost }) => isLost);
+  const votes = messages.filter(({ flight }) => flight.kind === "RequestVoteReply");
   const granted = votes.find(({ flight }) => flight.success === true);
   const refused = votes.find(({ flight }) => flight.success === false);
   return [
     ...found,
-    ...(lost === undefined ? [] : [strandItem(lost, say("lost"))]),
+    ...(lost === undefined ? [] : [messageItem(lost, say("lost"))]),
     ...(granted === undefined ? [] : [ballotItem(granted, say("vote"))]),
     ...(refused === undefined ? [] : [ballotItem(refused, say("vote refused"))]),
     ...rulesOf(scene, say),
@@ -154,26 +154,26 @@ function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem
 function rulesOf({ picture, window }: LanesScene, say: Say): readonly LegendItem[] {
   const texts = { cut: say("links cut"), heal: say("links healed"), violation: say("violation") };
   return Object.entries(texts).flatMap(([rule, text]): readonly LegendItem[] => {
-    const isShown = picture.tape.marks.some(
+    const isShown = picture.timeline.marks.some(
       ({ kind, time }) => kind === rule && time > window.from && time < window.to,
     );
     if (!isShown) return [];
-    const sign = svg("path", { class: `tape-rule is-${rule}`, d: "M5 1V17" });
+    const sign = svg("path", { class: `timeline-rule is-${rule}`, d: "M5 1V17" });
     return [{ sign: [sign], signWidth: 10, signHeight: 18, text }];
   });
 }
 
-function strandItem(strand: Strand, text: string): LegendItem {
+function messageItem(message: TimelineMessage, text: string): LegendItem {
   const [start, end] = [
     { x: 0, y: 9 },
     { x: 22, y: 9 },
   ];
-  const layer = new StrandLayer("is-sent");
-  layer.draw([{ ...strand, start, end }]);
+  const layer = new MessageLayer("is-sent");
+  layer.draw([{ ...message, start, end }]);
   return { sign: [layer.element], signWidth: 27, signHeight: 18, text };
 }
 
-function ballotItem({ flight }: Strand, text: string): LegendItem {
+function ballotItem({ flight }: TimelineMessage, text: string): LegendItem {
   const ballot = new BallotMark();
   ballot.draw(flight.success === true ? "granted" : "refused", 7, 9);
   ballot.element.style.setProperty("--term", termColour(flight.term));

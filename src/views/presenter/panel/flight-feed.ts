@@ -4,7 +4,7 @@ import {
   type Journey,
   type Moment,
 } from "../../../run/history/index.ts";
-import { strandsAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
+import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
 import { messageLabel } from "../sentences/message-text.ts";
@@ -80,9 +80,11 @@ export class FlightFeed {
 
   /** The messages that were on their way around this time, as they were known at the moment `seq`. */
   around(time: Millis, seq: number): readonly FlightPicture[] {
-    const { before, after, limit } = strandsAround;
+    const { before, after, limit } = messagesAround;
     const around = { from: time - before, time, to: time + after, limit };
-    return this.#history.strands(around).map((journey) => flightPicture(journey, seq, this.#words));
+    return this.#history
+      .messages(around)
+      .map((journey) => flightPicture(journey, seq, this.#words));
   }
 
   #tell(id: MessageId, { seq }: Moment, flights: FlightPicture[]): void {

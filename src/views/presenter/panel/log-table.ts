@@ -1,12 +1,12 @@
 import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts";
 import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history/index.ts";
-import type { LedgerPicture, OtherCommand } from "../../panel/index.ts";
+import type { LogTablePicture, OtherCommand } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
 import type { Words } from "../sentences/words.ts";
 import { entryText } from "../sentences/entry-text.ts";
 
 /** The part of the logs that a panel can show. */
-export interface LedgerWindow {
+export interface LogTableWindow {
   /** Null follows the end of the longest log. */
   readonly first: LogIndex | null;
   readonly columns: number;
@@ -14,12 +14,12 @@ export interface LedgerWindow {
 
 const commandLength = 40;
 
-export function ledgerPicture(
+export function logTablePicture(
   moment: Moment,
   members: readonly Member[],
-  { first: wanted, columns }: LedgerWindow,
+  { first: wanted, columns }: LogTableWindow,
   words: Words,
-): LedgerPicture {
+): LogTablePicture {
   const nodes = members.map(({ id }) => [id, moment.view.nodes.get(id)] as const);
   const last = Math.max(
     0,

@@ -34,7 +34,7 @@ import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
-import { ledgerPicture, type LedgerWindow } from "./log-table.ts";
+import { logTablePicture, type LogTableWindow } from "./log-table.ts";
 import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
 import { nodeText } from "../sentences/node-text.ts";
 import { Playhead } from "./playhead.ts";
@@ -42,7 +42,7 @@ import { Predictions } from "./predictions.ts";
 import { PrintFeed } from "./print-feed.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { Remembered } from "./remembered.ts";
-import { TapeFeed } from "./timeline-feed.ts";
+import { TimelineFeed } from "./timeline-feed.ts";
 import { commandText, entryText } from "../sentences/entry-text.ts";
 import { stepTexts } from "../sentences/why.ts";
 import { withoutFuture } from "./without-future.ts";
@@ -89,7 +89,7 @@ export interface ShowRun {
 /** These parts are sent whole when they have changed. */
 type SmallParts = Omit<
   MomentPicture,
-  "timing" | "nodes" | "flights" | "strands" | "events" | "findings"
+  "timing" | "nodes" | "flights" | "messages" | "events" | "findings"
 >;
 
 const defaultColumns = 40;
@@ -107,14 +107,14 @@ export class PanelSession {
   readonly #words: Words;
   readonly #playhead: Playhead;
   readonly #flights: FlightFeed;
-  readonly #tape: TapeFeed;
+  readonly #timeline: TimelineFeed;
   readonly #events: EventList;
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
   readonly #aids: Aids;
   readonly #predictions: Predictions;
   readonly #told = new Remembered<SmallParts>();
-  #window: LedgerWindow = { first: null, columns: defaultColumns };
+  #window: LogTableWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
   /** The node that the page shows while nothing is selected. */
   #inspected: Selection | null = null;
@@ -133,7 +133,7 @@ export class PanelSession {
     this.#words = { say, nameOf: namesOf(members, history) };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#words);
-    this.#tape = new TapeFeed(history, this.#words);
+    this.#timeline = new TimelineFeed(history, this.#words);
     this.#events = new EventList(history, this.#words);
     this.#prints = new PrintFeed(history, this.#words);
     this.#runs = new RunList(history, this.#words);
@@ -298,7 +298,7 @@ export class PanelSession {
     this.seek(this.seq + direction);
   }
 
-  /** Travels to the next or the previous moment that is marked on the tape. */
+  /** Travels to the next or the previous moment that is marked on the timeline. */
   jump(direction: 1 | -1): void {
     const { history } = this.#options;
     const end = direction === 1 ? history.count : history.start.seq;
@@ -367,13 +367,13 @@ export class PanelSession {
     // The timing becomes known with the first event. A `changed` update cannot carry it, so the
     // panel gets the whole picture again.
     if (before === undefined || before.timing !== moment.timing) {
-      const picture = { ...this.#momentPicture(moment), tape: this.#tape.whole() };
+      const picture = { ...this.#momentPicture(moment), timeline: this.#timeline.whole() };
       return { kind: "opened", run: this.#run, picture, strings };
     }
     if (hasJumped) {
-      const tape = this.#tape.change();
+      const timeline = this.#timeline.change();
       const picture = this.#momentPicture(moment);
-      return { kind: "moved", picture, ...(tape === undefined ? {} : { tape }) };
+      return { kind: "moved", picture, ...(timeline === undefined ? {} : { timeline }) };
     }
     const change = this.#change(before, moment);
     return Object.keys(change).length === 0 ? undefined : { kind: "changed", change };
@@ -413,7 +413,7 @@ export class PanelSession {
       nodes: this.#members(moment).map(({ id }) => this.#node(id, moment)),
       flights: this.#flights.whole(moment, time),
       // In the past, the lanes also show messages that were sent later.
-      strands: this.#flights.around(time, isPast ? history.count : moment.seq),
+      messages: this.#flights.around(time, isPast ? history.count : moment.seq),
       events,
       findings: findingLines(history.findings, this.#words),
     };
@@ -427,14 +427,14 @@ export class PanelSession {
       .filter((member) => !known.includes(member) || isDifferent(member.id, before, moment))
       .map(({ id }) => this.#node(id, moment));
     const events = this.#events.change(moment.seq, isPast);
-    const tape = this.#tape.change();
+    const timeline = this.#timeline.change();
     const hasFindings = this.#findingCount !== history.findings.length;
     this.#findingCount = history.findings.length;
     return {
       ...this.#told.news(this.#smallParts(moment)),
       ...this.#flights.change(moment, time),
       ...(nodes.length === 0 ? {} : { nodes }),
-      ...(tape === undefined ? {} : { tape }),
+      ...(timeline === undefined ? {} : { timeline }),
       ...(events.length === 0 ? {} : { events }),
       ...(hasFindings ? { findings: findingLines(history.findings, this.#words) } : {}),
     };
@@ -453,7 +453,7 @@ export class PanelSession {
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
       disturbances: moment.view.disturbances,
-      ledger: ledgerPicture(moment, members, this.#window, this.#words),
+      logTable: logTablePicture(moment, members, this.#window, this.#words),
       event: this.#event(),
       reason: this.#reason(),
       prints: hasPrints ? this.#prints.picture(moment.seq, this.#events.listed) : null,

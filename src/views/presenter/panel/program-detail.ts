@@ -73,11 +73,11 @@ export function programDetail(
 /** The moments of the test that is shown. Another test has other nodes with the same ids. */
 function testAround(
   seq: number,
-  { tape }: History,
+  { timeline }: History,
 ): { readonly from: number; readonly to: number } {
   return {
-    from: tape.chapters.findLast((chapter) => chapter.seq <= seq)?.seq ?? 0,
-    to: tape.chapters.find((chapter) => chapter.seq > seq)?.seq ?? Infinity,
+    from: timeline.chapters.findLast((chapter) => chapter.seq <= seq)?.seq ?? 0,
+    to: timeline.chapters.find((chapter) => chapter.seq > seq)?.seq ?? Infinity,
   };
 }
 

@@ -1,5 +1,5 @@
-import type { History, Mark, Stretch, Tape } from "../../../run/history/index.ts";
-import type { Mark as MarkPicture, TapeChange, TapePicture } from "../../panel/index.ts";
+import type { History, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
+import type { Mark as MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { eventText } from "../sentences/event-text.ts";
 import type { Words } from "../sentences/words.ts";
@@ -9,15 +9,15 @@ import { inNames } from "../sentences/words.ts";
 const mostMarks = 300;
 const mostStretches = 400;
 
-/** The tape for one panel: first all of it, then what is new at its end. */
-export class TapeFeed {
+/** The timeline for one panel: first all of it, then what is new at its end. */
+export class TimelineFeed {
   readonly #history: History;
   readonly #words: Words;
   readonly #pictures = new WeakMap<Mark, MarkPicture>();
   readonly #lanes = new Map<NodeId, number>();
   #terms = 0;
   #marks = 0;
-  #chapters: Tape["chapters"] = [];
+  #chapters: Timeline["chapters"] = [];
   #start: Millis = 0;
   #end: Millis = 0;
 
@@ -26,32 +26,32 @@ export class TapeFeed {
     this.#words = words;
   }
 
-  whole(): TapePicture {
-    const { tape, start, end } = this.#history;
+  whole(): TimelinePicture {
+    const { timeline, start, end } = this.#history;
     this.#note();
     const apart = (end - start.time) / mostMarks;
-    const lanes = [...tape.lanes].map(
+    const lanes = [...timeline.lanes].map(
       ([id, { items }]) => [id, seenStretches(items, apart)] as const,
     );
     return {
       start: start.time,
       forgotten: start.seq,
       end,
-      terms: thinned(tape.terms.items, mostMarks, ({ from }) => from, apart),
-      marks: this.#seenMarks(tape.marks.items, apart),
+      terms: thinned(timeline.terms.items, mostMarks, ({ from }) => from, apart),
+      marks: this.#seenMarks(timeline.marks.items, apart),
       lanes: Object.fromEntries(lanes),
-      ...(tape.chapters.length === 0 ? {} : { chapters: tape.chapters }),
+      ...(timeline.chapters.length === 0 ? {} : { chapters: timeline.chapters }),
     };
   }
 
   /** What is new since the last call; undefined if nothing is. */
-  change(): TapeChange | undefined {
-    const { tape, start, end } = this.#history;
-    const terms = tape.terms.since(this.#terms);
-    const marks = tape.marks.since(this.#marks);
-    const { chapters } = tape;
+  change(): TimelineChange | undefined {
+    const { timeline, start, end } = this.#history;
+    const terms = timeline.terms.since(this.#terms);
+    const marks = timeline.marks.since(this.#marks);
+    const { chapters } = timeline;
     const hasChapters = chapters !== this.#chapters;
-    const lanes = [...tape.lanes].flatMap(([id, lane]) => {
+    const lanes = [...timeline.lanes].flatMap(([id, lane]) => {
       const stretches = lane.since(this.#lanes.get(id) ?? 0);
       return stretches.length === 0 ? [] : [[id, stretches] as const];
     });
@@ -70,11 +70,11 @@ export class TapeFeed {
   }
 
   #note(): void {
-    const { tape, start, end } = this.#history;
-    this.#terms = tape.terms.end;
-    this.#marks = tape.marks.end;
-    this.#chapters = tape.chapters;
-    for (const [id, lane] of tape.lanes) this.#lanes.set(id, lane.end);
+    const { timeline, start, end } = this.#history;
+    this.#terms = timeline.terms.end;
+    this.#marks = timeline.marks.end;
+    this.#chapters = timeline.chapters;
+    for (const [id, lane] of timeline.lanes) this.#lanes.set(id, lane.end);
     this.#start = start.time;
     this.#end = end;
   }

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { PanelUpdate, Picture, PictureChange, TapePicture } from "../../panel/index.ts";
+import type { PanelUpdate, Picture, PictureChange, TimelinePicture } from "../../panel/index.ts";
 
 /** The last moment that the panel may know of. */
 export interface Horizon {
@@ -15,34 +15,34 @@ export function withoutFuture(update: PanelUpdate, horizon: Horizon): PanelUpdat
   if (update.kind === "changed") return { ...update, change: partsUpTo(update.change, horizon) };
   if (update.kind === "moved") return { ...update, picture: partsUpTo(update.picture, horizon) };
   if (update.kind !== "opened") return update;
-  const tape = tapeUpTo(update.picture.tape, horizon);
-  return { ...update, picture: { ...partsUpTo(update.picture, horizon), tape } };
+  const timeline = timelineUpTo(update.picture.timeline, horizon);
+  return { ...update, picture: { ...partsUpTo(update.picture, horizon), timeline } };
 }
 
 type Parts = Pick<PictureChange, "clock" | "events" | "findings"> &
-  Partial<Pick<Picture, "strands">>;
+  Partial<Pick<Picture, "messages">>;
 
 function partsUpTo<Some extends Parts>(parts: Some, { seq, time }: Horizon): Some {
-  const { clock, events, findings, strands } = parts;
+  const { clock, events, findings, messages } = parts;
   return {
     ...parts,
     ...(clock && { clock: { ...clock, end: time } }),
     ...(events && { events: events.filter((line) => line.seq <= seq) }),
     ...(findings && { findings: findings.filter((line) => line.seq <= seq) }),
-    ...(strands && { strands: strands.filter(({ sent }) => sent <= time) }),
+    ...(messages && { messages: messages.filter(({ sent }) => sent <= time) }),
   };
 }
 
-function tapeUpTo(tape: TapePicture, { seq, time }: Horizon): TapePicture {
+function timelineUpTo(timeline: TimelinePicture, { seq, time }: Horizon): TimelinePicture {
   const hasBegun = ({ from }: { readonly from: Millis }) => from <= time;
-  const lanes = Object.entries(tape.lanes).map(
+  const lanes = Object.entries(timeline.lanes).map(
     ([id, lane]) => [id, lane.filter(hasBegun)] as const,
   );
   return {
-    ...tape,
+    ...timeline,
     end: time,
-    terms: tape.terms.filter(hasBegun),
-    marks: tape.marks.filter((mark) => mark.seq <= seq),
+    terms: timeline.terms.filter(hasBegun),
+    marks: timeline.marks.filter((mark) => mark.seq <= seq),
     lanes: Object.fromEntries(lanes),
   };
 }

@@ -14,13 +14,13 @@ const seeds = Array.from({ length: drawn(30) }, (_, i) => i + 1);
 
 /** Everything that a history shows from the moment `from` on. */
 function told(history: History, from: number) {
-  const { count, end, tape, findings } = history;
+  const { count, end, timeline, findings } = history;
   const moments = [from, Math.floor((from + count) / 2), count];
   return {
     count,
     end,
     findings,
-    marks: tape.marks.items.filter(({ seq }) => seq > from),
+    marks: timeline.marks.items.filter(({ seq }) => seq > from),
     moments: moments.map((seq) => history.moment(seq)),
     explained: moments.map((seq) => history.explain(seq)),
     sent: history.sentBetween(from, count, 50),
@@ -58,17 +58,17 @@ test("a run that is explored from a moment on shows every later one as it was", 
   assert(copies > 0, "no copy of an old message was made");
 });
 
-test("its tape begins with what each node was", () => {
+test("its timeline begins with what each node was", () => {
   const { events } = runOf(2, 60);
   const whole = historyOf(events);
   const from = whole.moment(Math.floor(events.length / 2));
-  const { tape } = new History({ from });
+  const { timeline } = new History({ from });
   for (const { id, life, role, currentTerm: term } of from.view.nodes.values()) {
     const what = life.kind === "running" ? role : "down";
-    assert.deepEqual(tape.lanes.get(id)?.items, [{ from: from.time, what, term }]);
+    assert.deepEqual(timeline.lanes.get(id)?.items, [{ from: from.time, what, term }]);
   }
   const newest = Math.max(...[...from.view.nodes.values()].map((node) => node.currentTerm));
-  assert.deepEqual(tape.terms.items, [{ term: newest, from: from.time }]);
+  assert.deepEqual(timeline.terms.items, [{ term: newest, from: from.time }]);
 });
 
 test("a fork that is told the same events shows the same run", () => {
@@ -87,11 +87,11 @@ test("a fork that is told the same events shows the same run", () => {
       if (at.seq % 300 === 7) fork.note(findingOf("election-safety", "y", at));
     }
     assert.deepEqual(told(fork, 0), told(whole, 0), `seed ${seed}, fork at ${cut}`);
-    assert.deepEqual(fork.tape.terms.items, whole.tape.terms.items);
-    assert.deepEqual(fork.tape.marks.items, whole.tape.marks.items);
+    assert.deepEqual(fork.timeline.terms.items, whole.timeline.terms.items);
+    assert.deepEqual(fork.timeline.marks.items, whole.timeline.marks.items);
     assert.deepEqual(
-      [...fork.tape.lanes].map(([id, { items }]) => [id, items]),
-      [...whole.tape.lanes].map(([id, { items }]) => [id, items]),
+      [...fork.timeline.lanes].map(([id, { items }]) => [id, items]),
+      [...whole.timeline.lanes].map(([id, { items }]) => [id, items]),
     );
   }
 });

@@ -191,24 +191,24 @@ test("what is interesting comes in order, forth and back", () => {
   }
   assert(forth.length > 10);
   assert.deepEqual(back.toReversed(), forth);
-  assert.deepEqual(new Set(forth), new Set(history.tape.marks.items.map(({ seq }) => seq)));
+  assert.deepEqual(new Set(forth), new Set(history.timeline.marks.items.map(({ seq }) => seq)));
 });
 
-test("strands are the messages nearest to a time, and not more than asked for", () => {
+test("messages are the messages nearest to a time, and not more than asked for", () => {
   const { events } = runOf(13);
   const history = historyOf(events);
   const time = events[events.length >> 1]?.time ?? 0;
-  const all = history.strands({ from: 0, time, to: Infinity, limit: Infinity });
+  const all = history.messages({ from: 0, time, to: Infinity, limit: Infinity });
   assert.equal(
     all.length,
     events.filter(({ kind }) => kind === "sent" || kind === "duplicated").length,
   );
-  const few = history.strands({ from: 0, time, to: Infinity, limit: 50 });
+  const few = history.messages({ from: 0, time, to: Infinity, limit: 50 });
   assert.equal(few.length, 50);
   const farthest = Math.max(...few.map(({ sent }) => Math.abs(sent - time)));
   const nearer = all.filter(({ sent }) => Math.abs(sent - time) < farthest);
   assert(nearer.every((journey) => few.includes(journey)));
-  const around = history.strands({ from: time - 50, time, to: time + 50, limit: Infinity });
+  const around = history.messages({ from: time - 50, time, to: time + 50, limit: Infinity });
   const crossing = all.filter(
     ({ sent, end }) => sent <= time + 50 && (end === null || end.time >= time - 50),
   );

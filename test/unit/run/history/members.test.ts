@@ -43,6 +43,6 @@ test("the lane of a node that has left ends when it was stopped", () => {
   const { events, removed } = grown();
   const history = historyOf(events);
   const gone = events.find((event) => event.kind === "nodeRemoved");
-  const last = history.tape.lanes.get(removed)?.items.at(-1);
+  const last = history.timeline.lanes.get(removed)?.items.at(-1);
   assert.deepEqual([last?.what, last?.from], ["down", gone?.time]);
 });

@@ -93,7 +93,7 @@ test("an entry is in the recorded logs, and nothing is said about the copies tha
 
 test("each test is a chapter with its own members, and ends with its verdict", () => {
   const history = run();
-  const { chapters, terms } = history.tape;
+  const { chapters, terms } = history.timeline;
   assert.deepEqual(
     chapters.map(({ name, end }) => `${name} ${end?.outcome}`),
     ["TestInitialElection3A passed", "TestBackup3B failed"],

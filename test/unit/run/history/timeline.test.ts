@@ -8,7 +8,7 @@ import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { historyOf, runOf } from "./runs.ts";
 
-// The tape, which shows a run at a glance, says the same as the moments to which it leads.
+// The timeline, which shows a run at a glance, says the same as the moments to which it leads.
 
 const seeds = Array.from({ length: 15 }, (_, i) => i + 1);
 const repeat = (seed: number) => `seed ${seed}: repeat with runOf(${seed})`;
@@ -21,7 +21,7 @@ longTest("a lane tells at any time what its node was, and in which term", () => 
     for (let look = 0; look < 40; look++) {
       const time = chance.below(history.end + 1);
       const { view } = history.moment(history.seqAt(time));
-      for (const [id, { items }] of history.tape.lanes) {
+      for (const [id, { items }] of history.timeline.lanes) {
         const node = view.nodes.get(id);
         const stretch = items.findLast(({ from }) => from <= time);
         const what = node?.life.kind === "running" ? node.role : "down";
@@ -34,7 +34,7 @@ longTest("a lane tells at any time what its node was, and in which term", () => 
 longTest("the terms come in order, and each begins when its first node is in it", () => {
   for (const seed of seeds) {
     const { events } = runOf(seed);
-    const { items } = historyOf(events).tape.terms;
+    const { items } = historyOf(events).timeline.terms;
     const first = new Map<number, number>();
     for (const event of events) {
       if (event.kind === "termChanged" && !first.has(event.term)) first.set(event.term, event.time);
@@ -53,7 +53,7 @@ longTest("a mark leads to the moment at which what it says has just happened", (
   for (const seed of seeds) {
     const { events } = runOf(seed);
     const history = historyOf(events);
-    for (const { kind, seq, time, event } of history.tape.marks.items) {
+    for (const { kind, seq, time, event } of history.timeline.marks.items) {
       kinds.add(kind);
       assert.equal(events[seq - 1], event);
       assert.equal(time, event.time);
@@ -83,7 +83,7 @@ test("there is one mark at most for the commits of 100 ms, and none is far from 
     // Another node learns of the same commit later. That gets no mark.
     [900, "n2", { kind: "committed", index: 3 }],
   );
-  const marks = history.tape.marks.items;
+  const marks = history.timeline.marks.items;
   assert.deepEqual(
     marks.map((mark) => mark.time),
     [0, 100, 200, 500],
@@ -92,7 +92,7 @@ test("there is one mark at most for the commits of 100 ms, and none is far from 
 
 test("the first start of a node is no restart", () => {
   const history = historyOfNodes([0, "n1", started], [5, "n1", crashed], [9, "n1", started]);
-  assert.deepEqual(kindsOf(history.tape.marks.items), ["crash", "restart"]);
+  assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart"]);
 });
 
 test("a violation is marked where it was shown, and found from both sides", () => {
@@ -100,14 +100,14 @@ test("a violation is marked where it was shown, and found from both sides", () =
   const at = history.eventBefore(1);
   assert(at);
   history.note(findingOf("election-safety", "two leaders", at));
-  assert.deepEqual(kindsOf(history.tape.marks.items), ["crash", "restart", "violation"]);
+  assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart", "violation"]);
   assert.equal(history.nextInteresting(0, 1), 1);
   assert.equal(history.nextInteresting(1, 1), 2);
   assert.equal(history.nextInteresting(2, -1), 1);
   assert.equal(history.findings.length, 1);
 });
 
-test("what is new on the tape since the last time, put together, is the tape", () => {
+test("what is new on the timeline since the last time, put together, is the timeline", () => {
   const { events } = runOf(9);
   const history = new History();
   const marks: Mark[] = [];
@@ -115,20 +115,20 @@ test("what is new on the tape since the last time, put together, is the tape", (
   for (const each of events) {
     history.take(each);
     if (each.seq % 37 !== 0) continue;
-    marks.push(...history.tape.marks.since(end));
-    end = history.tape.marks.end;
+    marks.push(...history.timeline.marks.since(end));
+    end = history.timeline.marks.end;
   }
-  marks.push(...history.tape.marks.since(end));
+  marks.push(...history.timeline.marks.since(end));
   assert(marks.length > 10);
-  assert.deepEqual(marks, history.tape.marks.items);
+  assert.deepEqual(marks, history.timeline.marks.items);
 });
 
-test("a tape that has forgotten still covers all from its start", () => {
+test("a timeline that has forgotten still covers all from its start", () => {
   const { events } = runOf(2, 400);
   const history = historyOf(events, 512);
   const { start } = history;
   assert(start.seq > 0);
-  const { terms, lanes, marks } = history.tape;
+  const { terms, lanes, marks } = history.timeline;
   const [firstTerm, secondTerm] = terms.items;
   assert(firstTerm && firstTerm.from <= start.time);
   assert(secondTerm === undefined || secondTerm.from > start.time);

@@ -27,8 +27,8 @@ function runOf(...lines: readonly string[]) {
 }
 
 /**
- * The part of the tape from the first change of a role to the last. Each line of the log changes a
- * role, so this must be most of the tape.
+ * The part of the timeline from the first change of a role to the last. Each line of the log changes a
+ * role, so this must be most of the timeline.
  */
 function partWithEvents(events: readonly TraceEvent[]): number {
   const first = events.find(({ kind }) => kind === "roleChanged")?.time ?? 0;
@@ -42,7 +42,7 @@ function areMembersKnown(events: readonly TraceEvent[]): boolean {
 
 const test3A = "Test (3A): initial election ...";
 
-test("a log fills the tape, whether it tells of a millisecond or of minutes", () => {
+test("a log fills the timeline, whether it tells of a millisecond or of minutes", () => {
   const short = eventsOf(
     test3A,
     "000300 VOTE S1 starts election for T1",
@@ -55,7 +55,7 @@ test("a log fills the tape, whether it tells of a millisecond or of minutes", ()
   );
   const withoutTimes = eventsOf(test3A, "S1 starts election for T1", "S1 becomes leader for T1");
   for (const events of [short, long, withoutTimes]) {
-    assert.ok(partWithEvents(events) > 0.9, `only ${partWithEvents(events)} of the tape`);
+    assert.ok(partWithEvents(events) > 0.9, `only ${partWithEvents(events)} of the timeline`);
   }
 });
 

@@ -469,7 +469,7 @@ test("an opened recording has the same events, findings and field names as the s
   const read = await opened(path);
   assertSame(read.history, run);
   assert.deepEqual(read.history.findings, run.findings);
-  assert.deepEqual(read.history.tape.chapters, run.tape.chapters);
+  assert.deepEqual(read.history.timeline.chapters, run.timeline.chapters);
   assert.deepEqual([read.about?.run, read.problem], [recording, null]);
 });
 

@@ -28,7 +28,7 @@ test("a node that changed takes its place; the others stay the same objects", ()
   );
   assert.equal(after.nodes[0], before.nodes[0]);
   assert.equal(after.flights, before.flights);
-  assert.equal(after.tape, before.tape);
+  assert.equal(after.timeline, before.timeline);
 });
 
 test("a node that comes stands where it belongs among the members, one that leaves is gone", () => {
@@ -55,13 +55,13 @@ test("a message that landed has its end, and is forgotten a while later", () => 
   const clock = (time: number) => ({ ...picture([]).clock, time });
   const sent = pictureAfter(picture([]), { flights: [flight(1)], clock: clock(10) });
   assert.deepEqual(sent.flights, [flight(1)]);
-  assert.deepEqual(sent.strands, [flight(1)]);
+  assert.deepEqual(sent.messages, [flight(1)]);
   const landed = pictureAfter(sent, { landed: [1], clock: clock(100) });
   assert.deepEqual(landed.flights[0]?.end, { time: 100, how: "received" });
-  assert.deepEqual(landed.strands[0]?.end, { time: 100, how: "received" });
+  assert.deepEqual(landed.messages[0]?.end, { time: 100, how: "received" });
   const later = pictureAfter(landed, { clock: clock(3000) });
   assert.deepEqual(later.flights, []);
-  assert.equal(later.strands.length, 1);
+  assert.equal(later.messages.length, 1);
 });
 
 test("a lost message keeps its own end when it is let go", () => {
@@ -82,10 +82,10 @@ test("events follow on those that are there; none stands twice; the oldest go", 
   assert.equal(after.events.at(-1)?.seq, 903);
 });
 
-test("the tape grows at its end and forgets what ended before its start", () => {
+test("the timeline grows at its end and forgets what ended before its start", () => {
   const stretch = (from: number, term: number) => ({ from, what: "follower" as const, term });
   const before = picture([], {
-    tape: {
+    timeline: {
       start: 0,
       forgotten: 0,
       end: 10,
@@ -94,8 +94,8 @@ test("the tape grows at its end and forgets what ended before its start", () => 
       lanes: { n1: [stretch(0, 1)] },
     },
   });
-  const { tape } = pictureAfter(before, {
-    tape: {
+  const { timeline } = pictureAfter(before, {
+    timeline: {
       start: 60,
       forgotten: 512,
       end: 90,
@@ -103,7 +103,7 @@ test("the tape grows at its end and forgets what ended before its start", () => 
       lanes: { n1: [stretch(50, 2)], n2: [stretch(55, 2)] },
     },
   });
-  assert.deepEqual(tape, {
+  assert.deepEqual(timeline, {
     start: 60,
     forgotten: 512,
     end: 90,

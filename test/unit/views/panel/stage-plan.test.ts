@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ledgerHeight, ledgerShape } from "../../../../src/views/panel/log-table/shape.ts";
+import { logTableHeight, logTableShape } from "../../../../src/views/panel/log-table/shape.ts";
 import { ringLayout } from "../../../../src/views/panel/ring/ring-layout.ts";
 import {
   narrowBelow,
@@ -9,7 +9,7 @@ import {
   type StagePlan,
   type StageRoom,
 } from "../../../../src/views/panel/stage-plan.ts";
-import { tapeShape } from "../../../../src/views/panel/timeline/view/shape.ts";
+import { timelineShape } from "../../../../src/views/panel/timeline/view/shape.ts";
 
 // The room that the page has for its parts. test/panel/sizes.test.ts measures the real page.
 
@@ -19,22 +19,22 @@ function room(
   height: number,
   more: Partial<StageRoom> = {},
 ): StageRoom {
-  const tape = {
-    lanes: tapeShape({ nodes }, width, false).height,
-    run: tapeShape({ nodes }, width, true).height,
+  const timeline = {
+    lanes: timelineShape({ nodes }, width, false).height,
+    run: timelineShape({ nodes }, width, true).height,
   };
-  return { nodes, width, height, tape, hasSelection: false, tourFocus: undefined, ...more };
+  return { nodes, width, height, timeline, hasSelection: false, tourFocus: undefined, ...more };
 }
 
 /**
- * The height that is left for the ring and the inspector when all rows of the ledger have their
+ * The height that is left for the ring and the inspector when all rows of the log table have their
  * place.
  */
-function left({ nodes, width, height, tape }: StageRoom, plan: StagePlan): number {
+function left({ nodes, width, height, timeline }: StageRoom, plan: StagePlan): number {
   const main = width - (plan.inspector === "rail" || plan.tour === "rail" ? railWidth : 0);
   const isNarrow = main < narrowBelow;
-  const shape = ledgerShape(nodes, { isNarrow, isLow: plan.isLow });
-  return height - (plan.hasLanes ? tape.lanes : tape.run) - ledgerHeight(shape, nodes);
+  const shape = logTableShape(nodes, { isNarrow, isLow: plan.isLow });
+  return height - (plan.hasLanes ? timeline.lanes : timeline.run) - logTableHeight(shape, nodes);
 }
 
 test("up to nine nodes and all their rows are in sight at every size, whatever is selected", () => {
@@ -46,7 +46,7 @@ test("up to nine nodes and all their rows are in sight at every size, whatever i
           const plan = stagePlan(asked);
           const where = `${nodes} nodes, ${width} × ${height}, ${JSON.stringify(plan)}`;
           const rest = left(asked, plan);
-          assert(rest >= 0, `the ledger is cut off: ${where}`);
+          assert(rest >= 0, `the log table is cut off: ${where}`);
           if (plan.ring === "above") {
             const main = width - (plan.inspector === "rail" ? railWidth : 0);
             const ids = Array.from({ length: nodes }, (_, at) => `n${at}`);
@@ -64,7 +64,7 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
   assert.deepEqual(plan, {
     ring: "beside",
     hasLegend: true,
-    hasTape: true,
+    hasTimeline: true,
     hasLanes: true,
     hasEvents: true,
     isLow: false,
@@ -73,7 +73,7 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
   assert.equal(inspector, "rail");
 });
 
-test("in a page of middle width the ring stands above the ledger, and what is selected beside both", () => {
+test("in a page of middle width the ring stands above the log table, and what is selected beside both", () => {
   const plan = stagePlan(room(5, 800, 820));
   assert.deepEqual([plan.ring, plan.inspector], ["above", "none"]);
   const selected = stagePlan(room(5, 800, 820, { hasSelection: true }));
@@ -85,7 +85,7 @@ test("in a low page the lanes go before the ring does", () => {
   assert.deepEqual([plan.ring, plan.hasLanes, plan.isLow], ["above", false, true]);
 });
 
-test("where there is no room below the ledger, what is selected covers the ring", () => {
+test("where there is no room below the log table, what is selected covers the ring", () => {
   const plan = stagePlan(room(9, 1000, 420, { hasSelection: true }));
   assert.deepEqual([plan.ring, plan.inspector], ["beside", "ring"]);
 });
@@ -94,25 +94,25 @@ test("the tour's card has a column where there is room, and stands above the rin
   assert.equal(stagePlan(room(3, 800, 800, { tourFocus: "ring" })).tour, "rail");
   const narrow = stagePlan(room(3, 400, 500, { tourFocus: "ring" }));
   assert.deepEqual([narrow.tour, narrow.ring], ["top", "alone"]);
-  assert.equal(stagePlan(room(3, 400, 500, { tourFocus: "ledger" })).ring, "none");
+  assert.equal(stagePlan(room(3, 400, 500, { tourFocus: "logTable" })).ring, "none");
 });
 
 test("a step of the tour shows only the part that it speaks of, and the last step shows all", () => {
   const shown = (tourFocus: StageRoom["tourFocus"]) => {
-    const { ring, hasTape, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { tourFocus }));
-    return [ring, hasTape, hasLanes, hasEvents];
+    const { ring, hasTimeline, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { tourFocus }));
+    return [ring, hasTimeline, hasLanes, hasEvents];
   };
   assert.deepEqual(shown("ring"), ["alone", false, false, false]);
-  assert.deepEqual(shown("ledger"), ["none", false, false, false]);
-  assert.deepEqual(shown("tape"), ["alone", true, true, false]);
+  assert.deepEqual(shown("logTable"), ["none", false, false, false]);
+  assert.deepEqual(shown("timeline"), ["alone", true, true, false]);
   assert.deepEqual(shown(null), ["beside", true, true, true]);
 });
 
 test("in a very low page the timeline goes before a node does", () => {
   const plan = stagePlan(room(5, 660, 200));
-  assert.deepEqual([plan.ring, plan.hasTape], ["beside", false]);
-  assert.equal(stagePlan(room(5, 400, 200)).hasTape, false);
-  assert.equal(stagePlan(room(50, 1400, 400)).hasTape, true, "so many rows scroll anyway");
+  assert.deepEqual([plan.ring, plan.hasTimeline], ["beside", false]);
+  assert.equal(stagePlan(room(5, 400, 200)).hasTimeline, false);
+  assert.equal(stagePlan(room(50, 1400, 400)).hasTimeline, true, "so many rows scroll anyway");
 });
 
 test("in a narrow page, a lesson keeps its ring beside its whole logs, whatever height its text leaves", () => {

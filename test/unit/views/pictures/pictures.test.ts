@@ -64,7 +64,7 @@ test("the sides of a partition are named, even if their nodes were no neighbours
 test("the logs are as wide as the picture, and end with the newest entry", () => {
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");
-  const { last } = opened.picture.ledger;
+  const { last } = opened.picture.logTable;
   const wide = pictureOf("normal", { kind: "logs", opened, width: 900 });
   const narrow = pictureOf("normal", { kind: "logs", opened, width: 420 });
   hasTexts(wide, ["1", String(last), "commitIndex", "not durable"]);

@@ -22,7 +22,7 @@ const left =
   /\/(?:page|stage|status|toolbar|tour|prediction|events|inspector|program|failed|closed)\.css$/;
 /** Selectors that apply only with a pointer, a keyboard or another theme. */
 const unseen =
-  /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.tape-(?:flag|note|live)/;
+  /:hover|:focus|::|\[|^body|^:root|^svg$|\.section|\.stage|\.scroll|\.group-bar|\.timeline-(?:flag|note|live)/;
 const painted =
   /^(?:fill|stroke(?:-\w+)?|opacity|paint-order|font-(?:size|weight|family)|display|--\w+)$/;
 

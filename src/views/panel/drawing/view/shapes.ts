@@ -73,7 +73,7 @@ export function arc(radius: number, part: number): string {
 }
 
 /**
- * A small sign for a node, as in the rows of the ledger. It is drawn again only if its look
+ * A small sign for a node, as in the rows of the log table. It is drawn again only if its look
  * changes.
  */
 export class NodeSign {

@@ -76,7 +76,7 @@ export class EventsView implements View {
     });
     rove(this.#list, ".event");
     this.#listenToFilter();
-    // The list of events gets the room that the ledger leaves. This room can change without an
+    // The list of events gets the room that the log table leaves. This room can change without an
     // update from the host.
     const resized = new ResizeObserver((changes) => {
       this.#isSeen = this.#list.clientHeight > 0;

@@ -138,7 +138,7 @@ export class InspectorView implements View {
         return nodePart(node, known, selection?.kind === "node", scene);
       }
       case "entry":
-        if (selection?.kind === "entry" && isReplaced(picture.ledger, selection.index)) {
+        if (selection?.kind === "entry" && isReplaced(picture.logTable, selection.index)) {
           return replacedPart(selection.index, scene);
         }
         return entryPart(detail?.kind === "entry" ? detail : null, scene);

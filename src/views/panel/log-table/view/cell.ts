@@ -1,11 +1,11 @@
 import { characterWidth, commandSize, smallTermSize } from "../columns.ts";
-import { isEmpty, type LedgerCell } from "../model.ts";
+import { isEmpty, type LogTableCell } from "../model.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { circle } from "../../drawing/view/shapes.ts";
 import { move, say as tell, set, svg, termColour } from "../../drawing/view/svg.ts";
 import { textSize } from "../../drawing/view/text-size.ts";
 
-export const ledgerHatch = "ledger-hatch-";
+export const logTableHatch = "log-table-hatch-";
 
 export interface CellSize {
   readonly width: number;
@@ -36,7 +36,7 @@ export class CellMark {
   readonly #corner = svg("path", { class: "cell-applied" });
   readonly #unsaved = svg("path", { class: "cell-unsaved" });
   readonly #broken = svg("rect", { class: "cell-broken", rx: 3.5 });
-  #drawn: LedgerCell | null = null;
+  #drawn: LogTableCell | null = null;
   #size: CellSize = { width: 0, height: 0, hasCommand: false };
   #label = "";
 
@@ -46,7 +46,7 @@ export class CellMark {
   }
 
   /** `isCommittedNow`: the entry was committed since the last call, so the cell fills with colour. */
-  draw(cell: LedgerCell, size: CellSize, isCommittedNow: boolean): void {
+  draw(cell: LogTableCell, size: CellSize, isCommittedNow: boolean): void {
     if (isCommittedNow) this.#fill();
     const before = this.#drawn;
     if (isSameSize(size, this.#size) && before !== null && isAlike(before, cell)) return;
@@ -71,12 +71,12 @@ export class CellMark {
     this.#box.animate(frames, { duration: fillMillis, easing: "linear" });
   }
 
-  #drawBox(cell: LedgerCell, { width, height }: CellSize): void {
+  #drawBox(cell: LogTableCell, { width, height }: CellSize): void {
     const { kind, term } = cell;
     const isSmall = height < 17;
     const rx = isSmall ? 1.5 : 2.5;
     const hatch =
-      kind === "uncommitted" || kind === "conflicting" ? hatchOf(ledgerHatch, term) : null;
+      kind === "uncommitted" || kind === "conflicting" ? hatchOf(logTableHatch, term) : null;
     // The style sheet sets the `fill` of all other kinds of cells, and it would override an
     // attribute.
     this.#box.style.fill = hatch ?? "";
@@ -97,7 +97,7 @@ export class CellMark {
   }
 
   /** Writes the term in small letters, then the command. If there is no room, writes only the term. */
-  #drawText(cell: LedgerCell, { width, height, hasCommand }: CellSize): void {
+  #drawText(cell: LogTableCell, { width, height, hasCommand }: CellSize): void {
     const { kind, term } = cell;
     const isSmall = height < 17;
     const sign = kind === "conflicting" && !isSmall ? "≠" : "";
@@ -129,7 +129,7 @@ export class CellMark {
     });
   }
 
-  #drawSigns(cell: LedgerCell, { width, height }: CellSize): void {
+  #drawSigns(cell: LogTableCell, { width, height }: CellSize): void {
     const { isApplied, isSaved, isBroken } = cell;
     const isSmall = height < 17;
     const right = width - 1.5;
@@ -163,7 +163,7 @@ function isSameSize(one: CellSize, other: CellSize): boolean {
   );
 }
 
-function isAlike(one: LedgerCell, other: LedgerCell): boolean {
+function isAlike(one: LogTableCell, other: LogTableCell): boolean {
   return (
     one.kind === other.kind &&
     one.term === other.term &&

@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import type { LedgerColumns } from "../columns.ts";
-import type { LedgerModel } from "../model.ts";
-import type { LedgerShape } from "../shape.ts";
+import type { LogTableColumns } from "../columns.ts";
+import type { LogTableModel } from "../model.ts";
+import type { LogTableShape } from "../shape.ts";
 import { isOnlyWatched, type Source } from "../../protocol/protocol.ts";
 import type { Say } from "../../../wording/index.ts";
 import { stackHeight, stackTop } from "./head.ts";
@@ -9,9 +9,9 @@ import { textWidth } from "../../drawing/view/text-size.ts";
 import { say as tell, set, show, svg } from "../../drawing/view/svg.ts";
 
 interface FrameScene {
-  readonly model: LedgerModel;
-  readonly shape: LedgerShape;
-  readonly columns: LedgerColumns;
+  readonly model: LogTableModel;
+  readonly shape: LogTableShape;
+  readonly columns: LogTableColumns;
   readonly selected: LogIndex | null;
   readonly say: Say;
   readonly width: number;
@@ -20,24 +20,24 @@ interface FrameScene {
 }
 
 /**
- * The parts of the ledger that belong to no row: the majority's line, the frame of the selected
+ * The parts of the log table that belong to no row: the majority's line, the frame of the selected
  * column, and the captions.
  */
-export class LedgerFrame {
+export class LogTableFrame {
   readonly below = svg("g");
-  readonly above = svg("g", { class: "ledger-frame" });
+  readonly above = svg("g", { class: "log-table-frame" });
   readonly #wash = svg("rect", { class: "column-wash", rx: 3 });
   readonly #outline = svg("rect", { class: "column-outline", rx: 3 });
   readonly #majority = svg("path", { class: "majority" });
   readonly #captions = {
-    index: svg("text", { class: "ledger-caption" }),
-    majority: svg("text", { class: "ledger-caption" }),
-    copies: svg("text", { class: "ledger-caption" }),
+    index: svg("text", { class: "log-table-caption" }),
+    majority: svg("text", { class: "log-table-caption" }),
+    copies: svg("text", { class: "log-table-caption" }),
   };
-  /** The two lines of the sentence that explains an empty ledger. */
+  /** The two lines of the sentence that explains an empty log table. */
   readonly #empty = [
-    svg("text", { class: "ledger-empty" }),
-    svg("text", { class: "ledger-empty" }),
+    svg("text", { class: "log-table-empty" }),
+    svg("text", { class: "log-table-empty" }),
   ] as const;
 
   constructor() {
@@ -133,7 +133,7 @@ function inTwoLines(text: string, width: number): readonly [string, string] {
   return [words.slice(0, count).join(" "), words.slice(count).join(" ")];
 }
 
-function majorityY({ quorum, count }: LedgerModel): number | null {
+function majorityY({ quorum, count }: LogTableModel): number | null {
   if (quorum === null) return null;
   return stackTop + stackHeight * (1 - quorum / Math.max(count, 1));
 }

@@ -1,13 +1,13 @@
-import type { LedgerColumn, LedgerModel } from "../model.ts";
-import type { LedgerShape } from "../shape.ts";
+import type { LogTableColumn, LogTableModel } from "../model.ts";
+import type { LogTableShape } from "../shape.ts";
 import { withCommand } from "../words.ts";
 import type { Say } from "../../../wording/index.ts";
 import { move, say as tell, set, show, svg } from "../../drawing/view/svg.ts";
 import { textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface HeadScene {
-  readonly model: LedgerModel;
-  readonly shape: LedgerShape;
+  readonly model: LogTableModel;
+  readonly shape: LogTableShape;
   readonly width: number;
   readonly isSelected: boolean;
   readonly isPaper: boolean;
@@ -58,7 +58,7 @@ export class ColumnHead {
     );
   }
 
-  draw(column: LedgerColumn, scene: HeadScene): void {
+  draw(column: LogTableColumn, scene: HeadScene): void {
     const { model, shape, width, isSelected } = scene;
     const key = JSON.stringify([column, width, isSelected, model.count, shape.density]);
     if (key === this.#drawn) return;
@@ -85,7 +85,7 @@ export class ColumnHead {
     tell(this.#title, headLabel(column, scene));
   }
 
-  #drawWords(column: LedgerColumn, scene: HeadScene): void {
+  #drawWords(column: LogTableColumn, scene: HeadScene): void {
     const { index, copies, isWaiting, isBroken } = column;
     const { shape, width, model, isPaper } = scene;
     const isNarrow = shape.density === "narrow";
@@ -123,7 +123,7 @@ export class ColumnHead {
     );
   }
 
-  #drawStack({ copies }: LedgerColumn, { model, shape, width }: HeadScene): void {
+  #drawStack({ copies }: LogTableColumn, { model, shape, width }: HeadScene): void {
     const isNarrow = shape.density === "narrow";
     const count = isNarrow ? 0 : model.count > mostBoxes ? 2 : model.count;
     if (this.#boxes.length !== count) {
@@ -150,7 +150,7 @@ export class ColumnHead {
   }
 }
 
-export function headLabel(column: LedgerColumn, { model, say }: HeadScene): string {
+export function headLabel(column: LogTableColumn, { model, say }: HeadScene): string {
   const { index, term, copies, command, isCommitted } = column;
   const standing = standingOf(column, say);
   if (term === null && isCommitted) return say("index {0}: replaced by a snapshot", index);
@@ -165,7 +165,7 @@ export function headLabel(column: LedgerColumn, { model, say }: HeadScene): stri
   );
 }
 
-function standingOf({ isCommitted, isWaiting, isBroken }: LedgerColumn, say: Say): string {
+function standingOf({ isCommitted, isWaiting, isBroken }: LogTableColumn, say: Say): string {
   if (isBroken) return say("a committed entry was lost");
   if (isCommitted) return say("committed");
   return isWaiting

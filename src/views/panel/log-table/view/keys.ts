@@ -1,11 +1,11 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import type { LedgerModel } from "../model.ts";
-import { placeAfter, type LedgerPlace } from "../scrolling.ts";
+import type { LogTableModel } from "../model.ts";
+import { placeAfter, type LogTablePlace } from "../scrolling.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";
 
-interface Ledger {
-  readonly model: () => LedgerModel | null;
+interface LogTable {
+  readonly model: () => LogTableModel | null;
   /** Row -1 holds the heads of the columns; place -1 is the label of a row. */
   readonly elementAt: (row: number, at: number) => SVGElement | undefined;
   readonly scrollTo: (index: LogIndex) => void;
@@ -13,20 +13,20 @@ interface Ledger {
 }
 
 /**
- * Lets the user move through the ledger and select in it with the keyboard. The Tab key stops at
- * only one part of the ledger.
+ * Lets the user move through the log table and select in it with the keyboard. The Tab key stops at
+ * only one part of the log table.
  */
-export class LedgerKeys {
+export class LogTableKeys {
   readonly #svg: SVGSVGElement;
-  readonly #ledger: Ledger;
-  #place: LedgerPlace = { row: -1, index: null };
+  readonly #logTable: LogTable;
+  #place: LogTablePlace = { row: -1, index: null };
   #stop: SVGElement | undefined;
-  /** True while the ledger has the focus, even if the focused element was removed from the picture. */
+  /** True while the log table has the focus, even if the focused element was removed from the picture. */
   #hasFocus = false;
 
-  constructor(element: SVGSVGElement, ledger: Ledger) {
+  constructor(element: SVGSVGElement, logTable: LogTable) {
     this.#svg = element;
-    this.#ledger = ledger;
+    this.#logTable = logTable;
     element.addEventListener("keydown", (event) => this.#key(event));
     element.addEventListener("click", ({ target }) => this.#choose(this.#placeOf(target)));
     element.addEventListener("focusin", ({ target }) => {
@@ -42,18 +42,18 @@ export class LedgerKeys {
     element.addEventListener("pointerover", ({ target }) => this.#inContext(this.#placeOf(target)));
   }
 
-  /** Call this after the ledger was drawn, because the window may have moved under the focus. */
+  /** Call this after the log table was drawn, because the window may have moved under the focus. */
   draw(selected: LogIndex | null): void {
-    const model = this.#ledger.model();
+    const model = this.#logTable.model();
     if (model === null) return;
     const chosen = this.#hasFocus ? null : (selected ?? model.columns.at(-1)?.index ?? null);
     const index = this.#place.index ?? chosen;
     const row = Math.max(index === null ? 0 : -1, Math.min(this.#place.row, model.rows.length - 1));
     const element = this.#elementFor({ row, index });
     if (element === undefined) {
-      // The place is outside the window until the ledger has scrolled there. Until then, the Tab
+      // The place is outside the window until the log table has scrolled there. Until then, the Tab
       // key must lead to another part.
-      if (this.#stop?.isConnected !== true) this.#stopAt(this.#ledger.elementAt(0, -1));
+      if (this.#stop?.isConnected !== true) this.#stopAt(this.#logTable.elementAt(0, -1));
       return;
     }
     if (element !== this.#stop) this.#stopAt(element);
@@ -66,15 +66,15 @@ export class LedgerKeys {
     this.#stop = element;
   }
 
-  #elementFor({ row, index }: LedgerPlace): SVGElement | undefined {
-    const model = this.#ledger.model();
+  #elementFor({ row, index }: LogTablePlace): SVGElement | undefined {
+    const model = this.#logTable.model();
     if (model === null) return undefined;
-    if (index === null) return this.#ledger.elementAt(row, -1);
-    return index < model.first ? undefined : this.#ledger.elementAt(row, index - model.first);
+    if (index === null) return this.#logTable.elementAt(row, -1);
+    return index < model.first ? undefined : this.#logTable.elementAt(row, index - model.first);
   }
 
   #key(event: KeyboardEvent): void {
-    const model = this.#ledger.model();
+    const model = this.#logTable.model();
     if (model === null || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "Enter" || event.key === " ") {
       used(event);
@@ -86,7 +86,7 @@ export class LedgerKeys {
     if (next === null) return;
     used(event);
     this.#place = next;
-    if (next.index !== null) this.#ledger.scrollTo(next.index);
+    if (next.index !== null) this.#logTable.scrollTo(next.index);
     const element = this.#elementFor(next);
     // A place that is not in the window yet gets the focus when it is drawn.
     if (element === undefined) return;
@@ -95,21 +95,21 @@ export class LedgerKeys {
     element.scrollIntoView({ block: "nearest", inline: "nearest" });
   }
 
-  #choose(place: LedgerPlace | null): void {
-    const model = this.#ledger.model();
+  #choose(place: LogTablePlace | null): void {
+    const model = this.#logTable.model();
     if (place === null || model === null) return;
-    if (place.index !== null) return this.#ledger.select({ kind: "entry", index: place.index });
+    if (place.index !== null) return this.#logTable.select({ kind: "entry", index: place.index });
     const node = model.rows[place.row]?.node.id;
-    if (node !== undefined) this.#ledger.select({ kind: "node", node });
+    if (node !== undefined) this.#logTable.select({ kind: "node", node });
   }
 
-  #placeOf(target: EventTarget | null): LedgerPlace | null {
-    const model = this.#ledger.model();
+  #placeOf(target: EventTarget | null): LogTablePlace | null {
+    const model = this.#logTable.model();
     const element = target instanceof Element ? target.closest("[tabindex]") : null;
     if (model === null || element === null) return null;
     for (let row = -1; row < model.rows.length; row++) {
       for (let at = row < 0 ? 0 : -1; at < model.columns.length; at++) {
-        if (this.#ledger.elementAt(row, at) !== element) continue;
+        if (this.#logTable.elementAt(row, at) !== element) continue;
         return { row, index: at < 0 ? null : model.first + at };
       }
     }
@@ -120,8 +120,8 @@ export class LedgerKeys {
    * VS Code's context menu asks the page what was clicked. The heads of the columns tell it
    * themselves; this tells it for the cells.
    */
-  #inContext(place: LedgerPlace | null): void {
-    const node = place === null ? undefined : this.#ledger.model()?.rows[place.row]?.node.id;
+  #inContext(place: LogTablePlace | null): void {
+    const node = place === null ? undefined : this.#logTable.model()?.rows[place.row]?.node.id;
     const about =
       place === null || place.index === null
         ? {}

@@ -1,17 +1,17 @@
-import type { LedgerModel } from "../model.ts";
-import type { LedgerShape } from "../shape.ts";
+import type { LogTableModel } from "../model.ts";
+import type { LogTableShape } from "../shape.ts";
 import type { Say } from "../../../wording/index.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { html } from "../../drawing/view/html.ts";
-import { ledgerHatch } from "./cell.ts";
+import { logTableHatch } from "./cell.ts";
 import { svg, termColour } from "../../drawing/view/svg.ts";
 
-/** Explains the signs in the ledger. */
-export class LedgerKey {
-  readonly element = html("div", "ledger-key");
+/** Explains the signs in the log table. */
+export class LogTableKey {
+  readonly element = html("div", "log-table-key");
   #drawn = "";
 
-  draw({ leader }: LedgerModel, { density }: LedgerShape, width: number, say: Say): void {
+  draw({ leader }: LogTableModel, { density }: LogTableShape, width: number, say: Say): void {
     const term = leader?.currentTerm ?? 0;
     // For a recorded program, we may not know the leader's nextIndex and matchIndex for the others.
     const hasBeliefs = leader !== null && leader.peers !== null;
@@ -42,7 +42,7 @@ function item(className: string, text: string, d: string): HTMLElement {
 
 function striped(term: number, text: string): HTMLElement {
   const box = svg("rect", { class: "cell-box", x: 0.5, y: 1.5, width: 10, height: 8.5, rx: 1 });
-  box.style.fill = hatchOf(ledgerHatch, term);
+  box.style.fill = hatchOf(logTableHatch, term);
   return entry(svg("g", { class: "cell is-uncommitted" }, box), text);
 }
 

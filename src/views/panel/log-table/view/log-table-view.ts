@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import { ledgerModel, type LedgerModel, type LedgerRow } from "../model.ts";
+import { logTableModel, type LogTableModel, type LogTableRow } from "../model.ts";
 import { columnsThatFit, commandWidths, placeColumns } from "../columns.ts";
-import { ledgerHeight, ledgerShape, type LedgerRoom } from "../shape.ts";
+import { logTableHeight, logTableShape, type LogTableRoom } from "../shape.ts";
 import { cellLabel } from "../words.ts";
 import type { Model } from "../../model.ts";
 import { nameIn } from "../../cluster/node-look.ts";
@@ -9,20 +9,20 @@ import type { Picture } from "../../protocol/protocol.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { html } from "../../drawing/view/html.ts";
-import { ledgerHatch } from "./cell.ts";
-import { LedgerFrame } from "./frame.ts";
+import { logTableHatch } from "./cell.ts";
+import { LogTableFrame } from "./frame.ts";
 import { ColumnHead } from "./head.ts";
-import { LedgerKey } from "./legend.ts";
-import { LedgerKeys } from "./keys.ts";
+import { LogTableKey } from "./legend.ts";
+import { LogTableKeys } from "./keys.ts";
 import { RowMark, type RowScene } from "./row.ts";
-import { LedgerScroll } from "./scroll.ts";
-import { LedgerTable } from "./readable-table.ts";
+import { LogTableScroll } from "./scroll.ts";
+import { LogTableTable } from "./readable-table.ts";
 import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { Surroundings, View } from "../../drawing/view/view.ts";
 
 /** How often the texts for screen readers are written again. */
 const readableMillis = 1000;
-/** In a ledger with up to this many cells, all cells are named at once after each change. */
+/** In a log table with up to this many cells, all cells are named at once after each change. */
 const mostAtOnce = 400;
 
 /** What was drawn last. Nothing is drawn again while this stays the same. */
@@ -30,24 +30,24 @@ interface Drawn {
   readonly picture: Picture;
   readonly selection: Model["selection"];
   readonly width: number;
-  readonly room: LedgerRoom;
-  readonly model: LedgerModel;
+  readonly room: LogTableRoom;
+  readonly model: LogTableModel;
   readonly scene: RowScene;
 }
 
 /** The logs as the paper draws them: a row for each node, and a column for each index. */
-export class LedgerView implements View {
-  readonly element = html("div", "ledger");
+export class LogTableView implements View {
+  readonly element = html("div", "log-table");
   readonly #svg = svg("svg", { role: "group" });
-  readonly #frame = new LedgerFrame();
+  readonly #frame = new LogTableFrame();
   readonly #heads: Pool<number, ColumnHead>;
   readonly #rows: Pool<string, RowMark>;
-  readonly #table = new LedgerTable();
-  readonly #key = new LedgerKey();
-  readonly #scroll: LedgerScroll;
-  readonly #keys: LedgerKeys;
+  readonly #table = new LogTableTable();
+  readonly #key = new LogTableKey();
+  readonly #scroll: LogTableScroll;
+  readonly #keys: LogTableKeys;
   #width = 0;
-  #room: LedgerRoom = { isNarrow: false, isLow: false };
+  #room: LogTableRoom = { isNarrow: false, isLow: false };
   #drawn: Drawn | null = null;
   #isWaiting = false;
 
@@ -55,10 +55,10 @@ export class LedgerView implements View {
     const [heads, rows] = [svg("g"), svg("g")];
     this.#heads = new Pool(heads, () => new ColumnHead());
     this.#rows = new Pool(rows, () => new RowMark());
-    this.#svg.append(hatchPatterns(ledgerHatch, 1.1), this.#frame.below, heads, rows);
+    this.#svg.append(hatchPatterns(logTableHatch, 1.1), this.#frame.below, heads, rows);
     this.#svg.append(this.#frame.above);
-    this.#scroll = new LedgerScroll(send, this.element);
-    this.#keys = new LedgerKeys(this.#svg, {
+    this.#scroll = new LogTableScroll(send, this.element);
+    this.#keys = new LogTableKeys(this.#svg, {
       model: () => this.#drawn?.model ?? null,
       elementAt: (row, at) => this.#elementAt(row, at),
       scrollTo: (index) => this.#scroll.reveal(index),
@@ -67,7 +67,7 @@ export class LedgerView implements View {
     this.element.append(this.#svg, this.#scroll.element, this.#key.element, this.#table.element);
   }
 
-  resize(width: number, room: LedgerRoom): void {
+  resize(width: number, room: LogTableRoom): void {
     this.#width = width;
     this.#room = room;
   }
@@ -86,7 +86,7 @@ export class LedgerView implements View {
   #isSame(drawn: Drawn, picture: Picture, selection: Model["selection"]): boolean {
     return (
       drawn.picture.nodes === picture.nodes &&
-      drawn.picture.ledger === picture.ledger &&
+      drawn.picture.logTable === picture.logTable &&
       drawn.selection === selection &&
       drawn.width === this.#width &&
       drawn.room === this.#room
@@ -95,8 +95,8 @@ export class LedgerView implements View {
 
   #drawAll(picture: Picture, selection: Model["selection"], say: Say): void {
     const before = this.#drawn;
-    const model = ledgerModel(picture, selection?.kind === "node" ? selection.node : null);
-    const shape = ledgerShape(picture.members.length, this.#room);
+    const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
+    const shape = logTableShape(picture.members.length, this.#room);
     const fit = columnsThatFit(shape, this.#width);
     const selected = selection?.kind === "entry" ? selection.index : null;
     const cells = model.columns.map((_, at) => model.rows.flatMap((row) => row.cells[at] ?? []));
@@ -114,11 +114,11 @@ export class LedgerView implements View {
       selected: selection?.kind === "node" ? selection.node : null,
     };
     this.#drawn = { picture, selection, width: this.#width, room: this.#room, model, scene };
-    const height = ledgerHeight(shape, model.rows.length);
+    const height = logTableHeight(shape, model.rows.length);
     set(this.#svg, {
       width: this.#width,
       height,
-      class: `ledger-picture is-${shape.density}`,
+      class: `log-table-picture is-${shape.density}`,
       "aria-label": say("Logs"),
     });
     const { source } = picture;
@@ -191,9 +191,9 @@ export class LedgerView implements View {
  */
 function committedSince(
   before: Drawn | null,
-  { first }: LedgerModel,
+  { first }: LogTableModel,
   { clock }: Picture,
-): (row: LedgerRow, at: number) => boolean {
+): (row: LogTableRow, at: number) => boolean {
   if (before === null || !clock.runs || !before.picture.clock.runs) return () => false;
   const rows = new Map(before.model.rows.map((row) => [row.key, row]));
   const moved = first - before.model.first;

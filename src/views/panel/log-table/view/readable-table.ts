@@ -1,5 +1,5 @@
 import { cellWord } from "../words.ts";
-import { isEmpty, type LedgerCell, type LedgerModel } from "../model.ts";
+import { isEmpty, type LogTableCell, type LogTableModel } from "../model.ts";
 import { roleText } from "../../cluster/node-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import type { Say } from "../../../wording/index.ts";
@@ -9,14 +9,14 @@ import { html } from "../../drawing/view/html.ts";
 const mostColumns = 30;
 
 export interface TableScene {
-  readonly model: LedgerModel;
+  readonly model: LogTableModel;
   readonly picture: Picture;
   readonly nameOf: (id: string) => string;
   readonly say: Say;
 }
 
 /** The nodes and their logs as a real table, for users who cannot see the picture. */
-export class LedgerTable {
+export class LogTableTable {
   readonly element = html("div", "visually-hidden");
   #written = "";
 
@@ -67,7 +67,7 @@ function headCell(text: string, scope: "col" | "row"): HTMLTableCellElement {
   return cell;
 }
 
-function cellText(cell: LedgerCell, say: Say): string {
+function cellText(cell: LogTableCell, say: Say): string {
   const { kind, term, command } = cell;
   if (isEmpty(cell)) return cellWord(kind, say);
   if (command === "") return say("term {0}, {1}", term, cellWord(kind, say));

@@ -1,6 +1,6 @@
-import type { LedgerColumns } from "../columns.ts";
-import type { LedgerCell, LedgerModel, LedgerRow } from "../model.ts";
-import type { LedgerShape } from "../shape.ts";
+import type { LogTableColumns } from "../columns.ts";
+import type { LogTableCell, LogTableModel, LogTableRow } from "../model.ts";
+import type { LogTableShape } from "../shape.ts";
 import { isStaleLeader, nodeLabel, roleText, timerOf } from "../../cluster/node-look.ts";
 import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
@@ -11,14 +11,14 @@ import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawi
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface RowScene {
-  readonly model: LedgerModel;
-  readonly shape: LedgerShape;
+  readonly model: LogTableModel;
+  readonly shape: LogTableShape;
   readonly picture: Picture;
-  readonly columns: LedgerColumns;
+  readonly columns: LogTableColumns;
   readonly nameOf: (id: string) => string;
   readonly say: Say;
   /** True if this change committed the entry at a place of the row. */
-  readonly isCommittedNow: (row: LedgerRow, at: number) => boolean;
+  readonly isCommittedNow: (row: LogTableRow, at: number) => boolean;
   readonly selected: string | null;
 }
 
@@ -82,12 +82,12 @@ export class RowMark {
     return this.#label;
   }
 
-  draw(row: LedgerRow, scene: RowScene): void {
+  draw(row: LogTableRow, scene: RowScene): void {
     const { shape, columns, model, isCommittedNow } = scene;
     const isLeading = row.node.id === model.leader?.id;
     const isDown = row.node.life !== "running";
     set(this.element, {
-      class: `ledger-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}`,
+      class: `log-table-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}`,
     });
     // If there is a lane below the cells, the background covers this lane, but not the lane of the
     // row above.
@@ -117,7 +117,7 @@ export class RowMark {
    * Draws what depends only on time: the bar of the timer. Only a narrow page has it, because it
    * has no ring.
    */
-  tick({ node, nodes }: LedgerRow, { shape, picture }: RowScene, time: number): void {
+  tick({ node, nodes }: LogTableRow, { shape, picture }: RowScene, time: number): void {
     const hasBar = shape.density === "narrow" && shape.row > 30 && nodes.length === 1;
     const timer = hasBar ? timerOf(node, picture, time) : null;
     show(this.#track, timer !== null);
@@ -130,7 +130,7 @@ export class RowMark {
   }
 
   /** Returns where the label ends. */
-  #drawLabel(row: LedgerRow, scene: RowScene): number {
+  #drawLabel(row: LogTableRow, scene: RowScene): number {
     const { shape, model, picture, selected } = scene;
     const { node, nodes } = row;
     const look = { role: node.role, isDown: node.life !== "running", term: node.currentTerm };
@@ -155,7 +155,7 @@ export class RowMark {
   }
 
   /** Returns where the name and the term end. */
-  #drawWords(row: LedgerRow, scene: RowScene): number {
+  #drawWords(row: LogTableRow, scene: RowScene): number {
     const { shape, say } = scene;
     const middle = shape.cell / 2;
     const isSmall = shape.cell < 17;
@@ -185,7 +185,10 @@ export class RowMark {
     return termStart + textWidth(term, `${termSize}px mono`);
   }
 
-  #drawCommit({ node, commitIndex, cells }: LedgerRow, { shape, columns, model }: RowScene): void {
+  #drawCommit(
+    { node, commitIndex, cells }: LogTableRow,
+    { shape, columns, model }: RowScene,
+  ): void {
     const at = commitIndex + 1 - model.first;
     const isShown = node.life === "running" && commitIndex > 0 && at >= 0 && at <= cells.length;
     const over = shape.cell < 20 ? 1.5 : 3;
@@ -195,7 +198,7 @@ export class RowMark {
     set(this.#commit, { d });
   }
 
-  #drawBeliefs({ nextIndex, matchIndex, cells }: LedgerRow, scene: RowScene): void {
+  #drawBeliefs({ nextIndex, matchIndex, cells }: LogTableRow, scene: RowScene): void {
     const { shape, columns, model } = scene;
     this.element.style.setProperty("--leader", termColour(model.leader?.currentTerm ?? 0));
     const placeOf = (index: number) => {
@@ -225,17 +228,17 @@ export class RowMark {
 }
 
 /** True if there is a lane below the cells for matchIndex and nextIndex. */
-function hasLane({ row, cell }: LedgerShape): boolean {
+function hasLane({ row, cell }: LogTableShape): boolean {
   return row - cell > 10;
 }
 
 interface Place {
   readonly at: number;
-  readonly cell: LedgerCell;
+  readonly cell: LogTableCell;
 }
 
 function labelTitle(
-  { node, nodes, commitIndex }: LedgerRow,
+  { node, nodes, commitIndex }: LogTableRow,
   { picture, nameOf, say }: RowScene,
 ): string {
   if (nodes.length === 1) return nodeLabel(node, picture, say);
@@ -250,20 +253,24 @@ function labelTitle(
 }
 
 /** The name of the row's node. If it would cover the entries, the short name. */
-function rowName({ node }: LedgerRow, { nameOf, model, picture }: RowScene, room: number): string {
+function rowName(
+  { node }: LogTableRow,
+  { nameOf, model, picture }: RowScene,
+  room: number,
+): string {
   const [name, font] = [nameOf(node.id), "600 12px"];
   if (model.columns.length === 0 || textWidth(name, font) <= room) return name;
   const short = shortNames(picture.members.map((member) => member.name));
   return cutToFit(short.get(name) ?? name, room, font);
 }
 
-function groupName({ node, nodes }: LedgerRow, say: Say): string {
+function groupName({ node, nodes }: LogTableRow, say: Say): string {
   return node.life === "running"
     ? say("{0} followers", nodes.length)
     : say("{0} down", nodes.length);
 }
 
-function labelTerm({ node, nodes }: LedgerRow, { shape, picture, say }: RowScene): string {
+function labelTerm({ node, nodes }: LogTableRow, { shape, picture, say }: RowScene): string {
   const lengths = nodes.map(({ lastLogIndex }) => lastLogIndex);
   const [least, most] = [Math.min(...lengths), Math.max(...lengths)];
   if (nodes.length > 1 && shape.density === "narrow") return "";
@@ -274,7 +281,7 @@ function labelTerm({ node, nodes }: LedgerRow, { shape, picture, say }: RowScene
 
 /** The second line of a label. */
 function noteOf(
-  { node, commitIndex }: LedgerRow,
+  { node, commitIndex }: LogTableRow,
   { shape, model, picture, say }: RowScene,
 ): string {
   const isNarrow = shape.density === "narrow";

@@ -1,5 +1,5 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import type { LedgerModel } from "../model.ts";
+import type { LogTableModel } from "../model.ts";
 import { firstAfter, type ScrollState } from "../scrolling.ts";
 import type { Say } from "../../../wording/index.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
@@ -7,7 +7,7 @@ import { used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
 interface ScrollScene {
-  readonly model: LedgerModel;
+  readonly model: LogTableModel;
   /** How many columns fit. */
   readonly fit: number;
   readonly left: number;
@@ -18,11 +18,11 @@ interface ScrollScene {
 const wheelStep = 30;
 
 /**
- * The part of the logs that is visible: the end, which the ledger follows, or a place to which the
+ * The part of the logs that is visible: the end, which the log table follows, or a place to which the
  * user has scrolled.
  */
-export class LedgerScroll {
-  readonly element = html("div", "ledger-scroll");
+export class LogTableScroll {
+  readonly element = html("div", "log-table-scroll");
   readonly #track = html("div", "scroll-track");
   readonly #thumb = html("div", "scroll-thumb");
   readonly #jump = html("button", "scroll-jump");
@@ -33,12 +33,12 @@ export class LedgerScroll {
   #asked = "";
   #turned = 0;
 
-  constructor(send: Send, ledger: HTMLElement) {
+  constructor(send: Send, logTable: HTMLElement) {
     this.#send = send;
     this.#track.append(this.#thumb);
     this.element.append(this.#track, this.#jump);
     this.#jump.addEventListener("click", () => this.#go(null));
-    ledger.addEventListener("wheel", (event) => this.#wheel(event, ledger), { passive: false });
+    logTable.addEventListener("wheel", (event) => this.#wheel(event, logTable), { passive: false });
     this.#track.addEventListener("pointerdown", (event) => this.#grab(event));
   }
 
@@ -87,10 +87,10 @@ export class LedgerScroll {
     this.#send({ kind: "look", first: this.#first, columns: fit });
   }
 
-  #wheel(event: WheelEvent, ledger: HTMLElement): void {
+  #wheel(event: WheelEvent, logTable: HTMLElement): void {
     const state = this.#state();
     if (state === null || event.ctrlKey || state.last <= state.fit) return;
-    const region = ledger.parentElement ?? ledger;
+    const region = logTable.parentElement ?? logTable;
     // If the rows themselves scroll, the wheel scrolls them. With Shift, it scrolls along the logs.
     const isTall = region.scrollHeight > region.clientHeight + 1;
     const isAlong = Math.abs(event.deltaX) > Math.abs(event.deltaY);

@@ -11,13 +11,13 @@ const signWidth = 12;
 /** With less room than this, a name is left out. */
 const leastName = 24;
 
-/** Shows the tests of a recording above the tape, each with its name and its verdict. */
-export class TapeChapters {
-  readonly element = svg("g", { class: "tape-chapters" });
+/** Shows the tests of a recording above the timeline, each with its name and its verdict. */
+export class TimelineChapters {
+  readonly element = svg("g", { class: "timeline-chapters" });
   readonly #chapters = new Pool<number, ChapterMark>(this.element, () => new ChapterMark());
 
   draw(scene: RunScene): void {
-    const { chapters = [], end } = scene.picture.tape;
+    const { chapters = [], end } = scene.picture.timeline;
     const placed = chapters.map((chapter, at) => {
       const to = chapter.end?.time ?? chapters[at + 1]?.from ?? end;
       return [chapter.seq, { chapter, to }] as const;
@@ -29,15 +29,15 @@ export class TapeChapters {
 class ChapterMark {
   readonly #title = svg("title");
   readonly #line = svg("path");
-  readonly #name = svg("text", { class: "tape-chapter-name" });
-  readonly #sign = svg("text", { class: "tape-chapter-sign", "text-anchor": "end" });
+  readonly #name = svg("text", { class: "timeline-chapter-name" });
+  readonly #sign = svg("text", { class: "timeline-chapter-sign", "text-anchor": "end" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
   draw({ name, from, end }: Chapter, to: number, { scale, shape, say }: RunScene): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;
-    set(this.element, { class: `tape-chapter${outcome === null ? "" : ` is-${outcome}`}` });
+    set(this.element, { class: `timeline-chapter${outcome === null ? "" : ` is-${outcome}`}` });
     set(this.#line, { d: `M${left} ${y + 9}V${y}H${right}` });
     const hasSign = outcome !== null && right - left > signWidth + 2;
     tell(this.#sign, hasSign ? (outcome === "passed" ? "✓" : "✗") : "");

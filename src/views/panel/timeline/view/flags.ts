@@ -4,22 +4,22 @@ import { timeText, type Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
 import { Pool, svg } from "../../drawing/view/svg.ts";
-import type { TapeShape } from "./shape.ts";
+import type { TimelineShape } from "./shape.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";
 
 export interface FlagsScene {
   readonly picture: Picture;
-  readonly shape: TapeShape;
+  readonly shape: TimelineShape;
   readonly scale: Scale;
   readonly say: Say;
 }
 
 /**
- * The bookmarks of the run, above the tape. They are buttons beside the picture of the tape, not in
+ * The bookmarks of the run, above the timeline. They are buttons beside the picture of the timeline, not in
  * it. That picture is a slider, and screen readers find no buttons inside a slider.
  */
-export class TapeFlags {
-  readonly element = html("div", "tape-flags");
+export class TimelineFlags {
+  readonly element = html("div", "timeline-flags");
   readonly #flags: Pool<number, Flag>;
 
   constructor({ send }: Pick<Surroundings, "send">) {
@@ -36,7 +36,7 @@ export class TapeFlags {
       this.#focusBeside(seq);
       send({ kind: "removeBookmark", seq });
     });
-    rove(this.element, ".tape-flag");
+    rove(this.element, ".timeline-flag");
   }
 
   draw({ picture, shape, scale, say }: FlagsScene): void {
@@ -48,13 +48,13 @@ export class TapeFlags {
       flag.draw(bookmark, scale.at(bookmark.time), { shape, isHere, say });
     });
     if (this.element.querySelector('[tabindex="0"]') === null) {
-      this.element.querySelector(".tape-flag")?.setAttribute("tabindex", "0");
+      this.element.querySelector(".timeline-flag")?.setAttribute("tabindex", "0");
     }
   }
 
   /** When a bookmark is removed, another one gets the keyboard focus. */
   #focusBeside(seq: number): void {
-    const all = [...this.element.querySelectorAll<HTMLElement>(".tape-flag")];
+    const all = [...this.element.querySelectorAll<HTMLElement>(".timeline-flag")];
     const at = all.findIndex((flag) => seqOf(flag) === seq);
     const next = all[at + 1] ?? all[at - 1];
     next?.setAttribute("tabindex", "0");
@@ -63,7 +63,7 @@ export class TapeFlags {
 }
 
 function seqOf(target: EventTarget | null): number | undefined {
-  const flag = target instanceof Element ? target.closest<HTMLElement>(".tape-flag") : null;
+  const flag = target instanceof Element ? target.closest<HTMLElement>(".timeline-flag") : null;
   return flag === null ? undefined : Number(flag.dataset["seq"]);
 }
 
@@ -78,8 +78,8 @@ function ribbon(): SVGSVGElement {
 
 /** One bookmark. The user's text appears while the bookmark has the pointer or the keyboard focus. */
 class Flag {
-  readonly #note = html("span", "tape-note");
-  readonly element = html("button", "tape-flag", ribbon(), this.#note);
+  readonly #note = html("span", "timeline-note");
+  readonly element = html("button", "timeline-flag", ribbon(), this.#note);
   #drawn = "";
 
   constructor() {
@@ -93,7 +93,7 @@ class Flag {
       shape,
       isHere,
       say,
-    }: { readonly shape: TapeShape; readonly isHere: boolean; readonly say: Say },
+    }: { readonly shape: TimelineShape; readonly isHere: boolean; readonly say: Say },
   ): void {
     const key = JSON.stringify([text, time, x, shape.marks, isHere, shape.width]);
     if (key === this.#drawn) return;

@@ -5,7 +5,7 @@ import { used } from "../../drawing/view/rove.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import type { Send } from "../../drawing/view/view.ts";
 
-interface Tape {
+interface Timeline {
   readonly scene: () => RunScene | null;
   readonly lanes: () => LanesScene | null;
   readonly marks: () => readonly Mark[];
@@ -35,10 +35,10 @@ type Drag =
   | { readonly kind: "none" };
 
 /** Lets the user travel with the pointer, the wheel and the keys. */
-export class TapeHandling {
+export class TimelineHandling {
   readonly #svg: SVGSVGElement;
   readonly #send: Send;
-  readonly #tape: Tape;
+  readonly #timeline: Timeline;
   #drag: Drag = { kind: "none" };
   #start = 0;
   #hasMoved = false;
@@ -48,10 +48,10 @@ export class TapeHandling {
   #waiting: ReturnType<typeof setTimeout> | undefined;
   #asked = 0;
 
-  constructor(element: SVGSVGElement, send: Send, tape: Tape) {
+  constructor(element: SVGSVGElement, send: Send, timeline: Timeline) {
     this.#svg = element;
     this.#send = send;
-    this.#tape = tape;
+    this.#timeline = timeline;
     element.addEventListener("pointerdown", (event) => this.#down(event));
     element.addEventListener("pointermove", (event) => this.#move(event));
     element.addEventListener("pointerup", (event) => this.#up(event));
@@ -77,7 +77,7 @@ export class TapeHandling {
   }
 
   #down(event: PointerEvent): void {
-    const scene = this.#tape.scene();
+    const scene = this.#timeline.scene();
     if (scene === null || event.button !== 0) return;
     const { x, y } = this.#point(event);
     this.#start = x;
@@ -88,16 +88,16 @@ export class TapeHandling {
   }
 
   #dragAt({ shape, scale, window }: RunScene, x: number, y: number): Drag {
-    const lanes = this.#tape.lanes();
+    const lanes = this.#timeline.lanes();
     if (lanes !== null && y >= shape.lanes - 6) return { kind: "seek", scale: lanes.scale };
-    const zoom = this.#tape.zoom();
+    const zoom = this.#timeline.zoom();
     const [from, to] = [scale.at(window.from), scale.at(window.to)];
     const isOnBand = y >= shape.band - 3;
     if (zoom === null || lanes === null || !isOnBand || x < from - edge || x > to + edge) {
       return { kind: "seek", scale };
     }
     // The playhead stands in front of the brush, so the pointer takes the playhead.
-    const time = this.#tape.time();
+    const time = this.#timeline.time();
     if (time !== undefined && Math.abs(x - scale.at(time)) <= edge) return { kind: "seek", scale };
     const isWide = to - from > 4 * edge;
     const side = isWide && x < from + edge ? "left" : isWide && x > to - edge ? "right" : "both";
@@ -106,7 +106,7 @@ export class TapeHandling {
 
   #move(event: PointerEvent): void {
     const drag = this.#drag;
-    const scene = this.#tape.scene();
+    const scene = this.#timeline.scene();
     const { x, y } = this.#point(event);
     if (scene === null) return;
     if (drag.kind === "none") return this.#showCursor(scene, x, y);
@@ -114,12 +114,12 @@ export class TapeHandling {
     if (!this.#hasMoved) return;
     if (drag.kind === "seek") return this.#seekTo(x);
     const by = scene.scale.timeAt(x) - scene.scale.timeAt(this.#start);
-    this.#tape.setZoom(zoomDragged(drag.zoom, drag.side, by, scene));
+    this.#timeline.setZoom(zoomDragged(drag.zoom, drag.side, by, scene));
   }
 
   #up(event: PointerEvent): void {
     const drag = this.#drag;
-    const scene = this.#tape.scene();
+    const scene = this.#timeline.scene();
     const { x, y } = this.#point(event);
     this.#drag = { kind: "none" };
     if (scene === null || this.#hasMoved) return this.#end();
@@ -134,7 +134,7 @@ export class TapeHandling {
   }
 
   #markAt({ shape }: RunScene, x: number, y: number): Mark | PrintMark | undefined {
-    return y < shape.band - 1 ? this.#tape.markNear(x) : this.#tape.printNear(x, y);
+    return y < shape.band - 1 ? this.#timeline.markNear(x) : this.#timeline.printNear(x, y);
   }
 
   #showCursor(scene: RunScene, x: number, y: number): void {
@@ -152,12 +152,12 @@ export class TapeHandling {
   }
 
   #seekTo(x: number, scale = this.#drag.kind === "seek" ? this.#drag.scale : null): void {
-    const scene = this.#tape.scene();
+    const scene = this.#timeline.scene();
     if (scale === null || scene === null) return;
-    const { tape, clock } = scene.picture;
-    const time = Math.max(tape.start, Math.min(tape.end, scale.timeAt(x)));
+    const { timeline, clock } = scene.picture;
+    const time = Math.max(timeline.start, Math.min(timeline.end, scale.timeAt(x)));
     this.#put = { time, at: performance.now(), clock };
-    this.#tape.moved();
+    this.#timeline.moved();
     this.#ask(time);
   }
 
@@ -179,9 +179,9 @@ export class TapeHandling {
   }
 
   #wheel(event: WheelEvent): void {
-    const scene = this.#tape.scene();
-    const zoom = this.#tape.zoom();
-    const lanes = this.#tape.lanes();
+    const scene = this.#timeline.scene();
+    const zoom = this.#timeline.zoom();
+    const lanes = this.#timeline.lanes();
     if (scene === null || zoom === null || lanes === null) return;
     used(event);
     const { x, y } = this.#point(event);
@@ -189,16 +189,16 @@ export class TapeHandling {
     if (isAlong) {
       const turn = event.deltaX === 0 ? event.deltaY : event.deltaX;
       const by = (turn / Math.max(1, scene.shape.right - scene.shape.left)) * zoom.length;
-      return this.#tape.setZoom(zoomedTo(zoom, zoom.to + by, scene.whole));
+      return this.#timeline.setZoom(zoomedTo(zoom, zoom.to + by, scene.whole));
     }
     const scale = y >= scene.shape.lanes - 6 ? lanes.scale : scene.scale;
-    this.#tape.setZoom(zoomedBy(zoom, Math.exp(event.deltaY / 400), scale.timeAt(x)));
+    this.#timeline.setZoom(zoomedBy(zoom, Math.exp(event.deltaY / 400), scale.timeAt(x)));
   }
 
   #key(event: KeyboardEvent): void {
-    const scene = this.#tape.scene();
+    const scene = this.#timeline.scene();
     if (scene === null || event.ctrlKey || event.metaKey || event.altKey) return;
-    const { clock, tape } = scene.picture;
+    const { clock, timeline } = scene.picture;
     switch (event.key) {
       case "ArrowRight":
       case "ArrowUp":
@@ -211,13 +211,13 @@ export class TapeHandling {
         return this.#send({ kind: "run", command: "stepBack" });
       case "PageUp":
         used(event);
-        return this.#toMark(markBeside(this.#tape.marks(), clock.seq, 1));
+        return this.#toMark(markBeside(this.#timeline.marks(), clock.seq, 1));
       case "PageDown":
         used(event);
-        return this.#toMark(markBeside(this.#tape.marks(), clock.seq, -1));
+        return this.#toMark(markBeside(this.#timeline.marks(), clock.seq, -1));
       case "Home":
         used(event);
-        return this.#send({ kind: "seekTime", time: tape.start });
+        return this.#send({ kind: "seekTime", time: timeline.start });
       case "End":
         used(event);
         return this.#send({ kind: "run", command: "goLive" });
@@ -236,8 +236,8 @@ export class TapeHandling {
   }
 
   #zoomBy(factor: number, about: number): void {
-    const zoom = this.#tape.zoom();
-    if (zoom !== null) this.#tape.setZoom(zoomedBy(zoom, factor, about));
+    const zoom = this.#timeline.zoom();
+    if (zoom !== null) this.#timeline.setZoom(zoomedBy(zoom, factor, about));
   }
 
   #point(event: MouseEvent): { readonly x: number; readonly y: number } {

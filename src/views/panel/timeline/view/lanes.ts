@@ -2,18 +2,18 @@ import { nameIn } from "../../cluster/node-look.ts";
 import { leaderIn } from "../../cluster/voting.ts";
 import { isGoingOn, type Mark, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
-import { placeOn, type Strand } from "../message-paths.ts";
+import { placeOn, type TimelineMessage } from "../message-paths.ts";
 import { lanePieces, ticksIn, type LanePiece } from "../model.ts";
 import { timeText } from "../../../wording/index.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
-import { StrandLayer, strandsOf } from "./messages.ts";
+import { MessageLayer, timelineMessagesOf } from "./messages.ts";
 import type { LanesScene } from "./scene.ts";
-import { laneY, type TapeShape } from "./shape.ts";
+import { laneY, type TimelineShape } from "./shape.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
-export const tapeHatch = "tape-hatch-";
+export const timelineHatch = "timeline-hatch-";
 
 /** The distance between the times below the lanes, in pixels. */
 const tickGap = 90;
@@ -22,20 +22,20 @@ const tickGap = 90;
  * The lanes. They show the part of the run within the brush: what each node was, and the messages
  * between them.
  */
-export class TapeLanes {
+export class TimelineLanes {
   readonly element = svg("g");
   readonly #lanes: Pool<string, Lane>;
   readonly #ticks: Pool<number, Tick>;
   readonly #rules: Pool<string, Rule>;
   readonly #crossings: Pool<number, Crossing>;
   readonly #words: Pool<string, TermWord>;
-  readonly #later = new StrandLayer("is-later");
-  readonly #sent = new StrandLayer("is-sent");
-  readonly #veil = svg("rect", { class: "tape-veil" });
-  readonly #playhead = svg("path", { class: "tape-playhead" });
-  readonly #plate = svg("rect", { class: "tape-plate", rx: 2, height: 16 });
-  readonly #now = svg("text", { class: "tape-plate-text mono", "text-anchor": "middle" });
-  #flying: readonly Strand[] = [];
+  readonly #later = new MessageLayer("is-later");
+  readonly #sent = new MessageLayer("is-sent");
+  readonly #veil = svg("rect", { class: "timeline-veil" });
+  readonly #playhead = svg("path", { class: "timeline-playhead" });
+  readonly #plate = svg("rect", { class: "timeline-plate", rx: 2, height: 16 });
+  readonly #now = svg("text", { class: "timeline-plate-text mono", "text-anchor": "middle" });
+  #flying: readonly TimelineMessage[] = [];
 
   constructor() {
     const [ticks, lanes, words, rules, crossings] = [
@@ -50,9 +50,9 @@ export class TapeLanes {
     this.#lanes = new Pool(lanes, () => new Lane());
     this.#rules = new Pool(rules, () => new Rule());
     this.#crossings = new Pool(crossings, () => new Crossing());
-    const inside = svg("g", { "clip-path": "url(#tape-clip)" });
+    const inside = svg("g", { "clip-path": "url(#timeline-clip)" });
     inside.append(this.#later.element, this.#veil, this.#sent.element);
-    const above = svg("g", { "clip-path": "url(#tape-clip)" });
+    const above = svg("g", { "clip-path": "url(#timeline-clip)" });
     above.append(words);
     this.element.append(ticks, lanes, inside, above, rules, this.#playhead, crossings);
     this.element.append(this.#plate, this.#now);
@@ -78,9 +78,9 @@ export class TapeLanes {
       const isNamed = !shape.isDense || isLeader || place % 5 === 0;
       lane.draw(node, place, isNamed ? nameOf(node.id) : "", isLeader, scene);
     });
-    this.#drawStrands(scene);
+    this.#drawMessages(scene);
     this.#words.draw(termWords(scene), (word, data) => word.draw(data));
-    const rules = picture.tape.marks.filter(({ kind, time }) => {
+    const rules = picture.timeline.marks.filter(({ kind, time }) => {
       return hasRule(kind) && time > window.from && time < window.to;
     });
     this.#rules.draw(
@@ -94,9 +94,9 @@ export class TapeLanes {
     const { left, right, lanes, lanesEnd, height } = shape;
     const isLive = picture.clock.position === "live";
     const x = Math.max(left, Math.min(right, scale.at(time)));
-    const end = isLive ? right + 1 : Math.max(x, Math.min(right, scale.at(picture.tape.end)));
+    const end = isLive ? right + 1 : Math.max(x, Math.min(right, scale.at(picture.timeline.end)));
     set(this.#veil, {
-      class: `tape-veil${isLive ? " is-unknown" : ""}`,
+      class: `timeline-veil${isLive ? " is-unknown" : ""}`,
       x,
       y: lanes - 4,
       width: Math.max(0, end - x),
@@ -113,25 +113,27 @@ export class TapeLanes {
     set(this.#plate, { x: middle - wide / 2, y: height - 19, width: wide });
     set(this.#now, { x: middle, y: height - 7 });
     for (const tick of this.#ticks.items()) tick.giveWay(middle, wide / 2);
-    const crossing = this.#flying.flatMap((strand) => {
-      const place = placeOn(strand, time);
-      return place === null ? [] : [[strand.flight.id, { strand, place }] as const];
+    const crossing = this.#flying.flatMap((message) => {
+      const place = placeOn(message, time);
+      return place === null ? [] : [[message.flight.id, { message, place }] as const];
     });
-    this.#crossings.draw(crossing, (mark, { strand, place }) => mark.draw(strand, place));
+    this.#crossings.draw(crossing, (mark, { message, place }) => mark.draw(message, place));
   }
 
-  #drawStrands(scene: LanesScene): void {
+  #drawMessages(scene: LanesScene): void {
     const { picture, shape } = scene;
     if (shape.isDense) {
       this.#flying = [];
       return;
     }
     const { time, position } = picture.clock;
-    const strands = strandsOf(scene);
-    const sent = strands.filter(({ flight }) => flight.sent <= time);
+    const messages = timelineMessagesOf(scene);
+    const sent = messages.filter(({ flight }) => flight.sent <= time);
     this.#sent.draw(sent);
-    this.#later.draw(position === "past" ? strands.filter(({ flight }) => flight.sent > time) : []);
-    this.#flying = strands.filter(({ flight }) => {
+    this.#later.draw(
+      position === "past" ? messages.filter(({ flight }) => flight.sent > time) : [],
+    );
+    this.#flying = messages.filter(({ flight }) => {
       return (flight.end?.time ?? flight.arrival ?? 0) > time - 2000;
     });
   }
@@ -143,8 +145,8 @@ export class TapeLanes {
  */
 function piecesOf(id: string, { picture, window }: LanesScene): readonly LanePiece[] {
   const isLive = picture.clock.position === "live";
-  const to = isLive ? window.to : Math.min(window.to, picture.tape.end);
-  return lanePieces(picture.tape.lanes[id] ?? [], { from: window.from, to });
+  const to = isLive ? window.to : Math.min(window.to, picture.timeline.end);
+  return lanePieces(picture.timeline.lanes[id] ?? [], { from: window.from, to });
 }
 
 function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
@@ -153,7 +155,7 @@ function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
   return picture.nodes.flatMap(({ id }, place) =>
     piecesOf(id, scene).flatMap(
       ({ what, term, isNewTerm, from, to }): readonly [string, Word][] => {
-        const isWide = scale.at(Math.min(to, picture.tape.end)) - scale.at(from) > 16;
+        const isWide = scale.at(Math.min(to, picture.timeline.end)) - scale.at(from) > 16;
         if (!isNewTerm || term === 0 || what === "down" || !isWide) return [];
         return [[`${id} ${term} ${from}`, { term, x: scale.at(from), y: laneY(shape, place) }]];
       },
@@ -165,7 +167,7 @@ function termWords(scene: LanesScene): readonly (readonly [string, Word])[] {
  * The height of a line if there are many lanes. The leader must stand out, and the other lines must
  * not touch each other.
  */
-function denseHeight(what: LanePiece["what"], { lane }: TapeShape): number {
+function denseHeight(what: LanePiece["what"], { lane }: TimelineShape): number {
   return what === "follower" ? Math.max(1, Math.min(2.4, lane - 1.6)) : Math.min(4, lane - 0.6);
 }
 
@@ -173,7 +175,7 @@ function hasRule(kind: Mark["kind"]): boolean {
   return kind === "cut" || kind === "heal" || kind === "violation";
 }
 
-function laneNameSize({ isDense }: TapeShape): number {
+function laneNameSize({ isDense }: TimelineShape): number {
   return isDense ? 9.5 : 12;
 }
 
@@ -233,7 +235,7 @@ class Piece {
     const thick = (what === "leader" || what === "candidate" ? 9 : 4) * (shape.isPaper ? 1.3 : 1);
     const high = shape.isDense ? denseHeight(what, shape) : thick;
     this.element.style.setProperty("--term", termColour(term));
-    const fill = what === "candidate" ? hatchOf(tapeHatch, term) : null;
+    const fill = what === "candidate" ? hatchOf(timelineHatch, term) : null;
     const box = { x, y: -high / 2, width, height: isDown ? 0 : high, rx: 1.5, fill };
     set(this.#line, { class: `lane-piece is-${what}${shape.isDense ? " is-dense" : ""}`, ...box });
     const hasInner = what === "leader" && !shape.isDense && width > 5;
@@ -247,8 +249,8 @@ class Piece {
 
 class Tick {
   readonly element = svg("g");
-  readonly #line = svg("path", { class: "tape-grid" });
-  readonly #text = svg("text", { class: "tape-tick mono", "text-anchor": "middle" });
+  readonly #line = svg("path", { class: "timeline-grid" });
+  readonly #text = svg("text", { class: "timeline-tick mono", "text-anchor": "middle" });
   #x = 0;
   #half = 0;
 
@@ -256,7 +258,7 @@ class Tick {
     this.element.append(this.#line, this.#text);
   }
 
-  draw(x: number, text: string, { lanes, lanesEnd, height, left, right }: TapeShape): void {
+  draw(x: number, text: string, { lanes, lanesEnd, height, left, right }: TimelineShape): void {
     this.#x = x;
     this.#half = text.length * 3.3;
     move(this.element, x, 0);
@@ -301,9 +303,9 @@ class Rule {
     this.element.append(this.#title, this.#line);
   }
 
-  draw({ kind, text }: Mark, x: number, { lanes, lanesEnd }: TapeShape): void {
+  draw({ kind, text }: Mark, x: number, { lanes, lanesEnd }: TimelineShape): void {
     move(this.element, x, 0);
-    set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}`, class: `tape-rule is-${kind}` });
+    set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}`, class: `timeline-rule is-${kind}` });
     tell(this.#title, text);
   }
 }
@@ -315,8 +317,11 @@ class Rule {
 class Crossing {
   readonly element = svg("circle", { r: 3.2 });
 
-  draw({ flight, look }: Strand, { x, y }: { readonly x: number; readonly y: number }): void {
-    set(this.element, { class: `tape-crossing${look === "reply" ? " is-reply" : ""}` });
+  draw(
+    { flight, look }: TimelineMessage,
+    { x, y }: { readonly x: number; readonly y: number },
+  ): void {
+    set(this.element, { class: `timeline-crossing${look === "reply" ? " is-reply" : ""}` });
     this.element.style.setProperty("--term", termColour(flight.term));
     move(this.element, x, y);
   }

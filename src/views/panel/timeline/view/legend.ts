@@ -11,23 +11,24 @@ import type { View } from "../../drawing/view/view.ts";
 type Meaning = readonly [sign: { readonly className: string; readonly d: string }, text: string];
 
 /** Explains the kinds of marks that the timeline has. */
-export class TapeKey implements View {
-  readonly element = html("div", "tape-key");
-  #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["tape"], "marks">) | null = null;
+export class TimelineKey implements View {
+  readonly element = html("div", "timeline-key");
+  #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["timeline"], "marks">) | null = null;
 
   draw({ picture, strings }: Model): void {
     if (picture === null) return;
-    const { runs, tape, printMarks } = picture;
+    const { runs, timeline, printMarks } = picture;
     const drawn = this.#drawn;
-    if (tape.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks)
+    if (timeline.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks)
       return;
-    this.#drawn = { marks: tape.marks, runs, printMarks };
+    this.#drawn = { marks: timeline.marks, runs, printMarks };
     const say = sayIn(strings);
-    const kinds = new Set([...tape.marks, ...branchMarks(runs, say)].map(({ kind }) => kind));
+    const kinds = new Set([...timeline.marks, ...branchMarks(runs, say)].map(({ kind }) => kind));
     const shown = meanings(say)
       .filter(([kind]) => kinds.has(kind))
       .map(([kind, text]): Meaning => [markSign(kind), text]);
-    if (printMarks !== null) shown.push([{ className: "tape-print", d: printSign }, say("print")]);
+    if (printMarks !== null)
+      shown.push([{ className: "timeline-print", d: printSign }, say("print")]);
     if (shown.map(([, text]) => text).join("") === this.element.textContent) return;
     this.element.replaceChildren(...shown.map(item));
   }

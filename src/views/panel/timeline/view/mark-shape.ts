@@ -27,5 +27,5 @@ const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
 /** The path of a mark's sign, and the class names for the group around that path. */
 export function markSign(kind: MarkKind): { readonly className: string; readonly d: string } {
   const { d, isFilled } = markShapes[kind];
-  return { className: `tape-mark is-${kind}${isFilled ? " is-filled" : ""}`, d };
+  return { className: `timeline-mark is-${kind}${isFilled ? " is-filled" : ""}`, d };
 }

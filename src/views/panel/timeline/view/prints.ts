@@ -18,9 +18,9 @@ interface Placed {
 }
 
 /** The prints on the timeline: below the whole run, and below the lane of each node. */
-export class TapePrints {
+export class TimelinePrints {
   readonly element = svg("g");
-  readonly #inRun = svg("path", { class: "tape-print" });
+  readonly #inRun = svg("path", { class: "timeline-print" });
   readonly #signs: Pool<number, Sign>;
   readonly #send: Send;
   #placed: readonly Placed[] = [];
@@ -74,7 +74,7 @@ function placed({ inLanes }: PrintMarks, { picture, shape, window, scale }: Lane
 }
 
 class Sign {
-  readonly element = svg("g", { class: "tape-print" });
+  readonly element = svg("g", { class: "timeline-print" });
   readonly #title = svg("title");
 
   constructor() {

@@ -2,12 +2,12 @@ import type { Millis } from "../../../../raft/index.ts";
 import type { Say } from "../../../wording/index.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import type { Scale, Span } from "../model.ts";
-import type { TapeShape } from "./shape.ts";
+import type { TimelineShape } from "./shape.ts";
 
 /** All that is needed to draw the whole run. */
 export interface RunScene {
   readonly picture: Picture;
-  readonly shape: TapeShape;
+  readonly shape: TimelineShape;
   readonly whole: Span;
   readonly window: Span;
   readonly scale: Scale;
@@ -17,7 +17,7 @@ export interface RunScene {
 /** All that is needed to draw the part of the run within the brush. */
 export interface LanesScene {
   readonly picture: Picture;
-  readonly shape: TapeShape;
+  readonly shape: TimelineShape;
   readonly window: Span;
   readonly scale: Scale;
   /** The times to write below the lanes. If they are left out, round times are written. */

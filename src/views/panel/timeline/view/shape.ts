@@ -1,13 +1,13 @@
 import type { Picture } from "../../protocol/protocol.ts";
 
-/** Where the parts of the tape stand, in pixels. */
-export interface TapeShape {
+/** Where the parts of the timeline stand, in pixels. */
+export interface TimelineShape {
   readonly isNarrow: boolean;
   readonly left: number;
   readonly right: number;
   readonly width: number;
   readonly height: number;
-  /** The height at which the lines above the tests stand. It is used only if the tape has tests. */
+  /** The height at which the lines above the tests stand. It is used only if the timeline has tests. */
   readonly chapters: number;
   /** The height at which the signs above the terms stand. */
   readonly marks: number;
@@ -19,28 +19,28 @@ export interface TapeShape {
   readonly lanesEnd: number;
   /** The lanes are so low that there is room only for lines, not for texts or messages. */
   readonly isDense: boolean;
-  /** The tape is drawn for a picture file, which has room for a text about each piece of a lane. */
+  /** The timeline is drawn for a picture file, which has room for a text about each piece of a lane. */
   readonly isPaper?: boolean;
 }
 
 const mostTallLanes = 9;
 const chapterHeight = 16;
 
-/** What decides how much room the tape needs. */
-export interface TapeLoad {
+/** What decides how much room the timeline needs. */
+export interface TimelineLoad {
   readonly nodes: number;
   readonly hasChapters?: boolean;
 }
 
-export function loadOf({ members, tape }: Pick<Picture, "members" | "tape">): TapeLoad {
-  return { nodes: members.length, hasChapters: (tape.chapters ?? []).length > 0 };
+export function loadOf({ members, timeline }: Pick<Picture, "members" | "timeline">): TimelineLoad {
+  return { nodes: members.length, hasChapters: (timeline.chapters ?? []).length > 0 };
 }
 
-export function tapeShape(
-  { nodes, hasChapters = false }: TapeLoad,
+export function timelineShape(
+  { nodes, hasChapters = false }: TimelineLoad,
   width: number,
   isNarrow: boolean,
-): TapeShape {
+): TimelineShape {
   const top = hasChapters ? chapterHeight : 0;
   const isDense = nodes > mostTallLanes;
   const lane = isDense ? Math.max(3, 110 / nodes) : 22;
@@ -66,6 +66,6 @@ export function tapeShape(
 }
 
 /** The middle of a lane. */
-export function laneY({ lanes, lane }: TapeShape, place: number): number {
+export function laneY({ lanes, lane }: TimelineShape, place: number): number {
   return lanes + (place + 0.5) * lane;
 }

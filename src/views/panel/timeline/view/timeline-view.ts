@@ -15,17 +15,17 @@ import { sayIn, type Say } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { set, svg } from "../../drawing/view/svg.ts";
-import { TapeFlags } from "./flags.ts";
-import { TapeHandling } from "./handling.ts";
-import { tapeHatch, TapeLanes } from "./lanes.ts";
-import { TapePrints } from "./prints.ts";
-import { TapeRun } from "./whole-run.ts";
+import { TimelineFlags } from "./flags.ts";
+import { TimelineHandling } from "./handling.ts";
+import { timelineHatch, TimelineLanes } from "./lanes.ts";
+import { TimelinePrints } from "./prints.ts";
+import { TimelineRun } from "./whole-run.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
-import { loadOf, tapeShape, type TapeShape } from "./shape.ts";
+import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
 import type { Surroundings, View } from "../../drawing/view/view.ts";
 
 /**
- * While time goes on by itself, the whole tape is drawn at this interval of real time. Only the
+ * While time goes on by itself, the whole timeline is drawn at this interval of real time. Only the
  * playhead moves more often.
  */
 const redrawMillis = 100;
@@ -40,17 +40,17 @@ interface Drawn {
   readonly lanes: LanesScene | null;
 }
 
-/** The run as a tape. It shows what happened when, and lets the user travel there. */
-export class TapeView implements View {
-  readonly element = html("div", "tape");
-  readonly #svg = svg("svg", { role: "slider", tabindex: 0, class: "tape-picture" });
+/** The run as a timeline. It shows what happened when, and lets the user travel there. */
+export class TimelineView implements View {
+  readonly element = html("div", "timeline");
+  readonly #svg = svg("svg", { role: "slider", tabindex: 0, class: "timeline-picture" });
   readonly #clip = svg("rect", { y: 0 });
-  readonly #run = new TapeRun();
-  readonly #lanes = new TapeLanes();
-  readonly #live = html("button", "tape-live");
-  readonly #prints: TapePrints;
-  readonly #flags: TapeFlags;
-  readonly #handling: TapeHandling;
+  readonly #run = new TimelineRun();
+  readonly #lanes = new TimelineLanes();
+  readonly #live = html("button", "timeline-live");
+  readonly #prints: TimelinePrints;
+  readonly #flags: TimelineFlags;
+  readonly #handling: TimelineHandling;
   #width = 0;
   #isNarrow = false;
   #zoom: Zoom | null = null;
@@ -59,14 +59,14 @@ export class TapeView implements View {
   #clock: Pick<ClockPicture, "position" | "time"> | null = null;
 
   constructor({ send }: Surroundings) {
-    const clip = svg("clipPath", { id: "tape-clip" }, this.#clip);
-    this.#svg.append(hatchPatterns(tapeHatch, 2.4), svg("defs", {}, clip));
-    this.#prints = new TapePrints(send);
+    const clip = svg("clipPath", { id: "timeline-clip" }, this.#clip);
+    this.#svg.append(hatchPatterns(timelineHatch, 2.4), svg("defs", {}, clip));
+    this.#prints = new TimelinePrints(send);
     this.#svg.append(this.#run.element, this.#prints.element, this.#lanes.element);
-    this.#flags = new TapeFlags({ send });
+    this.#flags = new TimelineFlags({ send });
     this.element.append(this.#svg, this.#flags.element, this.#live);
     this.#live.addEventListener("click", () => send({ kind: "run", command: "goLive" }));
-    this.#handling = new TapeHandling(this.#svg, send, {
+    this.#handling = new TimelineHandling(this.#svg, send, {
       scene: () => this.#drawn?.run ?? null,
       lanes: () => this.#drawn?.lanes ?? null,
       marks: () => this.#run.marks,
@@ -97,7 +97,7 @@ export class TapeView implements View {
     if (picture === null || this.#width <= 0) return;
     this.#last = { model, time };
     const shown = this.#handling.timeAt(picture) ?? time;
-    const whole = wholeSpan(picture.tape, picture);
+    const whole = wholeSpan(picture.timeline, picture);
     const old = this.#zoom ?? firstZoom(picture.timing.heartbeatMillis);
     const clock = { position: picture.clock.position, time: shown };
     const before = this.#clock === null ? old : zoomReleased(old, this.#clock, clock);
@@ -130,8 +130,8 @@ export class TapeView implements View {
     if (drawn === null || drawn.zoom !== zoom) return true;
     if (drawn.width !== this.#width || drawn.isNarrow !== this.#isNarrow) return true;
     const isSame =
-      drawn.picture.tape === picture.tape &&
-      drawn.picture.strands === picture.strands &&
+      drawn.picture.timeline === picture.timeline &&
+      drawn.picture.messages === picture.messages &&
       drawn.picture.printMarks === picture.printMarks &&
       drawn.picture.nodes === picture.nodes &&
       drawn.picture.bookmarks === picture.bookmarks &&
@@ -143,7 +143,7 @@ export class TapeView implements View {
 
   #drawAll(picture: Picture, zoom: Zoom, whole: Span, say: Say): void {
     const [width, isNarrow] = [this.#width, this.#isNarrow];
-    const shape = tapeShape(loadOf(picture), width, isNarrow);
+    const shape = timelineShape(loadOf(picture), width, isNarrow);
     const { left, right, height } = shape;
     const window = spanOf(zoom);
     const run: RunScene = {
@@ -173,7 +173,7 @@ export class TapeView implements View {
     this.#drawLive(picture, shape, say);
   }
 
-  #drawLive({ clock, source }: Picture, { isNarrow }: TapeShape, say: Say): void {
+  #drawLive({ clock, source }: Picture, { isNarrow }: TimelineShape, say: Say): void {
     // On a narrow page, the sentence above has the same button.
     this.#live.hidden = clock.position === "live" || isNarrow || !isGoingOn(source);
     if (this.#live.childElementCount > 0) return;
@@ -182,12 +182,15 @@ export class TapeView implements View {
 
   /** Tells screen readers where the playhead is. While time goes on, it does so once a second. */
   #tell(picture: Picture, time: number): void {
-    const { tape, clock } = picture;
+    const { timeline, clock } = picture;
     const shown = Math.round(clock.runs ? Math.floor(time / 1000) * 1000 : time);
     const key = `${shown} ${clock.seq && !clock.runs ? clock.seq : 0} ${clock.position}`;
     if (key === this.#told) return;
     this.#told = key;
-    const [least, most] = [Math.round(tape.start), Math.round(Math.max(tape.end, clock.end))];
+    const [least, most] = [
+      Math.round(timeline.start),
+      Math.round(Math.max(timeline.end, clock.end)),
+    ];
     set(this.#svg, {
       "aria-valuemin": least,
       "aria-valuemax": most,

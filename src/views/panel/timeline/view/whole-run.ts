@@ -4,39 +4,39 @@ import { termBands, type TermBand } from "../model.ts";
 import { timeText } from "../../../wording/index.ts";
 import { markSign } from "./mark-shape.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
-import { TapeChapters } from "./chapters.ts";
+import { TimelineChapters } from "./chapters.ts";
 import type { RunScene } from "./scene.ts";
-import type { TapeShape } from "./shape.ts";
+import type { TimelineShape } from "./shape.ts";
 import { textSize } from "../../drawing/view/text-size.ts";
 
 /** The least distance between two marks, in pixels. */
 const markGap = 13;
 
 /**
- * The upper tape. It shows the whole run: its terms, what happened, and which part of it the lanes
+ * The upper timeline. It shows the whole run: its terms, what happened, and which part of it the lanes
  * show.
  */
-export class TapeRun {
+export class TimelineRun {
   readonly element = svg("g");
-  readonly #caption = svg("text", { class: "tape-caption", "text-anchor": "end" });
+  readonly #caption = svg("text", { class: "timeline-caption", "text-anchor": "end" });
   /** The time at which the kept part of the run begins, if earlier events were dropped. */
-  readonly #start = svg("text", { class: "tape-caption mono" });
+  readonly #start = svg("text", { class: "timeline-caption mono" });
   readonly #forgotten = svg("title");
   readonly #beginning = svg("g", {}, this.#forgotten, this.#start);
-  readonly #track = svg("rect", { class: "tape-track", rx: 1.5 });
+  readonly #track = svg("rect", { class: "timeline-track", rx: 1.5 });
   readonly #bands: Pool<string, BandMark>;
   readonly #marks: Pool<string, MarkSign>;
-  readonly #chapters = new TapeChapters();
-  readonly #veil = svg("rect", { class: "tape-veil" });
-  readonly #brush = svg("rect", { class: "tape-brush", rx: 2 });
-  readonly #funnel = svg("path", { class: "tape-funnel" });
-  readonly #playhead = svg("path", { class: "tape-playhead" });
-  readonly #knob = svg("circle", { class: "tape-knob", r: 4 });
+  readonly #chapters = new TimelineChapters();
+  readonly #veil = svg("rect", { class: "timeline-veil" });
+  readonly #brush = svg("rect", { class: "timeline-brush", rx: 2 });
+  readonly #funnel = svg("path", { class: "timeline-funnel" });
+  readonly #playhead = svg("path", { class: "timeline-playhead" });
+  readonly #knob = svg("circle", { class: "timeline-knob", r: 4 });
   readonly #ends = [
-    svg("text", { class: "tape-tick mono" }),
-    svg("text", { class: "tape-tick mono", "text-anchor": "end" }),
+    svg("text", { class: "timeline-tick mono" }),
+    svg("text", { class: "timeline-tick mono", "text-anchor": "end" }),
   ] as const;
-  readonly #now = svg("text", { class: "tape-now mono", "text-anchor": "middle" });
+  readonly #now = svg("text", { class: "timeline-now mono", "text-anchor": "middle" });
   #endText = "";
   #shown: readonly PlacedMark[] = [];
   #thinnedFrom: Pick<Picture, "runs"> & { readonly marks: readonly Mark[]; readonly key: string } =
@@ -82,8 +82,8 @@ export class TapeRun {
     this.#chapters.draw(scene);
     // While the run is live, the newest term goes beyond its end, where the veil hides it.
     const isLive = picture.clock.position === "live";
-    const end = isLive ? whole.to : Math.min(whole.to, picture.tape.end);
-    const all = termBands(picture.tape.terms, { from: whole.from, to: end });
+    const end = isLive ? whole.to : Math.min(whole.to, picture.timeline.end);
+    const all = termBands(picture.timeline.terms, { from: whole.from, to: end });
     // Each test of a recording starts again at term 0, so a term alone is not a unique key.
     const bands = all.map((each) => [`${each.term} ${each.from}`, each] as const);
     set(this.#track, { x: left, y: band, width: right - left, height: bandHeight });
@@ -108,7 +108,7 @@ export class TapeRun {
   }
 
   #drawForgotten({ picture, shape, say }: RunScene): void {
-    const { start, forgotten } = picture.tape;
+    const { start, forgotten } = picture.timeline;
     show(this.#beginning, forgotten > 0);
     if (forgotten === 0) return;
     tell(this.#start, `…${timeText(start, 1000)}`);
@@ -126,8 +126,8 @@ export class TapeRun {
    */
   #thin({ picture, shape, scale, whole, say }: RunScene): void {
     const { left, right } = shape;
-    const { runs, tape } = picture;
-    const { marks } = tape;
+    const { runs, timeline } = picture;
+    const { marks } = timeline;
     const bookmarks = picture.bookmarks.map(({ time }) => time);
     const key = `${whole.from} ${whole.to} ${left} ${right} ${bookmarks.join(" ")}`;
     const before = this.#thinnedFrom;
@@ -144,9 +144,9 @@ export class TapeRun {
     // If the panel is live, the future is unknown, so the veil hides it. In the past, the veil only
     // makes it paler.
     const isLive = picture.clock.position === "live";
-    const end = isLive ? right + 1 : clamp(scale.at(picture.tape.end), shape);
+    const end = isLive ? right + 1 : clamp(scale.at(picture.timeline.end), shape);
     set(this.#veil, {
-      class: `tape-veil${isLive ? " is-unknown" : ""}`,
+      class: `timeline-veil${isLive ? " is-unknown" : ""}`,
       x,
       y: band - 1,
       width: Math.max(0, end - x),
@@ -167,28 +167,28 @@ export class TapeRun {
 
   #drawEnds({ picture, shape, whole }: RunScene): void {
     const [start, end] = this.#ends;
-    show(start, shape.isNarrow && picture.tape.forgotten === 0);
+    show(start, shape.isNarrow && picture.timeline.forgotten === 0);
     show(end, shape.isNarrow);
     if (!shape.isNarrow) return;
     const exactness = (whole.to - whole.from) / 10;
     tell(start, timeText(whole.from, exactness));
     set(start, { x: shape.left, y: shape.height - 3 });
-    const last = isGoingOn(picture.source) ? whole.to : picture.tape.end;
+    const last = isGoingOn(picture.source) ? whole.to : picture.timeline.end;
     this.#endText = timeText(last, exactness);
     tell(end, this.#endText);
     set(end, { x: shape.right, y: shape.height - 3 });
   }
 }
 
-function clamp(x: number, { left, right }: TapeShape): number {
+function clamp(x: number, { left, right }: TimelineShape): number {
   return Math.max(left, Math.min(right, x));
 }
 
-/** A term on the tape, with its number. */
+/** A term on the timeline, with its number. */
 class BandMark {
   readonly element = svg("g");
-  readonly #box = svg("rect", { class: "tape-band", rx: 1.5 });
-  readonly #text = svg("text", { class: "tape-term mono" });
+  readonly #box = svg("rect", { class: "timeline-band", rx: 1.5 });
+  readonly #text = svg("text", { class: "timeline-term mono" });
 
   constructor() {
     this.element.append(this.#box, this.#text);
@@ -199,7 +199,7 @@ class BandMark {
     const width = Math.max(0.5, scale.at(to) - x - 1.5);
     this.element.style.setProperty("--term", termColour(term));
     set(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
-    const room = scale.at(Math.min(to, picture.tape.end)) - x;
+    const room = scale.at(Math.min(to, picture.timeline.end)) - x;
     const long = say("term {0}", term);
     const text = room > long.length * 6.4 + 10 ? long : `t${term}`;
     tell(this.#text, room > text.length * 6.4 + 8 ? text : "");
@@ -207,7 +207,7 @@ class BandMark {
   }
 }
 
-/** An event, as a sign above the tape. */
+/** An event, as a sign above the timeline. */
 class MarkSign {
   readonly element = svg("g");
   readonly #area = svg("rect", { class: "head-area", x: -7, y: -8, width: 14, height: 16 });
@@ -219,7 +219,7 @@ class MarkSign {
     this.element.append(this.#title, this.#area, this.#shape);
   }
 
-  draw(mark: Mark, x: number, shape: TapeShape): void {
+  draw(mark: Mark, x: number, shape: TimelineShape): void {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;

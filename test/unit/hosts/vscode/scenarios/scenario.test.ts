@@ -212,7 +212,7 @@ longTest(
 
 test("the panel is told what a lesson is called, what it shows and which rule is left out", async () => {
   const { told } = await played(lesson);
-  const { source, members, findings, tape } = told();
+  const { source, members, findings, timeline } = told();
   assert.deepEqual(source, {
     ...watchedSource,
     about: {
@@ -236,7 +236,7 @@ test("the panel is told what a lesson is called, what it shows and which rule is
     ["n1 node1", "n2 node2", "n3 node3"],
   );
   assert(findings.some(({ check }) => check === "leader-completeness"));
-  const marks = tape.marks.filter(({ kind }) => kind === "violation");
+  const marks = timeline.marks.filter(({ kind }) => kind === "violation");
   assert.equal(marks.length, findings.length);
 });
 

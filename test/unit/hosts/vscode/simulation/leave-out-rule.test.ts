@@ -100,7 +100,7 @@ class Student {
   }
 
   /** Isolates the leader, and submits x=1 to it. */
-  strandEntry(): NodeId {
+  messageEntry(): NodeId {
     const old = this.leader();
     this.isolate(old);
     this.submit(1, old);
@@ -152,7 +152,7 @@ const moves: { readonly [Id in RuleId]?: (student: Student) => void } = {
     assert(student.broken.includes("committed-stays"));
   },
   "previous-entry-matches"(student) {
-    const first = student.strandEntry();
+    const first = student.messageEntry();
     const second = student.leader(first);
     student.act({ kind: "crash", node: second });
     student.leader(first, second);
@@ -161,14 +161,14 @@ const moves: { readonly [Id in RuleId]?: (student: Student) => void } = {
     assert(student.broken.includes("log-matching"));
   },
   "conflicts-are-replaced"(student) {
-    const old = student.strandEntry();
+    const old = student.messageEntry();
     student.leader(old);
     student.heal();
     assert.deepEqual(student.appliers, [old]);
     assert(student.broken.includes("state-machine-safety"));
   },
   "majority-commits"(student) {
-    const old = student.strandEntry();
+    const old = student.messageEntry();
     assert.deepEqual(student.appliers, [old]);
     student.leader(old);
     student.heal();

@@ -154,7 +154,7 @@ test("at a stop the space bar plays to the next one, and its text is told there"
   assert.equal(tour.picture()?.title, stops[1]?.title);
 });
 
-test("who went elsewhere by the tape is played from the stop where the tour stands", () => {
+test("who went elsewhere by the timeline is played from the stop where the tour stands", () => {
   const { session, tour, arrive } = started();
   session.seek(400);
   tour.next();

@@ -169,7 +169,7 @@ test("a leader whose GetState or Start denies that it leads is named", () => {
 });
 
 /** Nodes 0 and 1 depose each other in turn. `story` is what each leader does after it has won. */
-function reigns(
+function leaderships(
   length: number,
   story: (time: number, link: readonly [number, number], term: number) => Story,
 ): Story {
@@ -190,15 +190,15 @@ function heartbeats(interval: number, duration: number, reply = yes) {
 test("leaders that send one heartbeat only, or send too rarely, are named", () => {
   const said = (story: Story) => saidBy("leader-sends-heartbeats", noAgreement, 5000, story);
   assert.match(
-    said(reigns(400, heartbeats(100, 1))),
+    said(leaderships(400, heartbeats(100, 1))),
     /^0: node 0 leads term 1, but sends nothing to node 1 for 394 ms, .* must repeat its heartbeat/,
   );
-  assert.match(said(reigns(600, heartbeats(350, 400))), /heartbeats come every 350 ms/);
-  assert.equal(said(reigns(460, heartbeats(100, 450))), "");
+  assert.match(said(leaderships(600, heartbeats(350, 400))), /heartbeats come every 350 ms/);
+  assert.equal(said(leaderships(460, heartbeats(100, 450))), "");
 });
 
 test("leaders that wait for a node that is cut off are named", () => {
-  const story = reigns(400, (time, link, term) => [
+  const story = leaderships(400, (time, link, term) => [
     ...exchange(time, link, append(term), yes),
     ...exchange(time, [link[0], 2], append(term), null),
   ]);
@@ -212,15 +212,15 @@ test("followers that start elections between two heartbeats are named", () => {
   const said = (story: Story) =>
     saidBy("heartbeat-resets-timer", "term changed too often", 5000, story);
   assert.match(
-    said(reigns(460, heartbeats(100, 450))),
+    said(leaderships(460, heartbeats(100, 450))),
     /^1: node 1 starts an election only 54 ms after AppendEntries of its leader, node 0, has arrived/,
   );
-  assert.match(said(reigns(460, heartbeats(100, 450, no))), /even if the logs do not match$/);
-  assert.equal(said(reigns(800, heartbeats(100, 450))), "");
+  assert.match(said(leaderships(460, heartbeats(100, 450, no))), /even if the logs do not match$/);
+  assert.equal(said(leaderships(800, heartbeats(100, 450))), "");
 });
 
 test("a leader whose heartbeats the network loses is not blamed", () => {
-  const story = reigns(600, (time, link, term) => [
+  const story = leaderships(600, (time, link, term) => [
     ...heartbeats(100, 150)(time, link, term),
     ...every(100, time + 200, time + 590, (each) => exchange(each, link, append(term), null)),
   ]);

@@ -109,7 +109,7 @@ const comparesLengths = `func (n *Node) Vote(in *Ballot, out *Answer) {
 	out.Granted = in.LastLogTerm >= term && in.LastLogIndex >= last
 }`;
 
-test("a slip in the source gives a finding its line, and is called a guess", () => {
+test("a mistake in the source gives a finding its line, and is called a guess", () => {
   const { begin, reply, find, end, list } = recording(comparesLengths);
   begin(0, "TestFailed");
   find(reply(10, "n1"), "up-to-date-log-gets-vote");
@@ -119,7 +119,7 @@ test("a slip in the source gives a finding its line, and is called a guess", () 
   assert.deepEqual([places[0]?.line, places[0]?.precision], [2, "probable"]);
 });
 
-test("without a finding, a slip is the likely cause only if it fits the tester's complaint", () => {
+test("without a finding, a mistake is the likely cause only if it fits the tester's complaint", () => {
   const [fitting, other] = ["expected one leader, got none", "too many RPCs"].map((complaint) => {
     const { begin, end, list } = recording(comparesLengths, complaint);
     begin(0, "TestFailed");
@@ -144,7 +144,7 @@ const countsLate = `func (n *Node) push(to int) {
 	}
 }`;
 
-/** The text of a finding that two nodes apply different commands, in a program with that slip. */
+/** The text of a finding that two nodes apply different commands, in a program with that mistake. */
 function divergence({ hasSuccess = true, hasCause = false }): string {
   const { take, begin, reply, find } = recording(countsLate);
   begin(0, "TestFailed");

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { book } from "../../../../../src/rules/index.ts";
 import type { Symptom } from "../../../../../src/sources/go-tests/diagnosis/mistake.ts";
-import { Slips } from "../../../../../src/sources/go-tests/diagnosis/mistakes.ts";
+import { Mistakes } from "../../../../../src/sources/go-tests/diagnosis/mistakes.ts";
 import {
   readStudentCode,
   StudentCode,
@@ -11,8 +11,8 @@ import {
 
 const everything = new Set(["restart", "snapshot", "success"] as const);
 
-function slipsOf(source: string): Slips {
-  return new Slips(new StudentCode(new Map([["raft.go", `package raft\n${source}`]])));
+function mistakesOf(source: string): Mistakes {
+  return new Mistakes(new StudentCode(new Map([["raft.go", `package raft\n${source}`]])));
 }
 
 const saving = `func (n *Raft) persist() {
@@ -379,7 +379,7 @@ for (const [symptom, words, source] of cases) {
   test(`"${words}" is said of the wrong code, and nothing of the right code`, () => {
     const [wrong, right] = ["$1", "$2"].map((side) => {
       const text = source.replaceAll(/«([^«¦]*)¦([^«»]*)»/g, side);
-      return slipsOf(text).behind([symptom], everything);
+      return mistakesOf(text).behind([symptom], everything);
     });
     assert(wrong?.text.includes(words), wrong?.text ?? "nothing is found");
     assert.match(wrong?.statements[0]?.line.text ?? "", /\/\/ here$/);
@@ -387,23 +387,26 @@ for (const [symptom, words, source] of cases) {
   });
 }
 
-test("a slip is not mentioned without its symptom, or before it can do harm", () => {
-  const slips = slipsOf(`${saving}func (n *Raft) stand() {\n\tn.currentTerm++\n}`);
-  assert.match(slips.behind(["vote-is-saved"], everything)?.text ?? "", /^stand \(raft\.go:12\) /);
-  assert.equal(slips.behind(["no-deadlock"], everything), undefined);
-  assert.equal(slips.behind(["vote-is-saved"], new Set()), undefined);
+test("a mistake is not mentioned without its symptom, or before it can do harm", () => {
+  const mistakes = mistakesOf(`${saving}func (n *Raft) stand() {\n\tn.currentTerm++\n}`);
+  assert.match(
+    mistakes.behind(["vote-is-saved"], everything)?.text ?? "",
+    /^stand \(raft\.go:12\) /,
+  );
+  assert.equal(mistakes.behind(["no-deadlock"], everything), undefined);
+  assert.equal(mistakes.behind(["vote-is-saved"], new Set()), undefined);
 });
 
-test("the stand-in lab has no slip", async () => {
+test("the stand-in lab has no mistake", async () => {
   const folder = join(import.meta.dirname, "../../../../recorder/lab/raft");
   const code = await readStudentCode([folder], folder);
   assert.notEqual(code.functions.length, 0);
   const rules = Object.keys(book).filter((id): id is keyof typeof book => id in book);
-  assert.equal(new Slips(code).behind(rules, everything)?.text, undefined);
+  assert.equal(new Mistakes(code).behind(rules, everything)?.text, undefined);
 });
 
-test("code that only looks like a slip is left alone", () => {
-  const slips = slipsOf(`func (n *Raft) Push(in *Batch, out *Ack) {
+test("code that only looks like a mistake is left alone", () => {
+  const mistakes = mistakesOf(`func (n *Raft) Push(in *Batch, out *Ack) {
 	if in.PrevLogIndex < n.base {
 		n.followCommit(in.LeaderCommit)
 	} else if n.termAt(in.PrevLogIndex) != in.PrevLogTerm {
@@ -418,5 +421,5 @@ func (n *Raft) apply() {
 	message, upTo := n.nextMessage()
 	n.lastApplied = upTo
 }`);
-  assert.equal(slips.behind(["lowIndex", "highIndex"], everything)?.text, undefined);
+  assert.equal(mistakes.behind(["lowIndex", "highIndex"], everything)?.text, undefined);
 });

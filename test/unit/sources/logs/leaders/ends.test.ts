@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { leadershipsIn } from "../../../../../src/sources/logs/index.ts";
+import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 
 // Tests what is said about the end of a log: of its last leader, of its run, and of its tests.
@@ -9,8 +9,8 @@ const viewOf = (lines: readonly string[]) => lab({ "out.log": `${lines.join("\n"
 
 /** For each run, how its leaderships end. */
 function endsIn(...lines: readonly string[]): readonly string[] {
-  return leadershipsIn(viewOf(lines).labLogs).map(({ reigns }) => {
-    return reigns.map(({ end }) => end.kind).join(" ");
+  return leaderHistoriesIn(viewOf(lines).labLogs).map(({ leaderships }) => {
+    return leaderships.map(({ end }) => end.kind).join(" ");
   });
 }
 

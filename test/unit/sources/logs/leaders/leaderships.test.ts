@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { leadershipText } from "../../../../../src/hosts/cli/leadership-text.ts";
+import { leaderHistoryText } from "../../../../../src/hosts/cli/leader-history-text.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
-import { reignsOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
+import { leadershipsOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
 import type { Said } from "../../../../../src/sources/logs/lines/statement.ts";
 import { lab } from "../../files/lab.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -41,7 +41,7 @@ function statementsOf(lines: readonly Line[], isGuess = false, file = "out.log")
 /** What `raft-lab leaders` prints above the number of elections, with single spaces. */
 function printed(statements: readonly NodeStatement[]): readonly string[] {
   const rest = { name: "", elections: 0, refusals: new Map(), span: null, offset: 0, clocks: [] };
-  const text = leadershipText({ ...rest, reigns: reignsOf(statements) });
+  const text = leaderHistoryText({ ...rest, leaderships: leadershipsOf(statements) });
   return text
     .replaceAll(/ {2,80}/g, " ")
     .split("\n")

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { leadershipText } from "../../../../../src/hosts/cli/leadership-text.ts";
+import { leaderHistoryText } from "../../../../../src/hosts/cli/leader-history-text.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
-import { leadershipsIn } from "../../../../../src/sources/logs/index.ts";
+import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 import { inShort } from "../log-text.ts";
 
@@ -69,8 +69,8 @@ test("known programs are read in their old and new wordings, and their other lin
 /** The rows that `leaders` prints, without their times. */
 function rowsOf(files: Readonly<Record<string, readonly string[]>>): readonly string[] {
   const texts = Object.entries(files).map(([name, lines]) => [name, lines.join("\n")] as const);
-  return leadershipsIn(lab(Object.fromEntries(texts)).view().labLogs)
-    .flatMap((each) => leadershipText(each).split("\n"))
+  return leaderHistoriesIn(lab(Object.fromEntries(texts)).view().labLogs)
+    .flatMap((each) => leaderHistoryText(each).split("\n"))
     .filter((row) => row.includes(" leads "))
     .map((row) => row.replaceAll(/\d{4}-\d\d-\d\d /g, "").replaceAll(/ {2,80}/g, ", "));
 }

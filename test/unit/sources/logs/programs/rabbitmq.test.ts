@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { leadershipsIn } from "../../../../../src/sources/logs/index.ts";
+import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
 import { foundIn } from "../operations.ts";
 
@@ -76,8 +76,8 @@ function leadersIn(files: Files): readonly string[] {
   const folder = lab(
     Object.fromEntries(Object.entries(files).map(([file, each]) => [file, each.join("\n")])),
   );
-  return leadershipsIn(folder.view().labLogs).flatMap(({ name, reigns }) =>
-    reigns.map(({ leader, term }) => `${name}: ${leader} in ${term}`),
+  return leaderHistoriesIn(folder.view().labLogs).flatMap(({ name, leaderships }) =>
+    leaderships.map(({ leader, term }) => `${name}: ${leader} in ${term}`),
   );
 }
 

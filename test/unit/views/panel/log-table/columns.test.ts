@@ -5,17 +5,17 @@ import {
   commandWidths,
   placeColumns,
 } from "../../../../../src/views/panel/log-table/columns.ts";
-import type { LedgerCell } from "../../../../../src/views/panel/log-table/model.ts";
-import { ledgerShape } from "../../../../../src/views/panel/log-table/shape.ts";
+import type { LogTableCell } from "../../../../../src/views/panel/log-table/model.ts";
+import { logTableShape } from "../../../../../src/views/panel/log-table/shape.ts";
 
-const full = ledgerShape(5, { isNarrow: false, isLow: false });
+const full = logTableShape(5, { isNarrow: false, isLow: false });
 
-function cell(command: string, term = 1): LedgerCell {
+function cell(command: string, term = 1): LogTableCell {
   const known = { isApplied: false, isSaved: true, isBroken: false };
   return { kind: "committed", term, command, ...known };
 }
 
-/** What each column shows in a ledger of this width, with as many entries as fit. */
+/** What each column shows in a log table of this width, with as many entries as fit. */
 function shown(width: number, commands: readonly string[], chosen: number | null = null): string {
   const fitting = commands.slice(-columnsThatFit(full, width));
   const columns = fitting.map((command) => [cell(command)]);
@@ -29,7 +29,7 @@ test("columns and the one that nextIndex points at fit into the width, at every 
     for (const isNarrow of [true, false]) {
       for (let width = isNarrow ? 290 : 420; width < 1700; width += 37) {
         for (const isLow of [true, false]) {
-          const shape = ledgerShape(nodes, { isNarrow, isLow });
+          const shape = logTableShape(nodes, { isNarrow, isLow });
           const count = columnsThatFit(shape, width);
           const wanted = Array.from({ length: count }, (_, at) => 30 + ((at * 17) % 70));
           const { lefts, widths } = placeColumns(shape, width, wanted, count >> 1);
@@ -86,7 +86,7 @@ test("a long command is cut only where there is no room for it", () => {
 });
 
 test("rows too low for words show terms alone", () => {
-  const low = ledgerShape(25, { isNarrow: false, isLow: false });
+  const low = logTableShape(25, { isNarrow: false, isLow: false });
   const { hasCommand } = placeColumns(low, 900, [40, 40, 40]);
   assert.deepEqual(hasCommand, [false, false, false]);
 });

@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   isReplaced,
-  ledgerModel,
+  logTableModel,
   referenceIn,
-  type LedgerModel,
+  type LogTableModel,
 } from "../../../../../src/views/panel/log-table/model.ts";
 import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { node as pictured, picture } from "../pictures.ts";
@@ -21,13 +21,13 @@ const sign = {
 } as const;
 
 test("an entry of the leader's log is committed up to the newest commitIndex, and not beyond", () => {
-  const model = ledgerOf({ n1: leads("111", 2), n2: follows("111", 1), n3: follows("11", 0) });
+  const model = logTableOf({ n1: leads("111", 2), n2: follows("111", 1), n3: follows("11", 0) });
   assert.deepEqual(cells(model), { n1: "##u", n2: "##u", n3: "##-" });
   assert.equal(model.commitIndex, 2);
 });
 
 test("an entry of another term than the leader's is a conflict, however old", () => {
-  const model = ledgerOf({
+  const model = logTableOf({
     n1: leads("1133", 3, 3),
     n2: follows("1122", 2),
     n3: follows("112", 2),
@@ -40,7 +40,7 @@ test("an entry of another term than the leader's is a conflict, however old", ()
 });
 
 test("what stands beyond the end of the leader's log is neither committed nor a conflict yet", () => {
-  const model = ledgerOf({ n1: leads("11", 2, 3), n2: follows("112", 2) });
+  const model = logTableOf({ n1: leads("11", 2, 3), n2: follows("112", 2) });
   assert.deepEqual(cells(model), { n1: "##-", n2: "##u" });
   assert.equal(model.columns[2]?.term, null);
   assert.equal(model.columns[2]?.copies, 0);
@@ -49,8 +49,10 @@ test("what stands beyond the end of the leader's log is neither committed nor a 
 test("each node's cell says what that node has: where logs conflict, two commands", () => {
   const nodes = [node("n1", leads("13", 2, 3)), node("n2", follows("12", 1))];
   const others = [{ node: "n2", index: 2, command: "x=9" }];
-  const ledger = { first: 1, last: 2, rows: { n1: [1, 3], n2: [1, 2] }, others };
-  const model = ledgerModel(picture(nodes, { ledger: { ...ledger, commands: ["no-op", "x=1"] } }));
+  const logTable = { first: 1, last: 2, rows: { n1: [1, 3], n2: [1, 2] }, others };
+  const model = logTableModel(
+    picture(nodes, { logTable: { ...logTable, commands: ["no-op", "x=1"] } }),
+  );
   assert.deepEqual(
     model.rows.map(({ cells: row }) => row.map(({ command }) => command)),
     [
@@ -62,26 +64,26 @@ test("each node's cell says what that node has: where logs conflict, two command
 
 test("an entry that only snapshots hold is committed, and on every node that has it", () => {
   const nodes = [node("n1", leads("123", 2, 3)), node("n2", follows("12", 2))];
-  const ledger = { first: 1, last: 3, rows: { n1: [null, 2, 3], n2: [null, 2] } };
-  const model = ledgerModel(
-    picture(nodes, { ledger: { ...ledger, commands: ["", "x=1", "x=2"], others: [] } }),
+  const logTable = { first: 1, last: 3, rows: { n1: [null, 2, 3], n2: [null, 2] } };
+  const model = logTableModel(
+    picture(nodes, { logTable: { ...logTable, commands: ["", "x=1", "x=2"], others: [] } }),
   );
   assert.deepEqual(cells(model), { n1: "s#u", n2: "s#-" });
   const [first] = model.columns;
   assert.deepEqual([first?.term, first?.copies, first?.isCommitted], [null, 2, true]);
-  const window = { ...ledger, commands: [], others: [] };
+  const window = { ...logTable, commands: [], others: [] };
   assert.deepEqual([isReplaced(window, 1), isReplaced(window, 2)], [true, false]);
 });
 
 test("on a node that is down committed entries are on disk, and nothing is applied", () => {
-  const model = ledgerOf({ n1: leads("111", 2), n2: { ...follows("111", 2), life: "crashed" } });
+  const model = logTableOf({ n1: leads("111", 2), n2: { ...follows("111", 2), life: "crashed" } });
   assert.deepEqual(cells(model), { n1: "##u", n2: "ddu" });
   const down = model.rows.find(({ key }) => key === "n2");
   assert(down?.cells.every(({ isApplied }) => !isApplied));
 });
 
 test("entries after savedIndex are not durable", () => {
-  const model = ledgerOf({ n1: { ...leads("111", 0), savedIndex: 2 } });
+  const model = logTableOf({ n1: { ...leads("111", 0), savedIndex: 2 } });
   assert.deepEqual(
     model.rows[0]?.cells.map(({ isSaved }) => isSaved),
     [true, true, false],
@@ -89,7 +91,7 @@ test("entries after savedIndex are not durable", () => {
 });
 
 test("a majority of copies of an older term does not commit: the column is locked (§5.4.2)", () => {
-  const model = ledgerOf({
+  const model = logTableOf({
     n1: leads("12", 1, 3),
     n2: follows("12", 1),
     n3: follows("1", 1),
@@ -101,12 +103,12 @@ test("a majority of copies of an older term does not commit: the column is locke
 });
 
 test("an entry of the leader's own term on a majority is not locked", () => {
-  const model = ledgerOf({ n1: leads("13", 1, 3), n2: follows("13", 1), n3: follows("1", 1) });
+  const model = logTableOf({ n1: leads("13", 1, 3), n2: follows("13", 1), n3: follows("1", 1) });
   assert.equal(model.columns[1]?.isWaiting, false);
 });
 
 test("a committed entry that the leader's log has otherwise is a violation where it stands", () => {
-  const model = ledgerOf({ n1: leads("13", 2, 3), n2: follows("12", 2), n3: follows("12", 1) });
+  const model = logTableOf({ n1: leads("13", 2, 3), n2: follows("12", 2), n3: follows("12", 1) });
   assert.deepEqual(
     model.rows.map(({ cells: row }) => row[1]?.isBroken),
     [false, true, false],
@@ -135,7 +137,7 @@ test("without a leader the most up-to-date log counts: newest term first, then l
 
 test("nextIndex and matchIndex stand in the rows of the peers as the leader has them", () => {
   const leader = { ...leads("111", 1), peers: { n2: { nextIndex: 3, matchIndex: 2 } } };
-  const model = ledgerOf({ n1: leader, n2: follows("11", 1) });
+  const model = logTableOf({ n1: leader, n2: follows("11", 1) });
   assert.deepEqual(
     model.rows.map(({ nextIndex, matchIndex }) => [nextIndex, matchIndex]),
     [
@@ -146,7 +148,7 @@ test("nextIndex and matchIndex stand in the rows of the peers as the leader has 
 });
 
 test("a window in the middle of the logs has columns for its own indexes", () => {
-  const model = ledgerOf({ n1: leads("11122", 5, 2), n2: follows("11122", 4) }, 3);
+  const model = logTableOf({ n1: leads("11122", 5, 2), n2: follows("11122", 4) }, 3);
   assert.deepEqual(
     model.columns.map(({ index }) => index),
     [3, 4, 5],
@@ -161,7 +163,7 @@ test("of many nodes those whose logs end alike share a row; leader, candidates a
   for (let at = 2; at <= 38; at++) many[`n${at}`] = follows("1111", 2);
   many["n39"] = follows("111", 2);
   many["n40"] = { ...follows("11", 2), life: "crashed" };
-  const model = ledgerOf(many);
+  const model = logTableOf(many);
   assert.deepEqual(
     model.rows.map(({ nodes }) => nodes.length),
     [1, 1, 37, 1],
@@ -175,7 +177,7 @@ test("the row of several nodes promises no more than the least of them", () => {
     n1: leads("111", 3),
   };
   for (let at = 2; at <= 40; at++) many[`n${at}`] = follows("111", at === 17 ? 1 : 3);
-  const group = ledgerOf(many).rows.find(({ nodes }) => nodes.length > 1);
+  const group = logTableOf(many).rows.find(({ nodes }) => nodes.length > 1);
   assert.equal(group?.commitIndex, 1);
 });
 
@@ -199,16 +201,18 @@ function node(id: string, { log, ...told }: Told): NodePicture {
   });
 }
 
-function ledgerOf(logs: Readonly<Record<string, Told>>, first = 1): LedgerModel {
+function logTableOf(logs: Readonly<Record<string, Told>>, first = 1): LogTableModel {
   const nodes = Object.entries(logs).map(([id, told]) => node(id, told));
   const rows = Object.fromEntries(
     Object.entries(logs).map(([id, { log }]) => [id, Array.from(log.slice(first - 1), Number)]),
   );
   const last = Math.max(...nodes.map(({ lastLogIndex }) => lastLogIndex));
-  return ledgerModel(picture(nodes, { ledger: { first, last, rows, commands: [], others: [] } }));
+  return logTableModel(
+    picture(nodes, { logTable: { first, last, rows, commands: [], others: [] } }),
+  );
 }
 
-function cells({ rows }: LedgerModel): Record<string, string> {
+function cells({ rows }: LogTableModel): Record<string, string> {
   return Object.fromEntries(
     rows.map(({ key, cells: row }) => [key, row.map(({ kind }) => sign[kind]).join("")]),
   );

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { firstAfter, placeAfter } from "../../../../../src/views/panel/log-table/scrolling.ts";
 import { cellLabel } from "../../../../../src/views/panel/log-table/words.ts";
-import { ledgerModel } from "../../../../../src/views/panel/log-table/model.ts";
+import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
 import { holding, picture } from "../pictures.ts";
 
@@ -56,14 +56,14 @@ test("with empty logs the keys reach the labels only", () => {
 
 test("a cell is named by index, term, node and standing", () => {
   const nodes = [holding("n1", 14, 12, { savedIndex: 12 }), holding("n2", 13, 12)];
-  const ledger = {
+  const logTable = {
     first: 13,
     last: 14,
     rows: { n1: [3, 3], n2: [3] },
     commands: ["x=1", "x=2"],
     others: [],
   };
-  const model = ledgerModel(picture(nodes, { ledger }));
+  const model = logTableModel(picture(nodes, { logTable }));
   const [row, other] = model.rows;
   assert(row !== undefined && other !== undefined);
   const say = sayIn({});

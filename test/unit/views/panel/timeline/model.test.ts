@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Mark, MarkKind } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { placeOn, strandOf } from "../../../../../src/views/panel/timeline/message-paths.ts";
+import {
+  placeOn,
+  timelineMessageOf,
+} from "../../../../../src/views/panel/timeline/message-paths.ts";
 import { markBeside, markOrder, thinned } from "../../../../../src/views/panel/timeline/marks.ts";
 import {
   firstZoom,
@@ -80,18 +83,18 @@ test("while a run goes on its end is a round time ahead, which it seldom leaves"
   const source = liveSource;
   const ends = new Set<number>();
   for (let end = 30_000; end < 40_000; end += 100) {
-    const { to } = wholeSpan(tape(end), { clock: clock(end), source });
+    const { to } = wholeSpan(timeline(end), { clock: clock(end), source });
     assert(to >= end);
     ends.add(to);
   }
   assert(ends.size <= 3, `${ends.size} different ends in ten seconds`);
   // This is also true if the first events are no longer kept.
-  const late = { ...tape(90_000), start: 61_234 };
+  const late = { ...timeline(90_000), start: 61_234 };
   assert.equal(wholeSpan(late, { clock: clock(90_000), source }).to, 95_000);
 });
 
 test("a run that is over ends where it ended", () => {
-  const span = wholeSpan(tape(12_345), { clock: clock(12_345), source: stoppedSource });
+  const span = wholeSpan(timeline(12_345), { clock: clock(12_345), source: stoppedSource });
   assert.deepEqual(span, { from: 0, to: 12_345 });
 });
 
@@ -197,36 +200,36 @@ test("from mark to mark one goes past the moment one is at", () => {
   assert.equal(markBeside(marks, 30, 1), undefined);
 });
 
-test("a strand begins at the sender's lane when it is sent and ends at the receiver's on arrival", () => {
-  const strand = strandOf(flight(1, way), scene);
+test("a message begins at the sender's lane when it is sent and ends at the receiver's on arrival", () => {
+  const message = timelineMessageOf(flight(1, way), scene);
   assert.deepEqual(
-    [strand?.start, strand?.end],
+    [message?.start, message?.end],
     [
       { x: 100, y: 15 },
       { x: 200, y: 44 },
     ],
   );
-  assert.equal(strand?.isLost, false);
+  assert.equal(message?.isLost, false);
 });
 
 test("what was lost ends on its way", () => {
-  const strand = strandOf(flight(1, { ...way, end: { time: 150, how: "lost" } }), scene);
-  assert.equal(strand?.isLost, true);
-  assert.equal(strand?.end.x, 150);
-  assert((strand?.end.y ?? 0) > 15 && (strand?.end.y ?? 0) < 44);
+  const message = timelineMessageOf(flight(1, { ...way, end: { time: 150, how: "lost" } }), scene);
+  assert.equal(message?.isLost, true);
+  assert.equal(message?.end.x, 150);
+  assert((message?.end.y ?? 0) > 15 && (message?.end.y ?? 0) < 44);
 });
 
-test("strands outside the window or from nobody known are not drawn", () => {
-  assert.equal(strandOf(flight(1, { sent: 2000, arrival: 2100 }), scene), null);
-  assert.equal(strandOf(flight(1, { ...way, from: "n7" }), scene), null);
+test("messages outside the window or from nobody known are not drawn", () => {
+  assert.equal(timelineMessageOf(flight(1, { sent: 2000, arrival: 2100 }), scene), null);
+  assert.equal(timelineMessageOf(flight(1, { ...way, from: "n7" }), scene), null);
 });
 
 test("a message crosses the playhead as far along as time has gone", () => {
-  const strand = strandOf(flight(1, way), scene);
-  assert(strand !== null);
-  assert.equal(placeOn(strand, 150)?.x, 150);
-  assert.equal(placeOn(strand, 250), null);
-  const lost = strandOf(flight(1, { ...way, end: { time: 180, how: "lost" } }), scene);
+  const message = timelineMessageOf(flight(1, way), scene);
+  assert(message !== null);
+  assert.equal(placeOn(message, 150)?.x, 150);
+  assert.equal(placeOn(message, 250), null);
+  const lost = timelineMessageOf(flight(1, { ...way, end: { time: 180, how: "lost" } }), scene);
   assert(lost !== null);
   assert.equal(placeOn(lost, 150), null, "what was lost is marked where it ended");
 });
@@ -244,7 +247,7 @@ function mark(kind: MarkKind, time: number, seq = Math.round(time)): Mark {
   return { kind, time, seq, text: kind };
 }
 
-function tape(end: number) {
+function timeline(end: number) {
   return { start: 0, forgotten: 0, end, terms: [], marks: [], lanes: {} };
 }
 

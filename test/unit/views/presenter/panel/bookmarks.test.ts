@@ -81,7 +81,7 @@ test("the panel is told of the bookmarks, and of each change", () => {
   assert.equal(session.nextUpdate(), undefined);
 });
 
-test("a bookmark stays when the run forgets its moment, but the tape shows it no longer", () => {
+test("a bookmark stays when the run forgets its moment, but the timeline shows it no longer", () => {
   const { events, simulator } = runOf(5);
   const history = historyOf(events, 600);
   assert(history.start.seq > 3);

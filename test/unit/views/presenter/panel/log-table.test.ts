@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ledgerPicture } from "../../../../../src/views/presenter/panel/log-table.ts";
+import { logTablePicture } from "../../../../../src/views/presenter/panel/log-table.ts";
 import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
 import {
   append,
@@ -12,7 +12,7 @@ import {
 } from "../../../../../src/raft/index.ts";
 import { beginning, viewAfter, type Moment } from "../../../../../src/trace/index.ts";
 
-// Tests what the ledger shows of entries that a snapshot has replaced.
+// Tests what the log table shows of entries that a snapshot has replaced.
 
 const entries = [1, 1, 2, 2, 3].map((term, at): Entry => {
   return { kind: "command", term, command: `{"x": ${at + 1}}` };
@@ -36,7 +36,7 @@ function momentOf(logs: readonly Log[]): Moment {
 function rowsOf(logs: readonly Log[], first = 1) {
   const members = logs.map((_, at) => ({ id: `n${at + 1}`, name: "", address: "" }));
   const words = { say: inEnglish, nameOf: (id: string) => id };
-  const picture = ledgerPicture(momentOf(logs), members, { first, columns: 9 }, words);
+  const picture = logTablePicture(momentOf(logs), members, { first, columns: 9 }, words);
   return { rows: Object.values(picture.rows), commands: picture.commands };
 }
 

@@ -53,11 +53,11 @@ test("the updates during a test add up to the picture that a new panel gets", ()
     assert(update !== undefined);
     assert(decodePanelUpdate(JSON.parse(JSON.stringify(update))) !== undefined);
   }
-  const { members, nodes, tape } = pictureOf(session);
+  const { members, nodes, timeline } = pictureOf(session);
   assert.deepEqual(members[4], { id: "n4", name: "node 4", address: "" });
   assert.equal(nodes.length, 5);
   assert.deepEqual(
-    tape.chapters?.map(({ name, end }) => [name, end?.outcome]),
+    timeline.chapters?.map(({ name, end }) => [name, end?.outcome]),
     [
       ["TestInitialElection3A", "passed"],
       ["TestBackup3B", "failed"],

@@ -73,7 +73,7 @@ function updated(before: Picture | undefined, session: Session): Picture {
 
 /** The parts of a picture that do not depend on the way to its moment. */
 function essence(picture: Picture, lines: number): unknown {
-  const { strands: _, flights, events, clock, ...rest } = picture;
+  const { messages: _, flights, events, clock, ...rest } = picture;
   const known = flights.filter(
     ({ end }) => end === null || (end.how !== "received" && end.time >= clock.time - 700),
   );
@@ -143,16 +143,16 @@ longTest("where logs conflict, each node's row has the command of its own entry"
     for (let seq = 50; seq < history.count; seq += 97) {
       session.seek(seq);
       const update = session.nextUpdate();
-      const { ledger } = update?.kind === "opened" ? update.picture : movedTo(update);
+      const { logTable } = update?.kind === "opened" ? update.picture : movedTo(update);
       const { nodes } = history.moment(session.seq).view;
-      conflicts += ledger.others.length;
-      for (const [id, terms] of Object.entries(ledger.rows)) {
+      conflicts += logTable.others.length;
+      for (const [id, terms] of Object.entries(logTable.rows)) {
         for (const at of terms.keys()) {
-          const index = ledger.first + at;
+          const index = logTable.first + at;
           const log = nodes.get(id)?.log ?? assert.fail();
           const entry = entryAt(log, index) ?? assert.fail();
-          const own = ledger.others.find((other) => other.node === id && other.index === index);
-          const said = own?.command ?? ledger.commands[at];
+          const own = logTable.others.find((other) => other.node === id && other.index === index);
+          const said = own?.command ?? logTable.commands[at];
           assert.equal(
             said,
             entryText(entry, { say: inEnglish, nameOf: String }),
@@ -264,7 +264,7 @@ test("when nothing happens there is nothing to tell", () => {
   opened(session.nextUpdate());
   assert.equal(session.nextUpdate(), undefined);
   session.request({ kind: "look", first: 1, columns: 10 });
-  assert.deepEqual(Object.keys(changeOf(session)), ["ledger"]);
+  assert.deepEqual(Object.keys(changeOf(session)), ["logTable"]);
   assert.equal(session.nextUpdate(), undefined);
 });
 
@@ -300,7 +300,7 @@ test("a message that came and went between two updates is told, with its end", (
     const update = session.nextUpdate();
     const flights =
       update?.kind === "opened"
-        ? [...update.picture.flights, ...update.picture.strands]
+        ? [...update.picture.flights, ...update.picture.messages]
         : update?.kind === "changed"
           ? (update.change.flights ?? [])
           : [];
@@ -317,7 +317,7 @@ test("a message that came and went between two updates is told, with its end", (
   assert(sent.every(({ id }) => told.has(id)));
 });
 
-test("while one stands in the past the clock stands, and what is new makes the tape longer", () => {
+test("while one stands in the past the clock stands, and what is new makes the timeline longer", () => {
   const { events, simulator } = runOf(4);
   const half = events.length >> 1;
   const history = historyOf(events.slice(0, half));
@@ -326,12 +326,14 @@ test("while one stands in the past the clock stands, and what is new makes the t
   session.seek(100);
   const update = session.nextUpdate();
   const { clock } = movedTo(update);
-  assert(!("tape" in movedTo(update)) && update?.kind === "moved" && update.tape === undefined);
+  assert(
+    !("timeline" in movedTo(update)) && update?.kind === "moved" && update.timeline === undefined,
+  );
   assert.deepEqual([clock.position, clock.seq, clock.runs], ["past", 100, false]);
   for (const event of events.slice(half)) history.take(event);
   session.tick(1000);
   const change = changeOf(session);
-  assert.deepEqual(new Set(Object.keys(change)), new Set(["clock", "tape", "rules"]));
+  assert.deepEqual(new Set(Object.keys(change)), new Set(["clock", "timeline", "rules"]));
   assert.equal(change.clock?.seq, 100);
   assert.equal(change.clock?.count, events.length);
   session.goLive();
@@ -384,20 +386,20 @@ test("what is stood on may be forgotten; then the panel stands at the first mome
   assert.deepEqual([clock.seq, clock.time], [history.start.seq, history.start.time]);
 });
 
-test("a run that forgets its beginning says how much, and its tape begins where it is known", () => {
+test("a run that forgets its beginning says how much, and its timeline begins where it is known", () => {
   const { events, simulator } = runOf(5, 300);
   const history = historyOf(events.slice(0, 600), 512);
   const session = sessionOf(history, simulator.members);
   const before = opened(session.nextUpdate());
-  assert.equal(before.tape.forgotten, 0);
+  assert.equal(before.timeline.forgotten, 0);
   for (const event of events.slice(600)) history.take(event);
   const { seq, time } = history.start;
   assert(seq > 0);
   const fresh = sessionOf(history, simulator.members);
-  for (const { tape } of [updated(before, session), opened(fresh.nextUpdate())]) {
-    assert.deepEqual([tape.forgotten, tape.start], [seq, time]);
-    for (const known of [tape.terms, ...Object.values(tape.lanes)]) {
-      assert((known[0]?.from ?? Infinity) <= time, "the tape is empty at its start");
+  for (const { timeline } of [updated(before, session), opened(fresh.nextUpdate())]) {
+    assert.deepEqual([timeline.forgotten, timeline.start], [seq, time]);
+    for (const known of [timeline.terms, ...Object.values(timeline.lanes)]) {
+      assert((known[0]?.from ?? Infinity) <= time, "the timeline is empty at its start");
     }
   }
 });
@@ -470,13 +472,13 @@ test("what a check finds is told when it is found", () => {
   const proof = history.eventBefore(20);
   assert(at && proof);
   history.note(findingOf("election-safety", "Two leaders.", at, [proof]));
-  const { findings, tape } = changeOf(session);
+  const { findings, timeline } = changeOf(session);
   assert.deepEqual(
     findings?.map(({ text, seq, because }) => [text, seq, because[0]?.seq]),
     [["Two leaders.", 30, 20]],
   );
   assert.deepEqual(
-    tape?.marks?.map(({ kind, seq }) => [kind, seq]),
+    timeline?.marks?.map(({ kind, seq }) => [kind, seq]),
     [["violation", 30]],
   );
   assert.equal(session.nextUpdate(), undefined);
@@ -486,14 +488,14 @@ test("in the past the lanes show messages that are yet to come, too", () => {
   const run = runOf(4);
   const session = sessionAfter(run);
   session.seek(run.events.length >> 1);
-  const { strands, clock } = opened(session.nextUpdate());
-  assert(strands.some(({ sent, end }) => sent > clock.time && end !== null));
-  assert(strands.some(({ sent, end }) => sent < clock.time && end !== null));
+  const { messages, clock } = opened(session.nextUpdate());
+  assert(messages.some(({ sent, end }) => sent > clock.time && end !== null));
+  assert(messages.some(({ sent, end }) => sent < clock.time && end !== null));
 });
 
 test("a jump goes from mark to mark, and past the last mark to what is live", () => {
   const session = sessionAfter(runOf(6));
-  const marks = new Set(opened(session.nextUpdate()).tape.marks.map(({ seq }) => seq));
+  const marks = new Set(opened(session.nextUpdate()).timeline.marks.map(({ seq }) => seq));
   session.seek(0);
   for (let jump = 0; jump < 5; jump++) {
     session.jump(1);
@@ -508,18 +510,18 @@ test("a jump goes from mark to mark, and past the last mark to what is live", ()
   assert.equal(session.seq, 0);
 });
 
-test("the ledger follows the end of the longest log, or stands where it was asked to", () => {
+test("the log table follows the end of the longest log, or stands where it was asked to", () => {
   const session = sessionAfter(runOf(8, 150));
-  const { ledger, nodes } = opened(session.nextUpdate());
+  const { logTable, nodes } = opened(session.nextUpdate());
   const longest = Math.max(...nodes.map(({ lastLogIndex }) => lastLogIndex));
   assert(longest > 50);
-  assert.deepEqual([ledger.last, ledger.first], [longest, longest - 39]);
-  assert.equal(ledger.commands.length, 40);
+  assert.deepEqual([logTable.last, logTable.first], [longest, longest - 39]);
+  assert.equal(logTable.commands.length, 40);
   session.request({ kind: "look", first: 3, columns: 5 });
-  const moved = changeOf(session).ledger;
+  const moved = changeOf(session).logTable;
   assert.deepEqual([moved?.first, moved?.commands.length], [3, 5]);
   session.request({ kind: "look", first: 9999, columns: 5 });
-  assert.equal(changeOf(session).ledger?.first, longest);
+  assert.equal(changeOf(session).logTable?.first, longest);
 });
 
 test("a request that is not known is refused, and nothing comes of it", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder, runIn } from "../../../../../src/sources/files/index.ts";
-import { ledgerModel } from "../../../../../src/views/panel/log-table/model.ts";
+import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
 import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
@@ -29,7 +29,7 @@ function textsOf(...lines: readonly string[]): readonly string[] {
       sentenceText(sentenceOf(picture, say), say),
       ...picture.nodes.map((node) => roleText(node, picture, say)),
       ...picture.outlook.lines.map(({ text }) => text),
-      `majority: ${ledgerModel(picture).quorum ?? "unknown"}`,
+      `majority: ${logTableModel(picture).quorum ?? "unknown"}`,
     ].join("\n");
   });
 }

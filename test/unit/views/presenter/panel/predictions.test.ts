@@ -96,14 +96,14 @@ test("until the guess, the page knows nothing of what follows the question; then
   const { run, session, page, predict, seq } = await begun();
   const time = run.history.timeAt(seq);
   const later = () => {
-    const { events, tape, strands, clock } = page();
-    const spans = [...tape.terms, ...Object.values(tape.lanes).flat()];
+    const { events, timeline, messages, clock } = page();
+    const spans = [...timeline.terms, ...Object.values(timeline.lanes).flat()];
     return [
       events.some((line) => line.seq > seq),
-      tape.marks.some((mark) => mark.seq > seq),
+      timeline.marks.some((mark) => mark.seq > seq),
       spans.some(({ from }) => from > time),
-      strands.some(({ sent }) => sent > time),
-      tape.end > time,
+      messages.some(({ sent }) => sent > time),
+      timeline.end > time,
       clock.end > time,
     ];
   };
@@ -144,8 +144,8 @@ test("until the guess, the node output ends at the question, and no entry is exp
 test("an exported picture has the whole run, and does not skip the question", async () => {
   const { run, session, arrive } = await begun();
   arrive();
-  const { tape, prediction } = session.opened().picture;
-  assert.deepEqual([tape.end, prediction, session.isAsking], [run.history.end, null, true]);
+  const { timeline, prediction } = session.opened().picture;
+  assert.deepEqual([timeline.end, prediction, session.isAsking], [run.history.end, null, true]);
 });
 
 test("a question in the first line is asked before anything plays", async () => {

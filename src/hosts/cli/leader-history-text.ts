@@ -1,11 +1,13 @@
-import type { Leadership, Reign, Sequel } from "../../sources/logs/index.ts";
+import type { LeaderHistory, Leadership, Sequel } from "../../sources/logs/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 
 /** The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. */
-export function leadershipText(told: Leadership): string {
-  const { name, reigns, elections, refusals, span, offset, clocks } = told;
-  const hasTimes = reigns.some(({ from }) => from !== null);
-  const lines = aligned(reigns.map((reign) => rowOf(reign, offset).slice(hasTimes ? 0 : 1)));
+export function leaderHistoryText(told: LeaderHistory): string {
+  const { name, leaderships, elections, refusals, span, offset, clocks } = told;
+  const hasTimes = leaderships.some(({ from }) => from !== null);
+  const lines = aligned(
+    leaderships.map((leadership) => rowOf(leadership, offset).slice(hasTimes ? 0 : 1)),
+  );
   const hours = span === null ? 0 : (span.to - span.from) / 3_600_000;
   const rate = hours >= 1 ? `, ${(elections / hours).toFixed(1)} an hour` : "";
   const why = [...refusals].map(([reason, count]) => {
@@ -14,7 +16,7 @@ export function leadershipText(told: Leadership): string {
   const all = [
     ...(name === "" ? [] : [visible(name)]),
     ...(lines.length === 0 ? ["No line that was understood shows a leader."] : lines),
-    ...guessText(reigns),
+    ...guessText(leaderships),
     `Elections: ${elections}${rate}`,
     ...why,
     ...clocks.map((text) => `Times were corrected: ${text}`),
@@ -37,22 +39,22 @@ export function aligned(rows: readonly (readonly string[])[]): readonly string[]
 }
 
 /** Says that leaders are guessed, and names one line so that the user can check the guess. */
-function guessText(reigns: readonly Reign[]): readonly string[] {
-  const guessed = reigns.filter(({ isGuess }) => isGuess);
+function guessText(leaderships: readonly Leadership[]): readonly string[] {
+  const guessed = leaderships.filter(({ isGuess }) => isGuess);
   const [first] = guessed;
   if (first === undefined) return [];
-  const which = guessed.length === reigns.length ? "Guessed" : "Partly guessed";
+  const which = guessed.length === leaderships.length ? "Guessed" : "Partly guessed";
   return [`${which} from the wording of lines such as ${visible(first.file)}:${first.line + 1}.`];
 }
 
-function rowOf(reign: Reign, offset: number): readonly string[] {
-  const { leader, term, from } = reign;
-  const notes = notesOf(reign);
+function rowOf(leadership: Leadership, offset: number): readonly string[] {
+  const { leader, term, from } = leadership;
+  const notes = notesOf(leadership);
   return [
     timeText(from, offset),
     `${visible(leader)} leads`,
     `term ${term ?? "unknown"}`,
-    `${endText(reign, offset)}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`,
+    `${endText(leadership, offset)}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`,
   ];
 }
 
@@ -64,7 +66,7 @@ function notesOf({
   isTermPrinted,
   isGuess,
   why,
-}: Reign): readonly string[] {
+}: Leadership): readonly string[] {
   const isHearsay = basis === "hearsay" && witness !== leader;
   return [
     ...(why === undefined ? [] : [visible(why)]),
@@ -75,7 +77,7 @@ function notesOf({
   ];
 }
 
-function endText({ basis, from, end }: Reign, offset: number): string {
+function endText({ basis, from, end }: Leadership, offset: number): string {
   if (end.kind === "leadsOn") return "leads at the end of the log";
   if (end.kind === "unread") return "no line that was understood shows its end";
   if (end.kind === "unknown") return "no line shows its end, but elections followed";

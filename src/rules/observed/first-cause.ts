@@ -2,11 +2,11 @@ import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./model/facts.ts";
-import { observedRules } from "./observed-checker.ts";
+import { observedDetectors } from "./observed-checker.ts";
 import { patience } from "./model/recent-past.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
-export interface Repeats {
+export interface RepeatedFinding {
   readonly first: Finding;
   readonly repeats: number;
 }
@@ -96,8 +96,8 @@ export function firstCause(
 }
 
 /** Groups the findings of one test that show the same mistake: those of one rule at one line. */
-export function repeatsIn(findings: readonly Finding[]): readonly Repeats[] {
-  const groups = new Map<string, Repeats>();
+export function repeatsIn(findings: readonly Finding[]): readonly RepeatedFinding[] {
+  const groups = new Map<string, RepeatedFinding>();
   for (const finding of findings) {
     const { code, certainty, places: [place] = [] } = finding;
     const key = [code, certainty, place?.file, place?.line].join("\n");
@@ -158,6 +158,6 @@ function highest(findings: readonly Finding[]): Finding | undefined {
 }
 
 function rankOf({ rule }: Finding): number {
-  const rank = observedRules.findIndex(({ id }) => id === rule);
-  return rank === -1 ? observedRules.length : rank;
+  const rank = observedDetectors.findIndex(({ id }) => id === rule);
+  return rank === -1 ? observedDetectors.length : rank;
 }

@@ -1,13 +1,13 @@
 export type {
   Call,
-  Fact,
-  Happened,
+  ClusterFact,
+  UntimedFact,
   NodeNumber,
   PlacedLog,
   Reply,
   Request,
-  SavedState,
-  ServiceHappened,
+  PersistedState,
+  ServiceFact,
   SnapshotDigest,
   TesterComplaint,
 } from "./model/facts.ts";
@@ -16,15 +16,15 @@ export {
   isOnlyEffect,
   isPanicOnIndex,
   repeatsIn,
-  type Repeats,
+  type RepeatedFinding,
 } from "./first-cause.ts";
-export { messageRules } from "./message-rules.ts";
-export { ObservedChecker, observedRules } from "./observed-checker.ts";
+export { messageDetectors } from "./message-detectors.ts";
+export { ObservedChecker, observedDetectors } from "./observed-checker.ts";
 export type {
-  Access,
+  RacingAccess,
   Blockage,
   BlockedService,
-  CodeLine,
+  ProgramLine,
   EndlessLoop,
   Hang,
   HiddenFields,

@@ -15,7 +15,7 @@ import {
 } from "./replication/commits.ts";
 import { commandIsAgreedOn, electionsAreApart, refusalHasReason } from "./progress/complaints.ts";
 import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
-import type { Fact } from "./model/facts.ts";
+import type { ClusterFact } from "./model/facts.ts";
 import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./progress/heartbeats.ts";
 import {
   conflictIsRemoved,
@@ -28,7 +28,12 @@ import { newerTermIsAdopted } from "./progress/newer-terms.ts";
 import { oldRepliesAreDropped } from "./replication/old-replies.ts";
 import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program/program.ts";
 import { upToDateLogGetsVote } from "./elections/refused-votes.ts";
-import { Watched, type LogOf, type ObservedRule, type ObservedViolation } from "./model/rule.ts";
+import {
+  ObservedCluster,
+  type LogOf,
+  type ObservedDetector,
+  type ObservedFinding,
+} from "./model/rule.ts";
 import {
   saveKeepsSnapshot,
   snapshotIsNewer,
@@ -65,7 +70,7 @@ import {
 } from "./elections/votes.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
-export const observedRules: readonly ObservedRule[] = [
+export const observedDetectors: readonly ObservedDetector[] = [
   snapshotEntriesAreNotRead,
   noPanic,
   noDeadlock,
@@ -129,24 +134,24 @@ const mostFindings = 5;
 export class ObservedChecker {
   readonly #onFinding: (finding: Finding) => void;
   readonly #logOf: LogOf;
-  readonly #rules: readonly ObservedRule[];
-  #cluster: Watched;
+  readonly #rules: readonly ObservedDetector[];
+  #cluster: ObservedCluster;
   #watchers;
   /** The event of the fact that the rules are taking. */
   #at: TraceEvent | undefined;
 
-  constructor(onFinding: (finding: Finding) => void, logOf: LogOf, rules = observedRules) {
+  constructor(onFinding: (finding: Finding) => void, logOf: LogOf, rules = observedDetectors) {
     this.#rules = rules;
     this.#onFinding = onFinding;
     this.#logOf = logOf;
-    this.#cluster = new Watched(logOf);
+    this.#cluster = new ObservedCluster(logOf);
     this.#watchers = this.#watch();
   }
 
   /** `at` is the trace event that shows the fact. */
-  take(fact: Fact, at: TraceEvent): void {
+  take(fact: ClusterFact, at: TraceEvent): void {
     if (fact.kind === "testBegan") {
-      this.#cluster = new Watched(this.#logOf);
+      this.#cluster = new ObservedCluster(this.#logOf);
       this.#watchers = this.#watch();
     }
     this.#cluster.note(fact);
@@ -158,11 +163,11 @@ export class ObservedChecker {
   #watch() {
     return this.#rules.map((rule) => {
       const told = new Set<string>();
-      const found = (violation: ObservedViolation): void => {
-        const at = violation.at ?? this.#at;
-        if (at === undefined || told.has(violation.about) || told.size >= mostFindings) return;
-        told.add(violation.about);
-        this.#onFinding(findingOf(rule, violation, at));
+      const found = (finding: ObservedFinding): void => {
+        const at = finding.at ?? this.#at;
+        if (at === undefined || told.has(finding.about) || told.size >= mostFindings) return;
+        told.add(finding.about);
+        this.#onFinding(findingOf(rule, finding, at));
       };
       return { take: rule.watch(this.#cluster), found };
     });
@@ -170,8 +175,8 @@ export class ObservedChecker {
 }
 
 function findingOf(
-  { id }: ObservedRule,
-  { text, call, because = [], certainty = "proved", node, clues }: ObservedViolation,
+  { id }: ObservedDetector,
+  { text, call, because = [], certainty = "proved", node, clues }: ObservedFinding,
   at: TraceEvent,
 ): Finding {
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);

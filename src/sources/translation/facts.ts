@@ -1,12 +1,12 @@
-import type { Fact, Happened, SavedState } from "../../rules/observed/index.ts";
+import type { ClusterFact, UntimedFact, PersistedState } from "../../rules/observed/index.ts";
 import type { ObservedCall } from "./calls.ts";
 import type { Entries, StudentEntry } from "./entries.ts";
 
 /** A fact for the rules, with what the trace needs in addition. */
-export type ObservedFact = Fact<ObservedCall, ObservedState>;
-export type ObservedHappened = Happened<ObservedCall, ObservedState>;
+export type ObservedFact = ClusterFact<ObservedCall, ObservedState>;
+export type ObservedHappened = UntimedFact<ObservedCall, ObservedState>;
 
-export interface ObservedState extends SavedState {
+export interface ObservedState extends PersistedState {
   /** The list of entries as it was saved. */
   readonly log: readonly StudentEntry[] | undefined;
   /** The entries of its test. The next test may have begun by the time the trace gets the state. */

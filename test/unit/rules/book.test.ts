@@ -11,7 +11,7 @@ import {
   rulesFoundIn,
   type ExportedFinding,
 } from "../../../src/rules/index.ts";
-import { messageRules, observedRules } from "../../../src/rules/observed/index.ts";
+import { messageDetectors, observedDetectors } from "../../../src/rules/observed/index.ts";
 import { findingOf } from "../../support/findings.ts";
 
 const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
@@ -34,14 +34,14 @@ test("every rule has an id, a claim and a consequence of its own", () => {
 test("a rule has one detector for each kind of evidence that the book names", () => {
   assert.deepEqual(checks.map(({ id }) => id).toSorted(), rulesFoundIn("trace").toSorted());
   assert.deepEqual(
-    [...new Set([...observedRules, ...messageRules].map(({ id }) => id))].toSorted(),
+    [...new Set([...observedDetectors, ...messageDetectors].map(({ id }) => id))].toSorted(),
     rulesFoundIn("observed").toSorted(),
   );
 });
 
 test("raft-lab record prints the codes and sections that it was released with", () => {
   const printed = new Set(
-    observedRules
+    observedDetectors
       .map(({ id }) => cite("observed", id))
       .map(({ code, section }) => `${code} ${section}`),
   );

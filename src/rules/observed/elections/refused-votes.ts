@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
-import { callIn, type CallOf, type ObservedRule } from "../model/rule.ts";
+import { callIn, type CallOf, type ObservedDetector } from "../model/rule.ts";
 
 /** The ways in which a candidate's log can be at least as up-to-date as a voter's, and why each must do. */
 const reasons = {
@@ -13,11 +13,11 @@ const reasons = {
   equal: "an equal log is up-to-date enough",
 };
 
-type Lead = keyof typeof reasons;
+type Advantage = keyof typeof reasons;
 
 interface Refusal {
   readonly call: CallOf<"RequestVote">;
-  readonly lead: Lead;
+  readonly lead: Advantage;
   readonly theirs: LogEnd;
   readonly own: LogEnd;
 }
@@ -29,12 +29,12 @@ const mostRefusals = 50;
  * If a test fails while no node leads, looks for a kind of log that deserves a vote and has never got one,
  * although other logs have. A node may have other reasons to refuse, so one refusal says nothing.
  */
-export const upToDateLogGetsVote: ObservedRule = {
+export const upToDateLogGetsVote: ObservedDetector = {
   id: "up-to-date-log-gets-vote",
   watch(cluster) {
     /** The newest term in which each node was a candidate or has voted. */
     const used = new Map<NodeNumber, Term>();
-    const granted = new Set<Lead>();
+    const granted = new Set<Advantage>();
     let refusals: readonly Refusal[] = [];
     const use = (node: NodeNumber, term: Term): void => {
       used.set(node, Math.max(term, used.get(node) ?? 0));
@@ -51,7 +51,7 @@ export const upToDateLogGetsVote: ObservedRule = {
       if (call !== undefined) {
         const { to, request, reply } = call;
         const [log, theirs] = [cluster.logs.settled(to, call), cluster.logs.claimIn(call)];
-        const [own, lead] = [log?.oldestEnd, log && theirs && leadOf(theirs, log)];
+        const [own, lead] = [log?.oldestEnd, log && theirs && advantageOf(theirs, log)];
         // A node that was killed replies with an empty message, so its term is 0.
         const told = reply?.term ?? 0;
         const isFree = told > 0 && told <= request.term && (used.get(to) ?? 0) < request.term;
@@ -79,7 +79,7 @@ export const upToDateLogGetsVote: ObservedRule = {
 };
 
 /** Undefined if the voter's log may be the newer one, or is not known well enough. */
-function leadOf(theirs: LogEnd, log: RebuiltLog): Lead | undefined {
+function advantageOf(theirs: LogEnd, log: RebuiltLog): Advantage | undefined {
   const { ownTerm, most, least } = log;
   const term = ownTerm ?? log.termAt(most);
   if (term === undefined || most === Infinity) return undefined;

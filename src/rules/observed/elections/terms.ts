@@ -1,18 +1,18 @@
 import { majorityOf, type Term } from "../../../raft/index.ts";
 import { TermLeaders } from "../../checks/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import {
   callIn,
-  counted,
+  countedText,
   grantedBy,
-  type ObservedRule,
-  type ObservedViolation,
-  type Watched,
+  type ObservedDetector,
+  type ObservedFinding,
+  type ObservedCluster,
 } from "../model/rule.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
-export const observedElectionSafety: ObservedRule = {
+export const observedElectionSafety: ObservedDetector = {
   id: "election-safety",
   watch(cluster) {
     const leaders = new TermLeaders<Call>();
@@ -47,12 +47,12 @@ interface Election {
  * A vote counts if it is for this term and its reply reaches the candidate before the candidate sends its
  * first AppendEntries.
  */
-export const observedLeaderElectedByQuorum: ObservedRule = {
+export const observedLeaderElectedByQuorum: ObservedDetector = {
   id: "leader-elected-by-quorum",
   watch(cluster) {
     const elections = new Map<string, Election>();
     const leaders = new Set<string>();
-    const told = new ToldTerms();
+    const told = new ReceivedTerms();
     let isReadable = true;
     const electionOf = ({ from, method, request }: Call): Election => {
       const about = `${from} ${request.term}`;
@@ -116,7 +116,7 @@ export const observedLeaderElectedByQuorum: ObservedRule = {
   },
 };
 
-function termNotSet(call: Call, cluster: Watched): ObservedViolation {
+function termNotSet(call: Call, cluster: ObservedCluster): ObservedFinding {
   const { from, method } = call;
   const text = `node ${from} sends ${method} with the term 0, but it is in term ${cluster.termOf(from)}: the request must carry its currentTerm`;
   const clues = [{ kind: "caller", method, mentions: ["Args{", "Request{", "term:"] }] as const;
@@ -124,7 +124,7 @@ function termNotSet(call: Call, cluster: Watched): ObservedViolation {
 }
 
 /** The newest term that other nodes have told each node. */
-class ToldTerms {
+class ReceivedTerms {
   readonly #terms = new Map<NodeNumber, Term>();
   /** False once a node has got a reply whose term we cannot read. */
   isComplete = true;
@@ -133,7 +133,7 @@ class ToldTerms {
     return this.#terms.get(node) ?? 0;
   }
 
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     if (fact.kind === "arrived") this.#tell(fact.call.to, fact.call.request.term);
     if (fact.kind !== "returned" || fact.call.returned?.isOk !== true) return;
     const { from, reply } = fact.call;
@@ -146,10 +146,10 @@ class ToldTerms {
   }
 }
 
-type Reason = Pick<ObservedViolation, "text" | "clues">;
+type Reason = Pick<ObservedFinding, "text" | "clues">;
 
 /** Says why a node leads a term in which it was no candidate. `before` is its election in the term before. */
-function withoutElection(call: Call, told: ToldTerms, before: Election | undefined): Reason {
+function withoutElection(call: Call, told: ReceivedTerms, before: Election | undefined): Reason {
   const { from, method, request } = call;
   const facts = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
   if (told.of(from) >= request.term) {
@@ -168,24 +168,24 @@ function unelected({ from, request }: Call, election: Election, members: number)
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;
-  const facts = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
+  const facts = `node ${from} leads term ${request.term} with ${countedText(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
   const blame = (reason: string, ...mentions: readonly string[]) => {
     return { text: `${facts}${reason}`, clues: [{ kind: "caller", method, mentions }] as const };
   };
   if (lateVotes >= lacking) {
-    const late = counted(lateVotes, "late vote");
+    const late = countedText(lateVotes, "late vote");
     const advice =
       "After each call, it must check that currentTerm is still the term of the request";
     return blame(`: it seems to count ${late} of an earlier term. ${advice}`, "voteGranted", "++");
   }
   if (refusals >= lacking) {
-    const replies = counted(refusals, "refusal");
+    const replies = countedText(refusals, "refusal");
     return blame(`: it seems to count ${replies}, too`, "++", "+=", "vote", "count");
   }
   return blame("", "/2", "majority", "vote");
 }
 
-export const oldTermsAreRefused: ObservedRule = {
+export const oldTermsAreRefused: ObservedDetector = {
   id: "old-terms-are-refused",
   watch(cluster) {
     const crashes = new CrashTerms(cluster);
@@ -206,7 +206,7 @@ export const oldTermsAreRefused: ObservedRule = {
   },
 };
 
-export const observedTermsNeverGoBack: ObservedRule = {
+export const observedTermsNeverGoBack: ObservedDetector = {
   id: "terms-never-go-back",
   watch(cluster) {
     const crashes = new CrashTerms(cluster);
@@ -227,15 +227,15 @@ export const observedTermsNeverGoBack: ObservedRule = {
 
 /** Remembers the term in which each node crashed. */
 class CrashTerms {
-  readonly #cluster: Watched;
+  readonly #cluster: ObservedCluster;
   readonly #terms = new Map<NodeNumber, Term>();
 
-  constructor(cluster: Watched) {
+  constructor(cluster: ObservedCluster) {
     this.#cluster = cluster;
   }
 
   /** Gets every fact. Answers if a restarted node acts in it as if it had never reached that term. */
-  forgottenIn(fact: Fact): { node: NodeNumber; term: Term; call: Call } | undefined {
+  forgottenIn(fact: ClusterFact): { node: NodeNumber; term: Term; call: Call } | undefined {
     if (fact.kind === "crashed" && this.#cluster.hasSaved) {
       this.#terms.set(fact.node, this.#cluster.termOf(fact.node));
     }

@@ -1,7 +1,7 @@
 import type { Term } from "../../../raft/index.ts";
 import { TermVotes } from "../../checks/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { Call, Fact, NodeNumber, SavedState } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import {
@@ -9,8 +9,8 @@ import {
   lastIndexOf,
   lastTermOf,
   type CallOf,
-  type ObservedRule,
-  type Watched,
+  type ObservedDetector,
+  type ObservedCluster,
 } from "../model/rule.ts";
 
 const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
@@ -19,7 +19,7 @@ const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
  * The call in which a node grants its vote. A request may arrive when its sender already leads the term. A
  * vote then decides nothing, and many programs grant it because they keep the leader in votedFor.
  */
-function voteIn(fact: Fact, cluster: Watched): CallOf<"RequestVote"> | undefined {
+function voteIn(fact: ClusterFact, cluster: ObservedCluster): CallOf<"RequestVote"> | undefined {
   const call = callIn(fact, "answered", "RequestVote");
   return call?.reply?.isGranted === true && !cluster.knowsAsLeader(call) ? call : undefined;
 }
@@ -28,7 +28,7 @@ function voteIn(fact: Fact, cluster: Watched): CallOf<"RequestVote"> | undefined
  * A granted reply is a vote in the term of the request. The check of a trace takes the term of the reply, but
  * a student's reply may lack it, or carry the term that the node had before the request.
  */
-export const observedOneVotePerTerm: ObservedRule = {
+export const observedOneVotePerTerm: ObservedDetector = {
   id: "one-vote-per-term",
   watch(cluster) {
     const votes = new TermVotes<Call>();
@@ -62,7 +62,7 @@ export const observedOneVotePerTerm: ObservedRule = {
  * only a hint: some programs build the request late, and it may then name a term in which the node was no
  * candidate.
  */
-export const candidateVotesForItself: ObservedRule = {
+export const candidateVotesForItself: ObservedDetector = {
   id: "candidate-votes-for-itself",
   watch(cluster) {
     const votes = new Map<string, Call>();
@@ -101,7 +101,7 @@ export const candidateVotesForItself: ObservedRule = {
  * among them. So we look for two places that explain every vote so far. If no two places do, a vote was
  * not saved.
  */
-export const voteIsSaved: ObservedRule = {
+export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
   watch(cluster) {
     let places: readonly string[] | undefined;
@@ -139,7 +139,7 @@ export const voteIsSaved: ObservedRule = {
 
 /** All pairs of places in the state whose numbers are this term and this candidate. */
 function placesOfVote(
-  { numbers }: SavedState,
+  { numbers }: PersistedState,
   term: Term,
   candidate: NodeNumber,
 ): readonly string[] {
@@ -151,7 +151,7 @@ function placesOfVote(
   });
 }
 
-export const voteForUpToDateLog: ObservedRule = {
+export const voteForUpToDateLog: ObservedDetector = {
   id: "vote-for-up-to-date-log",
   watch(cluster) {
     return (fact, found) => {
@@ -181,7 +181,7 @@ export const voteForUpToDateLog: ObservedRule = {
 };
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
-function voterEnds(call: Call, cluster: Watched): readonly (LogEnd | undefined)[] {
+function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | undefined)[] {
   const saved = cluster.statesDuring(call).map(({ placed }) => {
     return placed && { index: lastIndexOf(placed), term: lastTermOf(placed) };
   });

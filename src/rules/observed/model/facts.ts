@@ -6,12 +6,11 @@ import type { ProgramFault } from "./program-faults.ts";
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
  * these, whatever the language of the nodes. It may keep more in them than the rules need.
  */
-export type Fact<OwnCall = Call, OwnState = SavedState> = { readonly time: Millis } & Happened<
-  OwnCall,
-  OwnState
->;
+export type ClusterFact<OwnCall = Call, OwnState = PersistedState> = {
+  readonly time: Millis;
+} & UntimedFact<OwnCall, OwnState>;
 
-export type Happened<OwnCall = Call, OwnState = SavedState> =
+export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
   /** The test begins with a new cluster. Nothing is left of the cluster before it. */
   | { readonly kind: "testBegan"; readonly name: string }
   | {
@@ -33,7 +32,7 @@ export type Happened<OwnCall = Call, OwnState = SavedState> =
     }
   /** In this order: the call is sent; its handler begins; its handler answers; the caller gets the result. */
   | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
-  | ServiceHappened
+  | ServiceFact
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
   | {
       readonly kind: "applied";
@@ -52,7 +51,7 @@ export type Happened<OwnCall = Call, OwnState = SavedState> =
     };
 
 /** What happens between a node and the service above it, apart from what the node applies. */
-export type ServiceHappened = { readonly node: NodeNumber } &
+export type ServiceFact = { readonly node: NodeNumber } &
   /** `Start` has returned. `command` is written as in `applied`; it is empty unless the node leads. */
   (
     | {
@@ -178,7 +177,7 @@ export interface Reply {
 }
 
 /** The state that a node saved. The values have no names, and every student saves them in another order. */
-export interface SavedState {
+export interface PersistedState {
   /** All numbers in the state. The term and the vote are among them. */
   readonly numbers: readonly number[];
   /** The log with its indexes, once these are known. */

@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
 import { misplacedEntry, type ShownMistake } from "./log-mistakes.ts";
-import type { RebuiltLog, Stretch } from "./rebuilt-log.ts";
+import type { RebuiltLog, LogStretch } from "./rebuilt-log.ts";
 
 interface Started {
   readonly term: Term;
@@ -30,7 +30,7 @@ export class FirstEntries {
     this.#started = started.index === log.most + 1 ? started : undefined;
   }
 
-  send(call: Call, { term, prevLogIndex, entries }: Stretch): void {
+  send(call: Call, { term, prevLogIndex, entries }: LogStretch): void {
     const [first] = entries;
     if (first === undefined) return;
     const before = this.#misplaced?.started;

@@ -1,7 +1,7 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { AppliedCommands } from "./applied-commands.ts";
-import type { Call, Fact, NodeNumber, SavedState } from "./facts.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { FirstEntries } from "./first-entries.ts";
 import {
   appendedAgain,
@@ -21,11 +21,11 @@ import {
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
-import { endOf, isNewer, type LogEnd, type Stretch } from "./rebuilt-log.ts";
+import { endOf, isNewer, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
 
 /** A reply that contradicts the log, but may have a harmless reason. */
-interface Oddity {
+interface OddReply {
   readonly mistake: ShownMistake;
   readonly prevLogIndex: LogIndex;
   /** Whether the node has lost an entry. Otherwise it checks the previous entry wrongly. */
@@ -46,11 +46,11 @@ const mostUnchecked = 100;
 export class LogAudit {
   readonly #logs: RebuiltLogs;
   #mistake: ShownMistake | undefined;
-  readonly #oddities = new Map<NodeNumber, Oddity>();
+  readonly #oddReplies = new Map<NodeNumber, OddReply>();
   /** Requests that are wrong only if their receiver takes them at their word. */
   readonly #careless = new WeakMap<Call, ShownMistake>();
-  readonly #saved = new Map<NodeNumber, SavedState>();
-  readonly #savedAtCrash = new Map<NodeNumber, SavedState | undefined>();
+  readonly #saved = new Map<NodeNumber, PersistedState>();
+  readonly #savedAtCrash = new Map<NodeNumber, PersistedState | undefined>();
   readonly #lastApplied = new Map<NodeNumber, LogIndex>();
   /** For each node that has crashed: the last entry that it had applied. */
   readonly #appliedAtCrash = new Map<NodeNumber, LogIndex>();
@@ -62,7 +62,7 @@ export class LogAudit {
   readonly #firstEntries = new FirstEntries();
   readonly #applied = new AppliedCommands();
   /** A node may apply an entry before its reply shows that it has accepted the entry. */
-  #unchecked: readonly Extract<Fact, { readonly kind: "applied" }>[] = [];
+  #unchecked: readonly Extract<ClusterFact, { readonly kind: "applied" }>[] = [];
   /** A candidate seems to have lost the entries after `index`. If it still has them, its request was wrong. */
   #otherwise: { readonly index: LogIndex; readonly mistake: ShownMistake } | undefined;
   #survivesRepeats = false;
@@ -88,15 +88,15 @@ export class LogAudit {
   /** The first mistake of the test. It is complete only when the test has ended. */
   get mistake(): ShownMistake | undefined {
     if (this.#isForeign) return undefined;
-    const lasting = [...this.#oddities.values()].find((oddity) => {
-      return oddity.isLoss || oddity.count >= leastRepeats;
+    const lasting = [...this.#oddReplies.values()].find((oddReply) => {
+      return oddReply.isLoss || oddReply.count >= leastRepeats;
     });
     const misplaced = this.#hasEmptyEntries ? undefined : this.#firstEntries.mistake;
     return misplaced ?? this.#mistake ?? lasting?.mistake;
   }
 
   /** Gets each fact before the rebuilt logs do. */
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     if (this.#otherwise !== undefined) this.#reconsider(fact, this.#otherwise);
     if (!this.isSound) return;
     if (fact.kind === "saved") this.#saved.set(fact.node, fact.state);
@@ -169,7 +169,10 @@ export class LogAudit {
   }
 
   /** A node that names or accepts an entry as the previous one has not lost it. */
-  #reconsider(fact: Fact, { index, mistake }: { index: LogIndex; mistake: ShownMistake }): void {
+  #reconsider(
+    fact: ClusterFact,
+    { index, mistake }: { index: LogIndex; mistake: ShownMistake },
+  ): void {
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { from, to, reply } = fact.call;
     const stretch = stretchIn(fact.call);
@@ -179,7 +182,7 @@ export class LogAudit {
     if (endOf(stretch) > index || fact.kind === "called") this.#otherwise = undefined;
   }
 
-  #checkLeader(call: Call, stretch: Stretch): void {
+  #checkLeader(call: Call, stretch: LogStretch): void {
     const { term, prevLogIndex, entries } = stretch;
     const at = call.requestEvent;
     if (entries.length > 0) this.#lastSent.set(call.from, at);
@@ -209,7 +212,7 @@ export class LogAudit {
     if (moved !== undefined) this.#mistake ??= { ...moved, at };
   }
 
-  #checkFollower(call: Call, stretch: Stretch): void {
+  #checkFollower(call: Call, stretch: LogStretch): void {
     const { to, request, reply } = call;
     const { term, prevLogIndex, prevLogTerm, entries } = stretch;
     const committed = this.#committed.get(to) ?? 0;
@@ -228,7 +231,7 @@ export class LogAudit {
       return;
     }
     if (isAccepted) {
-      this.#settleOddity(to, stretch);
+      this.#settleOddReply(to, stretch);
       this.#checkCopies(call, stretch);
     }
     const log = this.#logs.settled(to, call);
@@ -238,10 +241,10 @@ export class LogAudit {
     if (isAccepted && log.lacks(prevLogIndex, prevLogTerm)) {
       const mistake = shown(wrongSuccess(this.#suspect(to), call, previous));
       if (entries.length > 0) this.#mistake ??= mistake;
-      else this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
+      else this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
     } else if (isEmpty && entries.length > 0 && log.holds(prevLogIndex, prevLogTerm)) {
       const mistake = shown(wrongRefusal(this.#suspect(to), call, previous));
-      this.#noteOddity(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
+      this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
     } else if (isRefused && log.holds(prevLogIndex, prevLogTerm)) {
       // Some followers never say success to a heartbeat.
       if (entries.length === 0 && !this.#acceptsHeartbeats) return;
@@ -250,12 +253,12 @@ export class LogAudit {
       const loss = isEarly ? undefined : missedEntry(this.#suspect(to), previous);
       if (isEarly && this.#hasSnapshots) return;
       const mistake = shown(loss ?? wrongRefusal(this.#suspect(to), call, previous));
-      this.#noteOddity(to, { mistake, prevLogIndex, isLoss: loss !== undefined, count: 1 });
+      this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: loss !== undefined, count: 1 });
     }
   }
 
   /** A leader may hold a command twice. So a saved copy counts only beyond all that the leader has sent. */
-  #checkCopies(call: Call, stretch: Stretch): void {
+  #checkCopies(call: Call, stretch: LogStretch): void {
     const saved = this.#saved.get(call.to)?.placed;
     const { term, prevLogIndex, entries } = stretch;
     const [first] = entries;
@@ -269,25 +272,26 @@ export class LogAudit {
     this.#mistake ??= { ...mistake, at: call.replyEvent };
   }
 
-  #noteOddity(node: NodeNumber, oddity: Oddity): void {
-    const before = this.#oddities.get(node);
-    if (before === undefined || (oddity.isLoss && !before.isLoss)) this.#oddities.set(node, oddity);
+  #noteOddReply(node: NodeNumber, oddReply: OddReply): void {
+    const before = this.#oddReplies.get(node);
+    if (before === undefined || (oddReply.isLoss && !before.isLoss))
+      this.#oddReplies.set(node, oddReply);
     else before.count++;
   }
 
   /** The node accepts a request, which shows whether its odd reply has done any harm. */
-  #settleOddity(node: NodeNumber, stretch: Stretch): void {
+  #settleOddReply(node: NodeNumber, stretch: LogStretch): void {
     const { prevLogIndex, prevLogTerm, entries } = stretch;
     const isMatch = this.#logs.of(node).holds(prevLogIndex, prevLogTerm ?? 0);
     // Some followers say success only to a heartbeat that does not match, to make the leader read the reply.
     this.#acceptsHeartbeats ||= entries.length === 0 && isMatch;
-    const oddity = this.#oddities.get(node);
-    if (oddity === undefined) return;
-    const hasEntry = isMatch && prevLogIndex >= oddity.prevLogIndex;
-    if (hasEntry || (!oddity.isLoss && entries.length > 0)) this.#oddities.delete(node);
+    const oddReply = this.#oddReplies.get(node);
+    if (oddReply === undefined) return;
+    const hasEntry = isMatch && prevLogIndex >= oddReply.prevLogIndex;
+    if (hasEntry || (!oddReply.isLoss && entries.length > 0)) this.#oddReplies.delete(node);
     // The leader had to send the entry again.
-    else if (oddity.isLoss && entries.length > 0 && endOf(stretch) >= oddity.prevLogIndex) {
-      this.#mistake ??= oddity.mistake;
+    else if (oddReply.isLoss && entries.length > 0 && endOf(stretch) >= oddReply.prevLogIndex) {
+      this.#mistake ??= oddReply.mistake;
     }
   }
 
@@ -310,9 +314,10 @@ export class LogAudit {
     const { since = index } = repeated ?? {};
     this.#survivesPlaceholder ||= wanted === command && withPlaceholder !== undefined;
     this.#survivesRepeats ||= wanted === command && index > since;
-    const oddity = this.#oddities.get(node);
+    const oddReply = this.#oddReplies.get(node);
     const hasEntry = wanted === command && !this.#logs.isChanging(node);
-    if (hasEntry && oddity?.prevLogIndex === index && oddity.isLoss) this.#oddities.delete(node);
+    if (hasEntry && oddReply?.prevLogIndex === index && oddReply.isLoss)
+      this.#oddReplies.delete(node);
     const mistake = this.#applied.take(this.#suspect(node), index, command, wanted);
     if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }

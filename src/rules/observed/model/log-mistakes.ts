@@ -1,9 +1,9 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { Call, NodeNumber, SavedState } from "./facts.ts";
-import type { Handled, LogHistory } from "./log-history.ts";
-import type { LogEnd, RebuiltLog, Stretch } from "./rebuilt-log.ts";
+import type { Call, NodeNumber, PersistedState } from "./facts.ts";
+import type { Handled, AppendHistory } from "./append-history.ts";
+import type { LogEnd, RebuiltLog, LogStretch } from "./rebuilt-log.ts";
 
 /** Why a node's messages contradict its rebuilt log. */
 export interface LogMistake {
@@ -26,13 +26,13 @@ export type ShownMistake = LogMistake & { readonly at: TraceEvent | undefined };
 export interface Suspect {
   readonly node: NodeNumber;
   readonly log: RebuiltLog;
-  readonly history: LogHistory;
+  readonly history: AppendHistory;
   /** Whether any node has applied the right entries after a repeated request. */
   readonly survivesRepeats: boolean;
   /** Whether any node has applied the right entries after a request with the placeholder. */
   readonly survivesPlaceholder: boolean;
   /** What the node had saved when it last crashed. */
-  readonly saved: SavedState | undefined;
+  readonly saved: PersistedState | undefined;
 }
 
 /** A candidate names an entry with which its log cannot end. */
@@ -74,7 +74,7 @@ function wrongCandidacy(node: NodeNumber, log: RebuiltLog, call: Call, field: st
 export function wrongEntrySent(
   suspect: Suspect,
   call: Call,
-  { term, prevLogIndex, entries }: Stretch,
+  { term, prevLogIndex, entries }: LogStretch,
   lacked: LogEnd,
 ): LogMistake {
   const { node, log } = suspect;

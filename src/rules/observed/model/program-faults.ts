@@ -4,7 +4,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 export type ProgramFault = Hang | EndlessLoop | Panic | Exit | Race | Misfit | HiddenFields;
 
 /** A line of the observed program. `name` is its function. */
-export interface CodeLine {
+export interface ProgramLine {
   readonly name: string;
   readonly file: string;
   readonly line: number;
@@ -23,43 +23,47 @@ export interface EndlessLoop {
   readonly kind: "endlessLoop";
   readonly node: number | undefined;
   /** The head of its loop; if the source shows none, the line at which it was stopped. */
-  readonly at: CodeLine;
+  readonly at: ProgramLine;
 }
 
 /** Why a node does not go on. `waiter` waits for the lock, which was `taken` at that line. */
 export type Blockage =
   | {
       readonly kind: "held";
-      readonly holder: CodeLine;
+      readonly holder: ProgramLine;
       /** True if only some ways through the holder's code reach its line with the lock. */
       readonly isGuess: boolean;
-      readonly taken: CodeLine;
+      readonly taken: ProgramLine;
       readonly wait: Wait;
-      readonly waiter: CodeLine;
+      readonly waiter: ProgramLine;
       readonly service?: BlockedService;
     }
   /** The waiter's own goroutine holds the lock. `call` leads from the function that took it to the waiter. */
   | {
       readonly kind: "twice";
-      readonly taken: CodeLine;
-      readonly call: CodeLine | undefined;
-      readonly waiter: CodeLine;
+      readonly taken: ProgramLine;
+      readonly call: ProgramLine | undefined;
+      readonly waiter: ProgramLine;
     }
   /** We have found no goroutine that holds the lock. */
-  | { readonly kind: "abandoned"; readonly waiter: CodeLine; readonly leaks: readonly LockLeak[] }
+  | {
+      readonly kind: "abandoned";
+      readonly waiter: ProgramLine;
+      readonly leaks: readonly LockLeak[];
+    }
   /** The service will read applyCh only after `call` has returned, and that call waits for the sender. */
-  | { readonly kind: "unread"; readonly sender: CodeLine; readonly call: CodeLine }
+  | { readonly kind: "unread"; readonly sender: ProgramLine; readonly call: ProgramLine }
   /** The goroutine of the service that reads applyCh waits for something else. */
-  | { readonly kind: "stopped"; readonly holder: CodeLine; readonly wait: Wait }
+  | { readonly kind: "stopped"; readonly holder: ProgramLine; readonly wait: Wait }
   /** A call of the tester waits, but not for a lock. */
-  | { readonly kind: "alone"; readonly holder: CodeLine; readonly wait: Wait };
+  | { readonly kind: "alone"; readonly holder: ProgramLine; readonly wait: Wait };
 
 /** Why the service on top of Raft does not read applyCh, while one of its calls waits for Raft's lock. */
 export interface BlockedService {
   /** Where the goroutine that reads applyCh waits. */
-  readonly reader: CodeLine;
+  readonly reader: ProgramLine;
   /** The call, made with the lock that the reader waits for. Missing if the reader has made the call. */
-  readonly caller?: CodeLine;
+  readonly caller?: ProgramLine;
 }
 
 export type Wait =
@@ -70,8 +74,8 @@ export type Wait =
 
 /** A way through a function that takes the lock and does not release it. */
 export interface LockLeak {
-  readonly taken: CodeLine;
-  readonly left: CodeLine;
+  readonly taken: ProgramLine;
+  readonly left: ProgramLine;
   readonly by: "return" | "continue";
 }
 
@@ -79,9 +83,9 @@ export interface Panic {
   readonly kind: "panic";
   readonly node: number | undefined;
   readonly message: string;
-  readonly at: CodeLine;
+  readonly at: ProgramLine;
   /** The calls that lead to `at` through short helpers, the innermost first. The last is the likeliest cause. */
-  readonly callers: readonly CodeLine[];
+  readonly callers: readonly ProgramLine[];
   /** The last entry in the node's snapshot; 0 if it has none. */
   readonly snapshot: LogIndex;
   /** Whether it has read its log at a negative position, after snapshots have shortened the logs. */
@@ -98,14 +102,14 @@ export interface Panic {
 export interface RestartFlaw {
   readonly kind: "unsaved" | "overwritten";
   readonly fields: readonly string[];
-  readonly at: CodeLine;
+  readonly at: ProgramLine;
 }
 
 /** The student's code has ended the program on purpose. */
 interface Exit {
   readonly kind: "exit";
   readonly message: string;
-  readonly at: CodeLine;
+  readonly at: ProgramLine;
 }
 
 /** The network has ended the program, because a call has passed a value of the wrong type. */
@@ -114,7 +118,7 @@ export interface Misfit {
   /** The types of the arguments; undefined if the reply is to blame, because it is no pointer. */
   readonly types: { readonly passed: string; readonly taken: string } | undefined;
   /** The call; undefined unless only one fits. */
-  readonly at: CodeLine | undefined;
+  readonly at: ProgramLine | undefined;
 }
 
 /** A struct that is sent or saved has fields in lower case, which Go leaves out. */
@@ -122,18 +126,18 @@ export interface HiddenFields {
   readonly kind: "hiddenFields";
   readonly type: string;
   /** Their declarations. Here `name` is the field. */
-  readonly fields: readonly CodeLine[];
+  readonly fields: readonly ProgramLine[];
   /** Whether the program has panicked, because the struct has no other fields. */
   readonly hasPanicked: boolean;
 }
 
 interface Race {
   readonly kind: "race";
-  readonly accesses: readonly [Access, Access];
+  readonly accesses: readonly [RacingAccess, RacingAccess];
 }
 
-export interface Access {
-  readonly at: CodeLine;
+export interface RacingAccess {
+  readonly at: ProgramLine;
   readonly isWrite: boolean;
   /** True if the source shows that the goroutine holds no lock there. */
   readonly lacksLock: boolean;

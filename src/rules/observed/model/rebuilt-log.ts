@@ -7,7 +7,7 @@ export interface LogEnd {
 }
 
 /** Entries at their place in a log, as AppendEntries carries them. */
-export interface Stretch {
+export interface LogStretch {
   /** The term of the leader that sends the entries. */
   readonly term: Term;
   readonly prevLogIndex: LogIndex;
@@ -87,7 +87,7 @@ export class RebuiltLog {
   }
 
   /** The first entry that the request names or carries, and that the log surely lacks. */
-  firstLacked({ prevLogIndex, prevLogTerm, entries }: Stretch): LogEnd | undefined {
+  firstLacked({ prevLogIndex, prevLogTerm, entries }: LogStretch): LogEnd | undefined {
     if (prevLogTerm !== undefined && this.lacks(prevLogIndex, prevLogTerm)) {
       return { index: prevLogIndex, term: prevLogTerm };
     }
@@ -133,7 +133,7 @@ export class RebuiltLog {
   }
 
   /** The node sends these entries of its own log. */
-  send(stretch: Stretch): void {
+  send(stretch: LogStretch): void {
     this.#write(stretch);
   }
 
@@ -146,7 +146,7 @@ export class RebuiltLog {
    * The node accepts entries, as in Figure 2. `reach` is the last index that this leader has sent to the
    * node so far.
    */
-  accept(stretch: Stretch, reach: LogIndex): void {
+  accept(stretch: LogStretch, reach: LogIndex): void {
     const { term, prevLogIndex, prevLogTerm, entries } = stretch;
     const isPlaced = prevLogIndex <= this.#least || this.termAt(prevLogIndex) !== undefined;
     const isMatch = prevLogTerm === undefined || !this.lacks(prevLogIndex, prevLogTerm);
@@ -164,7 +164,7 @@ export class RebuiltLog {
   }
 
   /** The first index at which the log may have an entry that conflicts with these. */
-  conflictIn({ prevLogIndex, entries }: Stretch): LogIndex | undefined {
+  conflictIn({ prevLogIndex, entries }: LogStretch): LogIndex | undefined {
     const at = entries.findIndex(({ term }, each) => {
       return (this.termAt(prevLogIndex + 1 + each) ?? term) !== term;
     });
@@ -189,7 +189,7 @@ export class RebuiltLog {
     this.mayCutAfter(this.#saved);
   }
 
-  #write(stretch: Stretch): void {
+  #write(stretch: LogStretch): void {
     const { prevLogIndex, prevLogTerm, entries } = stretch;
     if (prevLogTerm !== undefined) this.#know(prevLogIndex, prevLogTerm);
     for (const [at, entry] of entries.entries()) this.#known[prevLogIndex + 1 + at] = entry;
@@ -213,7 +213,7 @@ export class RebuiltLog {
 }
 
 /** The index of the last entry; of the previous entry if there are none. */
-export function endOf({ prevLogIndex, entries }: Stretch): LogIndex {
+export function endOf({ prevLogIndex, entries }: LogStretch): LogIndex {
   return prevLogIndex + entries.length;
 }
 

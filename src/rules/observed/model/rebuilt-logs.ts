@@ -1,12 +1,12 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber } from "./facts.ts";
-import { LogHistory } from "./log-history.ts";
-import { endOf, RebuiltLog, type LogEnd, type Stretch } from "./rebuilt-log.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
+import { AppendHistory } from "./append-history.ts";
+import { endOf, RebuiltLog, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
 
 /** The log of one node, and the messages that may still change it. */
 class Replica {
   readonly log = new RebuiltLog();
-  readonly history = new LogHistory();
+  readonly history = new AppendHistory();
   /** The newest term whose leader may have changed the log. */
   term: Term = 0;
   /** The newest term that the node has led. */
@@ -50,7 +50,7 @@ export class RebuiltLogs {
     return this.#replica(node).log;
   }
 
-  historyOf(node: NodeNumber): LogHistory {
+  historyOf(node: NodeNumber): AppendHistory {
     return this.#replica(node).history;
   }
 
@@ -84,7 +84,7 @@ export class RebuiltLogs {
     return this.claimIn(call) ?? this.#candidacies.get(call);
   }
 
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     if (fact.kind === "appeared") this.#members = Math.max(this.#members, fact.members);
     if (fact.kind === "crashed") this.#crash(this.#replica(fact.node));
     if (fact.kind === "applied") this.of(fact.node).commit(fact.index);
@@ -206,7 +206,7 @@ export class RebuiltLogs {
   }
 
   /** Many followers remove the entries that do not match as soon as they refuse. */
-  #refuse({ log }: Replica, call: Call, { prevLogIndex, prevLogTerm }: Stretch): void {
+  #refuse({ log }: Replica, call: Call, { prevLogIndex, prevLogTerm }: LogStretch): void {
     if (prevLogTerm !== undefined && log.holds(prevLogIndex, prevLogTerm)) {
       this.#trim(log, call, prevLogIndex);
     } else log.mayCutTermAt(prevLogIndex);
@@ -255,7 +255,7 @@ export class RebuiltLogs {
 }
 
 /** The entries of a call of AppendEntries; undefined for other calls, and if their place is not known. */
-export function stretchIn({ request }: Call): Stretch | undefined {
+export function stretchIn({ request }: Call): LogStretch | undefined {
   if (request.kind !== "AppendEntries") return undefined;
   const { term, prevLogIndex, prevLogTerm, entries } = request;
   if (prevLogIndex === undefined || prevLogIndex < 0) return undefined;

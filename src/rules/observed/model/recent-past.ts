@@ -1,8 +1,8 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber } from "./facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 
 /** A call with the times of its steps. A time is undefined until the step happens. */
-export interface Exchange<OwnCall = Call> {
+export interface ObservedExchange<OwnCall = Call> {
   readonly call: OwnCall;
   /** How often the tester had changed the network or the nodes when the call was sent. */
   readonly era: number;
@@ -18,13 +18,13 @@ export interface Exchange<OwnCall = Call> {
 }
 
 /** The last part of a test, in which the tester changed nothing and a majority was connected. */
-export interface Calm {
+export interface CalmPeriod {
   readonly from: Millis;
   readonly until: Millis;
   /** The nodes of that majority. */
   readonly nodes: readonly NodeNumber[];
   /** The calls that these nodes sent in this time, oldest first. */
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly ObservedExchange[];
 }
 
 /** A correct cluster may need this long to elect a leader and to commit an entry. */
@@ -35,25 +35,25 @@ const most = { exchanges: 10_000, entries: 2_000_000 };
 
 /** The last calls of a test, and which nodes were connected. A test often fails long after its cause. */
 export class RecentPast {
-  #exchanges: Exchange[] = [];
+  #exchanges: ObservedExchange[] = [];
   #entries = 0;
   /** Calls from before this time are forgotten. */
   #known: Millis = 0;
-  readonly #open = new WeakMap<Call, Exchange>();
+  readonly #open = new WeakMap<Call, ObservedExchange>();
   readonly #running = new Set<NodeNumber>();
   readonly #cut = new Set<string>();
   #members = 0;
   #era = 0;
   #changed: Millis = 0;
-  #calm: Omit<Calm, "exchanges"> | undefined;
+  #calm: Omit<CalmPeriod, "exchanges"> | undefined;
 
   /** Oldest first. */
-  get exchanges(): readonly Exchange[] {
+  get exchanges(): readonly ObservedExchange[] {
     return this.#exchanges;
   }
 
   /** Undefined until the test has ended, and also if it has not ended with such a time. */
-  get calm(): Calm | undefined {
+  get calm(): CalmPeriod | undefined {
     if (this.#calm === undefined) return undefined;
     const { until, nodes } = this.#calm;
     const from = Math.max(this.#calm.from, this.#known);
@@ -63,7 +63,7 @@ export class RecentPast {
     return { from, until, nodes, exchanges };
   }
 
-  note(fact: Fact): void {
+  note(fact: ClusterFact): void {
     const { time } = fact;
     switch (fact.kind) {
       case "appeared":
@@ -135,6 +135,6 @@ export class RecentPast {
   }
 }
 
-function entriesIn({ call: { request } }: Exchange): number {
+function entriesIn({ call: { request } }: ObservedExchange): number {
   return request.kind === "AppendEntries" ? request.entries.length : 0;
 }

@@ -2,32 +2,34 @@ import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RuleFoundIn } from "../../book.ts";
 import type { Certainty, Clue } from "../../finding.ts";
-import type { Call, Fact, NodeNumber, PlacedLog, Request, SavedState } from "./facts.ts";
+import type { Call, ClusterFact, NodeNumber, PlacedLog, Request, PersistedState } from "./facts.ts";
 import { LogAudit } from "./log-audit.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
-export interface ObservedRule {
+export interface ObservedDetector {
   /** The rule of the book that it detects. */
   readonly id: RuleFoundIn<"observed">;
   /**
    * Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. `at` is
    * the trace event that shows the fact.
    */
-  watch(cluster: Watched): (fact: Fact, found: Found, at: TraceEvent) => void;
+  watch(
+    cluster: ObservedCluster,
+  ): (fact: ClusterFact, found: ReportFinding, at: TraceEvent) => void;
 }
 
-export type Found = (violation: ObservedViolation) => void;
+export type ReportFinding = (finding: ObservedFinding) => void;
 
-export interface ObservedViolation {
-  /** What the violation is about, such as a node and a term. A rule reports each of these only once. */
+export interface ObservedFinding {
+  /** What the finding is about, such as a node and a term. A rule reports each of these only once. */
   readonly about: string;
   readonly text: string;
   /** The call that broke the rule; null if no call did. */
   readonly call: Call | null;
-  /** The event that shows the violation, if it came before the fact that revealed it. */
+  /** The event that shows the finding, if it came before the fact that revealed it. */
   readonly at?: TraceEvent | undefined;
   readonly because?: readonly (TraceEvent | undefined)[];
   /** `proved` by default. */
@@ -44,7 +46,7 @@ export type CallOf<K extends Request["kind"]> = Call & {
 
 /** The call in the fact; undefined if the fact or the request is of another kind. */
 export function callIn<K extends Request["kind"]>(
-  fact: Fact,
+  fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",
   kind: K,
 ): CallOf<K> | undefined {
@@ -63,7 +65,7 @@ export type PlacedAppend = CallOf<"AppendEntries"> & {
 
 /** Like `callIn` for AppendEntries, but also undefined if the request's place in the log is not known. */
 export function placedAppendIn(
-  fact: Fact,
+  fact: ClusterFact,
   happened: "called" | "arrived" | "answered" | "returned",
 ): PlacedAppend | undefined {
   const call = callIn(fact, happened, "AppendEntries");
@@ -77,7 +79,7 @@ export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): reado
 }
 
 /** The requests whose entries the node may have accepted, if the fact is its reply. */
-export function acceptedIn(fact: Fact): readonly PlacedAppend[] {
+export function acceptedIn(fact: ClusterFact): readonly PlacedAppend[] {
   return fact.kind === "answered" ? grantedBy(fact.call, "AppendEntries").filter(isPlaced) : [];
 }
 
@@ -94,7 +96,7 @@ interface KnownLog {
 }
 
 /** What the rules need to know about the cluster. */
-export class Watched {
+export class ObservedCluster {
   readonly logOf: LogOf;
   /** What the messages show of each node's log, even if the nodes save nothing. */
   readonly logs = new RebuiltLogs();
@@ -106,7 +108,7 @@ export class Watched {
   members = 0;
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
   hasSaved = false;
-  readonly #saved = new Map<NodeNumber, SavedState>();
+  readonly #saved = new Map<NodeNumber, PersistedState>();
   readonly #terms = new Map<NodeNumber, Term>();
   /** For each node: the last term and leader from which it has got entries or a heartbeat. */
   readonly #leaders = new Map<NodeNumber, { readonly term: Term; readonly leader: NodeNumber }>();
@@ -118,7 +120,7 @@ export class Watched {
    */
   readonly #open = new Map<
     Call,
-    { readonly states: SavedState[]; readonly term: Term; isAlone: boolean }
+    { readonly states: PersistedState[]; readonly term: Term; isAlone: boolean }
   >();
 
   constructor(logOf: LogOf) {
@@ -147,7 +149,7 @@ export class Watched {
   }
 
   /** All states that the receiver has had on its disk since the handler began. */
-  statesDuring(call: Call): readonly SavedState[] {
+  statesDuring(call: Call): readonly PersistedState[] {
     return this.#open.get(call)?.states ?? [];
   }
 
@@ -156,11 +158,11 @@ export class Watched {
     return this.#open.get(call)?.isAlone ?? false;
   }
 
-  savedBy(node: NodeNumber): SavedState | undefined {
+  savedBy(node: NodeNumber): PersistedState | undefined {
     return this.#saved.get(node);
   }
 
-  note(fact: Fact): void {
+  note(fact: ClusterFact): void {
     this.past.note(fact);
     this.audit.take(fact);
     switch (fact.kind) {
@@ -188,7 +190,7 @@ export class Watched {
   }
 
   /** Called after every rule has seen the fact. */
-  settle(fact: Fact): void {
+  settle(fact: ClusterFact): void {
     this.logs.take(fact);
     this.services.settle(fact);
     this.#hasTermZero ||= callIn(fact, "called", "RequestVote")?.request.term === 0;
@@ -219,10 +221,10 @@ export function lastTermOf({ startTerm, entries }: PlacedLog): Term {
 }
 
 /** The term of an entry; undefined if the log does not hold it. */
-export function termIn({ start, entries }: PlacedLog, index: LogIndex): Term | undefined {
+export function savedTermAt({ start, entries }: PlacedLog, index: LogIndex): Term | undefined {
   return entries[index - start - 1]?.term;
 }
 
-export function counted(count: number, what: string): string {
+export function countedText(count: number, what: string): string {
   return `${count} ${what}${count === 1 ? "" : "s"}`;
 }

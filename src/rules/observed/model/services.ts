@@ -1,5 +1,5 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import type { Fact, NodeNumber, SnapshotDigest } from "./facts.ts";
+import type { ClusterFact, NodeNumber, SnapshotDigest } from "./facts.ts";
 import { remembered } from "./remembered.ts";
 
 /** What the service above a node has got from it and given to it, since the node started. */
@@ -12,7 +12,7 @@ export interface Service {
   refused?: Millis;
 }
 
-export type Start = Extract<Fact, { readonly kind: "started" }>;
+export type Start = Extract<ClusterFact, { readonly kind: "started" }>;
 
 /** The services of all nodes. It takes a fact after the rules have seen it. */
 export class Services {
@@ -51,7 +51,7 @@ export class Services {
     return this.indexesOf(this.#saved.get(node)).at(-1) ?? 0;
   }
 
-  settle(fact: Fact): void {
+  settle(fact: ClusterFact): void {
     switch (fact.kind) {
       case "appeared": {
         const index = this.savedIndexOf(fact.node);

@@ -1,11 +1,11 @@
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Call } from "../model/facts.ts";
 import { blamed, faultsIn } from "./program.ts";
-import type { ObservedRule } from "../model/rule.ts";
+import type { ObservedDetector } from "../model/rule.ts";
 
 // These rules are about how Go passes values through the lab's network and to the persister.
 
-export const callFitsHandler: ObservedRule = {
+export const callFitsHandler: ObservedDetector = {
   id: "call-fits-handler",
   watch() {
     let answered: Call | undefined;
@@ -41,7 +41,7 @@ const ofElections =
 const ofLogs =
   /^(?:command|cmd|entries|logs?|leadercommit|(?:prev|last)(?:log|included)(?:index|term))$/i;
 
-export const fieldsAreExported: ObservedRule = {
+export const fieldsAreExported: ObservedDetector = {
   id: "fields-are-exported",
   watch() {
     /** The mistake is there from the beginning, before all its effects. */

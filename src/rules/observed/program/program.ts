@@ -1,22 +1,22 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type {
-  Access,
+  RacingAccess,
   Blockage,
-  CodeLine,
+  ProgramLine,
   LockLeak,
   Panic,
   ProgramFault,
   RestartFlaw,
   Wait,
 } from "../model/program-faults.ts";
-import type { ObservedRule, ObservedViolation } from "../model/rule.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/rule.ts";
 
 // These are not rules of Raft, but of every program. The source finds the faults; the rules put them into words.
 
-export const noDeadlock: ObservedRule = {
+export const noDeadlock: ObservedDetector = {
   id: "no-deadlock",
   watch() {
     const past = new NodePast();
@@ -47,7 +47,7 @@ export const noDeadlock: ObservedRule = {
   },
 };
 
-export const snapshotEntriesAreNotRead: ObservedRule = {
+export const snapshotEntriesAreNotRead: ObservedDetector = {
   id: "snapshot-entries-are-not-read",
   watch() {
     const past = new NodePast();
@@ -66,7 +66,7 @@ export const snapshotEntriesAreNotRead: ObservedRule = {
   },
 };
 
-export const noPanic: ObservedRule = {
+export const noPanic: ObservedDetector = {
   id: "no-panic",
   watch() {
     const past = new NodePast();
@@ -88,7 +88,7 @@ export const noPanic: ObservedRule = {
   },
 };
 
-export const noDataRace: ObservedRule = {
+export const noDataRace: ObservedDetector = {
   id: "no-data-race",
   watch: () => (fact, found) => {
     for (const { accesses } of faultsIn(fact, "race")) {
@@ -100,11 +100,11 @@ export const noDataRace: ObservedRule = {
   },
 };
 
-function accessText({ at, isWrite, lacksLock }: Access, what: string): string {
+function accessText({ at, isWrite, lacksLock }: RacingAccess, what: string): string {
   return `${named(at)} ${isWrite ? "writes" : "reads"} ${what}${lacksLock ? " without the lock" : ""}`;
 }
 
-export function faultsIn<Kind extends ProgramFault["kind"]>(fact: Fact, kind: Kind) {
+export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, kind: Kind) {
   const faults = fact.kind === "testEnded" ? (fact.faults ?? []) : [];
   return faults.filter(
     (fault): fault is Extract<ProgramFault, { kind: Kind }> => fault.kind === kind,
@@ -117,7 +117,7 @@ interface Explained {
   readonly lines: readonly BlamedLine[];
 }
 
-interface BlamedLine extends CodeLine {
+interface BlamedLine extends ProgramLine {
   /** True if no stack shows the line. */
   readonly isGuess?: boolean;
 }
@@ -179,7 +179,7 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
 const mostLeaks = 3;
 
 function abandoned(
-  waiter: CodeLine,
+  waiter: ProgramLine,
   leaks: readonly LockLeak[],
   lastAnswer: string | undefined,
 ): Explained {
@@ -228,7 +228,7 @@ function waitText(wait: Wait): string {
 }
 
 /** Adds to the facts of a panic its cause if the source shows one, and otherwise the node's last events. */
-function panicFound(panic: Panic, facts: string, past: NodePast): ObservedViolation {
+function panicFound(panic: Panic, facts: string, past: NodePast): ObservedFinding {
   const { node, snapshot, restartFlaw } = panic;
   const flaw = snapshot > 0 && past.hasJustRestarted(node) ? restartFlaw : undefined;
   return {
@@ -252,7 +252,7 @@ function placeOf({ at, callers }: Panic): string {
   return [at, ...callers].map((line) => named(line)).join(", called by ");
 }
 
-function linesOf({ at, callers }: Panic): readonly CodeLine[] {
+function linesOf({ at, callers }: Panic): readonly ProgramLine[] {
   return [at, ...callers].toReversed();
 }
 
@@ -270,15 +270,15 @@ function nodeText(node: NodeNumber | undefined): string {
   return node === undefined ? "a node" : `node ${node}`;
 }
 
-function named(line: CodeLine): string {
+function named(line: ProgramLine): string {
   return `${line.name} (${lineText(line)})`;
 }
 
-function lineText({ file, line }: CodeLine): string {
+function lineText({ file, line }: ProgramLine): string {
   return `${file.split(/[\\/]/).at(-1)}:${line}`;
 }
 
-function methodOf(fact: Fact): string | undefined {
+function methodOf(fact: ClusterFact): string | undefined {
   return "call" in fact ? fact.call.method : undefined;
 }
 
@@ -286,12 +286,12 @@ const mostEvents = 3;
 
 /** What each node did last. */
 class NodePast {
-  readonly #facts = new Map<NodeNumber, Fact[]>();
+  readonly #facts = new Map<NodeNumber, ClusterFact[]>();
   readonly #answers = new Map<NodeNumber, string>();
   /** The nodes that have applied no entry since they crashed. */
   readonly #restarted = new Set<NodeNumber>();
 
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     if (fact.kind === "crashed") this.#restarted.add(fact.node);
     if (fact.kind === "applied") this.#restarted.delete(fact.node);
     if (fact.kind === "answered") this.#answers.set(fact.call.to, fact.call.method);
@@ -326,12 +326,12 @@ class NodePast {
     return events.length === 0 ? "" : `; before that, it ${events.join(", then ")}`;
   }
 
-  #of(node: NodeNumber | undefined): readonly Fact[] {
+  #of(node: NodeNumber | undefined): readonly ClusterFact[] {
     return node === undefined ? [] : (this.#facts.get(node) ?? []);
   }
 }
 
-function nodeOf(fact: Fact): NodeNumber | undefined {
+function nodeOf(fact: ClusterFact): NodeNumber | undefined {
   if (fact.kind === "arrived") return fact.call.to;
   if (fact.kind === "returned")
     return fact.call.returned?.isOk === true ? fact.call.from : undefined;
@@ -339,7 +339,7 @@ function nodeOf(fact: Fact): NodeNumber | undefined {
   return isOwn ? fact.node : undefined;
 }
 
-function eventText(fact: Fact): string {
+function eventText(fact: ClusterFact): string {
   if (fact.kind === "applied") return `applied entry ${fact.index}`;
   if (fact.kind === "restored") return `applied a snapshot up to entry ${fact.index}`;
   if (!("call" in fact)) return "started";

@@ -6,15 +6,15 @@ import {
   lastIndexOf,
   lastTermOf,
   type CallOf,
-  type ObservedRule,
-  type Watched,
+  type ObservedDetector,
+  type ObservedCluster,
 } from "../model/rule.ts";
 import { complains, observedNodesText } from "./stall.ts";
 
 // The complaints of the tester are not rules of Raft. The rules in this file explain their cause.
 
 /** If the tester complains that the nodes did not agree on a command, says how far the command got. */
-export const commandIsAgreedOn: ObservedRule = {
+export const commandIsAgreedOn: ObservedDetector = {
   id: "command-is-agreed-on",
   watch(cluster) {
     const applied = remembered<string, Set<NodeNumber>>();
@@ -40,7 +40,7 @@ export const commandIsAgreedOn: ObservedRule = {
 
 function whereItStopped(
   command: string,
-  cluster: Watched,
+  cluster: ObservedCluster,
   applied: readonly NodeNumber[],
   last: Call | undefined,
 ): string {
@@ -68,7 +68,7 @@ function whereItStopped(
  * The index at which most nodes hold the command; the highest, if several are equal. The tester submits a
  * command again and again, so it may be in a log at many indexes.
  */
-function widestPlaceOf(command: string, cluster: Watched) {
+function widestPlaceOf(command: string, cluster: ObservedCluster) {
   const places = new Map<LogIndex, NodeNumber[]>();
   for (let node = 0; node < cluster.members; node++) {
     const log = cluster.logOf(node);
@@ -92,7 +92,7 @@ const leastSplit = 4;
  * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
  * since then had several candidates. The election timeouts of the nodes are then too similar.
  */
-export const electionsAreApart: ObservedRule = {
+export const electionsAreApart: ObservedDetector = {
   id: "elections-are-apart",
   watch(cluster) {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
@@ -129,7 +129,7 @@ export const electionsAreApart: ObservedRule = {
  * If the tester complains that no node leads, or that nothing was agreed on, looks for a vote that was
  * refused without a reason since a node last led.
  */
-export const refusalHasReason: ObservedRule = {
+export const refusalHasReason: ObservedDetector = {
   id: "refusal-has-reason",
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
@@ -187,7 +187,11 @@ export const refusalHasReason: ObservedRule = {
 };
 
 /** What has probably made the node refuse, and words of that line. */
-function reasonFor({ to, request }: CallOf<"RequestVote">, hasVoted: boolean, cluster: Watched) {
+function reasonFor(
+  { to, request }: CallOf<"RequestVote">,
+  hasVoted: boolean,
+  cluster: ObservedCluster,
+) {
   const [logWords, voteWords] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
   const { lastLogIndex = 0, lastLogTerm = 0 } = request;
   const log = cluster.logOf(to);
@@ -205,7 +209,7 @@ function reasonFor({ to, request }: CallOf<"RequestVote">, hasVoted: boolean, cl
 }
 
 /** Whether neither the term nor the log of the receiver speaks against its vote. */
-function isFreeToVote(call: CallOf<"RequestVote">, cluster: Watched): boolean {
+function isFreeToVote(call: CallOf<"RequestVote">, cluster: ObservedCluster): boolean {
   const { to, request, reply } = call;
   const { term, lastLogIndex, lastLogTerm } = request;
   // A node that was killed replies with an empty message, so its term is 0.

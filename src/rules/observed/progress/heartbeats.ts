@@ -1,44 +1,44 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import type { Calm, Exchange } from "../model/recent-past.ts";
-import type { Watched } from "../model/rule.ts";
+import type { CalmPeriod, ObservedExchange } from "../model/recent-past.ts";
+import type { ObservedCluster } from "../model/rule.ts";
 import {
   awaitedIn,
   durationText,
   endOfTerm,
   exchangesOf,
   observedNodesText,
-  stallRule,
-  tenuresIn,
-  type Tenure,
+  stallDetector,
+  callsByTerm,
+  type CallsInTerm,
 } from "./stall.ts";
 
 /** A follower has started an election, although its leader was running and could reach it. */
-interface Revolt {
+interface NeedlessElection {
   readonly follower: NodeNumber;
-  readonly leadership: Tenure<"AppendEntries" | "InstallSnapshot">;
+  readonly leadership: CallsInTerm<"AppendEntries" | "InstallSnapshot">;
   /** The last call of the leader that had to reset the follower's timer. */
-  readonly last: Exchange;
+  readonly last: ObservedExchange;
   /** The time from that call to the election. */
   readonly quiet: Millis;
-  readonly election: Exchange;
+  readonly election: ObservedExchange;
 }
 
 const complaints = ["noLeader", "noAgreement", "leaderChanges"] as const;
 
 /** On a busy machine, a correct leader is late once in a while. */
-const leastRevolts = 3;
+const leastElections = 3;
 
 /** No solution has an election timeout below this, so a follower that is faster was not waiting for it. */
 const shortestTimeout: Millis = 90;
 
 /** Leaders lose their office again and again, because they send nothing for too long. */
-export const leaderSendsHeartbeats = stallRule(
+export const leaderSendsHeartbeats = stallDetector(
   "leader-sends-heartbeats",
   complaints,
   (calm, cluster) => {
     const interval = heartbeatInterval(cluster);
-    const revolts = revoltsIn(calm, cluster, (revolt) => isNeglected(revolt, interval));
+    const revolts = needlessElectionsIn(calm, cluster, (revolt) => isNeglected(revolt, interval));
     const revolt = revolts.find((each) => awaitedBy(each).length === 0) ?? revolts[0];
     if (revolt === undefined) return undefined;
     const { follower, leadership, quiet, election } = revolt;
@@ -65,15 +65,15 @@ export const leaderSendsHeartbeats = stallRule(
 
 /** Whether leaders do send heartbeats, and nearly all that stopped had a call that could not return. */
 function isMostly(
-  waits: readonly Revolt[],
-  revolts: readonly Revolt[],
+  waits: readonly NeedlessElection[],
+  revolts: readonly NeedlessElection[],
   interval: Millis | undefined,
 ): boolean {
   return interval !== undefined && waits.length >= 0.75 * revolts.length;
 }
 
 /** Whether the leader sent nothing to the follower in a time in which it should have. */
-function isNeglected(revolt: Revolt, interval: Millis | undefined): boolean {
+function isNeglected(revolt: NeedlessElection, interval: Millis | undefined): boolean {
   const { follower, leadership, last, quiet, election } = revolt;
   if (quiet < shortestTimeout || isTooEarly(revolt, interval)) return false;
   return !leadership.exchanges.some(({ call, sent }) => {
@@ -82,7 +82,7 @@ function isNeglected(revolt: Revolt, interval: Millis | undefined): boolean {
 }
 
 /** Whether the follower started its election between two heartbeats that came often enough. */
-function isTooEarly({ last, quiet }: Revolt, interval: Millis | undefined): boolean {
+function isTooEarly({ last, quiet }: NeedlessElection, interval: Millis | undefined): boolean {
   if (last.call.request.kind === "RequestVote" || interval === undefined) return false;
   return quiet < (interval <= longestInterval ? 1.1 * interval : shortestTimeout);
 }
@@ -91,7 +91,7 @@ function isTooEarly({ last, quiet }: Revolt, interval: Millis | undefined): bool
 const longestInterval: Millis = 140;
 
 /** The nodes that cannot answer, and that the leader called in its last round. */
-function awaitedBy({ leadership, last, election }: Revolt): readonly NodeNumber[] {
+function awaitedBy({ leadership, last, election }: NeedlessElection): readonly NodeNumber[] {
   const round = leadership.exchanges.filter(({ sent }) => sent >= last.sent - sameRound);
   return awaitedIn(round, election.sent - sameRound);
 }
@@ -100,12 +100,12 @@ function awaitedBy({ leadership, last, election }: Revolt): readonly NodeNumber[
 const sameRound: Millis = 10;
 
 /** Leaders lose their office again and again, although their heartbeats arrive in time. */
-export const heartbeatResetsTimer = stallRule(
+export const heartbeatResetsTimer = stallDetector(
   "heartbeat-resets-timer",
   complaints,
   (calm, cluster) => {
     const interval = heartbeatInterval(cluster);
-    const revolts = revoltsIn(calm, cluster, (revolt) => isTooEarly(revolt, interval));
+    const revolts = needlessElectionsIn(calm, cluster, (revolt) => isTooEarly(revolt, interval));
     const [revolt] = revolts.toSorted((one, other) => one.quiet - other.quiet);
     if (revolt === undefined) return undefined;
     const { follower, leadership, last, quiet, election } = revolt;
@@ -123,23 +123,26 @@ export const heartbeatResetsTimer = stallRule(
 );
 
 /** The revolts of one kind; none if they are too few to be the cause, or were over before the calm time. */
-function revoltsIn(
-  calm: Calm,
-  cluster: Watched,
-  isOfKind: (revolt: Revolt) => boolean,
-): readonly Revolt[] {
+function needlessElectionsIn(
+  calm: CalmPeriod,
+  cluster: ObservedCluster,
+  isOfKind: (revolt: NeedlessElection) => boolean,
+): readonly NeedlessElection[] {
   const { exchanges } = cluster.past;
-  const all = tenuresIn(exchanges, "AppendEntries", "InstallSnapshot")
+  const all = callsByTerm(exchanges, "AppendEntries", "InstallSnapshot")
     .slice(-mostLeaderships)
-    .flatMap((leadership) => revoltAgainst(leadership, cluster) ?? []);
+    .flatMap((leadership) => needlessElectionAgainst(leadership, cluster) ?? []);
   const revolts = all.filter(isOfKind);
-  const isCause = revolts.length >= Math.max(leastRevolts, all.length / 2);
+  const isCause = revolts.length >= Math.max(leastElections, all.length / 2);
   return isCause && revolts.some(({ election }) => election.sent >= calm.from) ? revolts : [];
 }
 
 const mostLeaderships = 40;
 
-function revoltAgainst(leadership: Revolt["leadership"], cluster: Watched): Revolt | undefined {
+function needlessElectionAgainst(
+  leadership: NeedlessElection["leadership"],
+  cluster: ObservedCluster,
+): NeedlessElection | undefined {
   const { node, term, first } = leadership;
   const { exchanges } = cluster.past;
   const election = exchangesOf(exchanges, "RequestVote").find(({ call, sent, isReachable }) => {
@@ -159,7 +162,7 @@ function revoltAgainst(leadership: Revolt["leadership"], cluster: Watched): Revo
 }
 
 /** The usual time between two heartbeats to one follower; undefined if no leader has repeated one. */
-function heartbeatInterval(cluster: Watched): Millis | undefined {
+function heartbeatInterval(cluster: ObservedCluster): Millis | undefined {
   const gaps: Millis[] = [];
   const before = new Map<string, Millis>();
   for (const { call, sent } of exchangesOf(cluster.past.exchanges, "AppendEntries")) {

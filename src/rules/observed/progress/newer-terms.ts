@@ -1,42 +1,42 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { patience, type Calm } from "../model/recent-past.ts";
-import { exchangesOf, stallRule, tenuresIn, type Tenure } from "./stall.ts";
+import { patience, type CalmPeriod } from "../model/recent-past.ts";
+import { exchangesOf, stallDetector, callsByTerm, type CallsInTerm } from "./stall.ts";
 
 /** A call in which a node has seen a term: in the request if it is the receiver, or else in the reply. */
-interface Sighting {
+interface SeenTerm {
   readonly call: Call;
   readonly term: Term;
   readonly time: Millis;
 }
 
-type Office = Tenure<"RequestVote" | "AppendEntries">;
+type Office = CallsInTerm<"RequestVote" | "AppendEntries">;
 
 /** The request of an election that had already begun may leave this much later. */
 const longestDelay: Millis = 60;
 
 /** A node sees a newer term, and then starts elections in older terms, or goes on leading. */
-export const newerTermIsAdopted = stallRule(
+export const newerTermIsAdopted = stallDetector(
   "newer-term-is-adopted",
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
-    const offices = tenuresIn(cluster.past.exchanges, "RequestVote", "AppendEntries");
-    const sightings = new Map(calm.nodes.map((node) => [node, sightingsOf(node, calm)]));
+    const offices = callsByTerm(cluster.past.exchanges, "RequestVote", "AppendEntries");
+    const seenTerms = new Map(calm.nodes.map((node) => [node, termsSeenBy(node, calm)]));
     const missed = offices.flatMap((office) => {
       // Some programs repeat a call until it gets through, even after their term has moved on.
       const isRetry = offices.some(({ node, term, first }) => {
         return node === office.node && term > office.term && first.sent < endOf(office);
       });
-      const seen = isRetry ? [] : (sightings.get(office.node) ?? []);
+      const seen = isRetry ? [] : (seenTerms.get(office.node) ?? []);
       const stood = seen.find((each) => isBeforeElection(each, office));
-      const sighting = stood ?? seen.find((each) => isIgnoredByLeader(each, office));
-      return sighting === undefined ? [] : [{ office, sighting, isLeader: stood === undefined }];
+      const seenTerm = stood ?? seen.find((each) => isIgnoredByLeader(each, office));
+      return seenTerm === undefined ? [] : [{ office, seenTerm, isLeader: stood === undefined }];
     });
     const [first] = missed;
     if (first === undefined || (missed.length < 2 && !first.isLeader)) return undefined;
-    const { office, sighting, isLeader } = first;
+    const { office, seenTerm, isLeader } = first;
     const { node, term } = office;
-    const { call } = sighting;
+    const { call } = seenTerm;
     const { from, method } = call;
     const [kind, source, advice] =
       from === node
@@ -47,13 +47,13 @@ export const newerTermIsAdopted = stallRule(
             "a request, even if it refuses the request",
           ] as const);
     const goesOn = isLeader ? "goes on leading" : "later starts an election for";
-    const text = `node ${node} sees term ${sighting.term} in ${source}, but ${goesOn} term ${term}: a node must first take over the newer term of ${advice}`;
+    const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}: a node must first take over the newer term of ${advice}`;
     const clues = [{ kind, method, mentions: ["Term >", "Term <", "currentTerm"] }];
     return { text, call, node, at: call.replyEvent, clues };
   },
 );
 
-function sightingsOf(node: NodeNumber, { exchanges }: Calm): readonly Sighting[] {
+function termsSeenBy(node: NodeNumber, { exchanges }: CalmPeriod): readonly SeenTerm[] {
   return exchangesOf(exchanges, "RequestVote", "AppendEntries").flatMap(
     ({ call, answered, heard }) => {
       if (call.to === node && answered !== undefined) {
@@ -66,14 +66,14 @@ function sightingsOf(node: NodeNumber, { exchanges }: Calm): readonly Sighting[]
 }
 
 /** Only requests count, because a node may ignore a late reply. */
-function isBeforeElection({ call, term, time }: Sighting, office: Office): boolean {
+function isBeforeElection({ call, term, time }: SeenTerm, office: Office): boolean {
   const { first, node } = office;
   const isElection = first.call.request.kind === "RequestVote";
   return isElection && call.to === node && term >= office.term && time < first.sent - longestDelay;
 }
 
 /** A leader may ignore a candidate while a majority still follows it. So requests for votes do not count. */
-function isIgnoredByLeader({ call, term, time }: Sighting, office: Office): boolean {
+function isIgnoredByLeader({ call, term, time }: SeenTerm, office: Office): boolean {
   const { kind, term: own } = call.request;
   const isLeading = office.exchanges.at(-1)?.call.request.kind === "AppendEntries";
   const isCurrent = kind === "AppendEntries" && (call.to === office.node || own === office.term);

@@ -1,11 +1,11 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import type { Watched } from "../model/rule.ts";
+import type { ObservedCluster } from "../model/rule.ts";
 import { exchangesOf, type ExchangeOf } from "./stall.ts";
 
 type Append = ExchangeOf<"AppendEntries">;
 
 /** A request that the follower has refused because of its log. `index` is its prevLogIndex. */
-export type Refusal = Append & { readonly index: LogIndex };
+export type RefusedAppend = Append & { readonly index: LogIndex };
 
 /** Some followers accept every heartbeat, so only a request with entries shows that the logs match. */
 export function hasTakenEntries({ call }: Append): boolean {
@@ -16,7 +16,10 @@ export function hasTakenEntries({ call }: Append): boolean {
  * The last unbroken series of refusals that the leader has heard, among its requests to one follower. Some
  * programs refuse every heartbeat. With those, a series counts only if it has a request with entries.
  */
-export function refusalsIn(appends: readonly Append[], { past }: Watched): readonly Refusal[] {
+export function refusalsIn(
+  appends: readonly Append[],
+  { past }: ObservedCluster,
+): readonly RefusedAppend[] {
   const all = appends.flatMap((each) => {
     const { request, reply } = each.call;
     const isRefused = reply?.isGranted === false && (reply.term ?? 0) <= request.term;

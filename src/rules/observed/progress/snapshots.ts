@@ -1,13 +1,13 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import type { Fact, NodeNumber } from "../model/facts.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { patience } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
 import {
   callIn,
   type CallOf,
-  type ObservedRule,
-  type ObservedViolation,
-  type Watched,
+  type ObservedDetector,
+  type ObservedFinding,
+  type ObservedCluster,
 } from "../model/rule.ts";
 import { complains, exchangesOf } from "./stall.ts";
 
@@ -15,11 +15,11 @@ import { complains, exchangesOf } from "./stall.ts";
  * A save without the snapshot erases it. That is reported if the test fails after the node has missed the
  * snapshot. Until then, the node may save it again.
  */
-export const saveKeepsSnapshot: ObservedRule = {
+export const saveKeepsSnapshot: ObservedDetector = {
   id: "save-keeps-snapshot",
   watch({ services }) {
-    const erased = new Map<NodeNumber, ObservedViolation>();
-    let missed: ObservedViolation | undefined;
+    const erased = new Map<NodeNumber, ObservedFinding>();
+    let missed: ObservedFinding | undefined;
     const miss = (node: NodeNumber, effect: string): void => {
       const cause = erased.get(node);
       if (cause !== undefined) missed ??= { ...cause, text: `${cause.text}; ${effect}` };
@@ -44,12 +44,12 @@ export const saveKeepsSnapshot: ObservedRule = {
 };
 
 /** A node applies a snapshot whose data the service has not made for that index. */
-export const snapshotMatchesIndex: ObservedRule = {
+export const snapshotMatchesIndex: ObservedDetector = {
   id: "snapshot-matches-index",
   watch(cluster) {
     /** The size of a snapshot that a service has made for each index. */
     const sizes = remembered<LogIndex, number>();
-    let first: ObservedViolation | undefined;
+    let first: ObservedFinding | undefined;
     return (fact, found, at) => {
       if (fact.kind === "snapshotTaken") sizes.set(fact.index, fact.snapshot.size);
       if (fact.kind === "restored" && fact.snapshot !== undefined) {
@@ -68,11 +68,11 @@ export const snapshotMatchesIndex: ObservedRule = {
 
 /** `own` is the index for which the applied data was made; undefined if it is empty. */
 function mismatch(
-  { node, index, snapshot }: Extract<Fact, { readonly kind: "restored" }>,
+  { node, index, snapshot }: Extract<ClusterFact, { readonly kind: "restored" }>,
   own: LogIndex | undefined,
   rightSize: number | undefined,
-  cluster: Watched,
-): ObservedViolation {
+  cluster: ObservedCluster,
+): ObservedFinding {
   const data = own === undefined ? "no data" : `the data of the snapshot up to entry ${own}`;
   const call = rightSize === undefined ? undefined : lastInstall(node, index, cluster);
   if (call === undefined) {
@@ -101,7 +101,7 @@ function mismatch(
 }
 
 /** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */
-function lastInstall(node: NodeNumber, index: LogIndex, { past }: Watched) {
+function lastInstall(node: NodeNumber, index: LogIndex, { past }: ObservedCluster) {
   const calls = exchangesOf(past.exchanges, "InstallSnapshot")
     .filter(({ call, arrived }) => call.to === node && arrived !== undefined)
     .map(({ call }) => call);
@@ -113,7 +113,7 @@ function lastInstall(node: NodeNumber, index: LogIndex, { past }: Watched) {
  * A node applies a snapshot that takes its service back. The tester allows that if the node then applies
  * all later entries again, so it is reported only if the test fails before the node has done so.
  */
-export const snapshotIsNewer: ObservedRule = {
+export const snapshotIsNewer: ObservedDetector = {
   id: "snapshot-is-newer",
   watch({ services }) {
     /** The last request to each node for each index, and whether the node had applied that index by then. */
@@ -134,8 +134,8 @@ export const snapshotIsNewer: ObservedRule = {
         const request = requests.get(`${node} ${index}`);
         if (index >= lastApplied) setbacks.delete(node);
         else if (request !== undefined) {
-          const violation = { ...setback(request, index, lastApplied), at };
-          setbacks.set(node, { violation, lastApplied, time });
+          const finding = { ...setback(request, index, lastApplied), at };
+          setbacks.set(node, { finding, lastApplied, time });
         }
       }
       if (fact.kind === "snapshotDeclined" || fact.kind === "appeared") setbacks.delete(fact.node);
@@ -144,11 +144,11 @@ export const snapshotIsNewer: ObservedRule = {
       }
       if (fact.kind !== "testEnded") return;
       const order = fact.complaints.find((each) => each.kind === "applyOrder");
-      for (const [node, { violation, lastApplied, time }] of setbacks) {
+      for (const [node, { finding, lastApplied, time }] of setbacks) {
         const isStuck = fact.time - time >= patience && services.of(node).lastApplied < lastApplied;
-        if (order?.node === node) found(violation);
+        if (order?.node === node) found(finding);
         else if (isStuck && complains(fact, "noAgreement"))
-          found({ ...violation, certainty: "likely" });
+          found({ ...finding, certainty: "likely" });
       }
     };
   },
@@ -158,7 +158,7 @@ export const snapshotIsNewer: ObservedRule = {
 const mostRequests = 100;
 
 interface Setback {
-  readonly violation: ObservedViolation;
+  readonly finding: ObservedFinding;
   /** What the node had applied before the snapshot. */
   readonly lastApplied: LogIndex;
   readonly time: Millis;
@@ -168,7 +168,7 @@ function setback(
   { call, isOld }: { readonly call: CallOf<"InstallSnapshot">; readonly isOld: boolean },
   index: LogIndex,
   lastApplied: LogIndex,
-): ObservedViolation {
+): ObservedFinding {
   const { to: node, from, method, requestEvent } = call;
   const back = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
   const text = isOld
@@ -181,7 +181,7 @@ function setback(
 }
 
 /** If the tester complains that the saved state is too large, names a node that keeps replaced entries. */
-export const snapshotTrimsLog: ObservedRule = {
+export const snapshotTrimsLog: ObservedDetector = {
   id: "snapshot-trims-log",
   watch(cluster) {
     /** The indexes of the last two calls of Snapshot. The node may still be working on the last one. */

@@ -1,24 +1,24 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import type { Fact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
-import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
-import type { CallOf, ObservedRule, ObservedViolation, Watched } from "../model/rule.ts";
+import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
+import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
+import type { CallOf, ObservedDetector, ObservedFinding, ObservedCluster } from "../model/rule.ts";
 
 /** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */
-export type Explanation = (
-  calm: Calm,
-  cluster: Watched,
+export type StallExplanation = (
+  calm: CalmPeriod,
+  cluster: ObservedCluster,
   complaints: readonly TesterComplaint[],
-) => Omit<ObservedViolation, "about" | "certainty"> | undefined;
+) => Omit<ObservedFinding, "about" | "certainty"> | undefined;
 
 /**
  * A rule that looks at the end of a test that has failed with one of these complaints. Its finding is a
  * hint, because a busy machine can slow down a correct program, too.
  */
-export function stallRule(
-  id: ObservedRule["id"],
+export function stallDetector(
+  id: ObservedDetector["id"],
   kinds: readonly TesterComplaint["kind"][],
-  explain: Explanation,
-): ObservedRule {
+  explain: StallExplanation,
+): ObservedDetector {
   return {
     id,
     watch: (cluster) => (fact, found) => {
@@ -32,12 +32,15 @@ export function stallRule(
 }
 
 /** Whether the fact ends a test with one of these complaints. */
-export function complains(fact: Fact, ...kinds: readonly TesterComplaint["kind"][]): boolean {
+export function complains(
+  fact: ClusterFact,
+  ...kinds: readonly TesterComplaint["kind"][]
+): boolean {
   return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
 }
 
 /** A node whose handlers do not return is in a deadlock, and that explains all that it fails to do. */
-function hasStuckNode({ nodes, from, until }: Calm, cluster: Watched): boolean {
+function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedCluster): boolean {
   return cluster.past.exchanges.some(({ call, arrived = until, answered }) => {
     const isStuck = answered === undefined && arrived >= from && until - arrived >= patience;
     return isStuck && nodes.includes(call.to);
@@ -45,14 +48,14 @@ function hasStuckNode({ nodes, from, until }: Calm, cluster: Watched): boolean {
 }
 
 /** The connected nodes that have not applied the tester's last command. */
-export function lacking({ nodes }: Calm, cluster: Watched): readonly NodeNumber[] {
+export function lacking({ nodes }: CalmPeriod, cluster: ObservedCluster): readonly NodeNumber[] {
   return nodes.filter((node) => !cluster.services.hasAppliedLastCommand(node));
 }
 
-export type ExchangeOf<K extends Request["kind"]> = Exchange<CallOf<K>>;
+export type ExchangeOf<K extends Request["kind"]> = ObservedExchange<CallOf<K>>;
 
 export function exchangesOf<K extends Request["kind"]>(
-  exchanges: readonly Exchange[],
+  exchanges: readonly ObservedExchange[],
   ...kinds: readonly K[]
 ): readonly ExchangeOf<K>[] {
   const wanted: readonly string[] = kinds;
@@ -60,7 +63,7 @@ export function exchangesOf<K extends Request["kind"]>(
 }
 
 /** The calls of one node in one term, oldest first. */
-export interface Tenure<K extends Request["kind"]> {
+export interface CallsInTerm<K extends Request["kind"]> {
   readonly node: NodeNumber;
   readonly term: Term;
   readonly first: ExchangeOf<K>;
@@ -68,11 +71,11 @@ export interface Tenure<K extends Request["kind"]> {
 }
 
 /** Groups the calls of these kinds by their sender and term, in the order of their first calls. */
-export function tenuresIn<K extends Request["kind"]>(
-  exchanges: readonly Exchange[],
+export function callsByTerm<K extends Request["kind"]>(
+  exchanges: readonly ObservedExchange[],
   ...kinds: readonly K[]
-): readonly Tenure<K>[] {
-  const tenures = new Map<string, Tenure<K> & { exchanges: ExchangeOf<K>[] }>();
+): readonly CallsInTerm<K>[] {
+  const tenures = new Map<string, CallsInTerm<K> & { exchanges: ExchangeOf<K>[] }>();
   for (const first of exchangesOf(exchanges, ...kinds)) {
     const [node, { term }] = [first.call.from, first.call.request];
     const tenure = tenures.get(`${node} ${term}`) ?? { node, term, first, exchanges: [] };
@@ -83,7 +86,7 @@ export function tenuresIn<K extends Request["kind"]>(
 }
 
 /** When the node began a newer term, or was told of one; infinity if neither happened. */
-export function endOfTerm(node: NodeNumber, term: Term, cluster: Watched): Millis {
+export function endOfTerm(node: NodeNumber, term: Term, cluster: ObservedCluster): Millis {
   let end = Number.POSITIVE_INFINITY;
   for (const { call, sent, arrived = end, heard = end } of cluster.past.exchanges) {
     if (sent >= end) break;
@@ -96,7 +99,10 @@ export function endOfTerm(node: NodeNumber, term: Term, cluster: Watched): Milli
 }
 
 /** The nodes that could not answer these calls, and whose calls had not returned at that time. */
-export function awaitedIn(exchanges: readonly Exchange[], time: Millis): readonly NodeNumber[] {
+export function awaitedIn(
+  exchanges: readonly ObservedExchange[],
+  time: Millis,
+): readonly NodeNumber[] {
   const open = exchanges.filter(({ isReachable, sent, ended = time }) => {
     return !isReachable && sent < time && ended >= time;
   });

@@ -1,18 +1,18 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
-import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
-import { counted, type Watched } from "../model/rule.ts";
+import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
+import { countedText, type ObservedCluster } from "../model/rule.ts";
 import {
   awaitedIn,
   durationText,
   endOfTerm,
   exchangesOf,
   observedNodesText,
-  stallRule,
-  tenuresIn,
+  stallDetector,
+  callsByTerm,
   type ExchangeOf,
-  type Tenure,
+  type CallsInTerm,
 } from "./stall.ts";
 
 const timer = ["election", "timeout", "timer"];
@@ -21,11 +21,11 @@ const timer = ["election", "timeout", "timer"];
 const longestTick: Millis = 120;
 
 /** A candidate gets the votes of a majority, and has time to lead, but never sends AppendEntries. */
-export const majorityMakesLeader = stallRule(
+export const majorityMakesLeader = stallDetector(
   "majority-makes-leader",
   ["noLeader", "noAgreement"],
   (calm, cluster, complaints) => {
-    const wins = tenuresIn(calm.exchanges, "RequestVote").flatMap((candidacy) => {
+    const wins = callsByTerm(calm.exchanges, "RequestVote").flatMap((candidacy) => {
       return unusedWin(candidacy, calm, cluster) ?? [];
     });
     // If a candidate did not lead although all its calls had returned, it does not wait for any node.
@@ -53,7 +53,11 @@ export const majorityMakesLeader = stallRule(
   },
 );
 
-function unusedWin({ node, term, exchanges }: Tenure<"RequestVote">, calm: Calm, cluster: Watched) {
+function unusedWin(
+  { node, term, exchanges }: CallsInTerm<"RequestVote">,
+  calm: CalmPeriod,
+  cluster: ObservedCluster,
+) {
   const end = Math.min(endOfTerm(node, term, cluster), calm.until);
   const granted = exchanges
     .filter(({ call, heard = end }) => call.reply?.isGranted === true && heard < end)
@@ -70,16 +74,16 @@ function unusedWin({ node, term, exchanges }: Tenure<"RequestVote">, calm: Calm,
 }
 
 /** Whether a leader was still sending at the end. */
-function hasLeader({ exchanges, until }: Calm): boolean {
+function hasLeader({ exchanges, until }: CalmPeriod): boolean {
   return exchangesOf(exchanges, "AppendEntries").some(({ sent }) => until - sent < patience);
 }
 
 /** A candidate asks one node after the other, and so never gets past a node that cannot answer. */
-export const votesAreAskedAtOnce = stallRule(
+export const votesAreAskedAtOnce = stallDetector(
   "votes-are-asked-at-once",
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
-    const blocked = tenuresIn(calm.exchanges, "RequestVote").flatMap(
+    const blocked = callsByTerm(calm.exchanges, "RequestVote").flatMap(
       ({ node, term, exchanges }) => {
         const end = Math.min(endOfTerm(node, term, cluster), calm.until);
         const last = exchanges.findLast(({ sent }) => sent < end);
@@ -103,7 +107,7 @@ export const votesAreAskedAtOnce = stallRule(
 const leastRefusals = 4;
 
 /** A node refuses one candidate after the other, and its own election timeout never comes. */
-export const refusalKeepsTimer = stallRule(
+export const refusalKeepsTimer = stallDetector(
   "refusal-keeps-timer",
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
@@ -122,7 +126,7 @@ export const refusalKeepsTimer = stallRule(
     const who = isAhead
       ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
-    const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
+    const text = `${who}: it refuses ${countedText(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
     const clues = [{ kind: "handler", method: call.method, mentions }] as const;
     return { text, call, node, at: call.replyEvent, clues };
@@ -130,8 +134,8 @@ export const refusalKeepsTimer = stallRule(
 );
 
 /** The longest series of votes that the node refused while nothing else could reset its election timer. */
-function longestRefusing(node: NodeNumber, calm: Calm): readonly ExchangeOf<"RequestVote">[] {
-  let [longest, series]: [Exchange[], Exchange[]] = [[], []];
+function longestRefusing(node: NodeNumber, calm: CalmPeriod): readonly ExchangeOf<"RequestVote">[] {
+  let [longest, series]: [ObservedExchange[], ObservedExchange[]] = [[], []];
   for (const exchange of calm.exchanges) {
     const { from, to, request, reply } = exchange.call;
     if (from !== node && (to !== node || reply === undefined)) continue;
@@ -144,13 +148,13 @@ function longestRefusing(node: NodeNumber, calm: Calm): readonly ExchangeOf<"Req
   return exchangesOf(longest, "RequestVote");
 }
 
-function hasNewerLog({ call }: ExchangeOf<"RequestVote">, { logs }: Watched): boolean {
+function hasNewerLog({ call }: ExchangeOf<"RequestVote">, { logs }: ObservedCluster): boolean {
   const [own, theirs] = [logs.of(call.to).oldestEnd, logs.candidacyIn(call)];
   return own !== undefined && theirs !== undefined && isNewer(own, theirs);
 }
 
 /** The connected nodes send nothing for a long time: no leader is heard, and no election begins. */
-export const timeoutStartsElection = stallRule(
+export const timeoutStartsElection = stallDetector(
   "timeout-starts-election",
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
@@ -174,11 +178,11 @@ export const timeoutStartsElection = stallRule(
 );
 
 /** One node sends heartbeats all the time, but tells the tester that it does not lead. */
-export const leaderSaysSo = stallRule(
+export const leaderSaysSo = stallDetector(
   "leader-says-so",
   ["noLeader", "noAgreement"],
   (calm, { services }, complaints) => {
-    const leadership = tenuresIn(calm.exchanges, "AppendEntries").at(-1);
+    const leadership = callsByTerm(calm.exchanges, "AppendEntries").at(-1);
     const last = leadership?.exchanges.findLast(({ call }) => call.reply?.term === leadership.term);
     if (leadership === undefined || last === undefined) return undefined;
     const { node, term, first } = leadership;

@@ -1,19 +1,19 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { patience, type Calm, type Exchange } from "../model/recent-past.ts";
+import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
 import { hasTakenEntries } from "./refusals.ts";
-import type { Watched } from "../model/rule.ts";
+import type { ObservedCluster } from "../model/rule.ts";
 import type { Start } from "../model/services.ts";
 import {
   durationText,
   exchangesOf,
   lacking,
   observedNodesText,
-  stallRule,
-  tenuresIn,
+  stallDetector,
+  callsByTerm,
   type ExchangeOf,
-  type Explanation,
-  type Tenure,
+  type StallExplanation,
+  type CallsInTerm,
 } from "./stall.ts";
 
 type Append = ExchangeOf<"AppendEntries">;
@@ -27,7 +27,7 @@ function lastIndexIn({ call: { request } }: Append): LogIndex {
 }
 
 /** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
-export const startedEntryIsSent = stallRule(
+export const startedEntryIsSent = stallDetector(
   "started-entry-is-sent",
   ["noAgreement"],
   (calm, cluster) =>
@@ -36,7 +36,11 @@ export const startedEntryIsSent = stallRule(
       .find(Boolean),
 );
 
-function unsent(start: Start, follower: NodeNumber, calm: Calm): ReturnType<Explanation> {
+function unsent(
+  start: Start,
+  follower: NodeNumber,
+  calm: CalmPeriod,
+): ReturnType<StallExplanation> {
   const { node, term, index, command, time } = start;
   const sent = calm.exchanges.filter(({ call }) => {
     return call.from === node && call.to === follower && call.request.term === term;
@@ -60,7 +64,7 @@ function unsent(start: Start, follower: NodeNumber, calm: Calm): ReturnType<Expl
   return { text, call, node, at: call.requestEvent, clues };
 }
 
-function mayCarry({ call: { request } }: Exchange, index: LogIndex): boolean {
+function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boolean {
   if (request.kind === "InstallSnapshot") return (request.lastIncludedIndex ?? index) >= index;
   if (request.kind !== "AppendEntries" || request.entries.length === 0) return false;
   return (request.prevLogIndex ?? index) + request.entries.length >= index;
@@ -78,36 +82,43 @@ function whatIsSent(appends: readonly Append[]): string {
 }
 
 /** The leader has heard that a majority holds an entry of its own term, but its leaderCommit stays below. */
-export const majorityCommits = stallRule("majority-commits", ["noAgreement"], (calm, cluster) => {
-  if (lacking(calm, cluster).length === 0) return undefined;
-  const stuck = tenuresIn(calm.exchanges, "AppendEntries")
-    .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
-    .at(-1);
-  if (stuck === undefined) return undefined;
-  const { node, index, holders, commit, duration, last } = stuck;
-  const { call } = last;
-  const { method } = call;
-  const blame = { call, node, at: call.requestEvent };
-  const stays = `its LeaderCommit stays at ${commit} for ${durationText(duration)}`;
-  if (cluster.services.of(node).lastApplied >= index) {
-    const text = `node ${node} has committed and applied entry ${index}, but ${stays}: each ${method} must carry the leader's commitIndex`;
-    return { ...blame, text, clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }] };
-  }
-  const all = Array.from({ length: cluster.members }, (_, each) => each);
-  const others = all.filter((each) => !holders.includes(each));
-  const holds = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
-  const commits = { kind: "commit", mentions: ["/2", "matchIndex"] } as const;
-  if (others.length > 0 && hasOnlyCommittedWithAll(cluster, stuck)) {
-    const text = `a majority has answered, but the leader waits for ${observedNodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
-    const waits = { kind: "caller", method, mentions: ["Wait(", "matchIndex"] } as const;
-    return { ...blame, text, clues: [commits, waits] };
-  }
-  const text = `${holds}: a successful reply must raise matchIndex, and a majority of matchIndex must raise commitIndex`;
-  const raises = { kind: "caller", method, mentions: ["matchIndex"] } as const;
-  return { ...blame, text, clues: [{ kind: "shape", shape: "majorityTest" }, commits, raises] };
-});
+export const majorityCommits = stallDetector(
+  "majority-commits",
+  ["noAgreement"],
+  (calm, cluster) => {
+    if (lacking(calm, cluster).length === 0) return undefined;
+    const stuck = callsByTerm(calm.exchanges, "AppendEntries")
+      .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
+      .at(-1);
+    if (stuck === undefined) return undefined;
+    const { node, index, holders, commit, duration, last } = stuck;
+    const { call } = last;
+    const { method } = call;
+    const blame = { call, node, at: call.requestEvent };
+    const stays = `its LeaderCommit stays at ${commit} for ${durationText(duration)}`;
+    if (cluster.services.of(node).lastApplied >= index) {
+      const text = `node ${node} has committed and applied entry ${index}, but ${stays}: each ${method} must carry the leader's commitIndex`;
+      return { ...blame, text, clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }] };
+    }
+    const all = Array.from({ length: cluster.members }, (_, each) => each);
+    const others = all.filter((each) => !holders.includes(each));
+    const holds = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
+    const commits = { kind: "commit", mentions: ["/2", "matchIndex"] } as const;
+    if (others.length > 0 && hasOnlyCommittedWithAll(cluster, stuck)) {
+      const text = `a majority has answered, but the leader waits for ${observedNodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
+      const waits = { kind: "caller", method, mentions: ["Wait(", "matchIndex"] } as const;
+      return { ...blame, text, clues: [commits, waits] };
+    }
+    const text = `${holds}: a successful reply must raise matchIndex, and a majority of matchIndex must raise commitIndex`;
+    const raises = { kind: "caller", method, mentions: ["matchIndex"] } as const;
+    return { ...blame, text, clues: [{ kind: "shape", shape: "majorityTest" }, commits, raises] };
+  },
+);
 
-function uncommittedIn({ node, term, exchanges }: Tenure<"AppendEntries">, cluster: Watched) {
+function uncommittedIn(
+  { node, term, exchanges }: CallsInTerm<"AppendEntries">,
+  cluster: ObservedCluster,
+) {
   const commits = exchanges.map(({ call }) => call.request.leaderCommit);
   const last = exchanges.at(-1);
   if (last === undefined || commits.includes(undefined)) return undefined;
@@ -130,7 +141,7 @@ function uncommittedIn({ node, term, exchanges }: Tenure<"AppendEntries">, clust
 
 /** Whether leaders have committed entries in this test, but none while as few nodes were answering. */
 function hasOnlyCommittedWithAll(
-  cluster: Watched,
+  cluster: ObservedCluster,
   { commit, holders }: { readonly commit: LogIndex; readonly holders: readonly NodeNumber[] },
 ): boolean {
   const carriers = exchangesOf(cluster.past.exchanges, "AppendEntries").filter((each) => {
@@ -142,7 +153,7 @@ function hasOnlyCommittedWithAll(
 }
 
 /** A node knows that an entry is committed, and holds it, but does not apply it. */
-export const committedIsApplied = stallRule(
+export const committedIsApplied = stallDetector(
   "committed-is-applied",
   ["noAgreement"],
   (calm, cluster) => {

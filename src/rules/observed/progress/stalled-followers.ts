@@ -1,16 +1,16 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { patience, type Calm } from "../model/recent-past.ts";
-import { counted, type Watched } from "../model/rule.ts";
-import { hasTakenEntries, refusalsIn, type Refusal } from "./refusals.ts";
-import { durationText, endOfTerm, lacking, stallRule, tenuresIn } from "./stall.ts";
+import { patience, type CalmPeriod } from "../model/recent-past.ts";
+import { countedText, type ObservedCluster } from "../model/rule.ts";
+import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
+import { durationText, endOfTerm, lacking, stallDetector, callsByTerm } from "./stall.ts";
 
 /** The time in which a follower refused all entries of one leader. */
 interface Lag {
   readonly leader: NodeNumber;
   readonly follower: NodeNumber;
   readonly duration: Millis;
-  readonly refusals: readonly Refusal[];
+  readonly refusals: readonly RefusedAppend[];
   /** The prevLogIndex of the request that the follower accepted in the end, if it did. */
   readonly match: LogIndex | undefined;
   /** Whether the leader was still in office at the end, so that the logs are still as they were. */
@@ -21,8 +21,8 @@ interface Lag {
 const leastTries = 5;
 
 /** The lags that took much of the time, of followers that lack the last command. The longest comes first. */
-function lagsIn(calm: Calm, cluster: Watched): readonly Lag[] {
-  const lags = tenuresIn(calm.exchanges, "AppendEntries").flatMap((leadership) => {
+function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
+  const lags = callsByTerm(calm.exchanges, "AppendEntries").flatMap((leadership) => {
     const { node: leader, term } = leadership;
     const end = Math.min(endOfTerm(leader, term, cluster), calm.until);
     return lacking(calm, cluster).flatMap((follower) => {
@@ -43,7 +43,7 @@ function lagsIn(calm: Calm, cluster: Watched): readonly Lag[] {
 }
 
 /** A follower refuses AppendEntries again and again, and the leader does not find where the logs match. */
-export const nextIndexFindsMatch = stallRule(
+export const nextIndexFindsMatch = stallDetector(
   "next-index-finds-match",
   ["noAgreement"],
   (calm, cluster) => {
@@ -56,7 +56,7 @@ export const nextIndexFindsMatch = stallRule(
     const indexes = refusals.map(({ index }) => index);
     const lowest = Math.min(...indexes);
     const match = lag.match ?? (lag.isLast ? lastMatch(leader, follower, cluster) : undefined);
-    const refuses = `node ${follower} refuses ${method} of node ${leader} ${counted(refusals.length, "time")}`;
+    const refuses = `node ${follower} refuses ${method} of node ${leader} ${countedText(refusals.length, "time")}`;
     const blame = { call, at: first.call.replyEvent, because: [call.replyEvent] };
     const late = indexes.slice(-leastTries);
     if (lag.match === undefined && late.every((index) => index <= (match ?? 0))) {
@@ -78,7 +78,11 @@ export const nextIndexFindsMatch = stallRule(
   },
 );
 
-function whyItMatches(index: LogIndex, follower: NodeNumber, { services }: Watched): string {
+function whyItMatches(
+  index: LogIndex,
+  follower: NodeNumber,
+  { services }: ObservedCluster,
+): string {
   if (index <= 0) return "every log matches before its first entry";
   const isInSnapshot = index <= services.of(follower).snapshotIndex;
   return `${isInSnapshot ? "its snapshot" : "its log"} holds that entry of the leader`;
@@ -107,7 +111,11 @@ function courseOf(indexes: readonly LogIndex[], goal: string): string {
 }
 
 /** The last index at which two logs have the same term; undefined if we do not know them well enough. */
-function lastMatch(one: NodeNumber, other: NodeNumber, cluster: Watched): LogIndex | undefined {
+function lastMatch(
+  one: NodeNumber,
+  other: NodeNumber,
+  cluster: ObservedCluster,
+): LogIndex | undefined {
   const [rebuilt, theirRebuilt] = [cluster.logs.of(one), cluster.logs.of(other)];
   const sure = rebuilt.matchWith(theirRebuilt);
   const next = rebuilt.termAt(sure + 1);

@@ -1,14 +1,20 @@
 import type { NodeNumber } from "../model/facts.ts";
-import { patience, type Calm } from "../model/recent-past.ts";
+import { patience, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn } from "./refusals.ts";
-import type { Watched } from "../model/rule.ts";
-import { durationText, exchangesOf, lacking, stallRule, type Explanation } from "./stall.ts";
+import type { ObservedCluster } from "../model/rule.ts";
+import {
+  durationText,
+  exchangesOf,
+  lacking,
+  stallDetector,
+  type StallExplanation,
+} from "./stall.ts";
 
 /** A leader may repeat a snapshot a few times, until it hears the reply. */
 const leastRepeats = 5;
 
 /** A follower needs entries that the leader has replaced by a snapshot, and does not get past them. */
-export const snapshotReachesFollower = stallRule(
+export const snapshotReachesFollower = stallDetector(
   "snapshot-reaches-follower",
   ["noAgreement"],
   (calm, cluster) =>
@@ -19,9 +25,9 @@ export const snapshotReachesFollower = stallRule(
 
 function repeated(
   follower: NodeNumber,
-  { exchanges }: Calm,
-  cluster: Watched,
-): ReturnType<Explanation> {
+  { exchanges }: CalmPeriod,
+  cluster: ObservedCluster,
+): ReturnType<StallExplanation> {
   const received = exchanges.filter(({ call }) => call.to === follower);
   const snapshots = exchangesOf(received, "InstallSnapshot").filter(({ call, heard }) => {
     return heard !== undefined && (call.reply?.term ?? 0) <= call.request.term;
@@ -57,7 +63,11 @@ function repeated(
   return { ...blame, text, node: from, clues };
 }
 
-function neverSent(follower: NodeNumber, calm: Calm, cluster: Watched): ReturnType<Explanation> {
+function neverSent(
+  follower: NodeNumber,
+  calm: CalmPeriod,
+  cluster: ObservedCluster,
+): ReturnType<StallExplanation> {
   const led = exchangesOf(calm.exchanges, "AppendEntries").filter(
     ({ call }) => call.from !== follower,
   );

@@ -1,12 +1,12 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
-import type { ObservedRule, ObservedViolation, Watched } from "../model/rule.ts";
+import type { ObservedDetector, ObservedFinding, ObservedCluster } from "../model/rule.ts";
 import type { Start } from "../model/services.ts";
 import { complains } from "./stall.ts";
 
 /** What became of a command. The tester may submit it several times, and then it has several indexes. */
-interface Fate {
+interface StartedCommand {
   readonly starts: (Start & { readonly at: TraceEvent })[];
   /** The indexes at which a node that has accepted the command has applied it. */
   readonly applied: Map<LogIndex, NodeNumber>;
@@ -21,15 +21,15 @@ const mostEarly = 8;
 const starts = { kind: "start", mentions: ["index", "return"] } as const;
 
 /** If the tester misses a command at the index that `Start` returned, says where the command really is. */
-export const startReturnsIndex: ObservedRule = {
+export const startReturnsIndex: ObservedDetector = {
   id: "start-returns-index",
   watch(cluster) {
-    const fates = new Map<string, Fate>();
+    const fates = new Map<string, StartedCommand>();
     /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
     const early = new Map<NodeNumber, readonly Pick<Start, "command" | "index">[]>();
     return (fact, found, at) => {
       if (fact.kind === "started" && fact.isLeader) {
-        const fate: Fate = fates.get(fact.command) ?? { starts: [], applied: new Map() };
+        const fate: StartedCommand = fates.get(fact.command) ?? { starts: [], applied: new Map() };
         fates.set(fact.command, fate);
         fate.starts.push({ ...fact, at });
         for (const { command, index } of early.get(fact.node) ?? []) {
@@ -51,20 +51,20 @@ export const startReturnsIndex: ObservedRule = {
       const all = [...fates.values()];
       const named = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
       const suspects = named === null ? all : all.slice(-1);
-      const violation =
+      const finding =
         suspects.map((fate) => misplaced(fate, all, cluster)).find(Boolean) ??
         unexpected(fact.complaints, all, cluster);
-      if (violation !== undefined) found(violation);
+      if (finding !== undefined) found(finding);
     };
   },
 };
 
 /** The node has applied the command at an index that no call of `Start` has returned for it. */
 function misplaced(
-  fate: Fate,
-  all: readonly Fate[],
-  cluster: Watched,
-): ObservedViolation | undefined {
+  fate: StartedCommand,
+  all: readonly StartedCommand[],
+  cluster: ObservedCluster,
+): ObservedFinding | undefined {
   const [applied, node] =
     [...fate.applied].find(([index]) => fate.starts.every((each) => each.index !== index)) ?? [];
   const start = fate.starts
@@ -105,9 +105,9 @@ function distance({ index }: Start, applied = 0): number {
 /** `Start` and the applied entries agree with each other, but the tester counts differently. */
 function unexpected(
   complaints: readonly TesterComplaint[],
-  all: readonly Fate[],
-  cluster: Watched,
-): ObservedViolation | undefined {
+  all: readonly StartedCommand[],
+  cluster: ObservedCluster,
+): ObservedFinding | undefined {
   const indexes = complaints.find((each) => each.kind === "wrongIndex")?.indexes;
   const start = all.at(-1)?.starts.at(-1);
   if (indexes === undefined || start?.index !== indexes.got) return undefined;

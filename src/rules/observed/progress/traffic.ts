@@ -1,6 +1,6 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { counted, placedAppendIn, type ObservedRule } from "../model/rule.ts";
+import { countedText, placedAppendIn, type ObservedDetector } from "../model/rule.ts";
 import { complains } from "./stall.ts";
 
 /** The calls of one method that one node has made. */
@@ -14,7 +14,7 @@ interface Traffic {
 }
 
 /** If the tester complains about too many RPCs or bytes, says which node sent the most, and which calls. */
-export const messagesAreFew: ObservedRule = {
+export const messagesAreFew: ObservedDetector = {
   id: "messages-are-few",
   watch() {
     const sent = new Map<string, Traffic>();
@@ -44,7 +44,7 @@ export const messagesAreFew: ObservedRule = {
       const explainsBytes = advice !== "" && entries.needless <= entries.sent / 2;
       if (complains(fact, "tooManyBytes") && !explainsBytes) return;
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
-      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}${advice}`;
+      const text = `node ${call.from} sent the most messages: ${countedText(count, "call")} of ${call.method}${empty}${advice}`;
       const clues = [
         { kind: "caller", method: call.method, mentions: ["Sleep", "heartbeat"] },
       ] as const;

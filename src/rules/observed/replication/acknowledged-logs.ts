@@ -1,5 +1,5 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import { grantedBy, placedAppendIn, type PlacedAppend } from "../model/rule.ts";
 
@@ -51,7 +51,7 @@ export class AcknowledgedLogs {
     return isNewer(claim, newest) ? claim : newest;
   }
 
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     if (fact.kind === "appeared") this.#members = Math.max(this.#members, fact.members);
     if (fact.kind === "crashed") this.#of(fact.node).hasRestarted = true;
     if (!("call" in fact)) return;

@@ -1,10 +1,15 @@
 import type { Term } from "../../../raft/index.ts";
 import type { Clue } from "../../finding.ts";
 import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
-import { callIn, placedAppendIn, type ObservedRule, type Watched } from "../model/rule.ts";
+import {
+  callIn,
+  placedAppendIn,
+  type ObservedDetector,
+  type ObservedCluster,
+} from "../model/rule.ts";
 
 // These rules hold a node to what it has said in its messages. They need no saved state.
 
@@ -13,7 +18,7 @@ const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
 const mustSave =
   "Raft works only if a node saves its term, its vote and its log, and reads them when it starts";
 
-export const restartKeepsTerm: ObservedRule = {
+export const restartKeepsTerm: ObservedDetector = {
   id: "terms-never-go-back",
   watch(cluster) {
     const terms = new Map<NodeNumber, Term>();
@@ -38,7 +43,7 @@ export const restartKeepsTerm: ObservedRule = {
 };
 
 /** A hint, because a node may have another reason to refuse, or may compare logs wrongly. */
-export const restartKeepsLog: ObservedRule = {
+export const restartKeepsLog: ObservedDetector = {
   id: "log-survives-restart",
   watch(cluster) {
     const votes = new OlderVotes(cluster);
@@ -57,7 +62,7 @@ export const restartKeepsLog: ObservedRule = {
 };
 
 /** A message that shows that its sender lacks an entry that it has held. */
-function lossIn(fact: Fact, logs: AcknowledgedLogs) {
+function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
   const asked = callIn(fact, "called", "RequestVote");
   if (asked !== undefined) {
     const { acknowledged, committed } = logs.of(asked.from);
@@ -76,7 +81,7 @@ function lossIn(fact: Fact, logs: AcknowledgedLogs) {
   return { node: call.to, call, held: { index }, act: "it refuses what follows that entry" };
 }
 
-export const voteRespectsAcknowledged: ObservedRule = {
+export const voteRespectsAcknowledged: ObservedDetector = {
   id: "vote-for-up-to-date-log",
   watch(cluster) {
     const votes = new OlderVotes(cluster);
@@ -110,15 +115,15 @@ interface OlderVote {
 /** Finds the votes for a log that is older than the voter has acknowledged. */
 class OlderVotes {
   readonly logs = new AcknowledgedLogs();
-  readonly #cluster: Watched;
+  readonly #cluster: ObservedCluster;
   /** What the voter had acknowledged before we gave it the request. */
   readonly #before = new WeakMap<Call, Acknowledgement | undefined>();
 
-  constructor(cluster: Watched) {
+  constructor(cluster: ObservedCluster) {
     this.#cluster = cluster;
   }
 
-  take(fact: Fact): OlderVote | undefined {
+  take(fact: ClusterFact): OlderVote | undefined {
     this.logs.take(fact);
     const arrived = callIn(fact, "arrived", "RequestVote");
     if (arrived !== undefined) this.#before.set(arrived, this.logs.of(arrived.to).acknowledged);

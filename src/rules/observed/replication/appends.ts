@@ -7,12 +7,12 @@ import { remembered } from "../model/remembered.ts";
 import {
   acceptedIn,
   callIn,
-  counted,
+  countedText,
   placedAppendIn,
-  type ObservedRule,
-  type ObservedViolation,
+  type ObservedDetector,
+  type ObservedFinding,
   type PlacedAppend,
-  type Watched,
+  type ObservedCluster,
 } from "../model/rule.ts";
 
 export const logIsWhatWasAccepted = audited("log-is-what-was-accepted");
@@ -24,7 +24,7 @@ export const requestDescribesOwnLog = audited("request-describes-own-log");
  * A program may give the fields of its messages a meaning of its own, and then seems to contradict its
  * rebuilt log. So a contradiction is only a hint, and only for a test that has failed.
  */
-function audited(id: LogMistake["rule"]): ObservedRule {
+function audited(id: LogMistake["rule"]): ObservedDetector {
   return {
     id,
     watch: (cluster) => (fact, found) => {
@@ -45,14 +45,11 @@ const recentRequests = 8;
  * Many followers commit up to their last entry, which does no harm while their log is the leader's. So we
  * speak only when a follower has applied an entry that its leader lacks, and another node applies another one.
  */
-export const followerCommitsWhatMatches: ObservedRule = {
+export const followerCommitsWhatMatches: ObservedDetector = {
   id: "follower-commits-what-matches",
   watch(cluster) {
     const requests = new Map<NodeNumber, readonly PlacedAppend[]>();
-    const applied = remembered<
-      LogIndex,
-      { command: string; stale: ObservedViolation | undefined }
-    >();
+    const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();
     return (fact, found) => {
       const call = placedAppendIn(fact, "arrived");
       if (call !== undefined) {
@@ -68,8 +65,8 @@ export const followerCommitsWhatMatches: ObservedRule = {
       const stale = entry && staleCommit(heard, index, entry.term, cluster);
       const before = applied.get(index);
       if (before === undefined) applied.set(index, { command, stale });
-      const violation = before?.command === command ? undefined : before && (before.stale ?? stale);
-      if (violation !== undefined) found(violation);
+      const finding = before?.command === command ? undefined : before && (before.stale ?? stale);
+      if (finding !== undefined) found(finding);
     };
   },
 };
@@ -79,8 +76,8 @@ function staleCommit(
   heard: readonly PlacedAppend[],
   index: LogIndex,
   term: Term,
-  { logs }: Watched,
-): ObservedViolation | undefined {
+  { logs }: ObservedCluster,
+): ObservedFinding | undefined {
   const committing = heard.filter(({ from, request }) => {
     const isLacked = logs.of(from).ownTerm === request.term && logs.of(from).lacks(index, term);
     // An entry of a newer term came into the log only after the request.
@@ -95,7 +92,7 @@ function staleCommit(
   const end = prevLogIndex + entries.length;
   const name = entries.length === 0 ? "a heartbeat" : method;
   const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with LeaderCommit ${leaderCommit}`;
-  const violation = (text: string, mentions: readonly string[]): ObservedViolation => {
+  const finding = (text: string, mentions: readonly string[]): ObservedFinding => {
     const clues = [{ kind: "handler", method, mentions }] as const;
     return {
       about: `${node}`,
@@ -109,17 +106,17 @@ function staleCommit(
   };
   if (reply?.isGranted === false) {
     const text = `${applies}: it has refused this request, so it must not change its commitIndex`;
-    return violation(text, ["commitIndex", "LeaderCommit"]);
+    return finding(text, ["commitIndex", "LeaderCommit"]);
   }
   if (prevLogTerm !== undefined && logs.of(node).lacks(prevLogIndex, prevLogTerm)) {
     const text = `${applies}: its log does not match PrevLogIndex ${prevLogIndex} and PrevLogTerm ${prevLogTerm}, so it must refuse this request and keep its commitIndex`;
-    if (entries.length > 0) return violation(text, ["PrevLogTerm"]);
-    const { clues = [], ...rest } = violation(text, ["LeaderCommit", "commitIndex"]);
+    if (entries.length > 0) return finding(text, ["PrevLogTerm"]);
+    const { clues = [], ...rest } = finding(text, ["LeaderCommit", "commitIndex"]);
     return { ...rest, clues: [{ kind: "shape", shape: "heartbeatBeforeCheck" }, ...clues] };
   }
   if (end >= index) return undefined;
   const text = `${applies}: the request shows a match only up to entry ${end}, so commitIndex must not go beyond this last new entry`;
-  return violation(text, ["commitIndex", "LeaderCommit", "min("]);
+  return finding(text, ["commitIndex", "LeaderCommit", "min("]);
 }
 
 function carries({ request }: PlacedAppend, index: LogIndex): boolean {
@@ -140,7 +137,7 @@ interface Answers {
  * A leader can know that an entry of its own term is stored on a follower only from a success in this term.
  * If the successes are too few, the other replies say what the leader has counted instead.
  */
-export const onlySuccessIsCounted: ObservedRule = {
+export const onlySuccessIsCounted: ObservedDetector = {
   id: "only-success-is-counted",
   watch(cluster) {
     const leaders = new Map<NodeNumber, { term: Term; answers: Map<NodeNumber, Answers> }>();
@@ -189,7 +186,7 @@ export const onlySuccessIsCounted: ObservedRule = {
       const reason = isRefused
         ? `node ${node} has refused it, and a refusal must not raise matchIndex`
         : `node ${node} has said success only up to entry ${answers.accepted}, and ${demand}`;
-      const text = `node ${call.from} says that entry ${index} is committed, but only ${counted(holders.length + 1, "node")} of ${cluster.members} had it by then: ${reason}`;
+      const text = `node ${call.from} says that entry ${index} is committed, but only ${countedText(holders.length + 1, "node")} of ${cluster.members} had it by then: ${reason}`;
       const mentions = isRefused ? ["Success"] : ["matchIndex"];
       const caller = { kind: "caller", method: call.method, mentions } as const;
       const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;

@@ -1,18 +1,23 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { callIn, type ObservedRule, type ObservedViolation, type Watched } from "../model/rule.ts";
+import {
+  callIn,
+  type ObservedDetector,
+  type ObservedFinding,
+  type ObservedCluster,
+} from "../model/rule.ts";
 
 /** What a node has done since it started. */
-interface Life {
+interface SinceStart {
   /** What it applied last. */
   last: "nothing" | "entry" | "snapshot";
-  /** The index of its newest snapshot before it crashed; 0 in its first life. */
+  /** The index of its newest snapshot before it crashed; 0 if it has never crashed. */
   readonly oldSnapshot: LogIndex;
   /** The last snapshot that InstallSnapshot has brought. */
   received?: { readonly index: LogIndex; readonly method: string };
 }
 
-type Break = Pick<ObservedViolation, "text" | "clues">;
+type Break = Pick<ObservedFinding, "text" | "clues">;
 
 /** We keep only so many breaks of the order. The tester ends the test at the first one that it minds. */
 const mostBreaks = 200;
@@ -22,60 +27,71 @@ const mostBreaks = 200;
  * only the break about which the tester complains is reported. The tester of a lab on top of Raft does not
  * see the order. If its test fails, a command that was skipped is a hint.
  */
-export const observedAppliedInOrder: ObservedRule = {
+export const observedAppliedInOrder: ObservedDetector = {
   id: "applied-in-order",
   watch(cluster) {
-    const lives = new Map<NodeNumber, Life>();
-    const breaks = new Map<string, { violation: ObservedViolation; isInSnapshot: boolean }>();
-    let skipped: ObservedViolation | undefined;
+    const sinceStarts = new Map<NodeNumber, SinceStart>();
+    const breaks = new Map<string, { finding: ObservedFinding; isInSnapshot: boolean }>();
+    let skipped: ObservedFinding | undefined;
     return (fact, found, at) => {
       if (fact.kind === "appeared") {
         const oldSnapshot = cluster.services.of(fact.node).snapshotIndex;
-        lives.set(fact.node, { last: "nothing", oldSnapshot });
+        sinceStarts.set(fact.node, { last: "nothing", oldSnapshot });
       }
       const call = callIn(fact, "arrived", "InstallSnapshot");
-      const receiver = call && lives.get(call.to);
+      const receiver = call && sinceStarts.get(call.to);
       if (receiver !== undefined && call?.request.lastIncludedIndex !== undefined) {
         receiver.received = { index: call.request.lastIncludedIndex, method: call.method };
       }
       if (fact.kind === "applied" || fact.kind === "restored") {
         const { node, index } = fact;
-        const life = lives.get(node);
-        if (life === undefined) return;
+        const sinceStart = sinceStarts.get(node);
+        if (sinceStart === undefined) return;
         const { lastApplied } = cluster.services.of(node);
         if (fact.kind === "applied" && index !== lastApplied + 1) {
           const about = `${node} ${index}`;
-          const violation = { about, call: null, node, at, ...breakOf(node, index, life, cluster) };
-          if (fact.isSummary === true && skipsCommand(node, index, life, cluster)) {
-            skipped ??= { ...violation, certainty: "likely" };
+          const finding = {
+            about,
+            call: null,
+            node,
+            at,
+            ...breakOf(node, index, sinceStart, cluster),
+          };
+          if (fact.isSummary === true && skipsCommand(node, index, sinceStart, cluster)) {
+            skipped ??= { ...finding, certainty: "likely" };
           }
           breaks.set(about, {
-            violation,
-            isInSnapshot: life.last !== "entry" && index <= lastApplied,
+            finding,
+            isInSnapshot: sinceStart.last !== "entry" && index <= lastApplied,
           });
           const [oldest = ""] = breaks.keys();
           if (breaks.size > mostBreaks) breaks.delete(oldest);
         }
-        life.last = fact.kind === "applied" ? "entry" : "snapshot";
+        sinceStart.last = fact.kind === "applied" ? "entry" : "snapshot";
       }
       if (fact.kind !== "testEnded") return;
       if (fact.hasFailed && skipped !== undefined) found(skipped);
       for (const complaint of fact.complaints) {
         if (complaint.kind !== "applyOrder" && complaint.kind !== "otherCommand") continue;
-        const { violation, isInSnapshot } =
-          breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
+        const { finding, isInSnapshot } = breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
         // A node that applies an index from inside its snapshot takes the command from another place.
         const isCause = complaint.kind === "applyOrder" || isInSnapshot === true;
-        if (violation !== undefined && isCause) found(violation);
+        if (finding !== undefined && isCause) found(finding);
       }
     };
   },
 };
 
 /** Until 2020, a snapshot goes to the service in a form of the student's own, which we do not see. */
-function skipsCommand(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched): boolean {
+function skipsCommand(
+  node: NodeNumber,
+  index: LogIndex,
+  sinceStart: SinceStart,
+  cluster: ObservedCluster,
+): boolean {
   const next = cluster.services.of(node).lastApplied + 1;
-  if (life.last !== "entry" || index <= next || (life.received?.index ?? 0) >= next) return false;
+  if (sinceStart.last !== "entry" || index <= next || (sinceStart.received?.index ?? 0) >= next)
+    return false;
   return cluster.logOf(node)?.entryAt(next)?.kind === "command";
 }
 
@@ -87,15 +103,20 @@ const overtakes = [
 const everyEntry =
   "one goroutine alone must send on applyCh, and it must send every entry from lastApplied + 1 to commitIndex";
 
-function breakOf(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched): Break {
+function breakOf(
+  node: NodeNumber,
+  index: LogIndex,
+  sinceStart: SinceStart,
+  cluster: ObservedCluster,
+): Break {
   const { lastApplied } = cluster.services.of(node);
-  const { last, received } = life;
+  const { last, received } = sinceStart;
   if (received !== undefined && received.index > lastApplied && received.index === index - 1) {
     const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received: the snapshot must go to applyCh first, with SnapshotValid set`;
     const mentions = ["SnapshotValid", "lastApplied"];
     return { text, clues: [{ kind: "handler", method: received.method, mentions }, applies] };
   }
-  if (last === "nothing") return firstBreakOf(node, index, lastApplied, life);
+  if (last === "nothing") return firstBreakOf(node, index, lastApplied, sinceStart);
   if (last === "snapshot") {
     const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}: the snapshot must set lastApplied to ${lastApplied}, and no entry from before it may still be on the way to applyCh`;
     const method = received?.method ?? "InstallSnapshot";
@@ -115,10 +136,15 @@ function breakOf(node: NodeNumber, index: LogIndex, life: Life, cluster: Watched
 }
 
 /** `saved` is the last index of the snapshot with which the node has started. */
-function firstBreakOf(node: NodeNumber, index: LogIndex, saved: LogIndex, life: Life): Break {
-  if (life.oldSnapshot > saved && index > saved) {
+function firstBreakOf(
+  node: NodeNumber,
+  index: LogIndex,
+  saved: LogIndex,
+  sinceStart: SinceStart,
+): Break {
+  if (sinceStart.oldSnapshot > saved && index > saved) {
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
-    const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}: the snapshot up to entry ${life.oldSnapshot} must be saved together with the trimmed log`;
+    const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}: the snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
     return { text, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };
   }
   if (saved > 0) {

@@ -1,17 +1,17 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { remembered } from "../model/remembered.ts";
 import {
   acceptedIn,
   callIn,
-  counted,
+  countedText,
   lastIndexOf,
   placedAppendIn,
-  termIn,
-  type ObservedRule,
+  savedTermAt,
+  type ObservedDetector,
 } from "../model/rule.ts";
 
-export const observedQuorumHoldsCommitted: ObservedRule = {
+export const observedQuorumHoldsCommitted: ObservedDetector = {
   id: "quorum-holds-committed",
   watch(cluster) {
     /**
@@ -43,7 +43,7 @@ export const observedQuorumHoldsCommitted: ObservedRule = {
       committed = index;
       const holders = 1 + [...held].filter(([node, last]) => node !== from && last >= index).length;
       if (holders >= majorityOf(cluster.members)) return;
-      const text = `node ${from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
+      const text = `node ${from} says that entry ${index} is committed, but only ${countedText(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
       const clues = [
         { kind: "commit", mentions: ["commitIndex", "matchIndex"] },
         { kind: "caller", method, mentions: ["matchIndex", "len("] },
@@ -58,7 +58,7 @@ export const observedQuorumHoldsCommitted: ObservedRule = {
  * named that index before. So we count the replies ourselves. The finding is only a hint unless the replies
  * show the counting: a leader may also learn from messages that we cannot read what its followers hold.
  */
-export const observedLeaderCommitsOwnTerm: ObservedRule = {
+export const observedLeaderCommitsOwnTerm: ObservedDetector = {
   id: "leader-commits-own-term",
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by the leader's term and the index. */
@@ -93,7 +93,7 @@ export const observedLeaderCommitsOwnTerm: ObservedRule = {
       const index = request.leaderCommit ?? 0;
       if (index <= committed) return;
       committed = index;
-      const saved = log === undefined ? undefined : termIn(log, index);
+      const saved = log === undefined ? undefined : savedTermAt(log, index);
       const term = saved ?? terms.get(`${request.term} ${index}`);
       if (term === undefined || term >= request.term || request.mayCommitMore === true) return;
       const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}: it must first commit an entry of its own term`;
@@ -114,7 +114,7 @@ export const observedLeaderCommitsOwnTerm: ObservedRule = {
 class Successes {
   readonly #leaders = new Map<NodeNumber, { term: Term; accepted: Map<NodeNumber, LogIndex> }>();
 
-  take(fact: Fact): void {
+  take(fact: ClusterFact): void {
     const call = placedAppendIn(fact, "answered");
     if (call?.reply?.isGranted !== true) return;
     const { term, prevLogIndex, entries } = call.request;
@@ -135,7 +135,7 @@ class Successes {
 }
 
 /** Whether a node may have accepted entries, and we cannot tell which ones. */
-function hidesEntries(fact: Fact): boolean {
+function hidesEntries(fact: ClusterFact): boolean {
   const call = callIn(fact, "answered", "AppendEntries");
   if (call === undefined || call.request.entries.length === 0) return false;
   const { isGranted, mayGrant } = call.reply ?? {};

@@ -2,7 +2,7 @@ import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
-import { callIn, type ObservedRule } from "../model/rule.ts";
+import { callIn, type ObservedDetector } from "../model/rule.ts";
 
 /** A request in which a leader says that entries are committed. */
 interface Commit {
@@ -19,7 +19,7 @@ interface Uncommitted {
 }
 
 /** A leader says that an entry is committed, and a later one sends another entry in its place. Needs no reply. */
-export const observedCommittedStays: ObservedRule = {
+export const observedCommittedStays: ObservedDetector = {
   id: "committed-stays",
   watch() {
     const committed = new Map<LogIndex, { readonly entry: Entry; readonly commit: Commit }>();

@@ -1,17 +1,17 @@
 import type { Entry } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber, PlacedLog } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber, PlacedLog } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
 import { remembered } from "../model/remembered.ts";
 import {
   lastIndexOf,
   placedAppendIn,
-  termIn,
-  type ObservedRule,
+  savedTermAt,
+  type ObservedDetector,
   type PlacedAppend,
-  type Watched,
+  type ObservedCluster,
 } from "../model/rule.ts";
 
-export const observedLogMatching: ObservedRule = {
+export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
@@ -50,7 +50,7 @@ export const observedLogMatching: ObservedRule = {
   },
 };
 
-interface Taken {
+interface AcceptedAppend {
   readonly call: PlacedAppend;
   /**
    * The logs that the receiver had on its disk while it handled the request, oldest first. A log is
@@ -60,7 +60,7 @@ interface Taken {
 }
 
 /** If the fact is a reply that accepts entries: the request, and the logs of the node that replied. */
-function takenIn(fact: Fact, cluster: Watched): Taken | undefined {
+function acceptedAppendIn(fact: ClusterFact, cluster: ObservedCluster): AcceptedAppend | undefined {
   const call = placedAppendIn(fact, "answered");
   if (call?.reply?.isGranted !== true) return undefined;
   return { call, logs: cluster.statesDuring(call).map(({ placed }) => placed) };
@@ -72,11 +72,11 @@ function inHandler(call: Call, mentions: readonly string[]) {
   return { call, because: [call.requestEvent], node: call.to, clues };
 }
 
-export const conflictIsRemoved: ObservedRule = {
+export const conflictIsRemoved: ObservedDetector = {
   id: "conflict-is-removed",
   watch(cluster) {
     return (fact, found) => {
-      const taken = takenIn(fact, cluster);
+      const taken = acceptedAppendIn(fact, cluster);
       const last = taken?.logs.at(-1);
       if (taken === undefined || last === undefined) return;
       const { call, logs } = taken;
@@ -87,23 +87,23 @@ export const conflictIsRemoved: ObservedRule = {
         log === undefined
           ? -1
           : request.entries.findIndex((entry, at) => {
-              const term = termIn(log, first + at);
+              const term = savedTermAt(log, first + at);
               return term !== undefined && term !== entry.term;
             }),
       );
       const at = conflicts.at(-1) ?? -1;
       if (conflicts.includes(-1)) return;
-      const text = `node ${to} says that it took entry ${first + at} of term ${request.entries[at]?.term} from node ${from}, but it has kept an entry of term ${termIn(last, first + at)} there`;
+      const text = `node ${to} says that it took entry ${first + at} of term ${request.entries[at]?.term} from node ${from}, but it has kept an entry of term ${savedTermAt(last, first + at)} there`;
       found({ about: `${to} ${first + at}`, text, ...inHandler(call, ["[:", "Entries", "Term"]) });
     };
   },
 };
 
-export const entriesAreSaved: ObservedRule = {
+export const entriesAreSaved: ObservedDetector = {
   id: "entries-are-saved",
   watch(cluster) {
     return (fact, found) => {
-      const taken = takenIn(fact, cluster);
+      const taken = acceptedAppendIn(fact, cluster);
       const last = taken?.logs.at(-1);
       if (taken === undefined || last === undefined) return;
       const { call, logs } = taken;
@@ -121,11 +121,11 @@ export const entriesAreSaved: ObservedRule = {
  * A follower may get a late request that has fewer entries than its log has by now. It must not remove
  * the entries that came since.
  */
-export const lateRequestKeepsLog: ObservedRule = {
+export const lateRequestKeepsLog: ObservedDetector = {
   id: "late-request-keeps-log",
   watch(cluster) {
     return (fact, found) => {
-      const taken = takenIn(fact, cluster);
+      const taken = acceptedAppendIn(fact, cluster);
       if (taken === undefined || !cluster.isAlone(taken.call)) return;
       const { call, logs } = taken;
       const { from, to, request } = call;
@@ -133,19 +133,19 @@ export const lateRequestKeepsLog: ObservedRule = {
       if (before === undefined || after === undefined || logs.length < 2) return;
       const first = request.prevLogIndex + 1;
       const agrees = request.entries.every(
-        (entry, at) => termIn(before, first + at) === entry.term,
+        (entry, at) => savedTermAt(before, first + at) === entry.term,
       );
       const lost = lastIndexOf(after) + 1;
       // Only this leader can make entries of its term. It may already have counted this follower as a
       // holder of the lost entry.
-      if (!agrees || termIn(before, lost) !== request.term) return;
+      if (!agrees || savedTermAt(before, lost) !== request.term) return;
       const text = `node ${to} removes entry ${lost} and all after it when it gets an older ${call.method} from node ${from}, but no entry in that request conflicts with them`;
       found({ about: `${to} ${lost}`, text, ...inHandler(call, ["[:", "PrevLogIndex"]) });
     };
   },
 };
 
-export const observedStateMachineSafety: ObservedRule = {
+export const observedStateMachineSafety: ObservedDetector = {
   id: "state-machine-safety",
   watch() {
     const applied = remembered<number, { readonly command: string; readonly node: NodeNumber }>();

@@ -1,14 +1,14 @@
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
-import type { Call, Fact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { faultsIn } from "../program/program.ts";
 import {
   callIn,
-  counted,
+  countedText,
   placedAppendIn,
-  type ObservedRule,
-  type ObservedViolation,
+  type ObservedDetector,
+  type ObservedFinding,
   type PlacedAppend,
-  type Watched,
+  type ObservedCluster,
 } from "../model/rule.ts";
 
 /** A success that has reached a leader, for a request of an earlier term in which it led, too. */
@@ -51,7 +51,7 @@ const beforePanic: Millis = 500;
  * A leader's variables cannot be seen, but its next request shows nextIndex, and its leaderCommit shows what
  * it has counted. We speak only if nothing but an old success explains them.
  */
-export const oldRepliesAreDropped: ObservedRule = {
+export const oldRepliesAreDropped: ObservedDetector = {
   id: "old-replies-are-dropped",
   watch(cluster) {
     const offices = new Offices();
@@ -79,10 +79,10 @@ export const oldRepliesAreDropped: ObservedRule = {
       const office = call && offices.of(call);
       if (call === undefined || office === undefined) return;
       const dealings = dealingsWith(call.to, office);
-      const violation =
+      const finding =
         (offices.isSteady ? movedByOld(call, dealings, hasSnapshots) : undefined) ??
         committedByOld(call, office, cluster);
-      if (violation !== undefined) found(violation);
+      if (finding !== undefined) found(finding);
       offices.noteRequest(call, dealings);
     };
   },
@@ -106,7 +106,7 @@ class Offices {
   }
 
   /** Gets every fact. Answers if it is an old success. */
-  take(fact: Fact): OldSuccess | undefined {
+  take(fact: ClusterFact): OldSuccess | undefined {
     if (fact.kind === "crashed") this.#offices.delete(fact.node);
     const sent = callIn(fact, "called", "AppendEntries");
     if (sent !== undefined && sent.request.term > (this.#offices.get(sent.from)?.term ?? 0)) {
@@ -169,7 +169,7 @@ function movedByOld(
   { request }: PlacedAppend,
   { last, tried, heard, isSpent, old }: Dealings,
   hasSnapshots: boolean,
-): ObservedViolation | undefined {
+): ObservedFinding | undefined {
   const { prevLogIndex: index, entries, leaderCommit = 0, term } = request;
   const success = old.find((each) => each.index === index);
   if (last === undefined || success === undefined || entries.length === 0) return undefined;
@@ -189,8 +189,8 @@ function movedByOld(
 function committedByOld(
   { from, request }: PlacedAppend,
   { followers }: Office,
-  cluster: Watched,
-): ObservedViolation | undefined {
+  cluster: ObservedCluster,
+): ObservedFinding | undefined {
   const index = request.leaderCommit ?? 0;
   const others = [...followers.values()].filter(({ accepted }) => accepted < index);
   const holders = 1 + followers.size - others.length;
@@ -201,7 +201,7 @@ function committedByOld(
   if (!cluster.audit.isSound || cluster.logs.of(from).termAt(index) !== request.term) {
     return undefined;
   }
-  const harm = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} had by then`;
+  const harm = `it commits entry ${index}, which only ${countedText(holders, "node")} of ${cluster.members} had by then`;
   return blamed(old, request.term, harm);
 }
 
@@ -214,18 +214,18 @@ interface Overreach {
 }
 
 /** Whether a panic has the position of the old success in the leader's list of entries, or one next to it. */
-function namesIndex(message: string, { old }: Overreach, cluster: Watched): boolean {
+function namesIndex(message: string, { old }: Overreach, cluster: ObservedCluster): boolean {
   const position = old.index - (cluster.savedBy(old.call.from)?.placed?.start ?? 0);
   const numbers = message.match(/\d{1,9}/g) ?? [];
   return numbers.some((number) => Math.abs(Number(number) - position) <= 1);
 }
 
-function overreached({ old, last, term }: Overreach): ObservedViolation {
+function overreached({ old, last, term }: Overreach): ObservedFinding {
   const harm = `that reply confirms entry ${old.index}, but its log now ends with entry ${last}, and it panics`;
   return { ...blamed(old, term, harm), certainty: "likely" };
 }
 
-function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedViolation {
+function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedFinding {
   const { from, to, method, request, requestEvent, replyEvent } = call;
   return {
     about: `${from} ${term}`,

@@ -1,12 +1,12 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { placedAppendIn, type ObservedRule } from "../model/rule.ts";
+import { placedAppendIn, type ObservedDetector } from "../model/rule.ts";
 
 /**
  * A follower accepts entries, although it has never got or sent the entry before them. It is a hint, because a
  * program may give the fields of its messages a meaning of its own.
  */
-export const previousEntryHasArrived: ObservedRule = {
+export const previousEntryHasArrived: ObservedDetector = {
   id: "previous-entry-is-checked",
   watch() {
     /** For each entry, by its term and index: the nodes that have got or sent it, with a bit for each. */

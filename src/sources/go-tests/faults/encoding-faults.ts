@@ -1,4 +1,4 @@
-import type { CodeLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
+import type { ProgramLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
 import { closing } from "../lab/go-source.ts";
 import type { Frame } from "../output/goroutines.ts";
 import { lineAt, type GoFile } from "./stack-source.ts";
@@ -47,7 +47,7 @@ export function hiddenFieldsOf(type: string, files: readonly GoFile[]): HiddenFi
 }
 
 /** The fields of the struct whose body begins at this offset. */
-function fieldsIn(file: GoFile, body: number): readonly CodeLine[] {
+function fieldsIn(file: GoFile, body: number): readonly ProgramLine[] {
   const first = lineAt(file, body).line;
   const lines = file.code.slice(body, closing(file.code, body - 1)).split("\n");
   return lines.flatMap((line, at) => {
@@ -68,7 +68,7 @@ function withoutPackage(type: string): string {
 }
 
 /** The call of a handler that takes this type; undefined if there are several. */
-function onlyCallTaking(type: string, files: readonly GoFile[]): CodeLine | undefined {
+function onlyCallTaking(type: string, files: readonly GoFile[]): ProgramLine | undefined {
   const own = files.filter(({ isStudents }) => isStudents);
   const handlers = own
     .flatMap(({ functions }) => functions)

@@ -1,4 +1,4 @@
-import type { CodeLine } from "../../../rules/observed/index.ts";
+import type { ProgramLine } from "../../../rules/observed/index.ts";
 import { lineAt, type GoFile } from "./stack-source.ts";
 
 /**
@@ -8,7 +8,7 @@ import { lineAt, type GoFile } from "./stack-source.ts";
 export function fatalCallIn(
   lines: readonly string[],
   files: readonly GoFile[],
-): { readonly message: string; readonly at: CodeLine } | undefined {
+): { readonly message: string; readonly at: ProgramLine } | undefined {
   const calls = files.flatMap((file) => callsIn(file));
   for (const line of lines.toReversed()) {
     // The package log puts the time and perhaps the place before the text.

@@ -1,4 +1,9 @@
-import type { Access, EndlessLoop, Panic, ProgramFault } from "../../../rules/observed/index.ts";
+import type {
+  RacingAccess,
+  EndlessLoop,
+  Panic,
+  ProgramFault,
+} from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
 import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
 import { fatalCallIn } from "./fatal-calls.ts";
@@ -112,7 +117,7 @@ export class FaultFinder {
     return { kind: "race", accesses: [one, other] };
   }
 
-  #accessOf({ isWrite, frames }: GoAccess): Access | undefined {
+  #accessOf({ isWrite, frames }: GoAccess): RacingAccess | undefined {
     const [own] = this.#code.own(frames);
     const frame = own ?? frames.find(({ name }) => !name.startsWith("runtime."));
     if (frame === undefined) return undefined;

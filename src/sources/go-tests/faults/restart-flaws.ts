@@ -1,4 +1,4 @@
-import type { CodeLine, RestartFlaw } from "../../../rules/observed/index.ts";
+import type { ProgramLine, RestartFlaw } from "../../../rules/observed/index.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "../lab/student-code.ts";
 
 /** What the source shows that a node loses when it restarts from a snapshot. */
@@ -74,6 +74,6 @@ function isInitial(value: string): boolean {
   return value === "0" || value === "-1";
 }
 
-function lineOf({ name, file }: StudentFunction, { number }: StudentLine): CodeLine {
+function lineOf({ name, file }: StudentFunction, { number }: StudentLine): ProgramLine {
   return { name, file, line: number };
 }

@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import type { CodeLine, LockLeak } from "../../../rules/observed/index.ts";
+import type { ProgramLine, LockLeak } from "../../../rules/observed/index.ts";
 import { closing, codeOnly, functionsIn, type GoFunction } from "../lab/go-source.ts";
 import type { Frame } from "../output/goroutines.ts";
 import type { Lab } from "../lab/lab.ts";
@@ -22,10 +22,10 @@ export async function readStackSource({ raftFolder, serviceFolders }: Lab): Prom
 /** Whether a goroutine holds a lock. `perhaps`: it does on some ways through its code. */
 export type Holding =
   | { readonly kind: "free" }
-  | { readonly kind: "surely" | "perhaps"; readonly taken: CodeLine };
+  | { readonly kind: "surely" | "perhaps"; readonly taken: ProgramLine };
 
 export interface Loop {
-  readonly head: CodeLine;
+  readonly head: ProgramLine;
   readonly lastLine: number;
   /** Whether it has a counter or a `range`. Such a loop hardly ever goes on for ever. */
   readonly isCounted: boolean;
@@ -75,7 +75,7 @@ export class StackSource {
     return (this.#fileOf(frame)?.packageName ?? "raft") !== "raft";
   }
 
-  lineOf(frame: Frame): CodeLine {
+  lineOf(frame: Frame): ProgramLine {
     const file = this.#fileOf(frame);
     if (file !== undefined) return lineAt(file, endOfLine(file, frame.line));
     return {
@@ -153,7 +153,7 @@ export class StackSource {
 
   #follow(frames: readonly Frame[], lock: string): Holding {
     let ways: readonly Way[] = [{ taken: null, isDeferred: false }];
-    let taken: CodeLine | undefined;
+    let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
       const file = this.#fileOf(frame);
       const found = file && functionAt(file, endOfLine(file, frame.line));
@@ -305,7 +305,7 @@ function literalAt(file: GoFile, line: number): string {
   return found === undefined ? "" : code.slice(found.index, found.end);
 }
 
-export function lineAt(file: GoFile, at: number): CodeLine {
+export function lineAt(file: GoFile, at: number): ProgramLine {
   const line = file.lines.findLastIndex((begin) => begin <= at) + 1;
   return { name: functionAt(file, at)?.name ?? "the code", file: file.path, line };
 }

@@ -1,7 +1,7 @@
 import type {
   Blockage,
   BlockedService,
-  CodeLine,
+  ProgramLine,
   NodeNumber,
   Wait,
 } from "../../../rules/observed/index.ts";
@@ -257,7 +257,7 @@ function holderAmong<Owner>(
   lock: string,
   code: StackSource,
 ):
-  | { readonly holder: Worker<Owner>; readonly taken: CodeLine; readonly isGuess: boolean }
+  | { readonly holder: Worker<Owner>; readonly taken: ProgramLine; readonly isGuess: boolean }
   | undefined {
   const holders = workers.flatMap((holder) => {
     if (holder.life !== life && holder.life !== undefined && life !== undefined) return [];

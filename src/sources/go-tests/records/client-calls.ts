@@ -1,4 +1,4 @@
-import type { NodeNumber, ServiceHappened } from "../../../rules/observed/index.ts";
+import type { NodeNumber, ServiceFact } from "../../../rules/observed/index.ts";
 import { isFields, shortFields } from "../../translation/index.ts";
 import { GobDecoder, type GobValue } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
@@ -16,7 +16,7 @@ export class ClientCalls {
   }
 
   /** What the record means for the node; undefined if it means nothing, or is about another call. */
-  follow(record: LaterRecord): ServiceHappened | undefined {
+  follow(record: LaterRecord): ServiceFact | undefined {
     const open = this.#open.get(record.id);
     if (open === undefined) return undefined;
     const [{ node, call }, { id }] = [open, record];

@@ -1,4 +1,4 @@
-import type { ServiceHappened, SnapshotDigest } from "../../../rules/observed/index.ts";
+import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 import { insightIn, type RawInsight } from "./insight-records.ts";
 import { digestIn, serviceHappened } from "./service-records.ts";
 
@@ -38,7 +38,7 @@ export type RawHappening =
   | { readonly kind: "answered"; readonly id: number; readonly isOk: boolean; readonly data: Blob }
   /** The caller gets the reply, or learns that no reply will come. */
   | { readonly kind: "returned"; readonly id: number; readonly isOk: boolean }
-  | { readonly kind: "service"; readonly happened: ServiceHappened }
+  | { readonly kind: "service"; readonly happened: ServiceFact }
   | { readonly kind: "saved"; readonly node: number; readonly data: Blob }
   | ({ readonly kind: "applied"; readonly node: number } & RawApplied)
   /** The memory of a node that has just been made, or of the service on top of it. */

@@ -1,4 +1,4 @@
-import type { ServiceHappened, SnapshotDigest } from "../../../rules/observed/index.ts";
+import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 
 /** The fields of a record, to be read one after the other. */
 interface RecordFields {
@@ -8,7 +8,7 @@ interface RecordFields {
 }
 
 /** Reads a record that `go-service-recorder.ts` has written. */
-export function serviceHappened(fields: RecordFields): ServiceHappened | undefined {
+export function serviceHappened(fields: RecordFields): ServiceFact | undefined {
   const node = fields.int();
   switch (fields.text()) {
     case "start": {

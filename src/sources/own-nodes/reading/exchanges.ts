@@ -1,5 +1,5 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
-import type { Call, Happened, NodeNumber, Reply } from "../../../rules/observed/index.ts";
+import type { Call, UntimedFact, NodeNumber, Reply } from "../../../rules/observed/index.ts";
 import type { Asked, Pair, Pairs } from "./pairs.ts";
 
 /** After this time the rules stop waiting for a reply. It still counts if it comes. */
@@ -12,7 +12,7 @@ const mostOpen = 100;
 export class Exchanges {
   readonly #pairs: Pairs;
   readonly #members: number;
-  readonly #tell: (happened: Happened) => void;
+  readonly #tell: (happened: UntimedFact) => void;
   /** The requests for whose replies the rules wait, oldest first. */
   readonly #open = new Set<Asked>();
   /** For each node: the last index that it has sent, or has got and not surely refused. */
@@ -20,7 +20,7 @@ export class Exchanges {
   /** For each node: the furthest request of its newest leader that it may have accepted without a word. */
   readonly #silent = new Map<NodeNumber, Asked>();
 
-  constructor(pairs: Pairs, members: number, tell: (happened: Happened) => void) {
+  constructor(pairs: Pairs, members: number, tell: (happened: UntimedFact) => void) {
     this.#pairs = pairs;
     this.#members = members;
     this.#tell = tell;

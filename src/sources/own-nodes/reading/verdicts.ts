@@ -7,11 +7,11 @@ import {
 } from "../../../rules/index.ts";
 import {
   firstCause,
-  messageRules,
+  messageDetectors,
   ObservedChecker,
   repeatsIn,
   type Call,
-  type Happened,
+  type UntimedFact,
   type LogOf,
   type NodeNumber,
 } from "../../../rules/observed/index.ts";
@@ -65,7 +65,7 @@ export class Verdicts {
     this.#run = run;
     this.#code = code;
     this.#gaps = gaps;
-    this.#checker = new ObservedChecker((finding) => this.#weigh(finding), logOf, messageRules);
+    this.#checker = new ObservedChecker((finding) => this.#weigh(finding), logOf, messageDetectors);
   }
 
   /** The rules that had nothing to judge, as sentences for the user. */
@@ -99,7 +99,7 @@ export class Verdicts {
     this.#isStopped = true;
   }
 
-  take(happened: Happened, at = this.#at): void {
+  take(happened: UntimedFact, at = this.#at): void {
     if (this.#isStopped) return;
     if (at === undefined || this.#gaps.has("forgetful") || this.#gaps.has("manyTerms")) return;
     this.#at = at;
@@ -169,7 +169,7 @@ export class Verdicts {
     return this.#diagnoses(others);
   }
 
-  #follow(happened: Happened): void {
+  #follow(happened: UntimedFact): void {
     if (happened.kind === "crashed") this.#restarted.set(happened.node, "unknown");
     if (!("call" in happened)) return;
     const { to, request, reply, returned } = happened.call;

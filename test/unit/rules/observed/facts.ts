@@ -2,7 +2,7 @@ import type { Finding } from "../../../../src/rules/index.ts";
 import {
   ObservedChecker,
   type Call,
-  type Happened,
+  type UntimedFact,
   type NodeNumber,
   type Request,
 } from "../../../../src/rules/observed/index.ts";
@@ -13,13 +13,13 @@ const noLeader = "config.go:127: expected one leader, got none";
 
 /** What the rules find in these facts of a test with three nodes that fails with this complaint. */
 export function findingsIn(
-  facts: readonly Happened[],
+  facts: readonly UntimedFact[],
   complaint = noLeader,
   logOf: LogOf = () => undefined,
 ): readonly Finding[] {
   const findings: Finding[] = [];
   const rules = new ObservedChecker((finding) => findings.push(finding), logOf);
-  const all: readonly Happened[] = [
+  const all: readonly UntimedFact[] = [
     { kind: "testBegan", name: "TestReElection3A" },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
     ...facts,
@@ -44,7 +44,7 @@ function answer(
   request: Request,
   isGranted: boolean,
   term = request.term,
-): readonly Happened[] {
+): readonly UntimedFact[] {
   const method = request.kind;
   const reply = { term, isGranted };
   const returned = { time: 0, isOk: true };

@@ -1,5 +1,5 @@
 import type { BookRuleId, Finding } from "../../../../src/rules/index.ts";
-import { ObservedChecker, type Fact } from "../../../../src/rules/observed/index.ts";
+import { ObservedChecker, type ClusterFact } from "../../../../src/rules/observed/index.ts";
 
 /** The rules that judge by the rebuilt logs. */
 export const replicationRules: readonly (BookRuleId | null)[] = [
@@ -15,7 +15,7 @@ export const replicationRules: readonly (BookRuleId | null)[] = [
 ];
 
 /** What all rules find in the facts that `run` tells. Each fact gets an event with its time. */
-export function findingsOf(run: (onFact: (fact: Fact) => void) => void): readonly Finding[] {
+export function findingsOf(run: (onFact: (fact: ClusterFact) => void) => void): readonly Finding[] {
   const findings: Finding[] = [];
   const rules = new ObservedChecker(
     (finding) => findings.push(finding),

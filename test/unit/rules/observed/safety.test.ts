@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chapters } from "../../../../src/rules/index.ts";
-import { isAboutSafety, observedRules } from "../../../../src/rules/observed/index.ts";
+import { isAboutSafety, observedDetectors } from "../../../../src/rules/observed/index.ts";
 
-const rules = observedRules.map(({ id }) => id);
+const rules = observedDetectors.map(({ id }) => id);
 
 test("under harsh faults, every rule counts that each cluster must keep", () => {
   const kept = rules.filter((rule) => rule in chapters["What every cluster must keep"]);

@@ -1,18 +1,23 @@
 import type { Message, NodeId } from "../../../../src/raft/index.ts";
-import type { Call, Fact, Happened, Request } from "../../../../src/rules/observed/index.ts";
+import type {
+  Call,
+  ClusterFact,
+  UntimedFact,
+  Request,
+} from "../../../../src/rules/observed/index.ts";
 import type { MessageId, TraceEvent } from "../../../../src/trace/index.ts";
 
 /**
  * Turns the trace of our own nodes into the facts that a recording of them would have. Our nodes send messages
  * and make no calls, so a reply is taken for the answer to the request that has caused it.
  */
-export function stormFacts(onFact: (fact: Fact) => void): (event: TraceEvent) => void {
+export function stormFacts(onFact: (fact: ClusterFact) => void): (event: TraceEvent) => void {
   let members: readonly NodeId[] = [];
   const calls = new Map<MessageId, Call>();
   /** The requests that each node has got and not answered yet, oldest first. */
   const open = new Map<NodeId, Call[]>();
   return (event) => {
-    const tell = (happened: Happened): void => onFact({ time: event.time, ...happened });
+    const tell = (happened: UntimedFact): void => onFact({ time: event.time, ...happened });
     if (event.kind === "duplicated") {
       const call = calls.get(event.id);
       if (call !== undefined && call.reply === undefined) calls.set(event.copy, call);

@@ -3,8 +3,8 @@ import type { Finding } from "../../../../src/rules/index.ts";
 import {
   ObservedChecker,
   type Call,
-  type Fact,
-  type Happened,
+  type ClusterFact,
+  type UntimedFact,
   type NodeNumber,
   type Reply,
   type Request,
@@ -12,7 +12,7 @@ import {
 import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 /** Facts with their times, in any order. */
-export type Story = readonly Fact[];
+export type Story = readonly ClusterFact[];
 
 export const noLeader = "config.go:460: expected one leader, got none";
 export const noAgreement = "config.go:594: one(101) failed to reach agreement";
@@ -58,7 +58,7 @@ export function saidBy(...test: Parameters<typeof foundBy>): string {
     .join("\n");
 }
 
-export function at(time: number, ...happened: readonly Happened[]): Story {
+export function at(time: number, ...happened: readonly UntimedFact[]): Story {
   return happened.map((each) => ({ time, ...each }));
 }
 
@@ -127,11 +127,11 @@ export function install(
   return { kind: "InstallSnapshot", term, lastIncludedIndex, lastIncludedTerm: term, size };
 }
 
-export function started(node: NodeNumber, index: number, command = `${100 + index}`): Happened {
+export function started(node: NodeNumber, index: number, command = `${100 + index}`): UntimedFact {
   return { kind: "started", node, command, index, term: 1, isLeader: true };
 }
 
-export function applied(node: NodeNumber, index: number, command = `${100 + index}`): Happened {
+export function applied(node: NodeNumber, index: number, command = `${100 + index}`): UntimedFact {
   return { kind: "applied", node, index, command };
 }
 
@@ -141,7 +141,7 @@ export function digest(index: number) {
 }
 
 /** The node applies the entries from `first` to `index`, is told to take a snapshot, and saves it. */
-export function snapshotted(node: NodeNumber, index: number, first = 1): readonly Happened[] {
+export function snapshotted(node: NodeNumber, index: number, first = 1): readonly UntimedFact[] {
   return [
     ...Array.from({ length: index + 1 - first }, (_, each) => applied(node, first + each)),
     { kind: "snapshotTaken", node, index, snapshot: digest(index) },
@@ -150,7 +150,7 @@ export function snapshotted(node: NodeNumber, index: number, first = 1): readonl
 }
 
 /** The node saves a log of term 1 with these commands. Null is an empty entry. */
-export function savedLog(node: NodeNumber, ...commands: readonly (string | null)[]): Happened {
+export function savedLog(node: NodeNumber, ...commands: readonly (string | null)[]): UntimedFact {
   const entries = commands.map((command): Entry => {
     return command === null ? { kind: "noOp", term: 1 } : { kind: "command", term: 1, command };
   });
@@ -161,6 +161,6 @@ export function savedLog(node: NodeNumber, ...commands: readonly (string | null)
   };
 }
 
-export function restored(node: NodeNumber, index: number, data = index): Happened {
+export function restored(node: NodeNumber, index: number, data = index): UntimedFact {
   return { kind: "restored", node, index, term: 1, snapshot: digest(data) };
 }

@@ -1,8 +1,8 @@
 import { majorityOf, type Entry, type LogIndex, type Term } from "../../../../src/raft/index.ts";
 import type {
   Call,
-  Fact,
-  Happened,
+  ClusterFact,
+  UntimedFact,
   NodeNumber,
   Reply,
   Request,
@@ -76,7 +76,7 @@ export class StudentCluster {
   readonly nodes: readonly StudentNode[];
   readonly #chance: Chance;
   readonly #traits: readonly Trait[];
-  readonly #onFact: (fact: Fact) => void;
+  readonly #onFact: (fact: ClusterFact) => void;
   /** By millisecond. */
   readonly #due: (() => void)[][] = [];
   readonly #applied = new Map<LogIndex, string>();
@@ -85,7 +85,7 @@ export class StudentCluster {
   /** When two nodes have first applied different commands. */
   #diverged = Infinity;
 
-  constructor(seed: number, traits: readonly Trait[], onFact: (fact: Fact) => void) {
+  constructor(seed: number, traits: readonly Trait[], onFact: (fact: ClusterFact) => void) {
     this.#chance = new Chance(seed);
     this.#traits = traits;
     this.#onFact = onFact;
@@ -326,7 +326,7 @@ export class StudentCluster {
     return this.#traits.includes(trait);
   }
 
-  #tell(happened: Happened): void {
+  #tell(happened: UntimedFact): void {
     this.#onFact({ time: this.#time, ...happened });
   }
 }

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Happened } from "../../../../../src/rules/observed/index.ts";
+import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
 
-function found(...facts: readonly (readonly Happened[])[]): readonly string[] {
+function found(...facts: readonly (readonly UntimedFact[])[]): readonly string[] {
   return findingsIn(facts.flat(), "").map(
     ({ certainty, code, text }) => `${certainty} ${code}: ${text}`,
   );

@@ -4,7 +4,7 @@ import type { Finding } from "../../../../../src/rules/index.ts";
 import {
   ObservedChecker,
   type Call,
-  type Happened,
+  type UntimedFact,
   type Request,
 } from "../../../../../src/rules/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
@@ -18,7 +18,7 @@ function append(
   terms: readonly number[],
   fields: Partial<Append> = {},
   answer: { readonly isGranted: boolean | undefined } = { isGranted: true },
-): readonly Happened[] {
+): readonly UntimedFact[] {
   const entries = terms.map((each) => ({ kind: "noOp", term: each }) as const);
   const start = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const request = { kind: "AppendEntries", term, entries, ...start, ...fields } as const;
@@ -26,7 +26,7 @@ function append(
   return (["called", "arrived", "answered"] as const).map((kind) => ({ kind, call }));
 }
 
-function found(rule: Finding["rule"], ...facts: readonly (readonly Happened[])[]) {
+function found(rule: Finding["rule"], ...facts: readonly (readonly UntimedFact[])[]) {
   return findingsIn(facts.flat(), "").filter((finding) => finding.rule === rule);
 }
 
@@ -42,7 +42,7 @@ test("a leader that commits an entry of an older term by counting is led to its 
 test("the old commit is an error if the replies show the counting, and some node may lack the entry", () => {
   const counted = append([0, 1], 2, [1]);
   const commit = append([0, 2], 2, [1], { leaderCommit: 1 });
-  const certaintyOf = (...before: readonly (readonly Happened[])[]) =>
+  const certaintyOf = (...before: readonly (readonly UntimedFact[])[]) =>
     found("leader-commits-own-term", ...before, commit).map(({ certainty }) => certainty);
   assert.deepEqual(certaintyOf(counted), ["proved"]);
   assert.deepEqual(certaintyOf(counted, append([0, 2], 2, [1])), ["likely"]);
@@ -68,7 +68,7 @@ test("a commit needs a majority, but is not judged if a node has taken entries t
 });
 
 test("a late vote for the node that already leads the term breaks no rule", () => {
-  const rulesIn = (...facts: readonly (readonly Happened[])[]) =>
+  const rulesIn = (...facts: readonly (readonly UntimedFact[])[]) =>
     findingsIn(facts.flat(), "")
       .map(({ rule }) => rule)
       .filter((rule) => rule?.includes("vote"));
@@ -126,7 +126,7 @@ test("a leader is not judged if we have seen no request for a vote", () => {
 });
 
 test("a restarted node that accepts an older term has forgotten its own, unless its reply names it", () => {
-  const restart: readonly Happened[] = [
+  const restart: readonly UntimedFact[] = [
     ...heartbeat(0, 1, 5),
     { kind: "saved", node: 1, state: { numbers: [] } },
     { kind: "crashed", node: 1 },

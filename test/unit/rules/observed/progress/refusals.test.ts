@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Happened, NodeNumber } from "../../../../../src/rules/observed/index.ts";
+import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
 
-function said(facts: readonly Happened[], complaint?: string): readonly string[] {
+function said(facts: readonly UntimedFact[], complaint?: string): readonly string[] {
   return findingsIn(facts, complaint).map(({ text }) => text);
 }
 
 /** The receiver has saved a log with one entry of term 1. */
-function savedEntry(node: NodeNumber): Happened {
+function savedEntry(node: NodeNumber): UntimedFact {
   const placed = { start: 0, startTerm: 0, entries: [{ kind: "noOp", term: 1 } as const] };
   return { kind: "saved", node, state: { numbers: [1, -1], placed } };
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Happened } from "../../../../../src/rules/observed/index.ts";
+import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
 import {
   applied,
   at,
@@ -75,7 +75,7 @@ test("a snapshot that takes a node back is named, unless the node declines it or
     exchange(20, [0, 1], install(1, 9), {}),
     at(30, restored(1, 9)),
   ];
-  const found = (...more: Happened[]) =>
+  const found = (...more: UntimedFact[]) =>
     said("snapshot-is-newer", outOfOrder(1, 11), ...old, at(40, ...more));
   assert.match(
     found(applied(1, 11)),
@@ -168,7 +168,7 @@ test("a log that keeps the entries of a snapshot is named if the tester finds it
   assert.equal(found(9), "");
 });
 
-function placed(complaint: string | null, ...happened: readonly Happened[]): string {
+function placed(complaint: string | null, ...happened: readonly UntimedFact[]): string {
   return saidBy("start-returns-index", complaint, 500, at(10, ...happened));
 }
 

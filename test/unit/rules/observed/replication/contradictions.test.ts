@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Entry } from "../../../../../src/raft/index.ts";
-import type { Call, Happened, Reply, Request } from "../../../../../src/rules/observed/index.ts";
+import type { Call, UntimedFact, Reply, Request } from "../../../../../src/rules/observed/index.ts";
 import type { Panic } from "../../../../../src/rules/observed/model/program-faults.ts";
 import { findingsIn } from "../facts.ts";
 import { findingsOf, replicationRules } from "../replication-rules.ts";
 
-type Facts = readonly Happened[];
+type Facts = readonly UntimedFact[];
 type Place = readonly [index: number, term: number];
 
 /** The sentences about a test of three nodes, in which each fact takes 100 ms. */

@@ -5,12 +5,12 @@ import {
   firstCause,
   ObservedChecker,
   type Call,
-  type Happened,
+  type UntimedFact,
   type Panic,
 } from "../../../../../src/rules/observed/index.ts";
 import { append, digest } from "../story.ts";
 
-type Steps = readonly Happened[];
+type Steps = readonly UntimedFact[];
 
 /** Node 0 calls node 1. `sent` ends with the answer, and `returned` hands it to node 0. */
 function call(request: Call["request"], isGranted: boolean | null) {

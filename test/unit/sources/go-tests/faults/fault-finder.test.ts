@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
-import { ObservedChecker, type Fact } from "../../../../../src/rules/observed/index.ts";
+import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
 import type { ObservedCall } from "../../../../../src/sources/translation/calls.ts";
 import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
 import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
@@ -154,7 +154,7 @@ function looks(count: number, stacks: readonly string[]): readonly Step[] {
 /** A test with three nodes. A step is a fact, a piece of output, or the stacks of one look. */
 function judged(
   steps: readonly Step[],
-  { source = raft, hasFailed = true, past = [] as readonly Fact[] } = {},
+  { source = raft, hasFailed = true, past = [] as readonly ClusterFact[] } = {},
 ) {
   const files = new Map([
     ["/lab/raft/raft.go", source],
@@ -407,7 +407,7 @@ test("a panic just after a restart from a snapshot names what the restart has lo
     { kind: "snapshotSaved", node: 1, snapshot, time: 0 },
   ];
   const crashed = { kind: "crashed", node: 1, time: 0 } as const;
-  const textOf = (message: string, before: readonly ObservedFact[], past: readonly Fact[]) =>
+  const textOf = (message: string, before: readonly ObservedFact[], past: readonly ClusterFact[]) =>
     judged([...before, panic(`panic: ${message}`)], { source: source + reader, past }).texts.join();
   const outside = "index out of range [25] with length 6";
   assert.match(

@@ -17,7 +17,7 @@ import { observedCommittedStays } from "./replication/committed-stays.ts";
 import { electionsAreApart } from "./progress/complaints.ts";
 import { observedLogMatching } from "./replication/logs.ts";
 import { previousEntryHasArrived } from "./replication/previous-entry-arrived.ts";
-import type { ObservedRule } from "./model/rule.ts";
+import type { ObservedDetector } from "./model/rule.ts";
 import { majorityMakesLeader } from "./progress/stalled-elections.ts";
 import {
   observedElectionSafety,
@@ -30,7 +30,7 @@ import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/vot
  * The rules for nodes of which we see only the messages, causes first. Nothing shows what such a node saves or
  * applies, and its heartbeats and timeouts may have any length.
  */
-export const messageRules: readonly ObservedRule[] = [
+export const messageDetectors: readonly ObservedDetector[] = [
   restartKeepsTerm,
   restartKeepsLog,
   observedOneVotePerTerm,

@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
-import { endOf, type RebuiltLog, type Stretch } from "./rebuilt-log.ts";
+import { endOf, type RebuiltLog, type LogStretch } from "./rebuilt-log.ts";
 
 /** A request that a follower has handled, and the index at which it mattered. */
 export interface Handled {
@@ -12,7 +12,7 @@ export interface Handled {
  * The last time that a follower met each case of AppendEntries, since it last showed that its log is right.
  * If its log turns out to be wrong, these say which case its handler gets wrong.
  */
-export class LogHistory {
+export class AppendHistory {
   /** The request brought new entries, from `first` to `index`. */
   extended: (Handled & { readonly first: LogIndex }) | undefined;
   /**
@@ -33,7 +33,7 @@ export class LogHistory {
   hasRestarted = false;
 
   /** `log` is the log before the request. */
-  accept(call: Call, stretch: Stretch, log: RebuiltLog): void {
+  accept(call: Call, stretch: LogStretch, log: RebuiltLog): void {
     const [first, end] = [stretch.prevLogIndex + 1, endOf(stretch)];
     const conflict = log.conflictIn(stretch);
     if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
@@ -61,7 +61,7 @@ export class LogHistory {
     }
   }
 
-  refuse(call: Call, stretch: Stretch): void {
+  refuse(call: Call, stretch: LogStretch): void {
     if (stretch.entries.length > 0) this.refused = { call, index: endOf(stretch) };
   }
 

@@ -1,6 +1,6 @@
 import { Run } from "../../src/run/index.ts";
 import { stopsOf, tourPredictions, tourSource } from "../../src/teaching/tour/index.ts";
-import { inEnglish, namesOf } from "../../src/views/presenter/index.ts";
+import { inEnglish, namesOf } from "../../src/views/wording/sentences/index.ts";
 
 /** The run of the guided tour, and its stops and questions in English. */
 export async function tourRun() {

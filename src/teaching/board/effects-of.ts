@@ -1,8 +1,7 @@
 import { ignores, lastIndex, RaftNode, type Log, type Message } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { followerRemarks } from "./follower-remarks.ts";
 import {
   appendReplyRemarks,

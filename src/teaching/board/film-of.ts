@@ -1,7 +1,7 @@
 import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
-import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { boardFrameOf, lastMoveText, markedOf } from "./frame-of.ts";

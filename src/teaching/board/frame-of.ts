@@ -1,6 +1,6 @@
 import { gameLimits, type Game, type GameTurn } from "../../sources/scenario/index.ts";
-import type { Board, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Board, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { isRetryIn, messageMoveWords, nodeMoveWords } from "./offers-of.ts";

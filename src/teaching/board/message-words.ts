@@ -1,7 +1,7 @@
 import { ignores, type Message } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
-import { messageFields, messageLabel } from "../../views/presenter/index.ts";
+import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName, placedWords, rangeWords, termedRangeWords } from "./phrases.ts";
 import { rivalOf } from "./vote-remarks.ts";

@@ -1,7 +1,6 @@
 import { rules, type Effect, type Log, type RaftState, type RuleId } from "../../raft/index.ts";
 import type { NodeInput } from "../../sources/scenario/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 
 /** One step of a node, and what came of it. */
 export interface TakenStep extends NodeInput {

@@ -1,8 +1,7 @@
 import { sameEntry, unreachable } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import { inNames } from "../../views/presenter/index.ts";
-import { joined, type Say } from "../../views/wording/index.ts";
+import { inNames } from "../../views/wording/sentences/index.ts";
+import { joined, type Say, type CitedSentence } from "../../views/wording/index.ts";
 import { commandWords, entryWords, nodeName, placedWords, readWords } from "./phrases.ts";
 import { stakeOf, type Stake } from "./stake-of.ts";
 

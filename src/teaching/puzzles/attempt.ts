@@ -1,7 +1,7 @@
 import { paced } from "../../platform/index.ts";
 import { Game, lineOfMove } from "../../sources/scenario/index.ts";
-import type { Film, PuzzleScreen, CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film, PuzzleScreen } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardFrameOf, lastMoveText, offersOf, winOf } from "../board/index.ts";
 import { deadEndOf } from "./dead-end.ts";
 import { leftOutOf } from "./left-out.ts";

@@ -1,6 +1,5 @@
 import { rules, type RuleId } from "../../raft/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 
 /** What the nodes do in place of these rules, with the rules' sections of the paper. */
 export function leftOutOf(ids: readonly RuleId[], say: Say): CitedSentence {

@@ -1,6 +1,6 @@
 import { Game, type GameTurn } from "../../sources/scenario/index.ts";
-import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardFrameOf, boardOf, lastMoveText, nodeName } from "../board/index.ts";
 import { endingOf } from "./ending-of.ts";
 import { quotedRules } from "./left-out.ts";

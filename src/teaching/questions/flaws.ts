@@ -1,6 +1,5 @@
 import { unreachable, type LogIndex, type Term } from "../../raft/index.ts";
-import type { CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
 

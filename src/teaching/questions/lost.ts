@@ -1,7 +1,7 @@
 import { majorityOf } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";

@@ -1,5 +1,5 @@
-import type { Board, Film, Part, CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Board, Film, Part } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 
 /** The kinds of questions. `lab.jsonc` and files with answers store these ids. */
 export const questionKinds = ["election", "reply", "repair", "together", "safe", "lost"] as const;

@@ -1,6 +1,6 @@
 import { invariant, type NodeId, type Term } from "../../raft/index.ts";
-import type { Film, CitedSentence, Spot } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film, Spot } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { whyLogRule, type Flaw } from "./flaws.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";

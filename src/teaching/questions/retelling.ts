@@ -1,5 +1,6 @@
 import { invariant, majorityOf, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
-import type { Film, BoardFrame, CitedSentence, Spot } from "../../views/practice/index.ts";
+import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./parts.ts";

@@ -1,7 +1,7 @@
 import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
-import type { Film, Option, CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Film, Option } from "../../views/practice/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";

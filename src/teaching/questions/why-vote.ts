@@ -1,5 +1,4 @@
-import type { CitedSentence } from "../../views/practice/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../board/index.ts";
 import { nodeNamesOf } from "./parts.ts";
 import type { DrawnLog } from "./reachable.ts";

@@ -8,7 +8,7 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../raft/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { namesText } from "./names.ts";

@@ -1,7 +1,7 @@
 import { lastIndex, termAt, type LogIndex, type Message, type NodeId } from "../../raft/index.ts";
 import { clusterCommit } from "../../run/history/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText, type Say } from "../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";

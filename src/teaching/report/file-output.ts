@@ -1,6 +1,6 @@
 import { leaderHistoriesIn } from "../../sources/logs/index.ts";
 import type { AccountDocument, FolderView } from "../../sources/files/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { inColumns, type ToldLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";

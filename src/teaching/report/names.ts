@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { joined } from "../../views/wording/index.ts";
 
 /** A sentence with more names than this is hard to read. */

@@ -2,7 +2,7 @@ import { objectText, shortened, type Member } from "../../cluster/index.ts";
 import { slice, type LogIndex } from "../../raft/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { logLine, storageText } from "../../sources/live/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
 import { listed } from "./names.ts";

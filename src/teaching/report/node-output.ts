@@ -1,5 +1,5 @@
 import type { AccountLine, LineSign } from "../../run/node-output/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
 
 /** A line of a node's output, as the report shows it. */

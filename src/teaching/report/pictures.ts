@@ -7,7 +7,8 @@ import {
 } from "../../views/pictures/index.ts";
 import type { History } from "../../run/history/index.ts";
 import { invariant, unreachable, type Millis } from "../../raft/index.ts";
-import { PanelSession, type Words } from "../../views/presenter/index.ts";
+import { PanelSession } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { stoppedSource } from "../../views/panel/index.ts";
 import type { Figure } from "./model.ts";
 

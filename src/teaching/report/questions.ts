@@ -7,7 +7,7 @@ import {
   simpleConfiguration,
   type Configuration,
 } from "../../raft/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { isObserved, leaderIn } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { firstWrite } from "./first-write.ts";

@@ -1,6 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { FollowLines, roleText, type Words } from "../../views/presenter/index.ts";
+import { FollowLines } from "../../views/presenter/index.ts";
+import { roleText, type Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText } from "../../views/wording/index.ts";
 import { excerptOf, inColumns, isImportant, type ToldLine } from "./node-output.ts";
 import type { AccountExcerpt, ExcerptLine, OutputColumns } from "./model.ts";

@@ -3,7 +3,7 @@ import type { FolderView, LabFolder } from "../../sources/files/index.ts";
 import type { Problem, Severity } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
 import { lastIndex } from "../../raft/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
 import { historyOf } from "./file-story.ts";

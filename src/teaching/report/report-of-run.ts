@@ -2,7 +2,7 @@ import type { Verdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import { namesOf, type Words } from "../../views/presenter/index.ts";
+import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText, unseenText } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";

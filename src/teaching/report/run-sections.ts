@@ -1,14 +1,8 @@
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
-import {
-  eventText,
-  isOfLinks,
-  isSameWork,
-  linksText,
-  stepTexts,
-  type Words,
-} from "../../views/presenter/index.ts";
+import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
+import { eventText, stepTexts, type Words } from "../../views/wording/sentences/index.ts";
 import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";

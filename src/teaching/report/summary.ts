@@ -1,5 +1,5 @@
 import { clusterCommit } from "../../run/history/index.ts";
-import type { Words } from "../../views/presenter/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import { isObserved } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { leadsAlready, successionToTell, wonElections, type Story } from "./story.ts";

@@ -1,6 +1,6 @@
 import { resultOf } from "../../cluster/index.ts";
 import { History } from "../../run/history/index.ts";
-import { namesOf } from "../../views/presenter/index.ts";
+import { namesOf } from "../../views/wording/sentences/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { recordTour } from "../tour/index.ts";
 import { clusterCaption, logsCaption } from "./captions.ts";

@@ -1,5 +1,5 @@
-import type { Say } from "../wording/index.ts";
-import type { Film, BoardFrame, CitedSentence } from "./board.ts";
+import type { Say, CitedSentence } from "../wording/index.ts";
+import type { Film, BoardFrame } from "./board.ts";
 import { answersIn, isSameExercise } from "./page-state.ts";
 import type { PuzzleScreen, PracticeScreen } from "./protocol.ts";
 

@@ -1,4 +1,5 @@
 import type { LogIndex, Message, NodeId, Role, Term } from "../../raft/index.ts";
+import type { CitedSentence } from "../wording/index.ts";
 
 /** A cluster at rest, as a puzzle or a question shows it. Its texts are translated already. */
 export interface Board {
@@ -64,12 +65,6 @@ export type Spot =
   /** A column of the logs. */
   | { readonly kind: "index"; readonly index: LogIndex }
   | { readonly kind: "message"; readonly key: string };
-
-/** A sentence with its section of the paper, which may be empty. */
-export interface CitedSentence {
-  readonly text: string;
-  readonly section: string;
-}
 
 /** The board after one move. */
 export interface BoardFrame {

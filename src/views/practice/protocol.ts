@@ -1,5 +1,5 @@
-import type { Strings } from "../wording/index.ts";
-import type { Board, Film, BoardFrame, CitedSentence, Spot } from "./board.ts";
+import type { Strings, CitedSentence } from "../wording/index.ts";
+import type { Board, Film, BoardFrame, Spot } from "./board.ts";
 
 // The messages between the practice page and the extension host. The host decides everything; the page
 // keeps only the focus, the picks that are not sent yet, and its place in a film.

@@ -6,8 +6,7 @@ import { causeText, diagnosisText, placeText } from "../panel/index.ts";
 import { escapeMarkdown, timeText } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { lineText, lookOf } from "./panel/event-line.ts";
-import { messageFields } from "./sentences/message-text.ts";
-import { inNames, namesOf, type Words } from "./sentences/words.ts";
+import { messageFields, inNames, namesOf, type Words } from "../wording/sentences/index.ts";
 
 /** How many characters an explanation may have. Users paste it into questions. */
 export const explanationLimit = 6000;

@@ -1,5 +1,4 @@
 export { explanationLimit, explanationOf } from "./explanation.ts";
-export { eventText, eventLevelOf, type EventLevel } from "./sentences/event-text.ts";
 export { findingLines } from "./panel/finding-lines.ts";
 export { FollowLines } from "./node-output/output-lines.ts";
 export { FollowPump, type Followed } from "./node-output/output-pump.ts";
@@ -9,12 +8,3 @@ export { PanelPump } from "./panel/panel-pump.ts";
 export { PanelSession, type SessionOptions } from "./panel/panel-session.ts";
 export { sessionOptionsOf } from "./panel/session-options.ts";
 export type { OpenRun } from "./panel/run-list.ts";
-export { entryText, configurationText } from "./sentences/entry-text.ts";
-export { messageFields, messageLabel } from "./sentences/message-text.ts";
-export { answerText, membershipText, transferText } from "./sentences/answer-text.ts";
-export { failureText, ownerText } from "./sentences/failure-text.ts";
-export { refusalText } from "./sentences/refusal-text.ts";
-export { replacementText } from "./sentences/replacement-text.ts";
-export { roleText } from "./sentences/node-text.ts";
-export { stepTexts } from "./sentences/why.ts";
-export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./sentences/words.ts";

@@ -3,3 +3,4 @@ export { bareTimeText, timeText } from "./time-text.ts";
 export { joined } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unseenText } from "./unseen-text.ts";
+export type { CitedSentence, Outlook } from "./cited-sentence.ts";

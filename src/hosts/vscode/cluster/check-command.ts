@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { inNames } from "../../../views/presenter/index.ts";
+import { inNames } from "../../../views/wording/sentences/index.ts";
 import type { Checked } from "../ui/api.ts";
 import { checkSummary, fileText, lineOf } from "./check-summary.ts";
 import type { RunningCluster } from "../window/running-cluster.ts";

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import type { LogIndex, NodeId } from "../../../raft/index.ts";
 import type { Difference } from "../../../sources/live/index.ts";
-import type { Words } from "../../../views/presenter/index.ts";
+import type { Words } from "../../../views/wording/sentences/index.ts";
 import { offerOutput, type Offer } from "../ui/notifications.ts";
 import { nodesText } from "../ui/nodes-text.ts";
 

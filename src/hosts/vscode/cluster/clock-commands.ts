@@ -1,5 +1,5 @@
 import { InputBoxValidationSeverity, l10n } from "vscode";
-import { refusalText } from "../../../views/presenter/index.ts";
+import { refusalText } from "../../../views/wording/sentences/index.ts";
 import { speedRange } from "../../../cluster/index.ts";
 import type { SpeedSet } from "../ui/api.ts";
 import { speedArgument } from "../ui/arguments.ts";

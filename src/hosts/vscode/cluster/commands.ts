@@ -1,5 +1,5 @@
 import { commands, l10n } from "vscode";
-import { refusalText } from "../../../views/presenter/index.ts";
+import { refusalText } from "../../../views/wording/sentences/index.ts";
 import { isPanelArgument, isSelectedArgument, justReturned } from "../ui/arguments.ts";
 import { refuse } from "../ui/notifications.ts";
 import { selectedNode } from "../ui/selected.ts";

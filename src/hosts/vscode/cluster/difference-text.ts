@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { Difference } from "../../../sources/live/index.ts";
-import { ownerText, type Words } from "../../../views/presenter/index.ts";
+import { ownerText, type Words } from "../../../views/wording/sentences/index.ts";
 
 /** Tells what is wrong with a node's file. The text stands after the file's name. */
 export function differenceText(difference: Difference, { nameOf }: Words): string {

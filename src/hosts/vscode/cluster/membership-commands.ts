@@ -1,6 +1,6 @@
 import { l10n } from "vscode";
 import type { NodeId } from "../../../raft/index.ts";
-import { refusalText } from "../../../views/presenter/index.ts";
+import { refusalText } from "../../../views/wording/sentences/index.ts";
 import { leaderIn } from "../../../trace/index.ts";
 import type { NodeChanged } from "../ui/api.ts";
 import { isConfirmedArgument, nodeArgument, standingArgument } from "../ui/arguments.ts";

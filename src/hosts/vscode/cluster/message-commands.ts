@@ -1,6 +1,6 @@
 import { l10n, type QuickPickItem } from "vscode";
 import { paperTiming } from "../../../raft/index.ts";
-import { messageLabel } from "../../../views/presenter/index.ts";
+import { messageLabel } from "../../../views/wording/sentences/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
 import type { MessageChanged } from "../ui/api.ts";
 import { hasJustReturned } from "../ui/arguments.ts";

@@ -1,7 +1,11 @@
 import { InputBoxValidationSeverity, l10n, ThemeIcon } from "vscode";
 import { commandOf, valueText } from "../../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { answerText, refusalText, replacementText } from "../../../views/presenter/index.ts";
+import {
+  answerText,
+  refusalText,
+  replacementText,
+} from "../../../views/wording/sentences/index.ts";
 import type { Confirmed, Stored } from "../ui/api.ts";
 import { nodeArgument, submitArgument } from "../ui/arguments.ts";
 import { askText, type Judgement } from "../ui/ask.ts";

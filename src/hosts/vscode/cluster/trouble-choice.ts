@@ -1,7 +1,7 @@
 import { InputBoxValidationSeverity, l10n, type QuickPickItem } from "vscode";
 import { longestDelay } from "../../../cluster/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
-import { refusalText } from "../../../views/presenter/index.ts";
+import { refusalText } from "../../../views/wording/sentences/index.ts";
 import { askText, pickOne, type Judgement } from "../ui/ask.ts";
 import type { Trouble } from "./fault-arguments.ts";
 import type { RunningCluster } from "../window/running-cluster.ts";

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import type { Finding } from "../../../rules/index.ts";
 import type { SeriesResult } from "../../../sources/own-nodes/index.ts";
-import { inNames, type Words } from "../../../views/presenter/index.ts";
+import { inNames, type Words } from "../../../views/wording/sentences/index.ts";
 
 export interface EndedSeries extends SeriesResult {
   readonly findings: readonly Pick<Finding, "certainty" | "text">[];

@@ -1,6 +1,6 @@
 import { Run } from "../../../run/index.ts";
 import { stopsOf, tourPredictions, tourSource } from "../../../teaching/tour/index.ts";
-import { namesOf } from "../../../views/presenter/index.ts";
+import { namesOf } from "../../../views/wording/sentences/index.ts";
 import { say } from "../ui/say.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { Tour } from "./tour.ts";

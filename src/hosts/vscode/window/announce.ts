@@ -1,5 +1,5 @@
 import { l10n, type Disposable } from "vscode";
-import { eventText, inNames, eventLevelOf } from "../../../views/presenter/index.ts";
+import { eventText, inNames, eventLevelOf } from "../../../views/wording/sentences/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import { Announcer } from "./announcer.ts";
 import type { Lab } from "./lab.ts";

@@ -7,7 +7,7 @@ import {
   failureText,
   roleText,
   type Words,
-} from "../../../views/presenter/index.ts";
+} from "../../../views/wording/sentences/index.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 import type { NodeState } from "../ui/manifest.ts";

@@ -1,6 +1,10 @@
 import { l10n, LogLevel, type LogOutputChannel } from "vscode";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { eventText, eventLevelOf, type EventLevel } from "../../../views/presenter/index.ts";
+import {
+  eventText,
+  eventLevelOf,
+  type EventLevel,
+} from "../../../views/wording/sentences/index.ts";
 import type { Lab } from "./lab.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 import { writeFinding } from "./write-finding.ts";

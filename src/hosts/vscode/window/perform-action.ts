@@ -7,7 +7,7 @@ import {
   membershipText,
   refusalText,
   transferText,
-} from "../../../views/presenter/index.ts";
+} from "../../../views/wording/sentences/index.ts";
 import type { Outcome } from "../../../run/index.ts";
 import type { RunningCluster } from "./running-cluster.ts";
 import { offerOutput, refuse, type Refused } from "../ui/notifications.ts";

@@ -12,7 +12,7 @@ import {
 } from "../../../run/index.ts";
 import type { LiveCluster } from "../../../sources/live/index.ts";
 import type { Recipe } from "../../../sources/simulator/index.ts";
-import { namesOf, type Words } from "../../../views/presenter/index.ts";
+import { namesOf, type Words } from "../../../views/wording/sentences/index.ts";
 import { say } from "../ui/say.ts";
 
 /** A cluster that runs in step with real time until it is closed. */

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
-import type { Words } from "../../../views/presenter/index.ts";
+import type { Words } from "../../../views/wording/sentences/index.ts";
 import { plainText } from "../ui/plain-text.ts";
 
 /** What the status bar says of the cluster. */

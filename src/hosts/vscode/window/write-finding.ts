@@ -1,6 +1,6 @@
 import { l10n, type LogOutputChannel } from "vscode";
 import { detailsOf, type Finding } from "../../../rules/index.ts";
-import { eventText, inNames, type Words } from "../../../views/presenter/index.ts";
+import { eventText, inNames, type Words } from "../../../views/wording/sentences/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
 

@@ -9,11 +9,11 @@ import type {
   Timing,
 } from "../../../raft/index.ts";
 import type { SourcePlace } from "../../../rules/index.ts";
-import type { Strings } from "../../wording/index.ts";
+import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, OriginalMessage } from "../../../trace/index.ts";
 import type { PanelCommand, Target } from "./commands.ts";
 import type { PrintChoice, PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
-import type { Source, Why } from "./source.ts";
+import type { Source } from "./source.ts";
 
 export { panelCommands, type PanelCommand, type Target } from "./commands.ts";
 export * from "./program-pictures.ts";
@@ -372,7 +372,7 @@ export type EventIcon =
 export interface Reason {
   /** The event that is explained: its `seq` in the list of events. */
   readonly seq: number;
-  readonly why: readonly Why[];
+  readonly why: readonly CitedSentence[];
 }
 
 export interface FindingLine {
@@ -425,7 +425,7 @@ export type Detail =
       readonly index: LogIndex;
       readonly copies: readonly EntryCopy[];
       /** Why the entry is committed or not. */
-      readonly why: readonly Why[];
+      readonly why: readonly CitedSentence[];
     }
   /** The fields of a message as Figure 2 names them. */
   | {
@@ -435,7 +435,7 @@ export type Detail =
       /** Only in a recording: the message as the student's program sent it. */
       readonly original?: OriginalMessage;
       /** What the receiver did with it, and why. Empty before it arrives, and for routine messages. */
-      readonly why: readonly Why[];
+      readonly why: readonly CitedSentence[];
     };
 
 export interface EntryLine {
@@ -491,16 +491,6 @@ export interface RulesPicture {
 export interface OutlookPicture {
   readonly about: "cluster" | "node" | "entry";
   readonly lines: readonly Outlook[];
-}
-
-/**
- * A sentence with its section of the paper. `at` is when it happens if nothing else happens first;
- * null if unknown.
- */
-export interface Outlook {
-  readonly text: string;
-  readonly section: string;
-  readonly at: Millis | null;
 }
 
 /** The current stop of the guided tour. */

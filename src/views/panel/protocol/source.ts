@@ -1,6 +1,7 @@
 import type { Millis, Timing } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { About } from "../../../trace/index.ts";
+import type { CitedSentence } from "../../wording/index.ts";
 
 /** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
 export interface Source {
@@ -15,7 +16,7 @@ export interface Source {
   /** Whether the nodes run another program, so that we know only the recorded events and no timers. */
   readonly isObserved: boolean;
   /** The rules of the paper that the nodes ignore. */
-  readonly without: readonly Why[];
+  readonly without: readonly CitedSentence[];
   /** What the user should try, to see the harm of ignoring them. */
   readonly advice?: string;
   readonly file?: FilePicture;
@@ -114,12 +115,6 @@ export function virtualSeedOf(about: About | null): string | undefined {
 /** Whether the run still goes on. */
 export function isGoingOn({ state }: Source): boolean {
   return state !== "ended";
-}
-
-/** A sentence, and the section of the paper that says so. The section may be empty. */
-export interface Why {
-  readonly text: string;
-  readonly section: string;
 }
 
 /** How long a lost message stays visible at the place where it was lost. */

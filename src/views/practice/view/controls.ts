@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Say } from "../../wording/index.ts";
-import type { CitedSentence, Spot } from "../board.ts";
+import type { Say, CitedSentence } from "../../wording/index.ts";
+import type { Spot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
 import type { Desk } from "./desk.ts";

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { CitedSentence } from "../board.ts";
+import type { CitedSentence } from "../../wording/index.ts";
 import type { PuzzleScreen, PracticeScreen } from "../protocol.ts";
 import { iconView, nextButton, pageButton, paragraphsView, sentenceView } from "./controls.ts";
 import type { Desk } from "./desk.ts";

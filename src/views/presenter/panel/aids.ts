@@ -8,10 +8,8 @@ import {
 } from "../../../run/history/index.ts";
 import type { OutlookPicture, ReadingAids, Selection } from "../../panel/index.ts";
 import type { Bookmarks } from "./bookmarks.ts";
-import { outlookTexts } from "../sentences/outlook-texts.ts";
+import { outlookTexts, replacementText, type Words } from "../../wording/sentences/index.ts";
 import type { Playhead } from "./playhead.ts";
-import { replacementText } from "../sentences/replacement-text.ts";
-import type { Words } from "../sentences/words.ts";
 
 /** While time goes on, a rule stays lit for this long after it was followed, in real time. */
 const litMillis = 400;

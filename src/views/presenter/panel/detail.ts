@@ -1,6 +1,7 @@
 import { shortened, valueText, type Member } from "../../../cluster/index.ts";
 import { entryHeldBy, type Journey, type Moment } from "../../../run/history/index.ts";
-import type { Detail, EntryCopy, EntryLine, Selection, Why } from "../../panel/index.ts";
+import type { Detail, EntryCopy, EntryLine, Selection } from "../../panel/index.ts";
+import type { CitedSentence } from "../../wording/index.ts";
 import {
   lastIndex,
   slice,
@@ -9,12 +10,15 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../../raft/index.ts";
-import type { Words } from "../sentences/words.ts";
+import {
+  entryText,
+  messageFields,
+  stepTexts,
+  whyTexts,
+  type Words,
+} from "../../wording/sentences/index.ts";
 import { flightPicture } from "./flight-feed.ts";
-import { entryText } from "../sentences/entry-text.ts";
-import { messageFields } from "../sentences/message-text.ts";
 import { programDetail, type ProgramOptions } from "./program-detail.ts";
-import { stepTexts, whyTexts } from "../sentences/why.ts";
 
 /**
  * The limits of what the panel shows of a node: its last entries, and some of the values in its
@@ -64,7 +68,7 @@ function receiptTexts(
   { end }: Journey,
   { seq }: Moment,
   { history, words }: DetailOptions,
-): readonly Why[] {
+): readonly CitedSentence[] {
   if (end?.how !== "received" || end.seq > seq) return [];
   return stepTexts(history.explain(end.seq), words);
 }

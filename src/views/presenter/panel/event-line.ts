@@ -7,10 +7,15 @@ import {
   type TraceEvent,
 } from "../../../trace/index.ts";
 import type { EventIcon } from "../../panel/index.ts";
-import { commandText, entryText } from "../sentences/entry-text.ts";
-import { eventText, isGranted } from "../sentences/event-text.ts";
-import { dropText, messageLabel } from "../sentences/message-text.ts";
-import type { Words } from "../sentences/words.ts";
+import {
+  commandText,
+  entryText,
+  eventText,
+  isGranted,
+  dropText,
+  messageLabel,
+  type Words,
+} from "../../wording/sentences/index.ts";
 
 /** A line quotes at most this many characters of a print or of a value. */
 const quotedLength = 120;

@@ -2,11 +2,10 @@ import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { keptEvents, type EventLine } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
-import { inNames, type Words } from "../sentences/words.ts";
+import { inNames, replacementText, type Words } from "../../wording/sentences/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
 import type { ListedEvents } from "./print-feed.ts";
-import { replacementText } from "../sentences/replacement-text.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
 const linesBefore = 60;

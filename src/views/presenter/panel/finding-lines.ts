@@ -1,7 +1,6 @@
 import type { FindingLine } from "../../panel/index.ts";
 import { detailsOf, type Finding } from "../../../rules/index.ts";
-import { eventText } from "../sentences/event-text.ts";
-import { inNames, type Words } from "../sentences/words.ts";
+import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
 
 /** What the checks have found, as the panel shows it. */
 export function findingLines(findings: readonly Finding[], words: Words): readonly FindingLine[] {

@@ -7,8 +7,7 @@ import {
 import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import type { MessageId } from "../../../trace/index.ts";
-import { messageLabel } from "../sentences/message-text.ts";
-import type { Words } from "../sentences/words.ts";
+import { messageLabel, type Words } from "../../wording/sentences/index.ts";
 
 /**
  * Of the messages that were sent since the last update, at most this many are told, the newest

@@ -1,7 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { eventText } from "../sentences/event-text.ts";
-import type { Words } from "../sentences/words.ts";
+import { eventText, type Words } from "../../wording/sentences/index.ts";
 
 /** Whether all of these events cut or heal links. */
 export function isOfLinks(group: readonly TraceEvent[]): group is readonly LinkEvent[] {

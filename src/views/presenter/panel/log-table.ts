@@ -2,8 +2,7 @@ import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts"
 import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history/index.ts";
 import type { LogTablePicture, OtherCommand } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
-import type { Words } from "../sentences/words.ts";
-import { entryText } from "../sentences/entry-text.ts";
+import { entryText, type Words } from "../../wording/sentences/index.ts";
 
 /** The part of the logs that a panel can show. */
 export interface LogTableWindow {

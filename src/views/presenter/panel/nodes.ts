@@ -10,8 +10,7 @@ import {
   simpleConfiguration,
 } from "../../../raft/index.ts";
 import { recogniseVariables, type NodeView } from "../../../trace/index.ts";
-import { failureText } from "../sentences/failure-text.ts";
-import type { Words } from "../sentences/words.ts";
+import { failureText, type Words } from "../../wording/sentences/index.ts";
 
 export function memberPicture({ id, name, address }: Member): MemberPicture {
   return { id, name, address };

@@ -29,22 +29,28 @@ import { cutLinksAmong } from "../../../trace/index.ts";
 import { Aids } from "./aids.ts";
 import { Bookmarks } from "./bookmarks.ts";
 import type { Bookmark, Caption, Prediction } from "../../../run/index.ts";
-import { inEnglish, inNames, namesOf, type Words } from "../sentences/words.ts";
+import {
+  inEnglish,
+  inNames,
+  namesOf,
+  commandText,
+  entryText,
+  stepTexts,
+  type Words,
+} from "../../wording/sentences/index.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
 import { logTablePicture, type LogTableWindow } from "./log-table.ts";
 import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
-import { nodeText } from "../sentences/node-text.ts";
+import { nodeText } from "./node-text.ts";
 import { Playhead } from "./playhead.ts";
 import { Predictions } from "./predictions.ts";
 import { PrintFeed } from "./print-feed.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { Remembered } from "./remembered.ts";
 import { TimelineFeed } from "./timeline-feed.ts";
-import { commandText, entryText } from "../sentences/entry-text.ts";
-import { stepTexts } from "../sentences/why.ts";
 import { withoutFuture } from "./without-future.ts";
 
 export interface SessionOptions {

@@ -1,7 +1,7 @@
 import type { Prediction } from "../../../run/index.ts";
 import type { PredictionPicture } from "../../panel/index.ts";
 import type { Playhead } from "./playhead.ts";
-import { inNames, type Words } from "../sentences/words.ts";
+import { inNames, type Words } from "../../wording/sentences/index.ts";
 
 /** The questions of one run, and what the user has guessed. */
 export class Predictions {

@@ -8,7 +8,7 @@ import {
   type PrintMarks,
   type PrintsPicture,
 } from "../../panel/index.ts";
-import type { Words } from "../sentences/words.ts";
+import type { Words } from "../../wording/sentences/index.ts";
 
 /** How many prints before and after the moment have a line of their own. */
 const alone = { before: 60, after: 40 };

@@ -3,7 +3,7 @@ import { assignedBy, printedBy, type History } from "../../../run/history/index.
 import type { NodeView } from "../../../trace/index.ts";
 import type { ProgramDetail, VariablePast } from "../../panel/index.ts";
 import { printLine } from "./print-feed.ts";
-import type { Words } from "../sentences/words.ts";
+import type { Words } from "../../wording/sentences/index.ts";
 
 const shownPrints = 3;
 /** The changes of a variable come in fixed pages, so that a line stays under the pointer that clicks it. */

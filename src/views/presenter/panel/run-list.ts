@@ -1,8 +1,7 @@
 import type { History } from "../../../run/history/index.ts";
 import type { RunPicture } from "../../panel/index.ts";
 import { DifferenceSearch } from "./difference.ts";
-import { eventText } from "../sentences/event-text.ts";
-import type { Words } from "../sentences/words.ts";
+import { eventText, type Words } from "../../wording/sentences/index.ts";
 
 /**
  * A run that can be shown: the run of a cluster, or a branch that continues from a moment of

@@ -1,9 +1,7 @@
 import type { History, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
 import type { Mark as MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { eventText } from "../sentences/event-text.ts";
-import type { Words } from "../sentences/words.ts";
-import { inNames } from "../sentences/words.ts";
+import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
 
 /** If there are more marks of one kind, or more stretches of one node, some are left out. */
 const mostMarks = 300;

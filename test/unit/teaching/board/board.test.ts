@@ -4,7 +4,7 @@ import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { filmOf, boardFrameOf, offersOf, winOf } from "../../../../src/teaching/board/index.ts";
-import { inEnglish as say } from "../../../../src/views/presenter/index.ts";
+import { inEnglish as say } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
   calm,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
-import { inEnglish } from "../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { unseenText } from "../../../../src/views/wording/index.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 

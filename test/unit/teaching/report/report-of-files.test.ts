@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { reportOfFiles } from "../../../../src/teaching/report/report-of-files.ts";
-import { inEnglish } from "../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { blocksOf, textOf } from "./told-run.ts";
 
 const sets = join(import.meta.dirname, "../../../fixtures/raftos-sets");

@@ -9,7 +9,7 @@ import {
   type ReportOptions,
   type RunToReport,
 } from "../../../../src/teaching/report/report-of-run.ts";
-import { inEnglish } from "../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import { leaderIn } from "../../../../src/trace/index.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { History } from "../../../../src/run/history/index.ts";
 import { explanationLimit, explanationOf } from "../../../../src/views/presenter/explanation.ts";
-import { inEnglish } from "../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import type { ClusterHappening, NodeHappening, TraceEvent } from "../../../../src/trace/index.ts";
 import { diagnosis, undiagnosed } from "../../../support/diagnoses.ts";
 import { findingOf } from "../../../support/findings.ts";

@@ -1,7 +1,7 @@
 import { paperTiming } from "../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
-import { inEnglish, namesOf } from "../../../../src/views/presenter/sentences/words.ts";
+import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
 
 const cluster = new Simulator({ seed: 7, size: 3, timing: paperTiming, weather: stormy() });
 export const words = { say: inEnglish, nameOf: namesOf(cluster.members) };

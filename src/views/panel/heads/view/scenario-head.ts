@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from "lit";
-import type { LessonPicture, Picture, Why } from "../../protocol/protocol.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { LessonPicture, Picture } from "../../protocol/protocol.ts";
+import type { Say, CitedSentence } from "../../../wording/index.ts";
 import { sectionMark } from "../../inspector/view/parts.ts";
 import { predictionBox } from "./prediction-box.ts";
 import type { Send, Surroundings } from "../../drawing/view/view.ts";
@@ -87,7 +87,10 @@ function practiseButton(say: Say, send: Send): TemplateResult {
 }
 
 /** The rules of the paper that the nodes ignore. */
-export function rulesLeftOut(without: readonly Why[], say: Say): readonly TemplateResult[] {
+export function rulesLeftOut(
+  without: readonly CitedSentence[],
+  say: Say,
+): readonly TemplateResult[] {
   return without.map(
     ({ text, section }) =>
       html`<p class="scenario-without">

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { timeText } from "../../../wording/index.ts";
+import { timeText, type CitedSentence } from "../../../wording/index.ts";
 import { messageFaults } from "../../cluster/fault-actions.ts";
 import { flightStanding } from "../model.ts";
-import { isOfOwnNodes, type Detail, type Why } from "../../protocol/protocol.ts";
+import { isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
 import {
   actionButtons,
   factList,
@@ -77,7 +77,7 @@ function fieldList(fields: MessageDetail["fields"]): TemplateResult {
 /** What the receiver did with a message. */
 function receipt(
   receiver: string,
-  why: readonly Why[],
+  why: readonly CitedSentence[],
   { say, nameOf }: InspectorScene,
 ): TemplateResult {
   return html`<h3>${say("What {0} did with it", nameOf(receiver))}</h3>

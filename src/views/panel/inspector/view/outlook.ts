@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { roundedMillis } from "../../cluster/node-look.ts";
-import type { Outlook, OutlookPicture } from "../../protocol/protocol.ts";
+import type { OutlookPicture } from "../../protocol/protocol.ts";
+import type { Outlook } from "../../../wording/index.ts";
 import { sectionMark, type InspectorScene } from "./parts.ts";
 
 /**

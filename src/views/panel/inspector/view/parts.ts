@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { PanelAction } from "../../protocol/panel-action.ts";
-import type { Picture, Target, Why } from "../../protocol/protocol.ts";
-import type { Say } from "../../../wording/index.ts";
+import type { Picture, Target } from "../../protocol/protocol.ts";
+import type { Say, CitedSentence } from "../../../wording/index.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";
 
 /** What the parts of the inspector need to draw themselves. */
@@ -30,7 +30,7 @@ export function sectionMark(section: string): TemplateResult | typeof nothing {
 }
 
 /** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */
-export function whyList(why: readonly Why[], deciding = -1): TemplateResult {
+export function whyList(why: readonly CitedSentence[], deciding = -1): TemplateResult {
   return html`<ol class="why">
     ${why.map(
       ({ text, section }, at) =>

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import type { ToldDifference } from "../../../../../src/hosts/vscode/cluster/check-summary.ts";
 import type { Difference } from "../../../../../src/sources/live/index.ts";
-import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 
 standInForVscode();
 const { checkSummary, lineOf } =

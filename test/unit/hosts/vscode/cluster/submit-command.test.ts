@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { ClientSessions, type Action } from "../../../../../src/cluster/index.ts";
 import { Watch } from "../../../../../src/run/index.ts";
-import { inEnglish, namesOf } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish, namesOf } from "../../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { plainText } from "../../../../../src/hosts/vscode/ui/plain-text.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
-import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { emptyView, leaderIn, viewAfter } from "../../../../../src/trace/index.ts";
 import { vscodeCalls } from "../vscode-calls.ts";

@@ -13,7 +13,7 @@ import {
   type ClusterView,
 } from "../../../../../src/trace/index.ts";
 import { Bookmarks } from "../../../../../src/views/presenter/panel/bookmarks.ts";
-import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import type { AllCommands } from "../../../../../src/hosts/vscode/commands.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";

@@ -20,8 +20,7 @@ const { statusOf } = await import("../../../../../src/hosts/vscode/window/status
 const { contextsOf } = await import("../../../../../src/hosts/vscode/window/contexts.ts");
 const { survivesCrashWithout } =
   await import("../../../../../src/hosts/vscode/cluster/survival.ts");
-const { inEnglish, namesOf } =
-  await import("../../../../../src/views/presenter/sentences/words.ts");
+const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
 
 const members = [1, 2, 3].map((number) => {
   return { id: `n${number}`, name: `node${number}`, address: `127.0.0.1:${7999 + number}` };

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { printPdf } from "../../../../../src/teaching/report/index.ts";
 import { placesOfBrowsers } from "../../../../../src/teaching/report/node/find-browser.ts";
-import { inEnglish as say } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish as say } from "../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { until } from "../../../../support/until.ts";
 

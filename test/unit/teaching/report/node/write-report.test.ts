@@ -12,7 +12,7 @@ import {
   type ReportRequest,
 } from "../../../../../src/teaching/report/index.ts";
 import { carry } from "../../../../../src/teaching/report/node/carry.ts";
-import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { ToldRun } from "../told-run.ts";

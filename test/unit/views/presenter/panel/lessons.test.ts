@@ -4,7 +4,7 @@ import { flightPlace } from "../../../../../src/views/panel/ring/flight-place.ts
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { lostShownIn } from "../../../../../src/views/panel/protocol/source.ts";
-import { inEnglish } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 

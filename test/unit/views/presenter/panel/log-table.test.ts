@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { logTablePicture } from "../../../../../src/views/presenter/panel/log-table.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import {
   append,
   logAfter,

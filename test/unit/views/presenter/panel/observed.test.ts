@@ -7,7 +7,7 @@ import { FollowSession } from "../../../../../src/views/presenter/node-output/ou
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { observedRun } from "../../../../support/observed-run.ts";
 import { recordedSource } from "../../../../support/sources.ts";

@@ -15,11 +15,10 @@ import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
 import { Chance, fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { inEnglish, entryText } from "../../../../../src/views/wording/sentences/index.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { grown, historyOf, runOf, type Run } from "../../../run/history/runs.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
-import { entryText } from "../../../../../src/views/presenter/sentences/entry-text.ts";
 import { findingOf } from "../../../../support/findings.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import {

@@ -6,11 +6,8 @@ import { History } from "../../../../../src/run/history/index.ts";
 import { readAccountLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import {
-  FollowLines,
-  inEnglish,
-  replacementText,
-} from "../../../../../src/views/presenter/index.ts";
+import { FollowLines } from "../../../../../src/views/presenter/index.ts";
+import { inEnglish, replacementText } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
 import { historyOf, runOf } from "../../../run/history/runs.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Notice } from "../../../../../src/trace/index.ts";
-import { noticeText } from "../../../../../src/views/presenter/sentences/notice-text.ts";
-import { words } from "../stormy-cluster.ts";
+import { noticeText } from "../../../../../src/views/wording/sentences/notice-text.ts";
+import { words } from "../../presenter/stormy-cluster.ts";
 
 test("a notice tells what was found and what was done about it", () => {
   const notices: readonly (readonly [Notice, RegExp])[] = [

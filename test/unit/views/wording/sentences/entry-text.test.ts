@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shortened } from "../../../../../src/cluster/index.ts";
-import { entryText } from "../../../../../src/views/presenter/sentences/entry-text.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { entryText } from "../../../../../src/views/wording/sentences/entry-text.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 const words = { say: inEnglish, nameOf: (id: string) => id };
 

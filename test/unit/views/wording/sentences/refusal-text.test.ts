@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Refusal } from "../../../../../src/trace/index.ts";
-import { refusalText } from "../../../../../src/views/presenter/sentences/refusal-text.ts";
-import { words } from "../stormy-cluster.ts";
+import { refusalText } from "../../../../../src/views/wording/sentences/refusal-text.ts";
+import { words } from "../../presenter/stormy-cluster.ts";
 
 test("a refusal says what to do about it where something can be done", () => {
   const refusals: readonly (readonly [Refusal, RegExp])[] = [

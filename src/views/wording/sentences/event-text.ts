@@ -20,7 +20,7 @@ import { entriesText, configurationText } from "./entry-text.ts";
 import { failureText } from "./failure-text.ts";
 import { noticeText } from "./notice-text.ts";
 import { refusalText } from "./refusal-text.ts";
-import { roleText } from "./node-text.ts";
+import { roleText } from "./role-text.ts";
 
 /** One event as a sentence. Every kind has one, because findings show the events that prove them. */
 export function eventText(event: TraceEvent, words: Words): string {

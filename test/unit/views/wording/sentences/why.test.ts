@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Copy, Standing, Verdict } from "../../../../../src/run/history/index.ts";
-import { whyTexts } from "../../../../../src/views/presenter/sentences/why.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { whyTexts } from "../../../../../src/views/wording/sentences/why.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 const words = { say: inEnglish, nameOf: (id: string) => id };
 const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };

@@ -1,8 +1,7 @@
 import type { Copy, HowCommitted, Standing, Verdict } from "../../../run/history/index.ts";
-import type { Why } from "../../panel/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import type { Explanation } from "../../../trace/index.ts";
-import { joined } from "../../wording/index.ts";
+import { joined, type CitedSentence } from "../index.ts";
 import type { Words } from "./words.ts";
 import { inNames } from "./words.ts";
 
@@ -10,12 +9,15 @@ import { inNames } from "./words.ts";
  * Explains what decided a step of a node. Explanations use the ids of nodes, which are replaced by
  * their names here.
  */
-export function stepTexts(explanations: readonly Explanation[], words: Words): readonly Why[] {
+export function stepTexts(
+  explanations: readonly Explanation[],
+  words: Words,
+): readonly CitedSentence[] {
   return explanations.map(({ text, section }) => ({ text: inNames(text, words), section }));
 }
 
 /** Why an entry is committed or not, and what would change it. */
-export function whyTexts(standing: Standing, words: Words): readonly Why[] {
+export function whyTexts(standing: Standing, words: Words): readonly CitedSentence[] {
   const { verdict, copies, isObserved } = standing;
   if (isObserved) return observedTexts(standing, words);
   return [
@@ -29,7 +31,10 @@ export function whyTexts(standing: Standing, words: Words): readonly Why[] {
  * What the logs of a recorded program show about an entry. We do not know which copies its leader has
  * counted, or whether the program follows the paper. So these texts draw no conclusions.
  */
-function observedTexts({ index, entry, copies, verdict }: Standing, words: Words): readonly Why[] {
+function observedTexts(
+  { index, entry, copies, verdict }: Standing,
+  words: Words,
+): readonly CitedSentence[] {
   if (entry === null) return [{ text: words.say("No log has an entry {0}.", index), section: "" }];
   const holders = copies.filter(({ what }) => what.kind === "saved" || what.kind === "saving");
   const where = words.say(
@@ -55,7 +60,7 @@ function observedTexts({ index, entry, copies, verdict }: Standing, words: Words
   ];
 }
 
-function whereTexts(standing: Standing, words: Words): readonly Why[] {
+function whereTexts(standing: Standing, words: Words): readonly CitedSentence[] {
   const { index, entry, copies, needed, joint } = standing;
   if (entry === null) return [];
   const holders = copies.filter(({ what }) => what.kind === "saved").map(({ node }) => node);
@@ -99,7 +104,7 @@ function jointText(
   { incoming, outgoing }: NonNullable<Standing["joint"]>,
   names: string,
   words: Words,
-): Why {
+): CitedSentence {
   const text = words.say(
     "Entry {0} of term {1} is stored on {2} of {3} new members ({4} needed) and on {5} of {6} old members ({7} needed): {8}.",
     index,
@@ -116,7 +121,7 @@ function jointText(
 }
 
 /** What the leader of a joint configuration still waits for. */
-function jointVerdict(leader: NodeId, words: Words): readonly Why[] {
+function jointVerdict(leader: NodeId, words: Words): readonly CitedSentence[] {
   const text = words.say(
     "It is not committed yet: the leader, {0}, needs majorities of both the new and the old members.",
     words.nameOf(leader),
@@ -124,7 +129,11 @@ function jointVerdict(leader: NodeId, words: Words): readonly Why[] {
   return [{ text, section: "§6" }];
 }
 
-function verdictTexts(verdict: Verdict, standing: Standing, words: Words): readonly Why[] {
+function verdictTexts(
+  verdict: Verdict,
+  standing: Standing,
+  words: Words,
+): readonly CitedSentence[] {
   switch (verdict.kind) {
     case "committed":
       return committedTexts(verdict.knownBy, verdict.how, words);
@@ -192,7 +201,7 @@ function committedTexts(
   knownBy: readonly NodeId[],
   how: HowCommitted | null,
   words: Words,
-): readonly Why[] {
+): readonly CitedSentence[] {
   const known = {
     text: words.say("Nodes that know it is committed: {0}.", listed(knownBy, words)),
     section: "§5.3",
@@ -207,7 +216,7 @@ function committedTexts(
   return how === null ? [known, lasting] : [howText(how, words), known, lasting];
 }
 
-function howText({ kind, by, term, index }: HowCommitted, words: Words): Why {
+function howText({ kind, by, term, index }: HowCommitted, words: Words): CitedSentence {
   return kind === "counted"
     ? {
         text: words.say(
@@ -234,7 +243,7 @@ function olderTermTexts(
   { leaderTerm, ownEntry }: { readonly leaderTerm: Term; readonly ownEntry: LogIndex | null },
   term: Term,
   words: Words,
-): readonly Why[] {
+): readonly CitedSentence[] {
   const rule = words.say(
     "It is not committed: it is from term {0}, and {1} is the leader of term {2}. A leader counts copies only for entries from its own term.",
     term,
@@ -266,7 +275,7 @@ function commonReason({ isUp, what }: Copy): CommonReason | null {
 }
 
 /** Says why nodes have no saved copy. Those that lack it for the same reason share a sentence. */
-function copiesTexts(copies: readonly Copy[], words: Words): readonly Why[] {
+function copiesTexts(copies: readonly Copy[], words: Words): readonly CitedSentence[] {
   return copies.flatMap((copy) => {
     const reason = commonReason(copy);
     const alike = copies.filter((other) => commonReason(other) === reason);
@@ -277,7 +286,7 @@ function copiesTexts(copies: readonly Copy[], words: Words): readonly Why[] {
   });
 }
 
-function commonText(reason: CommonReason, names: string, words: Words): Why {
+function commonText(reason: CommonReason, names: string, words: Words): CitedSentence {
   switch (reason) {
     case "down":
       return { text: words.say("{0} are down and do not have it.", names), section: "§5.5" };
@@ -292,7 +301,7 @@ function commonText(reason: CommonReason, names: string, words: Words): Why {
   }
 }
 
-function copyTexts({ node, isUp, what }: Copy, words: Words): readonly Why[] {
+function copyTexts({ node, isUp, what }: Copy, words: Words): readonly CitedSentence[] {
   const name = words.nameOf(node);
   switch (what.kind) {
     case "saved":

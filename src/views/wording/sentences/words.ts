@@ -1,6 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { sayIn, type Say } from "../../wording/index.ts";
+import { sayIn, type Say } from "../index.ts";
 
 /** Finds the name that users know for a node. */
 export type NameOf = (id: NodeId) => string;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Failure } from "../../../../../src/trace/index.ts";
-import { failureText } from "../../../../../src/views/presenter/sentences/failure-text.ts";
-import { words } from "../stormy-cluster.ts";
+import { failureText } from "../../../../../src/views/wording/sentences/failure-text.ts";
+import { words } from "../../presenter/stormy-cluster.ts";
 
 test("a failure names the file and the place", () => {
   const file = "127.0.0.1_8000.wal";

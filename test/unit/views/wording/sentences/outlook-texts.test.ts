@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Coming } from "../../../../../src/run/history/index.ts";
-import { outlookTexts } from "../../../../../src/views/presenter/sentences/outlook-texts.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { outlookTexts } from "../../../../../src/views/wording/sentences/outlook-texts.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 // Tests the sentences about what must happen next.
 

@@ -1,7 +1,6 @@
 import type { NodePicture } from "../../panel/index.ts";
-import { unreachable, type NodeId, type Role } from "../../../raft/index.ts";
-import type { Words } from "./words.ts";
-import { entriesText } from "./entry-text.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import { entriesText, roleText, type Words } from "../../wording/sentences/index.ts";
 
 /** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
 export function nodeText(node: NodePicture, words: Words): string {
@@ -21,17 +20,4 @@ export function nodeText(node: NodePicture, words: Words): string {
       return `${words.nameOf(id)}: nextIndex ${nextIndex}, matchIndex ${matchIndex}`;
     }),
   ].join("\n");
-}
-
-export function roleText(role: Role["kind"], { say }: Pick<Words, "say">): string {
-  switch (role) {
-    case "follower":
-      return say("follower");
-    case "candidate":
-      return say("candidate");
-    case "leader":
-      return say("leader");
-    default:
-      return unreachable(role);
-  }
 }

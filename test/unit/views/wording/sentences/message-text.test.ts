@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Message } from "../../../../../src/raft/index.ts";
-import { messageFields } from "../../../../../src/views/presenter/sentences/message-text.ts";
-import { inEnglish } from "../../../../../src/views/presenter/sentences/words.ts";
+import { messageFields } from "../../../../../src/views/wording/sentences/message-text.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 const words = { say: inEnglish, nameOf: (id: string) => id };
 

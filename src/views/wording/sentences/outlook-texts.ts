@@ -1,7 +1,6 @@
 import type { Coming, Missing } from "../../../run/history/index.ts";
-import type { Outlook } from "../../panel/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import { joined } from "../../wording/index.ts";
+import { joined, type Outlook } from "../index.ts";
 import type { Words } from "./words.ts";
 
 /** What must happen next, as sentences. `at` is the time, if it is already known. */

@@ -1,10 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  eventText,
-  eventLevelOf,
-} from "../../../../../src/views/presenter/sentences/event-text.ts";
-import { events, words } from "../stormy-cluster.ts";
+import { eventText, eventLevelOf } from "../../../../../src/views/wording/sentences/event-text.ts";
+import { events, words } from "../../presenter/stormy-cluster.ts";
 
 test("every event of a stormy cluster is a sentence that names its node", () => {
   const kinds = new Set(events.map(({ kind }) => kind));

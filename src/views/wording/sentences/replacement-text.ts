@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Replacement } from "../../../trace/index.ts";
-import { joined } from "../../wording/index.ts";
+import { joined } from "../index.ts";
 import { commandText } from "./entry-text.ts";
 import type { Words } from "./words.ts";
 

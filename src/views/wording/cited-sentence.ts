@@ -1,0 +1,13 @@
+import type { Millis } from "../../raft/index.ts";
+
+/** A sentence with its section of the paper, which may be empty. */
+export interface CitedSentence {
+  readonly text: string;
+  readonly section: string;
+}
+
+/** A sentence about what comes next. */
+export interface Outlook extends CitedSentence {
+  /** When it happens if nothing else happens first; null if unknown. */
+  readonly at: Millis | null;
+}

@@ -1,0 +1,11 @@
+export { answerText, membershipText, transferText } from "./answer-text.ts";
+export { commandText, configurationText, entriesText, entryText } from "./entry-text.ts";
+export { eventLevelOf, eventText, isGranted, type EventLevel } from "./event-text.ts";
+export { failureText, ownerText } from "./failure-text.ts";
+export { dropText, messageFields, messageLabel } from "./message-text.ts";
+export { outlookTexts } from "./outlook-texts.ts";
+export { refusalText } from "./refusal-text.ts";
+export { replacementText } from "./replacement-text.ts";
+export { roleText } from "./role-text.ts";
+export { stepTexts, whyTexts } from "./why.ts";
+export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./words.ts";

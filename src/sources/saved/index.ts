@@ -9,7 +9,12 @@ export {
   type CarriedFile,
 } from "./node/carried-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";
-export { openRun, openRunIn, type OpenedRun, type OpenRunOptions } from "./node/open-run.ts";
-export type { RunProblem } from "./node/saved-source.ts";
+export { openRun } from "./node/open-run.ts";
 export { RunKeeper, type RunKeeperOptions } from "./node/run-keeper.ts";
+export {
+  openRunIn,
+  type OpenedRun,
+  type OpenRunOptions,
+  type RunProblem,
+} from "./reading/index.ts";
 export { aboutOf, saveRun, type RunAbout, type SaveRunOptions } from "./save-run.ts";

@@ -9,21 +9,7 @@ import {
   type TraceRemark,
 } from "../../trace/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
-
-/**
- * The author of a remark about a line of a scenario that failed. Such a remark must be saved, because no
- * check can find the failure again.
- */
-export const scenario = "scenario";
-
-/** The author of a bookmark. */
-export const user = "user";
-
-/** The author of a remark whose details are a diagnosis in JSON. Releases that do not know it skip it. */
-export const diagnosis = "diagnosis";
-
-/** The author of a remark about something that could not be read or judged. */
-export const gap = "gap";
+import { diagnosis, gap, scenario, user } from "./reading/remark-authors.ts";
 
 /** What a run is about. */
 export interface RunAbout extends Pick<TraceAbout, "run"> {

@@ -2,7 +2,7 @@ import { readdir, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { find, writeAtomically } from "../../../platform/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { withStart } from "../with-start.ts";
+import { withStart } from "./with-start.ts";
 
 /** Five nodes at the usual speed need about one copy an hour, so this is enough for a day of work. */
 const mostCopies = 8;

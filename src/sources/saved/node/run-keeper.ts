@@ -13,7 +13,7 @@ import {
 import { TraceEncoder } from "../../../trace/index.ts";
 import { CutPlaces } from "../cut-places.ts";
 import { EarlierWork, isRoutine } from "./earlier-work.ts";
-import { withStart } from "../with-start.ts";
+import { withStart } from "./with-start.ts";
 import {
   writtenBeginning,
   writtenEvents,

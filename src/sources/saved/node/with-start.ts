@@ -1,4 +1,4 @@
-import { openRegular, readAt } from "../../platform/node/index.ts";
+import { openRegular, readAt } from "../../../platform/node/index.ts";
 
 const chunkBytes = 256 * 1024;
 

@@ -1,4 +1,3 @@
-import { StringDecoder } from "node:string_decoder";
 import type { Member } from "../../../cluster/index.ts";
 import { InvariantViolation, type NodeId, type Timing } from "../../../raft/index.ts";
 import { Checker, checks, observedKinds, type Verdict } from "../../../rules/checks/index.ts";
@@ -16,14 +15,14 @@ import {
   storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
-import { diagnosis, gap, scenario, user } from "../save-run.ts";
+import { diagnosis, gap, scenario, user } from "./remark-authors.ts";
 
 /** A saved run: a file, or bytes in memory. */
 export interface RunFile {
   readonly name: string;
   readonly size: number;
   /** Fills the buffer from this position on. Answers the number of bytes; 0 at the end. */
-  readonly read: (into: Buffer, position: number) => Promise<number>;
+  readonly read: (into: Uint8Array, position: number) => Promise<number>;
 }
 
 /** The header of the file and the verdicts of the checks, or the reason why it holds no run. */
@@ -89,18 +88,20 @@ class Reading {
   }
 
   async read({ name, size, read }: RunFile, progress: (share: number) => void): Promise<ReadRun> {
-    const chunk = Buffer.alloc(chunkBytes);
-    const characters = new StringDecoder("utf8");
+    const chunk = new Uint8Array(chunkBytes);
+    // A byte order mark stays in the text: the decoder of the trace judges it.
+    const characters = new TextDecoder("utf-8", { ignoreBOM: true });
     let [bytes, rest] = [0, ""];
     while (this.#problem === undefined) {
       this.#signal.throwIfAborted();
       const bytesRead = await read(chunk, bytes);
       if (bytesRead === 0) break;
       bytes += bytesRead;
-      rest = await this.#takeLines(rest + characters.write(chunk.subarray(0, bytesRead)));
+      const text = characters.decode(chunk.subarray(0, bytesRead), { stream: true });
+      rest = await this.#takeLines(rest + text);
       progress(Math.min(bytes / size, 1));
     }
-    if (this.#problem === undefined) this.#takeLast(rest + characters.end());
+    if (this.#problem === undefined) this.#takeLast(rest + characters.decode());
     return this.#end(name);
   }
 

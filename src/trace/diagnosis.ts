@@ -5,7 +5,7 @@ import { countSchema } from "./schema-values.ts";
 
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 
-export const sourcePlaceSchema = v.object({
+const sourcePlaceSchema = v.object({
   file: v.string(),
   line: countSchema,
   precision: v.picklist(["exact", "probable", "function"]),
@@ -13,8 +13,8 @@ export const sourcePlaceSchema = v.object({
   code: v.string(),
 });
 
-/** A `Diagnosis`, as a saved run stores it and the panel gets it. */
-export const diagnosisSchema = v.object({
+/** A `Diagnosis`, as a saved run stores it. */
+const diagnosisSchema = v.object({
   test: v.string(),
   cause: v.nullable(
     v.object({

@@ -1,4 +1,4 @@
-export { aboutSchema, seedOf, storedAs, type About } from "./about.ts";
+export { seedOf, storedAs, type About } from "./about.ts";
 export {
   decodeTrace,
   encodeEvent,
@@ -14,7 +14,7 @@ export {
   type TraceProblem,
   type TraceRemark,
 } from "./codec.ts";
-export { diagnosisIn, diagnosisSchema, sourcePlaceSchema } from "./diagnosis.ts";
+export { diagnosisIn } from "./diagnosis.ts";
 export type {
   ActionId,
   Answer,

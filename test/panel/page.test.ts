@@ -306,10 +306,24 @@ test("without a cluster it says whether there was one, and offers to start it", 
 
 test("an update that it cannot understand is told, and the page stays", async () => {
   await withPage("normal", async ({ page }) => {
-    await page.evaluate(() => postMessage({ kind: "opened", picture: 1 }, "*"));
+    await page.evaluate(() => Reflect.get(globalThis, "raftLabPost")({ kind: "changed" }));
     await page.locator(".failed").waitFor();
-    assert.match(await page.locator(".failed").innerText(), /could not read an update/);
+    assert.match(await page.locator(".failed").innerText(), /stopped because of an error/);
     assert(await page.locator(".ring").isVisible());
+  });
+});
+
+test("the page takes an update only from its host", async () => {
+  await withPage("normal", async ({ page, tell }) => {
+    const closed = { kind: "closed", why: "noCluster", strings: {} } as const;
+    await page.evaluate((data) => {
+      postMessage(data, "*");
+      dispatchEvent(new MessageEvent("message", { data, origin: "null" }));
+    }, closed);
+    await drawn(page);
+    assert(await page.locator(".ring").isVisible());
+    await tell(closed);
+    await page.locator(".ring").waitFor({ state: "hidden" });
   });
 });
 
@@ -425,7 +439,8 @@ async function placesOf({ page }: Preview, clock: ClockPicture): Promise<Readonl
       // second.
       for (let frame = 1; frame <= 120 && found.size < enough; frame++) {
         const time = first.time + frame * 100;
-        postMessage({ kind: "changed", change: { clock: { ...first, time, end: time } } }, "*");
+        const change = { clock: { ...first, time, end: time } };
+        Reflect.get(globalThis, "raftLabPost")({ kind: "changed", change });
         await new Promise((resolve) => requestAnimationFrame(resolve));
         // The page may still change its size. Then the ring moves the message, so earlier places do not
         // count.

@@ -68,8 +68,7 @@ test("nodes, messages and signs look as they do on the page", async () => {
 test("a PNG shows what the SVG shows, at twice the size", async () => {
   for (const [ticket, kind] of (["cluster", "logs", "time"] as const).entries()) {
     const svg = svgOf(kind);
-    const order = { kind: "paint", ticket, svg, scale: 2 };
-    await preview.page.evaluate((data) => window.postMessage(data, "*"), order);
+    await preview.tell({ kind: "paint", ticket, svg, scale: 2 });
     const url = await preview.page.waitForFunction((wanted) => {
       const all: readonly Record<string, unknown>[] = Reflect.get(globalThis, "raftLabRequests");
       return all.find((request) => request["ticket"] === wanted)?.["answer"];

@@ -44,10 +44,7 @@ after(() => server.stop());
 
 /** Shows a screen. The page has drawn it when this returns. */
 function show(screen: PracticeScreen): Promise<unknown> {
-  return preview.page.evaluate((data) => dispatchEvent(new MessageEvent("message", { data })), {
-    screen,
-    strings: {},
-  });
+  return preview.tell({ screen, strings: {} });
 }
 
 /** Shows a screen as a new exercise, and forgets the requests so far. */

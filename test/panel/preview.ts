@@ -10,7 +10,7 @@ import type { Browser, Page } from "playwright-core";
 import type { FollowUpdate } from "../../src/views/node-output/index.ts";
 import type { Checklist } from "../../src/views/checklist/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
-import type { PanelUpdate } from "../../src/views/panel/index.ts";
+import type { PageOrder, PanelUpdate } from "../../src/views/panel/index.ts";
 import type { PracticeUpdate } from "../../src/views/practice/index.ts";
 import { launchChromium } from "../../tools/chromium.mjs";
 import type { Sample } from "../support/sample-pictures.ts";
@@ -34,7 +34,7 @@ export interface PreviewOptions {
 export interface Preview {
   readonly page: Page;
   readonly tell: (
-    update: PanelUpdate | FollowUpdate | MarksUpdate | Checklist | PracticeUpdate,
+    update: PanelUpdate | PageOrder | FollowUpdate | MarksUpdate | Checklist | PracticeUpdate,
   ) => Promise<void>;
   /** Changes the theme, as a user does while the page is open. */
   readonly wear: (theme: PreviewTheme) => Promise<void>;
@@ -88,9 +88,7 @@ export class PreviewServer {
       page,
       errors,
       tell: (update) =>
-        page.evaluate((data) => {
-          Reflect.apply(Reflect.get(globalThis, "postMessage"), globalThis, [data, "*"]);
-        }, update),
+        page.evaluate((data) => Reflect.get(globalThis, "raftLabPost")(data), update),
       wear: (next) => wear(page, next, reducesMotion),
       requests: () => page.evaluate(() => Reflect.get(globalThis, "raftLabRequests")),
     };
@@ -225,6 +223,9 @@ function madeFor({ pathname, searchParams }: URL): File | undefined {
 /** Takes the place of the script that VS Code runs before the page's own script. */
 const host = `
   globalThis.raftLabRequests = [];
+  globalThis.raftLabPost = (data) => {
+    dispatchEvent(new MessageEvent("message", { data, origin }));
+  };
   let state = JSON.parse(document.body.dataset.state);
   globalThis.acquireVsCodeApi = () => ({
     postMessage: (request) => globalThis.raftLabRequests.push(structuredClone(request)),

@@ -14,7 +14,7 @@ import { testsBeside } from "./tests-beside.mjs";
 /** Each project of the type checker, and the file in which it keeps what it has checked. */
 const projects = [
   { name: "types", folder: ".", cache: "all" },
-  { name: "types:pages", folder: "src/views/panel", cache: "pages" },
+  { name: "types:pages", folder: "src/views", cache: "pages" },
   { name: "types:page tests", folder: "test/panel", cache: "test-panel" },
 ];
 

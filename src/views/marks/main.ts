@@ -1,53 +1,41 @@
 import { render } from "lit";
-import { decodeMarksUpdate } from "./decode-update.ts";
+import { connectToHost } from "../frame/view/index.ts";
 import { readFilter, type Filter } from "./filter.ts";
 import type { MarksRequest, MarksUpdate } from "./protocol.ts";
 import { listenToKeys } from "./view/keys.ts";
 import { marksView } from "./view/marks-view.ts";
 
-/** What VS Code gives to the page of a webview. */
-interface Host {
-  postMessage(message: MarksRequest): void;
-  getState(): unknown;
-  setState(state: unknown): void;
-}
-
-declare function acquireVsCodeApi(): Host;
-
 /** The page: it keeps the marks, and draws them. */
 class Page {
-  readonly #host = acquireVsCodeApi();
+  readonly #host = connectToHost<MarksRequest, MarksUpdate>();
   readonly #main = document.createElement("main");
-  #filter: Filter = readFilter(this.#host.getState());
-  #told: MarksUpdate | undefined;
+  #filter: Filter = readFilter(this.#host.savedState);
+  #update: MarksUpdate | undefined;
 
   open(): void {
     document.body.append(this.#main);
     listenToKeys(this.#main);
-    window.addEventListener("message", ({ data }) => {
-      // An unknown update comes from an extension that is newer than this page. It will load the page
-      // again.
-      this.#told = decodeMarksUpdate(data) ?? this.#told;
-      this.#draw();
-    });
     // If a file opens beside the marks, the page gets narrower. The submission that has the focus must stay
     // in sight.
     window.addEventListener("resize", () => {
       document.activeElement?.closest(".submission")?.scrollIntoView({ block: "nearest" });
     });
-    this.#host.postMessage({ kind: "ready" });
+    this.#host.listen((update) => {
+      this.#update = update;
+      this.#draw();
+    });
   }
 
   #draw(): void {
-    if (this.#told === undefined) return;
-    const view = marksView(this.#told, {
+    if (this.#update === undefined) return;
+    const view = marksView(this.#update, {
       filter: this.#filter,
       choose: (filter) => {
         this.#filter = filter;
-        this.#host.setState({ filter });
+        this.#host.saveState({ filter });
         this.#draw();
       },
-      send: (request) => this.#host.postMessage(request),
+      send: this.#host.send,
     });
     render(view, this.#main);
   }

@@ -2,9 +2,6 @@ import type { Strings } from "../wording/index.ts";
 
 export type { Strings };
 
-// The requests and updates between the page with the marks of a class and the extension host. They are
-// plain JSON, and each side decodes what it gets from `unknown`.
-
 /** An update from the extension host to the page. */
 export type MarksUpdate = {
   readonly kind: "marked";

@@ -1,31 +1,22 @@
-import { decodeFollowUpdate } from "./decode-update.ts";
+import { render } from "lit";
+import { connectToHost } from "../frame/view/index.ts";
 import { modelAfter, readArrangement, type Arrangement, type Model } from "./model.ts";
-import type { FollowCommand, FollowRequest } from "./protocol.ts";
+import type { FollowCommand, FollowRequest, FollowUpdate } from "./protocol.ts";
 import { AccountsView } from "./view/node-output-view.ts";
 import { closedPage } from "./view/closed-page.ts";
-import { render } from "lit";
-
-/** What VS Code gives to the page of a webview. */
-interface Host {
-  postMessage(message: FollowRequest): void;
-  getState(): unknown;
-  setState(state: unknown): void;
-}
-
-declare function acquireVsCodeApi(): Host;
 
 /** The page. It keeps the model, and draws it when it has changed. */
 class Page {
-  readonly #host = acquireVsCodeApi();
+  readonly #host = connectToHost<FollowRequest, FollowUpdate>();
   readonly #accounts: AccountsView;
   readonly #closed = document.createElement("main");
   #model: Model = { kind: "loading" };
   #isDue = false;
 
   constructor() {
-    const send = (request: FollowRequest) => this.#host.postMessage(request);
-    const keep = (arrangement: Arrangement | null) => this.#host.setState({ arrangement });
-    const arrangement = readArrangement(this.#host.getState());
+    const { send, saveState, savedState } = this.#host;
+    const keep = (arrangement: Arrangement | null) => saveState({ arrangement });
+    const arrangement = readArrangement(savedState);
     this.#accounts = new AccountsView({ send, keep, arrangement });
     this.#closed.className = "nothing";
   }
@@ -34,17 +25,11 @@ class Page {
     this.#accounts.element.hidden = true;
     this.#closed.hidden = true;
     document.body.append(this.#accounts.element, this.#closed);
-    window.addEventListener("message", ({ data }) => this.#hear(data));
     document.addEventListener("visibilitychange", () => this.#draw());
-    this.#host.postMessage({ kind: "ready" });
-  }
-
-  #hear(raw: unknown): void {
-    const update = decodeFollowUpdate(raw);
-    // An unknown update comes from an extension that is newer than this page. It will load the page again.
-    if (update === undefined) return;
-    this.#model = modelAfter(this.#model, update);
-    this.#draw();
+    this.#host.listen((update) => {
+      this.#model = modelAfter(this.#model, update);
+      this.#draw();
+    });
   }
 
   /** Draws the page at the next frame, only once even if this is called more often. */
@@ -63,7 +48,7 @@ class Page {
     this.#closed.hidden = model.kind !== "closed";
     if (model.kind === "open") this.#accounts.draw(model);
     if (model.kind === "closed") {
-      const run = (command: FollowCommand) => this.#host.postMessage({ kind: "run", command });
+      const run = (command: FollowCommand) => this.#host.send({ kind: "run", command });
       render(closedPage(model, run), this.#closed);
     }
   }

@@ -4,9 +4,6 @@ import type { Strings } from "../wording/index.ts";
 
 export type { Strings };
 
-// The requests and updates between the page with the accounts and the extension host. They are plain JSON,
-// and each side decodes what it gets from `unknown`.
-
 /** An update from the extension host to the page. */
 export type FollowUpdate =
   /** There are no accounts to show. */

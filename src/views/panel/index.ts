@@ -6,5 +6,4 @@ export {
   endingText,
   placeText,
 } from "./heads/diagnosis-words.ts";
-export type { PageOrder } from "./protocol/orders.ts";
 export * from "./protocol/protocol.ts";

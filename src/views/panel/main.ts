@@ -1,10 +1,9 @@
+import { connectToHost } from "../frame/view/index.ts";
 import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
-import { decodePanelUpdate } from "./protocol/decode-update.ts";
 import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type Model } from "./model.ts";
-import { decodePageOrder, type PageOrder } from "./protocol/orders.ts";
-import type { PanelRequest, Selection } from "./protocol/protocol.ts";
+import type { PageOrder, PanelRequest, PanelUpdate, Selection } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
 import { keepPlace, tellOfFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
@@ -15,15 +14,6 @@ import { browserScreen } from "./view/screen.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
 import type { Surroundings } from "./drawing/view/view.ts";
-
-/** The functions that VS Code gives to the page of a webview. */
-interface Host {
-  postMessage(message: PanelRequest): void;
-  getState(): unknown;
-  setState(state: unknown): void;
-}
-
-declare function acquireVsCodeApi(): Host;
 
 /** If the user wants reduced motion, messages hop at this interval of real time. */
 const hopMillis = 400;
@@ -36,7 +26,7 @@ const rest = { pauseMillis: 36, wholeMillis: 160 };
 
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
-  readonly #host = acquireVsCodeApi();
+  readonly #host = connectToHost<PanelRequest, PanelUpdate | PageOrder>();
   readonly #surroundings: Surroundings;
   #clock = new DisplayClock();
   #stage: StageView;
@@ -58,7 +48,7 @@ class Page {
 
   constructor() {
     this.#surroundings = {
-      send: (request: PanelRequest) => this.#host.postMessage(request),
+      send: this.#host.send,
       select: (selection: Selection | null) => this.#select(selection),
       choose: (group) => {
         this.#model = { ...this.#model, group };
@@ -67,7 +57,7 @@ class Page {
     };
     this.#stage = this.#newStage();
     this.#closed = new ClosedView(this.#surroundings);
-    this.#model = { ...loading, ...readSavedState(this.#host.getState()) };
+    this.#model = { ...loading, ...readSavedState(this.#host.savedState) };
   }
 
   open(): void {
@@ -75,7 +65,6 @@ class Page {
     this.#stage.element.hidden = true;
     this.#closed.element.hidden = true;
     document.body.append(this.#stage.element, this.#closed.element, this.#failed.element);
-    window.addEventListener("message", ({ data }) => this.#hear(data));
     // An event without an error only reports that the page reacts to a new size one frame late.
     window.addEventListener("error", ({ error }) => {
       if (error instanceof Error) this.#fail(error);
@@ -85,8 +74,11 @@ class Page {
       window.addEventListener(input, () => this.#wake(), { capture: true, passive: true });
     }
     keepPlace();
-    tellOfFocus((hasFocus) => this.#host.postMessage({ kind: "focus", hasFocus }));
-    this.#host.postMessage({ kind: "ready" });
+    tellOfFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
+    this.#host.listen((update) => {
+      if (update.kind === "paint" || update.kind === "tellLanes") this.#answer(update);
+      else this.#take(update);
+    });
   }
 
   #newStage(): StageView {
@@ -101,15 +93,7 @@ class Page {
     before.giveWayTo(this.#stage);
   }
 
-  #hear(raw: unknown): void {
-    const order = decodePageOrder(raw);
-    if (order !== undefined) return this.#follow(order);
-    const update = decodePanelUpdate(raw);
-    if (update === undefined) {
-      return this.#fail(
-        "The panel could not read an update from the extension. Close it and open it again.",
-      );
-    }
+  #take(update: PanelUpdate): void {
     const before = this.#model;
     this.#model = modelAfter(before, update);
     const { picture, phase, run, selection } = this.#model;
@@ -118,7 +102,7 @@ class Page {
     // After the panel was closed and opened again, the page or the host may have lost the
     // selection. What the page has selected counts.
     if (update.kind === "opened" && (selection !== null || picture?.detail !== null)) {
-      this.#host.postMessage({ kind: "select", selection });
+      this.#host.send({ kind: "select", selection });
     }
     if (picture !== null) this.#clock.tell(picture.clock, performance.now());
     this.#attention.take(picture, performance.now());
@@ -138,28 +122,28 @@ class Page {
     const isUnattended = this.#attention.levelAt(performance.now()) === "unattended";
     if (isUnattended === this.#isUnattended) return;
     this.#isUnattended = isUnattended;
-    this.#host.postMessage({ kind: "attention", isUnattended });
+    this.#host.send({ kind: "attention", isUnattended });
   }
 
   /** Does what the host needs from the page for an export, and answers. */
-  #follow(order: PageOrder): void {
+  #answer(order: PageOrder): void {
     const answer = order.kind === "paint" ? painted(order.svg, order.scale) : this.#stage.lanes;
-    this.#host.postMessage({ kind: "answered", ticket: order.ticket, answer });
+    this.#host.send({ kind: "answered", ticket: order.ticket, answer });
   }
 
   #select(selection: Selection | null): void {
     const choice = choiceBy(selection, this.#model);
-    if (choice !== undefined) return this.#host.postMessage({ kind: "predict", choice });
+    if (choice !== undefined) return this.#host.send({ kind: "predict", choice });
     this.#model = { ...this.#model, selection };
     this.#keep();
-    this.#host.postMessage({ kind: "select", selection });
+    this.#host.send({ kind: "select", selection });
     this.#drawNext();
   }
 
   /** Saves what the page needs after a reload of the window. */
   #keep(): void {
     const { run, selection, phase, hadCluster } = this.#model;
-    this.#host.setState({ run, selection, hadCluster: hadCluster || phase === "open" });
+    this.#host.saveState({ run, selection, hadCluster: hadCluster || phase === "open" });
   }
 
   /** Draws the whole page in the next frame. */

@@ -1,8 +1,8 @@
 import { render } from "lit";
+import { connectToHost } from "../frame/view/index.ts";
 import { hatchPatterns, logTableHatch, svg } from "../panel/view/index.ts";
 import { sayIn } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
-import { decodePracticeUpdate } from "./decode-update.ts";
 import {
   answersIn,
   firstPageState,
@@ -18,22 +18,15 @@ import { listenToInput } from "./view/input.ts";
 import { hiddenMessages, showNewMessages } from "./view/message-list.ts";
 import { screenView } from "./view/screen-view.ts";
 
-/** What VS Code gives to the page of a webview. */
-interface Host {
-  postMessage(message: PracticeRequest): void;
-}
-
-declare function acquireVsCodeApi(): Host;
-
 /** The size for which the page is designed. A larger page, as on a projector, shows it magnified. */
 const fullSize = { width: 1090, height: 780 };
 
 /** The page: it keeps the last screen, and draws it. */
 class Page {
-  readonly #host = acquireVsCodeApi();
+  readonly #host = connectToHost<PracticeRequest, PracticeUpdate>();
   readonly #main = document.createElement("main");
   readonly #spoken = document.createElement("div");
-  #told: PracticeUpdate | undefined;
+  #update: PracticeUpdate | undefined;
   #state = firstPageState;
   #ring = { width: 0, height: 0 };
   #hidden = { above: 0, below: 0 };
@@ -51,21 +44,15 @@ class Page {
     );
     document.body.append(this.#main, this.#spoken, stripes);
     listenToInput(this.#main);
-    window.addEventListener("message", ({ data }) => {
-      // An unknown update comes from an extension that is newer than this page. It will load the page
-      // again.
-      const update = decodePracticeUpdate(data);
-      if (update !== undefined) this.#receive(update);
-    });
     window.addEventListener("resize", () => this.#draw());
     this.#main.addEventListener("scroll", () => this.#countHidden(), { capture: true });
-    this.#host.postMessage({ kind: "ready" });
+    this.#host.listen((update) => this.#receive(update));
   }
 
   #receive(update: PracticeUpdate): void {
-    const before = this.#told?.screen;
+    const before = this.#update?.screen;
     const { screen, strings } = update;
-    this.#told = update;
+    this.#update = update;
     this.#state = pageStateAfter(this.#state, before, screen);
     this.#draw(this.#focusAfter(before, screen));
     this.#showNewMessages();
@@ -83,16 +70,16 @@ class Page {
   }
 
   #send(wish: Wish): void {
-    if (this.#told === undefined) return;
+    if (this.#update === undefined) return;
     if (wish.kind === "play") this.#opener = wish.film;
-    this.#host.postMessage({ ...wish, turn: this.#told.screen.turn });
+    this.#host.send({ ...wish, turn: this.#update.screen.turn });
   }
 
   #change(change: Partial<PageState>, focus?: string): void {
-    if (this.#told === undefined) return;
+    if (this.#update === undefined) return;
     const { frame } = this.#state;
     this.#state = { ...this.#state, ...change };
-    const { screen, strings } = this.#told;
+    const { screen, strings } = this.#update;
     if (screen.film !== null && this.#state.frame !== frame) {
       this.#announce(frameAnnouncement(screen.film, this.#state.frame, sayIn(strings)));
     }
@@ -118,7 +105,7 @@ class Page {
 
   #playOn(): void {
     clearTimeout(this.#filmTimer);
-    const film = this.#told?.screen.film;
+    const film = this.#update?.screen.film;
     const { frame, isPlaying } = this.#state;
     const shown = film?.frames[frame];
     if (!isPlaying || !film || shown === undefined || frame === film.frames.length - 1) return;
@@ -148,14 +135,14 @@ class Page {
   }
 
   #render(): void {
-    if (this.#told === undefined) return;
+    if (this.#update === undefined) return;
     const zoom = pageZoom();
-    const view = screenView(this.#told.screen, {
+    const view = screenView(this.#update.screen, {
       state: this.#state,
       page: { width: innerWidth / zoom, height: innerHeight / zoom },
       ring: this.#ring,
       hidden: this.#hidden,
-      say: sayIn(this.#told.strings),
+      say: sayIn(this.#update.strings),
       send: (wish) => this.#send(wish),
       change: (change, focus) => this.#change(change, focus),
     });

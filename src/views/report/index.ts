@@ -1,6 +1,2 @@
-export {
-  decodeReportRequest,
-  type ReportAction,
-  type ReportPageRequest,
-  type ReportUpdate,
-} from "./protocol.ts";
+export { decodeReportRequest } from "./decode-request.ts";
+export type { ReportAction, ReportPageRequest, ReportUpdate } from "./protocol.ts";

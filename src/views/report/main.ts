@@ -1,22 +1,16 @@
 import { render } from "lit";
 import { unreachable } from "../../raft/index.ts";
-import {
-  decodeReportUpdate,
-  type ReportPageRequest,
-  type ReportUpdate,
-  type ShownReport,
-} from "./protocol.ts";
+import { connectToHost } from "../frame/view/index.ts";
+import type { ReportPageRequest, ReportUpdate, ShownReport } from "./protocol.ts";
 import { barView, type Saving } from "./view/bar.ts";
 import { Sheet } from "./view/sheet.ts";
 
-declare function acquireVsCodeApi(): { postMessage(message: ReportPageRequest): void };
-
 /** The page of the report's editor. It passes each change on at once; the extension host saves it. */
 class Page {
-  readonly #host = acquireVsCodeApi();
+  readonly #host = connectToHost<ReportPageRequest, ReportUpdate>();
   readonly #bar = document.createElement("nav");
   readonly #sheet = new Sheet((key, text) => {
-    this.#host.postMessage({ kind: "typed", key, text, turn: ++this.#turn });
+    this.#host.send({ kind: "typed", key, text, turn: ++this.#turn });
     if (this.#saving.kind !== "failed") this.#saving = { kind: "saving" };
     this.#drawBar();
   });
@@ -27,12 +21,10 @@ class Page {
   open(): void {
     this.#bar.className = "report-bar";
     document.body.append(this.#bar, this.#sheet.element);
-    window.addEventListener("message", ({ data }) => {
-      const update = decodeReportUpdate(data);
-      if (update !== undefined) this.#take(update);
+    this.#host.listen((update) => {
+      this.#take(update);
       this.#drawBar();
     });
-    this.#host.postMessage({ kind: "ready" });
   }
 
   #take(update: ReportUpdate): void {
@@ -60,7 +52,7 @@ class Page {
       report: this.#report,
       saving: this.#saving,
       answers: this.#sheet.answers,
-      press: (action) => this.#host.postMessage({ kind: "pressed", action }),
+      press: (action) => this.#host.send({ kind: "pressed", action }),
       goToQuestion: () => this.#sheet.goToQuestion(),
     });
     render(view, this.#bar);

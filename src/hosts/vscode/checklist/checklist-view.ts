@@ -17,11 +17,14 @@ import {
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
 import { isViolation } from "../../../teaching/marking/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { decodeChecklistRequest, type Checklist } from "../../../views/checklist/index.ts";
-import { refuseFailed } from "../ui/notifications.ts";
+import {
+  decodeChecklistRequest,
+  type Checklist,
+  type ChecklistRequest,
+} from "../../../views/checklist/index.ts";
 import { say } from "../ui/say.ts";
 import { readSettings } from "../ui/settings.ts";
-import { showPage } from "../ui/show-page.ts";
+import { hearPage, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
@@ -72,9 +75,12 @@ export class ChecklistView implements Disposable {
     view.onDidDispose(() => {
       if (this.#view === view) this.#view = undefined;
     });
-    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
-    const page = { script: "checklist.js", style: "checklist.css", title: l10n.t("Your Lab") };
-    showPage(view.webview, this.#parts.extension.extensionUri, page);
+    const { extension, channel } = this.#parts;
+    hearPage(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
+    showPage(view.webview, extension.extensionUri, {
+      name: "checklist",
+      title: l10n.t("Your Lab"),
+    });
     this.refresh();
   }
 
@@ -114,21 +120,19 @@ export class ChecklistView implements Disposable {
     );
   }
 
-  async #hear(raw: unknown): Promise<void> {
-    const request = decodeChecklistRequest(raw);
+  async #do(request: ChecklistRequest): Promise<void> {
     const shown = this.#shown;
-    if (request?.kind === "ready") {
+    if (request.kind === "ready") {
       if (shown !== undefined) this.#post(shown.checklist);
       return this.refresh();
     }
-    const move = request && shown?.moves.get(request.key);
+    const move = shown?.moves.get(request.key);
     if (shown === undefined || move === undefined) return;
     try {
       await makeMove(move, shown.places);
-    } catch (error) {
-      refuseFailed(error, this.#parts.channel);
+    } finally {
+      this.refresh();
     }
-    this.refresh();
   }
 
   async #refresh(signal: AbortSignal): Promise<void> {
@@ -197,7 +201,6 @@ export class ChecklistView implements Disposable {
     const { items } = checklist;
     const done = items.filter(({ state }) => state === "done").length;
     view.description = done === 0 ? "" : l10n.t("{0} of {1} done", done, items.length);
-    // The view may have been closed meanwhile.
-    view.webview.postMessage(checklist).then(undefined, () => {});
+    void postToPage(view, checklist);
   }
 }

@@ -26,9 +26,9 @@ import {
 } from "../../../views/marks/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { runExtension } from "../ui/manifest.ts";
-import { notify, refuse, refuseFailed, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
-import { panelIcon, showPage } from "../ui/show-page.ts";
+import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
 
 type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
@@ -45,7 +45,6 @@ export interface ClassMarks {
 export class MarksPanel {
   static readonly #open = new Map<string, MarksPanel>();
   static #files: SubmissionFiles | undefined;
-  readonly #parts: Parts;
   readonly #panel: WebviewPanel;
   readonly #again: MarkAgain;
   #marks: ClassMarks;
@@ -63,7 +62,6 @@ export class MarksPanel {
 
   private constructor(marks: ClassMarks, parts: Parts, again: MarkAgain) {
     this.#marks = marks;
-    this.#parts = parts;
     this.#again = again;
     const { extensionUri } = parts.extension;
     const title = l10n.t("Marks: {0}", nameOf(marks.folder));
@@ -73,35 +71,20 @@ export class MarksPanel {
     this.#panel.iconPath = panelIcon(extensionUri);
     this.#panel.onDidDispose(() => MarksPanel.#open.delete(marks.folder.toString()));
     const { webview } = this.#panel;
-    webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
-    showPage(webview, extensionUri, {
-      script: "marks.js",
-      style: "marks.css",
-      title,
-    });
+    hearPage(webview, parts.channel, decodeMarksRequest, (request) => this.#do(request));
+    showPage(webview, extensionUri, { name: "marks", title });
   }
 
   #renew(marks: ClassMarks): void {
     this.#marks = marks;
     this.#panel.reveal();
-    void this.#panel.webview.postMessage(updateOf(marks));
-  }
-
-  async #hear(raw: unknown): Promise<void> {
-    const request = decodeMarksRequest(raw);
-    if (request === undefined) return;
-    try {
-      await this.#do(request);
-    } catch (error) {
-      refuseFailed(error, this.#parts.channel);
-    }
+    void postToPage(this.#panel, updateOf(marks));
   }
 
   async #do(request: MarksRequest): Promise<void> {
     switch (request.kind) {
       case "ready":
-        await this.#panel.webview.postMessage(updateOf(this.#marks));
-        return;
+        return await postToPage(this.#panel, updateOf(this.#marks));
       case "look": {
         const { name } = this.#submission(request.folder) ?? {};
         if (name === undefined) return;
@@ -189,7 +172,7 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
       likenesses: marked.likenesses,
       notes: marked.notes,
     },
-    strings: { ...l10n.bundle },
+    strings: pageStrings(),
   };
 }
 

@@ -11,7 +11,6 @@ import { unreachable } from "../../../raft/index.ts";
 import {
   decodeFollowRequest,
   type FollowRequest,
-  type FollowUpdate,
   type NothingBecause,
 } from "../../../views/node-output/index.ts";
 import { FollowPump, FollowSession, type Followed } from "../../../views/presenter/index.ts";
@@ -19,7 +18,7 @@ import type { Run } from "../../../run/index.ts";
 import type { Lab } from "../window/lab.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { showPage } from "../ui/show-page.ts";
+import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 
 /**
  * The view below the editors that follows the accounts of all nodes side by side, like terminals with
@@ -57,8 +56,8 @@ export class FollowView implements Disposable {
     this.#pump?.dispose();
     const pump = new FollowPump({
       followed: () => this.#followed(),
-      closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: { ...l10n.bundle } }),
-      post: (update) => this.#post(update),
+      closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: pageStrings() }),
+      post: (update) => postToPage(this.#view, update),
       isVisible: () => view.visible,
       failed: (error) => {
         this.#channel.error(error instanceof Error ? error : String(error));
@@ -73,10 +72,11 @@ export class FollowView implements Disposable {
       pump.dispose();
       if (this.#view === view) this.#view = undefined;
     });
-    view.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw, pump));
+    hearPage(view.webview, this.#channel, decodeFollowRequest, (request) =>
+      this.#hear(request, pump),
+    );
     showPage(view.webview, this.#extension.extensionUri, {
-      script: "node-output.js",
-      style: "node-output.css",
+      name: "node-output",
       title: l10n.t("Raft Node Output"),
     });
   }
@@ -98,7 +98,7 @@ export class FollowView implements Disposable {
           members: run.members,
           hasFiles: run === this.#lab.run && !hasOwnLines,
           hasOwnLines,
-          strings: { ...l10n.bundle },
+          strings: pageStrings(),
         });
     }
     const look = this.#panel.session;
@@ -107,9 +107,7 @@ export class FollowView implements Disposable {
     return { session: this.#session, moment: { seq, isPast }, isPlaying, horizon };
   }
 
-  async #hear(raw: unknown, pump: FollowPump): Promise<void> {
-    const request = decodeFollowRequest(raw);
-    if (request === undefined) return;
+  async #hear(request: FollowRequest, pump: FollowPump): Promise<void> {
     this.#session?.hear(request);
     if (request.kind === "ready") return pump.reset();
     await this.#do(request);
@@ -137,14 +135,6 @@ export class FollowView implements Disposable {
         return;
       default:
         return unreachable(request);
-    }
-  }
-
-  async #post(update: FollowUpdate): Promise<void> {
-    try {
-      await this.#view?.webview.postMessage(update);
-    } catch {
-      // The view was closed meanwhile.
     }
   }
 

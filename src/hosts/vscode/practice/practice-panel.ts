@@ -1,4 +1,4 @@
-import { l10n, ViewColumn, window, type Disposable, type Uri, type WebviewPanel } from "vscode";
+import { l10n, ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
 import {
   decodePracticeRequest,
   type PracticeUpdate,
@@ -6,17 +6,18 @@ import {
   type Wish,
 } from "../../../views/practice/index.ts";
 import { practiceView } from "../ui/manifest.ts";
-import { panelIcon, showPage } from "../ui/show-page.ts";
+import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import type { Parts } from "../window/parts.ts";
 
 /** The webview with the page of puzzles and questions. */
 export class PracticePanel implements Disposable {
-  readonly #extensionUri: Uri;
+  readonly #parts: Parts;
   readonly #hear: (wish: Wish, turn: number) => void;
   #panel: WebviewPanel | undefined;
   #screen: PracticeScreen | null = null;
 
-  constructor(extensionUri: Uri, hear: (wish: Wish, turn: number) => void) {
-    this.#extensionUri = extensionUri;
+  constructor(parts: Parts, hear: (wish: Wish, turn: number) => void) {
+    this.#parts = parts;
     this.#hear = hear;
   }
 
@@ -33,18 +34,17 @@ export class PracticePanel implements Disposable {
   adopt(panel: WebviewPanel): void {
     this.#panel?.dispose();
     this.#panel = panel;
-    panel.iconPath = panelIcon(this.#extensionUri);
+    const { extension, channel } = this.#parts;
+    panel.iconPath = panelIcon(extension.extensionUri);
     panel.title = titleOfPage();
     panel.onDidDispose(() => {
       if (this.#panel === panel) this.#panel = undefined;
     });
-    panel.webview.onDidReceiveMessage((raw: unknown) => {
-      const request = decodePracticeRequest(raw);
-      if (request?.kind === "ready") this.#post();
-      else if (request !== undefined) this.#hear(request, request.turn);
+    hearPage(panel.webview, channel, decodePracticeRequest, (request) => {
+      if (request.kind === "ready") this.#post();
+      else this.#hear(request, request.turn);
     });
-    const page = { script: "practice.js", style: "practice.css", title: titleOfPage() };
-    showPage(panel.webview, this.#extensionUri, page);
+    showPage(panel.webview, extension.extensionUri, { name: "practice", title: titleOfPage() });
   }
 
   show(screen: PracticeScreen): void {
@@ -59,9 +59,8 @@ export class PracticePanel implements Disposable {
 
   #post(): void {
     if (this.#screen === null) return;
-    const update: PracticeUpdate = { screen: this.#screen, strings: { ...l10n.bundle } };
-    // The page may have been closed meanwhile.
-    this.#panel?.webview.postMessage(update).then(undefined, () => {});
+    const update: PracticeUpdate = { screen: this.#screen, strings: pageStrings() };
+    void postToPage(this.#panel, update);
   }
 }
 

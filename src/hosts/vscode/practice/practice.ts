@@ -58,9 +58,7 @@ export class Practice implements Disposable {
     const { extension, panel } = parts;
     this.#parts = parts;
     this.#tree = tree;
-    this.#page = new PracticePanel(extension.extensionUri, (wish, turn) =>
-      this.#guarded(this.#grant(wish, turn)),
-    );
+    this.#page = new PracticePanel(parts, (wish, turn) => this.#guarded(this.#grant(wish, turn)));
     this.#session = new PracticeSession({
       say,
       ownKeeper: keeperInEditor(extension),

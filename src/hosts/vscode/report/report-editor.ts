@@ -28,9 +28,9 @@ import {
   type ReportUpdate,
 } from "../../../views/report/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
-import { notify, refuseFailed } from "../ui/notifications.ts";
+import { notify } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";
-import { showPage } from "../ui/show-page.ts";
+import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
 import { offerFile, fileNameOf, printElsewhere, savePdf, type Download } from "./hand-in.ts";
@@ -60,9 +60,12 @@ export class ReportEditor {
       this.#file = new ReportFile(uri.fsPath, say, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
     }
-    tab.webview.onDidReceiveMessage((raw: unknown) => void this.#hear(raw));
-    const page = { script: "report.js", style: "report.css", title: fileNameOf(uri) };
-    showPage(tab.webview, parts.extension.extensionUri, { ...page, hasEmbeddedPictures: true });
+    hearPage(tab.webview, parts.channel, decodeReportRequest, (request) => this.#do(request));
+    showPage(tab.webview, parts.extension.extensionUri, {
+      name: "report",
+      title: fileNameOf(uri),
+      hasEmbeddedPictures: true,
+    });
   }
 
   get column(): ViewColumn | undefined {
@@ -79,15 +82,6 @@ export class ReportEditor {
     this.#isClosed = true;
     this.#watcher?.dispose();
     await this.#save();
-  }
-
-  async #hear(raw: unknown): Promise<void> {
-    const request = decodeReportRequest(raw);
-    try {
-      if (request !== undefined) await this.#do(request);
-    } catch (error) {
-      refuseFailed(error, this.#parts.channel);
-    }
   }
 
   async #do(request: ReportPageRequest): Promise<void> {
@@ -165,7 +159,7 @@ export class ReportEditor {
       actions: this.#actions(carried.some(({ name }) => name === carriedRun)),
       isReadOnly: this.#file === undefined,
       carries: carried.length > 0,
-      strings: { ...l10n.bundle },
+      strings: pageStrings(),
     });
   }
 
@@ -214,7 +208,7 @@ export class ReportEditor {
   }
 
   #post(update: ReportUpdate): void {
-    if (!this.#isClosed) void this.#tab.webview.postMessage(update);
+    if (!this.#isClosed) void postToPage(this.#tab, update);
   }
 }
 

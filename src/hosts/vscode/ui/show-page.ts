@@ -1,21 +1,18 @@
-import { env, Uri, type Webview } from "vscode";
+import { env, l10n, Uri, type LogOutputChannel, type Webview } from "vscode";
+import type { Strings } from "../../../views/wording/index.ts";
+import { refuseFailed } from "./notifications.ts";
 import { panelHtml } from "./panel-html.ts";
 
 export interface Page {
-  /** The names of files in `dist`. */
-  readonly script: string;
-  readonly style: string;
+  /** The name of its folder in `views`, and of its script and style sheet in `dist`. */
+  readonly name: "panel" | "node-output" | "marks" | "report" | "checklist" | "practice";
   readonly title: string;
   /** Whether the page shows pictures from `data:` addresses. */
   readonly hasEmbeddedPictures?: boolean;
 }
 
 /** Shows one of our pages in a webview. It can load only our own files, and call no commands by links. */
-export function showPage(
-  webview: Webview,
-  extensionUri: Uri,
-  { script, style, ...page }: Page,
-): void {
+export function showPage(webview: Webview, extensionUri: Uri, { name, ...page }: Page): void {
   const at = (...path: readonly string[]) => Uri.joinPath(extensionUri, ...path);
   const uri = (...path: readonly string[]) => webview.asWebviewUri(at(...path)).toString();
   webview.options = {
@@ -24,13 +21,47 @@ export function showPage(
     localResourceRoots: [at("dist")],
   };
   webview.html = panelHtml({
-    script: uri("dist", script),
-    styles: [uri("dist", "codicon.css"), uri("dist", style)],
+    script: uri("dist", `${name}.js`),
+    styles: [uri("dist", "codicon.css"), uri("dist", `${name}.css`)],
     source: webview.cspSource,
     nonce: crypto.randomUUID().replaceAll("-", ""),
     ...page,
     language: env.language,
   });
+}
+
+/** Passes each request of a page to `handle`, and tells the user if that fails. Unknown requests are dropped. */
+export function hearPage<Request>(
+  webview: Webview,
+  channel: LogOutputChannel,
+  decode: (raw: unknown) => Request | undefined,
+  handle: (request: Request) => void | Promise<void>,
+): void {
+  webview.onDidReceiveMessage(async (raw: unknown) => {
+    const request = decode(raw);
+    try {
+      if (request !== undefined) await handle(request);
+    } catch (error) {
+      refuseFailed(error, channel);
+    }
+  });
+}
+
+/** Sends an update to the page in a tab or view. Resolves when the page has it, or will never get it. */
+export async function postToPage(
+  holder: { readonly webview: Webview } | undefined,
+  update: object,
+): Promise<void> {
+  try {
+    await holder?.webview.postMessage(update);
+  } catch {
+    // The page was closed meanwhile.
+  }
+}
+
+/** The translations of all texts. A page looks up those that it needs. */
+export function pageStrings(): Strings {
+  return { ...l10n.bundle };
 }
 
 /** The icon in the tab of a panel. */

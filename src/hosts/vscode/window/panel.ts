@@ -15,7 +15,6 @@ import type { Prediction, Run } from "../../../run/index.ts";
 import type {
   ClosedBecause,
   PanelRequest,
-  PanelUpdate,
   Target,
   TourPicture,
 } from "../../../views/panel/index.ts";
@@ -27,7 +26,7 @@ import { notify, offerOutput } from "../ui/notifications.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { say } from "../ui/say.ts";
 import { showRun } from "./show-run.ts";
-import { panelIcon, showPage } from "../ui/show-page.ts";
+import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 
 /** Leads the user through a run, as the guided tour does. */
 export interface Guide {
@@ -76,9 +75,9 @@ export class ClusterPanel implements Disposable {
         kind: "closed",
         why: this.#whyClosed(),
         hasLastRun: hasLastRun(extension),
-        strings: stringsOfPage(),
+        strings: pageStrings(),
       }),
-      post: (update) => this.#post(update),
+      post: (update) => postToPage(this.#panel, update),
       isVisible: () => this.isVisible,
       isUnattended: () => this.#isUnattended,
       failed: (error) => {
@@ -193,7 +192,7 @@ export class ClusterPanel implements Disposable {
       ...sessionOptionsOf(run, guide && (() => guide.picture())),
       ...(guide && { predictions: guide.predictions }),
       say,
-      strings: stringsOfPage(),
+      strings: pageStrings(),
       runs: () => this.#lab.runs.all,
       ...(file && { playedToEnd: () => this.#playedScenario.fire(file) }),
     });
@@ -230,11 +229,7 @@ export class ClusterPanel implements Disposable {
       this.#setFocus(false);
       this.#changed.fire();
     });
-    showPage(webview, extensionUri, {
-      script: "panel.js",
-      style: "panel.css",
-      title: titleOfPanel(),
-    });
+    showPage(webview, extensionUri, { name: "panel", title: titleOfPanel() });
     this.#changed.fire();
   }
 
@@ -254,7 +249,7 @@ export class ClusterPanel implements Disposable {
     const answer = session.request(raw);
     if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
     else if (answer?.kind === "showRun") this.#showRun(answer.id);
-    else if (answer !== undefined) await this.#post(answer);
+    else if (answer !== undefined) await postToPage(this.#panel, answer);
     // The page has loaded.
     else if (isRequest(raw, "ready")) this.#pump.reset();
     this.refresh();
@@ -289,14 +284,6 @@ export class ClusterPanel implements Disposable {
         commands.executeCommand(`raftLab.${command}`, { webviewSection: "button", ...target }));
   }
 
-  async #post(update: PanelUpdate): Promise<void> {
-    try {
-      await this.#panel?.webview.postMessage(update);
-    } catch {
-      // The panel was closed meanwhile.
-    }
-  }
-
   #whyClosed(): ClosedBecause {
     const { kind } = this.#lab.state;
     if (kind === "starting" || kind === "stopping") return kind;
@@ -322,9 +309,4 @@ function titleOfPanel(): string {
 function opensWithCluster(): boolean {
   const chosen: unknown = workspace.getConfiguration("raftLab").get("panel.openWithCluster");
   return chosen !== false;
-}
-
-/** The translations of all texts. The page looks up those that it needs. */
-function stringsOfPage(): Readonly<Record<string, string>> {
-  return { ...l10n.bundle };
 }

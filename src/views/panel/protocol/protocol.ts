@@ -21,8 +21,7 @@ export * from "./source.ts";
 export type { Strings };
 
 // The messages between the panel, which is a web page, and the extension host. All of them are
-// plain JSON. Each side decodes what it receives from `unknown`: see decode-update.ts and
-// decode-request.ts.
+// plain JSON. The host decodes each request from `unknown`: see decode-request.ts.
 
 /** `Picture.messages` holds at most `limit` messages, from this time around the moment, in milliseconds. */
 export const messagesAround = { before: 20_000, after: 5000, limit: 400 };
@@ -57,6 +56,21 @@ export type PanelUpdate =
   | { readonly kind: "changed"; readonly change: PictureChange }
   /** A request could not be done; the text says why and what to do. */
   | { readonly kind: "refused"; readonly text: string };
+
+/**
+ * What the host asks from the page when it exports a picture. The page answers with `answered` and
+ * the same ticket.
+ */
+export type PageOrder =
+  /** Asks for a PNG of an SVG picture, `scale` times as large. */
+  | {
+      readonly kind: "paint";
+      readonly ticket: number;
+      readonly svg: string;
+      readonly scale: number;
+    }
+  /** Asks which part of the run the lanes of the timeline show. */
+  | { readonly kind: "tellLanes"; readonly ticket: number };
 
 export type ClosedBecause = "noCluster" | "starting" | "stopping" | "untrusted";
 

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { copiedText } from "../../../../src/views/node-output/copied-text.ts";
 import { decodeFollowRequest } from "../../../../src/views/node-output/decode-request.ts";
-import { decodeFollowUpdate } from "../../../../src/views/node-output/decode-update.ts";
 import {
   arrangementFor,
   modelAfter,
@@ -55,13 +54,6 @@ test("the page may ask for what it knows, and for nothing else", () => {
   ]) {
     assert.equal(decodeFollowRequest(raw), undefined, JSON.stringify(raw));
   }
-});
-
-test("an update that is not understood is none", () => {
-  const opened = { kind: "opened", surroundings, lines: [line(0)], before: [], strings: {} };
-  assert.deepEqual(decodeFollowUpdate(opened), opened);
-  assert.equal(decodeFollowUpdate({ ...opened, lines: [{ ...line(0), sign: "new" }] }), undefined);
-  assert.equal(decodeFollowUpdate({ kind: "changed", lines: [] }), undefined);
 });
 
 test("lines that follow come to those that are there; other lines replace them", () => {

@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodePanelUpdate } from "../../../../src/views/panel/protocol/decode-update.ts";
 import {
   loading,
   modelAfter,
@@ -173,48 +172,6 @@ test("a refusal is kept until the next picture", () => {
     modelAfter(refused, { kind: "opened", run: "a", picture: picture([]), strings: {} }).refusal,
     null,
   );
-});
-
-test("updates are decoded as they were written", () => {
-  const whole = picture(
-    [node("n1", { role: "leader", peers: { n2: { nextIndex: 2, matchIndex: 1 } } })],
-    {
-      flights: [flight(3, { end: { time: 4, how: "lost" } })],
-      events: [line(1)],
-      tour: { stop: 0, count: 2, title: "", text: ["a"], section: "", focus: "ring", isEnd: false },
-    },
-  );
-  for (const update of [
-    { kind: "opened", run: "a", picture: whole, strings: { a: "b" } },
-    { kind: "changed", change: { nodes: whole.nodes, landed: [1], detail: null } },
-    { kind: "changed", change: {} },
-    { kind: "closed", why: "starting", strings: {} },
-    { kind: "refused", text: "because" },
-  ]) {
-    assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
-  }
-});
-
-test("what is no update is undefined", () => {
-  const opened = { kind: "opened", run: "a", picture: picture([node("n1")]), strings: {} };
-  for (const raw of [
-    null,
-    7,
-    "opened",
-    [],
-    {},
-    { kind: "unknown" },
-    { kind: "refused" },
-    { kind: "closed", why: "bored", strings: {} },
-    { kind: "changed", change: { nodes: [{ id: 1 }] } },
-    { kind: "changed", change: { landed: [-1] } },
-    {
-      ...opened,
-      picture: { ...opened.picture, clock: { ...opened.picture.clock, position: "future" } },
-    },
-  ]) {
-    assert.equal(decodePanelUpdate(raw), undefined, JSON.stringify(raw));
-  }
 });
 
 test("what an earlier page has kept is read back; anything else counts as nothing", () => {

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
 import { watchedSource } from "../../../../support/sources.ts";
+import { assertWellFormed } from "../../../../support/well-formed.ts";
 
 const fixtures = join(import.meta.dirname, "../../../../fixtures");
 
@@ -16,7 +16,7 @@ async function shown(file: string, name: string) {
   const session = new PanelSession(sessionOptionsOf(run));
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
-  assert.deepEqual(decodePanelUpdate(update), update);
+  assertWellFormed(update);
   return { run, session, picture: update.picture };
 }
 

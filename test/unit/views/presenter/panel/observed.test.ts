@@ -5,12 +5,12 @@ import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { FollowSession } from "../../../../../src/views/presenter/node-output/output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
-import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { observedRun } from "../../../../support/observed-run.ts";
 import { recordedSource } from "../../../../support/sources.ts";
+import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
 
 // Tests what the panel shows of a recorded program.
@@ -28,7 +28,7 @@ function pictureOf(session: PanelSession): Picture {
   session.reset();
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
-  assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
+  assertWellFormed(update);
   return update.picture;
 }
 
@@ -50,8 +50,7 @@ test("the updates during a test add up to the picture that a new panel gets", ()
   for (const event of events.slice(10)) {
     history.take(event);
     const update = session.nextUpdate();
-    assert(update !== undefined);
-    assert(decodePanelUpdate(JSON.parse(JSON.stringify(update))) !== undefined);
+    assertWellFormed(update);
   }
   const { members, nodes, timeline } = pictureOf(session);
   assert.deepEqual(members[4], { id: "n4", name: "node 4", address: "" });

@@ -10,7 +10,6 @@ import type {
   Source,
   TourPicture,
 } from "../../../../../src/views/panel/index.ts";
-import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
 import { Chance, fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
@@ -27,6 +26,7 @@ import {
   pausedSource,
   stoppedSource,
 } from "../../../../support/sources.ts";
+import { assertWellFormed } from "../../../../support/well-formed.ts";
 
 // Tests the session of a panel that looks at a run: the updates that it gets, and the moment that
 // it shows.
@@ -187,7 +187,7 @@ longTest("§6: members that come and go are told as they do, live", () => {
     history.take(event);
     const update = session.nextUpdate();
     if (update === undefined) continue;
-    assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
+    assertWellFormed(update);
     const after = modelAfter({ ...loading, picture }, update).picture;
     picture = after ?? assert.fail();
     const ids = picture.members.map(({ id }) => id);
@@ -239,8 +239,7 @@ test("every update is one that the panel can read", () => {
       session.request({ kind: "select", selection: { kind: "entry", index: 3 } });
     }
     const update = session.nextUpdate();
-    const text: unknown = JSON.parse(JSON.stringify(update));
-    assert.deepEqual(decodePanelUpdate(text), update);
+    assertWellFormed(update);
     read++;
   }
   assert(read > 20);

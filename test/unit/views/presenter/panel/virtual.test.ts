@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { changedPieces } from "../../../../../src/views/panel/protocol/changed-pieces.ts";
-import { decodePanelUpdate } from "../../../../../src/views/panel/protocol/decode-update.ts";
 import {
   everyPrint,
   type PanelRequest,
@@ -13,6 +12,7 @@ import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { listLines } from "../../../../../src/views/panel/events/print-list.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { VirtualObserver, virtualRun, virtualSource } from "../../../../support/virtual-run.ts";
+import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
 
 // Tests what the panel shows of a test in virtual time.
@@ -26,7 +26,7 @@ function panelOf(events: readonly TraceEvent[]) {
     for (const request of requests) assert.equal(session.request(request), undefined);
     const update = session.nextUpdate();
     if (update !== undefined) {
-      assert.deepEqual(decodePanelUpdate(JSON.parse(JSON.stringify(update))), update);
+      assertWellFormed(update);
       model = modelAfter(model, update);
     }
     assert(model.picture !== null);

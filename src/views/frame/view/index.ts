@@ -1,0 +1,1 @@
+export { connectToHost } from "./page-host.ts";

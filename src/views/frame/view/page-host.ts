@@ -1,0 +1,42 @@
+/** All that a page knows of the program that shows it. Requests, updates and the state are plain JSON. */
+export interface PageHost<Request, Update> {
+  readonly send: (request: Request) => void;
+  /**
+   * Passes each update to `take`, and sends `ready`, which the host answers with all that the page needs.
+   * Updates are not decoded, because the host and the page come from the same build.
+   */
+  readonly listen: (take: (update: Update) => void) => void;
+  /** What the page saved before it was loaded again. An older version of the page may have saved it. */
+  readonly savedState: unknown;
+  readonly saveState: (state: unknown) => void;
+}
+
+declare function acquireVsCodeApi(): {
+  postMessage(message: unknown): void;
+  getState(): unknown;
+  setState(state: unknown): void;
+};
+
+/** Connects a page to VS Code, which allows this once for each page. */
+export function connectToHost<Request, Update>(): PageHost<Request, Update> {
+  const vscode = acquireVsCodeApi();
+  return {
+    send: (request) => vscode.postMessage(request),
+    listen(take) {
+      window.addEventListener("message", (event: MessageEvent<Update>) => {
+        if (isFromHost(event)) take(event.data);
+      });
+      vscode.postMessage({ kind: "ready" });
+    },
+    savedState: vscode.getState(),
+    saveState: (state) => vscode.setState(state),
+  };
+}
+
+/**
+ * VS Code posts from the frame around the page, which has the page's origin. An extension of the browser
+ * posts from the page's own window. `window.parent` cannot be compared, because VS Code hides it.
+ */
+function isFromHost({ origin, source }: MessageEvent): boolean {
+  return origin === window.origin && source !== window;
+}

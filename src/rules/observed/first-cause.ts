@@ -2,8 +2,8 @@ import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./model/facts.ts";
-import { observedDetectors } from "./observed-checker.ts";
 import { patience } from "./model/recent-past.ts";
+import { observedDetectors } from "./observed-checker.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
 export interface RepeatedFinding {

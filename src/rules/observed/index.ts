@@ -35,5 +35,5 @@ export type {
   RestartFlaw,
   Wait,
 } from "./model/program-faults.ts";
-export type { LogOf } from "./model/rule.ts";
+export type { LogOf } from "./model/observed-cluster.ts";
 export { isAboutSafety } from "./safety.ts";

@@ -1,30 +1,27 @@
+import { observedElectionSafety, observedLeaderElectedByQuorum } from "./elections/leaders.ts";
+import { oldTermsAreRefused } from "./elections/terms.ts";
+import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/votes.ts";
+import type { ObservedDetector } from "./model/detector.ts";
+import { electionsAreApart } from "./progress/split-elections.ts";
+import { majorityMakesLeader } from "./progress/stalled-elections.ts";
 import {
   restartKeepsLog,
   restartKeepsTerm,
   voteRespectsAcknowledged,
 } from "./replication/acknowledged.ts";
 import {
-  logIsWhatWasAccepted,
-  onlySuccessIsCounted,
-  previousEntryIsChecked,
-  requestDescribesOwnLog,
-} from "./replication/appends.ts";
-import {
   observedLeaderCommitsOwnTerm,
   observedQuorumHoldsCommitted,
 } from "./replication/commits.ts";
 import { observedCommittedStays } from "./replication/committed-stays.ts";
-import { electionsAreApart } from "./progress/complaints.ts";
-import { observedLogMatching } from "./replication/logs.ts";
-import { previousEntryHasArrived } from "./replication/previous-entry-arrived.ts";
-import type { ObservedDetector } from "./model/rule.ts";
-import { majorityMakesLeader } from "./progress/stalled-elections.ts";
 import {
-  observedElectionSafety,
-  observedLeaderElectedByQuorum,
-  oldTermsAreRefused,
-} from "./elections/terms.ts";
-import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/votes.ts";
+  logIsWhatWasAccepted,
+  previousEntryIsChecked,
+  requestDescribesOwnLog,
+} from "./replication/contradictions.ts";
+import { onlySuccessIsCounted } from "./replication/counted-replies.ts";
+import { previousEntryHasArrived } from "./replication/previous-entry-arrived.ts";
+import { observedLogMatching } from "./replication/same-entries.ts";
 
 /**
  * The rules for nodes of which we see only the messages, causes first. Nothing shows what such a node saves or

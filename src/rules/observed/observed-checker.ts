@@ -1,45 +1,26 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
-import { observedAppliedInOrder } from "./replication/applied-order.ts";
-import {
-  followerCommitsWhatMatches,
-  logIsWhatWasAccepted,
-  logSurvivesRestart,
-  onlySuccessIsCounted,
-  previousEntryIsChecked,
-  requestDescribesOwnLog,
-} from "./replication/appends.ts";
-import {
-  observedLeaderCommitsOwnTerm,
-  observedQuorumHoldsCommitted,
-} from "./replication/commits.ts";
-import { commandIsAgreedOn, electionsAreApart, refusalHasReason } from "./progress/complaints.ts";
-import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
-import type { ClusterFact } from "./model/facts.ts";
-import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./progress/heartbeats.ts";
-import {
-  conflictIsRemoved,
-  entriesAreSaved,
-  lateRequestKeepsLog,
-  observedLogMatching,
-  observedStateMachineSafety,
-} from "./replication/logs.ts";
-import { newerTermIsAdopted } from "./progress/newer-terms.ts";
-import { oldRepliesAreDropped } from "./replication/old-replies.ts";
-import { noDataRace, noDeadlock, noPanic, snapshotEntriesAreNotRead } from "./program/program.ts";
+import { observedElectionSafety, observedLeaderElectedByQuorum } from "./elections/leaders.ts";
 import { upToDateLogGetsVote } from "./elections/refused-votes.ts";
+import { observedTermsNeverGoBack, oldTermsAreRefused } from "./elections/terms.ts";
+import { refusalHasReason } from "./elections/unexplained-refusals.ts";
 import {
-  ObservedCluster,
-  type LogOf,
-  type ObservedDetector,
-  type ObservedFinding,
-} from "./model/rule.ts";
-import {
-  saveKeepsSnapshot,
-  snapshotIsNewer,
-  snapshotMatchesIndex,
-  snapshotTrimsLog,
-} from "./progress/snapshots.ts";
+  candidateVotesForItself,
+  observedOneVotePerTerm,
+  voteForUpToDateLog,
+  voteIsSaved,
+} from "./elections/votes.ts";
+import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
+import type { ClusterFact } from "./model/facts.ts";
+import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
+import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
+import { noDeadlock } from "./program/hangs.ts";
+import { noPanic, snapshotEntriesAreNotRead } from "./program/panics.ts";
+import { noDataRace } from "./program/races.ts";
+import { commandIsAgreedOn } from "./progress/agreement.ts";
+import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./progress/heartbeats.ts";
+import { newerTermIsAdopted } from "./progress/newer-terms.ts";
+import { electionsAreApart } from "./progress/split-elections.ts";
 import {
   leaderSaysSo,
   majorityMakesLeader,
@@ -55,19 +36,33 @@ import {
 import { nextIndexFindsMatch } from "./progress/stalled-followers.ts";
 import { snapshotReachesFollower } from "./progress/stalled-snapshots.ts";
 import { startReturnsIndex } from "./progress/started-index.ts";
-import {
-  observedElectionSafety,
-  observedLeaderElectedByQuorum,
-  observedTermsNeverGoBack,
-  oldTermsAreRefused,
-} from "./elections/terms.ts";
 import { messagesAreFew } from "./progress/traffic.ts";
+import { observedAppliedInOrder } from "./replication/applied-order.ts";
 import {
-  candidateVotesForItself,
-  observedOneVotePerTerm,
-  voteForUpToDateLog,
-  voteIsSaved,
-} from "./elections/votes.ts";
+  observedLeaderCommitsOwnTerm,
+  observedQuorumHoldsCommitted,
+} from "./replication/commits.ts";
+import {
+  logIsWhatWasAccepted,
+  logSurvivesRestart,
+  previousEntryIsChecked,
+  requestDescribesOwnLog,
+} from "./replication/contradictions.ts";
+import { onlySuccessIsCounted } from "./replication/counted-replies.ts";
+import { followerCommitsWhatMatches } from "./replication/follower-commits.ts";
+import { oldRepliesAreDropped } from "./replication/old-replies.ts";
+import { observedLogMatching, observedStateMachineSafety } from "./replication/same-entries.ts";
+import {
+  conflictIsRemoved,
+  entriesAreSaved,
+  lateRequestKeepsLog,
+} from "./replication/saved-logs.ts";
+import {
+  saveKeepsSnapshot,
+  snapshotIsNewer,
+  snapshotMatchesIndex,
+  snapshotTrimsLog,
+} from "./replication/snapshots.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
 export const observedDetectors: readonly ObservedDetector[] = [

@@ -1,8 +1,9 @@
 import type { Term } from "../../../raft/index.ts";
+import { callIn, type CallOf } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
-import { callIn, type CallOf, type ObservedDetector } from "../model/rule.ts";
 
 /** The ways in which a candidate's log can be at least as up-to-date as a voter's, and why each must do. */
 const reasons = {

@@ -1,17 +1,13 @@
 import type { Term } from "../../../raft/index.ts";
 import { TermVotes } from "../../checks/index.ts";
 import type { Clue } from "../../finding.ts";
+import { callIn, type CallOf } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { lastIndexOf, lastTermOf } from "../model/placed-log.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
-import {
-  callIn,
-  lastIndexOf,
-  lastTermOf,
-  type CallOf,
-  type ObservedDetector,
-  type ObservedCluster,
-} from "../model/rule.ts";
 
 const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
 

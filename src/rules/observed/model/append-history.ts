@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
-import { endOf, type RebuiltLog, type LogStretch } from "./rebuilt-log.ts";
+import { endOf, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
 
 /** A request that a follower has handled, and the index at which it mattered. */
 export interface Handled {

@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
 import { misplacedEntry, type ShownMistake } from "./log-mistakes.ts";
-import type { RebuiltLog, LogStretch } from "./rebuilt-log.ts";
+import type { LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 interface Started {
   readonly term: Term;

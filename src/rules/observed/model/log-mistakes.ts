@@ -1,9 +1,9 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
+import type { AppendHistory, Handled } from "./append-history.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
-import type { Handled, AppendHistory } from "./append-history.ts";
-import type { LogEnd, RebuiltLog, LogStretch } from "./rebuilt-log.ts";
+import type { LogEnd, LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 /** Why a node's messages contradict its rebuilt log. */
 export interface LogMistake {

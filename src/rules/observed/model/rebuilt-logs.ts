@@ -1,6 +1,6 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import { AppendHistory } from "./append-history.ts";
+import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import { endOf, RebuiltLog, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
 
 /** The log of one node, and the messages that may still change it. */

@@ -1,5 +1,6 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
+import type { CallOf } from "./calls.ts";
+import type { Call, ClusterFact, NodeNumber, Request } from "./facts.ts";
 
 /** A call with the times of its steps. A time is undefined until the step happens. */
 export interface ObservedExchange<OwnCall = Call> {
@@ -137,4 +138,14 @@ export class RecentPast {
 
 function entriesIn({ call: { request } }: ObservedExchange): number {
   return request.kind === "AppendEntries" ? request.entries.length : 0;
+}
+
+export type ExchangeOf<K extends Request["kind"]> = ObservedExchange<CallOf<K>>;
+
+export function exchangesOf<K extends Request["kind"]>(
+  exchanges: readonly ObservedExchange[],
+  ...kinds: readonly K[]
+): readonly ExchangeOf<K>[] {
+  const wanted: readonly string[] = kinds;
+  return exchanges.filter((each): each is ExchangeOf<K> => wanted.includes(each.call.request.kind));
 }

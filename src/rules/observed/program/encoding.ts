@@ -1,7 +1,8 @@
 import type { TraceEvent } from "../../../trace/index.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call } from "../model/facts.ts";
-import { blamed, faultsIn } from "./program.ts";
-import type { ObservedDetector } from "../model/rule.ts";
+import { faultsIn } from "../model/test-end.ts";
+import { blameOnLines } from "./blamed-lines.ts";
 
 // These rules are about how Go passes values through the lab's network and to the persister.
 
@@ -29,7 +30,7 @@ export const callFitsHandler: ObservedDetector = {
             ? "pass pointers, as in &args and &reply"
             : "the types must be the same";
         const text = `a node passes ${passed} to Call, but the handler takes ${taken}, so the lab's network panics: ${advice}`;
-        found({ about: "", text, ...blamed(undefined, at === undefined ? [] : [at]) });
+        found({ about: "", text, ...blameOnLines(undefined, at === undefined ? [] : [at]) });
       }
     };
   },
@@ -62,7 +63,7 @@ export const fieldsAreExported: ObservedDetector = {
           : "neither sends nor saves such a field";
         const text = `${type} has ${needed.length === 1 ? "the field" : "the fields"} ${names} in lower case, and Go ${effect}: each name must begin with a capital letter`;
         const hint = hasPanicked ? {} : ({ certainty: "likely", at: first } as const);
-        found({ about: type, text, ...blamed(undefined, needed), ...hint });
+        found({ about: type, text, ...blameOnLines(undefined, needed), ...hint });
       }
     };
   },

@@ -1,15 +1,14 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import type { CalmPeriod, ObservedExchange } from "../model/recent-past.ts";
-import type { ObservedCluster } from "../model/rule.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
 import {
   awaitedIn,
+  callsByTerm,
   durationText,
   endOfTerm,
-  exchangesOf,
   observedNodesText,
   stallDetector,
-  callsByTerm,
   type CallsInTerm,
 } from "./stall.ts";
 

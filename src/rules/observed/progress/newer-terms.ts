@@ -1,7 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { patience, type CalmPeriod } from "../model/recent-past.ts";
-import { exchangesOf, stallDetector, callsByTerm, type CallsInTerm } from "./stall.ts";
+import { exchangesOf, patience, type CalmPeriod } from "../model/recent-past.ts";
+import { callsByTerm, stallDetector, type CallsInTerm } from "./stall.ts";
 
 /** A call in which a node has seen a term: in the request if it is the receiver, or else in the reply. */
 interface SeenTerm {

@@ -1,6 +1,6 @@
 import type { LogIndex } from "../../../raft/index.ts";
-import type { ObservedCluster } from "../model/rule.ts";
-import { exchangesOf, type ExchangeOf } from "./stall.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { exchangesOf, type ExchangeOf } from "../model/recent-past.ts";
 
 type Append = ExchangeOf<"AppendEntries">;
 

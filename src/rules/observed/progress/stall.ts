@@ -1,7 +1,15 @@
 import type { Millis, Term } from "../../../raft/index.ts";
-import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
-import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
-import type { CallOf, ObservedDetector, ObservedFinding, ObservedCluster } from "../model/rule.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
+import type { NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import {
+  exchangesOf,
+  patience,
+  type CalmPeriod,
+  type ExchangeOf,
+  type ObservedExchange,
+} from "../model/recent-past.ts";
+import { complains } from "../model/test-end.ts";
 
 /** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */
 export type StallExplanation = (
@@ -31,14 +39,6 @@ export function stallDetector(
   };
 }
 
-/** Whether the fact ends a test with one of these complaints. */
-export function complains(
-  fact: ClusterFact,
-  ...kinds: readonly TesterComplaint["kind"][]
-): boolean {
-  return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
-}
-
 /** A node whose handlers do not return is in a deadlock, and that explains all that it fails to do. */
 function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedCluster): boolean {
   return cluster.past.exchanges.some(({ call, arrived = until, answered }) => {
@@ -50,16 +50,6 @@ function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedClust
 /** The connected nodes that have not applied the tester's last command. */
 export function lacking({ nodes }: CalmPeriod, cluster: ObservedCluster): readonly NodeNumber[] {
   return nodes.filter((node) => !cluster.services.hasAppliedLastCommand(node));
-}
-
-export type ExchangeOf<K extends Request["kind"]> = ObservedExchange<CallOf<K>>;
-
-export function exchangesOf<K extends Request["kind"]>(
-  exchanges: readonly ObservedExchange[],
-  ...kinds: readonly K[]
-): readonly ExchangeOf<K>[] {
-  const wanted: readonly string[] = kinds;
-  return exchanges.filter((each): each is ExchangeOf<K> => wanted.includes(each.call.request.kind));
 }
 
 /** The calls of one node in one term, oldest first. */

@@ -1,17 +1,22 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
+import { countedText } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
-import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
-import { countedText, type ObservedCluster } from "../model/rule.ts";
+import {
+  exchangesOf,
+  patience,
+  type CalmPeriod,
+  type ExchangeOf,
+  type ObservedExchange,
+} from "../model/recent-past.ts";
 import {
   awaitedIn,
+  callsByTerm,
   durationText,
   endOfTerm,
-  exchangesOf,
   observedNodesText,
   stallDetector,
-  callsByTerm,
-  type ExchangeOf,
   type CallsInTerm,
 } from "./stall.ts";
 

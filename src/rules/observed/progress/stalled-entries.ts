@@ -1,19 +1,23 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
-import { hasTakenEntries } from "./refusals.ts";
-import type { ObservedCluster } from "../model/rule.ts";
-import type { Start } from "../model/services.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import {
-  durationText,
   exchangesOf,
+  patience,
+  type CalmPeriod,
+  type ExchangeOf,
+  type ObservedExchange,
+} from "../model/recent-past.ts";
+import type { Start } from "../model/services.ts";
+import { hasTakenEntries } from "./refusals.ts";
+import {
+  callsByTerm,
+  durationText,
   lacking,
   observedNodesText,
   stallDetector,
-  callsByTerm,
-  type ExchangeOf,
-  type StallExplanation,
   type CallsInTerm,
+  type StallExplanation,
 } from "./stall.ts";
 
 type Append = ExchangeOf<"AppendEntries">;

@@ -1,9 +1,10 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
+import { countedText } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { patience, type CalmPeriod } from "../model/recent-past.ts";
-import { countedText, type ObservedCluster } from "../model/rule.ts";
 import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
-import { durationText, endOfTerm, lacking, stallDetector, callsByTerm } from "./stall.ts";
+import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
 
 /** The time in which a follower refused all entries of one leader. */
 interface Lag {

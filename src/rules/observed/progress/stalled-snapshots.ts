@@ -1,14 +1,8 @@
 import type { NodeNumber } from "../model/facts.ts";
-import { patience, type CalmPeriod } from "../model/recent-past.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { exchangesOf, patience, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn } from "./refusals.ts";
-import type { ObservedCluster } from "../model/rule.ts";
-import {
-  durationText,
-  exchangesOf,
-  lacking,
-  stallDetector,
-  type StallExplanation,
-} from "./stall.ts";
+import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
 
 /** A leader may repeat a snapshot a few times, until it hears the reply. */
 const leastRepeats = 5;

@@ -1,9 +1,10 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
-import type { ObservedDetector, ObservedFinding, ObservedCluster } from "../model/rule.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Start } from "../model/services.ts";
-import { complains } from "./stall.ts";
+import { complains } from "../model/test-end.ts";
 
 /** What became of a command. The tester may submit it several times, and then it has several indexes. */
 interface StartedCommand {

@@ -1,7 +1,8 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
+import { placedAppendIn } from "../model/calls.ts";
+import { countedText, type ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { countedText, placedAppendIn, type ObservedDetector } from "../model/rule.ts";
-import { complains } from "./stall.ts";
+import { complains } from "../model/test-end.ts";
 
 /** The calls of one method that one node has made. */
 interface Traffic {

@@ -1,7 +1,7 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import { grantedBy, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
-import { grantedBy, placedAppendIn, type PlacedAppend } from "../model/rule.ts";
 
 /** A success that promises that the node's log reaches `end`. */
 export interface Acknowledgement {

@@ -1,15 +1,12 @@
 import type { Term } from "../../../raft/index.ts";
 import type { Clue } from "../../finding.ts";
-import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
+import { callIn, placedAppendIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
-import {
-  callIn,
-  placedAppendIn,
-  type ObservedDetector,
-  type ObservedCluster,
-} from "../model/rule.ts";
+import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 
 // These rules hold a node to what it has said in its messages. They need no saved state.
 

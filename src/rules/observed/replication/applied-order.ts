@@ -1,11 +1,8 @@
 import type { LogIndex } from "../../../raft/index.ts";
+import { callIn } from "../model/calls.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import {
-  callIn,
-  type ObservedDetector,
-  type ObservedFinding,
-  type ObservedCluster,
-} from "../model/rule.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** What a node has done since it started. */
 interface SinceStart {

@@ -1,15 +1,9 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import { acceptedIn, callIn, placedAppendIn } from "../model/calls.ts";
+import { countedText, type ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { remembered } from "../model/remembered.ts";
-import {
-  acceptedIn,
-  callIn,
-  countedText,
-  lastIndexOf,
-  placedAppendIn,
-  savedTermAt,
-  type ObservedDetector,
-} from "../model/rule.ts";
 
 export const observedQuorumHoldsCommitted: ObservedDetector = {
   id: "quorum-holds-committed",

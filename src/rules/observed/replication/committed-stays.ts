@@ -1,8 +1,9 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import { callIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
-import { callIn, type ObservedDetector } from "../model/rule.ts";
 
 /** A request in which a leader says that entries are committed. */
 interface Commit {

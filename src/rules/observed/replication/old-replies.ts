@@ -1,15 +1,9 @@
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
+import { callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
-import { faultsIn } from "../program/program.ts";
-import {
-  callIn,
-  countedText,
-  placedAppendIn,
-  type ObservedDetector,
-  type ObservedFinding,
-  type PlacedAppend,
-  type ObservedCluster,
-} from "../model/rule.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { faultsIn } from "../model/test-end.ts";
 
 /** A success that has reached a leader, for a request of an earlier term in which it led, too. */
 interface OldSuccess {

@@ -1,6 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
+import { placedAppendIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { placedAppendIn, type ObservedDetector } from "../model/rule.ts";
 
 /**
  * A follower accepts entries, although it has never got or sent the entry before them. It is a hint, because a

@@ -6,7 +6,7 @@ import {
   type NodeNumber,
   type Request,
 } from "../../../../src/rules/observed/index.ts";
-import type { LogOf } from "../../../../src/rules/observed/model/rule.ts";
+import type { LogOf } from "../../../../src/rules/observed/model/observed-cluster.ts";
 import { complaintsIn } from "../../../../src/sources/go-tests/output/tester-output.ts";
 
 const noLeader = "config.go:127: expected one leader, got none";

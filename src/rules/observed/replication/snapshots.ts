@@ -1,15 +1,11 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
+import { callIn, type CallOf } from "../model/calls.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
-import { patience } from "../model/recent-past.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { exchangesOf, patience } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
-import {
-  callIn,
-  type CallOf,
-  type ObservedDetector,
-  type ObservedFinding,
-  type ObservedCluster,
-} from "../model/rule.ts";
-import { complains, exchangesOf } from "./stall.ts";
+import { complains } from "../model/test-end.ts";
 
 /**
  * A save without the snapshot erases it. That is reported if the test fails after the node has missed the

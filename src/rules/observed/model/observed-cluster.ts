@@ -1,99 +1,10 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
-import type { RuleFoundIn } from "../../book.ts";
-import type { Certainty, Clue } from "../../finding.ts";
-import type { Call, ClusterFact, NodeNumber, PlacedLog, Request, PersistedState } from "./facts.ts";
+import { callIn } from "./calls.ts";
+import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { LogAudit } from "./log-audit.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
-
-/** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
-export interface ObservedDetector {
-  /** The rule of the book that it detects. */
-  readonly id: RuleFoundIn<"observed">;
-  /**
-   * Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. `at` is
-   * the trace event that shows the fact.
-   */
-  watch(
-    cluster: ObservedCluster,
-  ): (fact: ClusterFact, found: ReportFinding, at: TraceEvent) => void;
-}
-
-export type ReportFinding = (finding: ObservedFinding) => void;
-
-export interface ObservedFinding {
-  /** What the finding is about, such as a node and a term. A rule reports each of these only once. */
-  readonly about: string;
-  readonly text: string;
-  /** The call that broke the rule; null if no call did. */
-  readonly call: Call | null;
-  /** The event that shows the finding, if it came before the fact that revealed it. */
-  readonly at?: TraceEvent | undefined;
-  readonly because?: readonly (TraceEvent | undefined)[];
-  /** `proved` by default. */
-  readonly certainty?: Certainty;
-  /** The node that made the mistake. */
-  readonly node?: NodeNumber;
-  readonly clues?: readonly Clue[];
-}
-
-/** A call with a request of this kind. */
-export type CallOf<K extends Request["kind"]> = Call & {
-  readonly request: Extract<Request, { readonly kind: K }>;
-};
-
-/** The call in the fact; undefined if the fact or the request is of another kind. */
-export function callIn<K extends Request["kind"]>(
-  fact: ClusterFact,
-  happened: "called" | "arrived" | "answered" | "returned",
-  kind: K,
-): CallOf<K> | undefined {
-  if (fact.kind !== happened || !("call" in fact)) return undefined;
-  return isOf(fact.call, kind) ? fact.call : undefined;
-}
-
-function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K> {
-  return call.request.kind === kind;
-}
-
-/** A call of AppendEntries whose place in the log is known. */
-export type PlacedAppend = CallOf<"AppendEntries"> & {
-  readonly request: { readonly prevLogIndex: LogIndex };
-};
-
-/** Like `callIn` for AppendEntries, but also undefined if the request's place in the log is not known. */
-export function placedAppendIn(
-  fact: ClusterFact,
-  happened: "called" | "arrived" | "answered" | "returned",
-): PlacedAppend | undefined {
-  const call = callIn(fact, happened, "AppendEntries");
-  return call !== undefined && isPlaced(call) ? call : undefined;
-}
-
-/** The requests of this kind to which the reply of the call says yes, or may say yes. */
-export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): readonly CallOf<K>[] {
-  const calls = call.reply?.mayGrant ?? (call.reply?.isGranted === true ? [call] : []);
-  return calls.filter((each) => isOf(each, kind));
-}
-
-/** The requests whose entries the node may have accepted, if the fact is its reply. */
-export function acceptedIn(fact: ClusterFact): readonly PlacedAppend[] {
-  return fact.kind === "answered" ? grantedBy(fact.call, "AppendEntries").filter(isPlaced) : [];
-}
-
-function isPlaced(call: CallOf<"AppendEntries">): call is PlacedAppend {
-  return call.request.prevLogIndex !== undefined;
-}
-
-/** The log of a node, as far as it is known. */
-export type LogOf = (node: NodeNumber) => KnownLog | undefined;
-
-interface KnownLog {
-  readonly lastIndex: LogIndex;
-  entryAt(index: LogIndex): Entry | undefined;
-}
 
 /** What the rules need to know about the cluster. */
 export class ObservedCluster {
@@ -212,19 +123,10 @@ export class ObservedCluster {
   }
 }
 
-export function lastIndexOf({ start, entries }: PlacedLog): LogIndex {
-  return start + entries.length;
-}
+/** The log of a node, as far as it is known. */
+export type LogOf = (node: NodeNumber) => KnownLog | undefined;
 
-export function lastTermOf({ startTerm, entries }: PlacedLog): Term {
-  return entries.at(-1)?.term ?? startTerm;
-}
-
-/** The term of an entry; undefined if the log does not hold it. */
-export function savedTermAt({ start, entries }: PlacedLog, index: LogIndex): Term | undefined {
-  return entries[index - start - 1]?.term;
-}
-
-export function countedText(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
+interface KnownLog {
+  readonly lastIndex: LogIndex;
+  entryAt(index: LogIndex): Entry | undefined;
 }

@@ -1,0 +1,50 @@
+import type { LogIndex } from "../../../raft/index.ts";
+import type { Call, ClusterFact, Request } from "./facts.ts";
+
+/** A call with a request of this kind. */
+export type CallOf<K extends Request["kind"]> = Call & {
+  readonly request: Extract<Request, { readonly kind: K }>;
+};
+
+/** The call in the fact; undefined if the fact or the request is of another kind. */
+export function callIn<K extends Request["kind"]>(
+  fact: ClusterFact,
+  happened: "called" | "arrived" | "answered" | "returned",
+  kind: K,
+): CallOf<K> | undefined {
+  if (fact.kind !== happened || !("call" in fact)) return undefined;
+  return isOf(fact.call, kind) ? fact.call : undefined;
+}
+
+function isOf<K extends Request["kind"]>(call: Call, kind: K): call is CallOf<K> {
+  return call.request.kind === kind;
+}
+
+/** A call of AppendEntries whose place in the log is known. */
+export type PlacedAppend = CallOf<"AppendEntries"> & {
+  readonly request: { readonly prevLogIndex: LogIndex };
+};
+
+/** Like `callIn` for AppendEntries, but also undefined if the request's place in the log is not known. */
+export function placedAppendIn(
+  fact: ClusterFact,
+  happened: "called" | "arrived" | "answered" | "returned",
+): PlacedAppend | undefined {
+  const call = callIn(fact, happened, "AppendEntries");
+  return call !== undefined && isPlaced(call) ? call : undefined;
+}
+
+/** The requests of this kind to which the reply of the call says yes, or may say yes. */
+export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): readonly CallOf<K>[] {
+  const calls = call.reply?.mayGrant ?? (call.reply?.isGranted === true ? [call] : []);
+  return calls.filter((each) => isOf(each, kind));
+}
+
+/** The requests whose entries the node may have accepted, if the fact is its reply. */
+export function acceptedIn(fact: ClusterFact): readonly PlacedAppend[] {
+  return fact.kind === "answered" ? grantedBy(fact.call, "AppendEntries").filter(isPlaced) : [];
+}
+
+function isPlaced(call: CallOf<"AppendEntries">): call is PlacedAppend {
+  return call.request.prevLogIndex !== undefined;
+}

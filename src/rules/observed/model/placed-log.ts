@@ -1,0 +1,15 @@
+import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { PlacedLog } from "./facts.ts";
+
+export function lastIndexOf({ start, entries }: PlacedLog): LogIndex {
+  return start + entries.length;
+}
+
+export function lastTermOf({ startTerm, entries }: PlacedLog): Term {
+  return entries.at(-1)?.term ?? startTerm;
+}
+
+/** The term of an entry; undefined if the log does not hold it. */
+export function savedTermAt({ start, entries }: PlacedLog, index: LogIndex): Term | undefined {
+  return entries[index - start - 1]?.term;
+}

@@ -1,0 +1,17 @@
+import type { ClusterFact, TesterComplaint } from "./facts.ts";
+import type { ProgramFault } from "./program-faults.ts";
+
+export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, kind: Kind) {
+  const faults = fact.kind === "testEnded" ? (fact.faults ?? []) : [];
+  return faults.filter(
+    (fault): fault is Extract<ProgramFault, { kind: Kind }> => fault.kind === kind,
+  );
+}
+
+/** Whether the fact ends a test with one of these complaints. */
+export function complains(
+  fact: ClusterFact,
+  ...kinds: readonly TesterComplaint["kind"][]
+): boolean {
+  return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
+}

@@ -1,0 +1,156 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { ObservedDetector } from "../model/detector.ts";
+import type { Blockage, LockLeak, ProgramLine, Wait } from "../model/program-faults.ts";
+import { faultsIn } from "../model/test-end.ts";
+import {
+  blameOnLines,
+  faultyNodeText,
+  fileLineText,
+  functionText,
+  type BlamedLine,
+} from "./blamed-lines.ts";
+import { LastActions } from "./last-actions.ts";
+
+export const noDeadlock: ObservedDetector = {
+  id: "no-deadlock",
+  watch() {
+    const past = new LastActions();
+    return (fact, found) => {
+      past.take(fact);
+      for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
+        if (!isCertain && fact.kind === "testEnded" && !fact.hasFailed) continue;
+        const { text, lines } = explained(blockage, past.lastAnswerOf(node));
+        found({
+          about: "hang",
+          text: `${faultyNodeText(node)} ${isCertain ? "hangs" : "does not answer for seconds"}: ${text}`,
+          certainty: isCertain ? "proved" : "likely",
+          because: past.eventsOf(node),
+          ...blameOnLines(node, lines),
+        });
+      }
+      for (const { node, at } of faultsIn(fact, "endlessLoop")) {
+        found({
+          about: "loop",
+          text: `${faultyNodeText(node)} never waits: ${functionText(at)} runs on and on without a sleep, a lock or a channel, so virtual time stands still`,
+          // In real time, the loop may end when the clock or another goroutine has moved on.
+          certainty: "likely",
+          because: past.eventsOf(node),
+          ...blameOnLines(node, [at]),
+        });
+      }
+    };
+  },
+};
+
+interface Explained {
+  readonly text: string;
+  /** The line that must change comes first. */
+  readonly lines: readonly BlamedLine[];
+}
+
+function explained(blockage: Blockage, lastAnswer: string | undefined): Explained {
+  switch (blockage.kind) {
+    case "held": {
+      const { holder, isGuess, taken, wait, waiter, service } = blockage;
+      const isOwn = taken.name === holder.name;
+      const held = isOwn
+        ? "with the lock held"
+        : `with the lock that ${functionText(taken)} has taken`;
+      const text = `${functionText(holder)} ${waitText(wait)}${isGuess ? ", probably" : ""} ${held}, while ${functionText(waiter)} waits for it`;
+      const lines = [holder, waiter, ...(isOwn ? [] : [taken])];
+      if (service === undefined) return { text, lines };
+      const { reader, caller } = service;
+      const why =
+        caller === undefined
+          ? "has made this call"
+          : `waits for the lock that ${functionText(caller)} holds during this call`;
+      return {
+        text: `${text}; the service cannot read applyCh, because ${functionText(reader)} ${why}`,
+        lines: [...lines, ...(caller === undefined ? [] : [caller]), reader],
+      };
+    }
+    case "twice": {
+      const { taken, call, waiter } = blockage;
+      if (call === undefined) {
+        return {
+          text: `${functionText(waiter)} takes the lock, which it has held since ${fileLineText(taken)}`,
+          lines: [waiter, taken],
+        };
+      }
+      const text = `${functionText(call)} holds the lock, and its call leads to ${functionText(waiter)}, which takes the lock again`;
+      return { text, lines: [call, waiter] };
+    }
+    case "abandoned":
+      return abandoned(blockage.waiter, blockage.leaks, lastAnswer);
+    case "unread": {
+      const { sender, call } = blockage;
+      const text = `${functionText(sender)} sends on applyCh, but the service reads applyCh only after ${functionText(call)} has returned, which waits for this send`;
+      return { text, lines: [sender, call] };
+    }
+    case "stopped": {
+      const { holder, wait } = blockage;
+      const text = `${functionText(holder)} ${waitText(wait)}, but nobody receives, so the service no longer reads applyCh`;
+      return { text, lines: [holder] };
+    }
+    case "alone": {
+      const { holder, wait } = blockage;
+      return {
+        text: `${functionText(holder)} ${waitText(wait)}, so the tester's call does not return`,
+        lines: [holder],
+      };
+    }
+    default:
+      return unreachable(blockage);
+  }
+}
+
+const mostLeaks = 3;
+
+function abandoned(
+  waiter: ProgramLine,
+  leaks: readonly LockLeak[],
+  lastAnswer: string | undefined,
+): Explained {
+  if (leaks.length === 0) {
+    const last =
+      lastAnswer === undefined ? "" : `; the last handler that returned was ${lastAnswer}`;
+    return {
+      text: `${functionText(waiter)} waits for the lock, and Raft Lab cannot tell which function has taken it${last}`,
+      lines: [waiter],
+    };
+  }
+  // A handler that keeps the lock is the last one that its node finishes.
+  const isLast = ({ taken }: LockLeak) => Number(taken.name === lastAnswer);
+  const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, mostLeaks);
+  const ways = likeliest.map(({ taken, left, by }) => {
+    const leaves = by === "return" ? "returns" : "continues its loop";
+    return `${functionText(taken)} takes the lock and ${leaves} at ${fileLineText(left)} without Unlock`;
+  });
+  const text = `${ways.join(", or ")}, so ${functionText(waiter)} waits for a lock that nobody will release`;
+  return { text, lines: [...likeliest.map(({ left }) => ({ ...left, isGuess: true })), waiter] };
+}
+
+function waitText(wait: Wait): string {
+  switch (wait.kind) {
+    case "send":
+      return `sends on ${wait.name}`;
+    case "receive":
+      return `waits to receive from ${wait.name}`;
+    case "lock":
+      return `waits for the second lock ${wait.name}`;
+    case "select":
+      return "waits in a select";
+    case "reply":
+      return "waits for the reply to a call";
+    case "goroutines":
+      return "waits for a WaitGroup";
+    case "sleep":
+      return "sleeps";
+    case "work":
+      return "keeps running";
+    case "panic":
+      return "has panicked";
+    default:
+      return unreachable(wait);
+  }
+}

@@ -1,0 +1,75 @@
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
+import type { Panic, ProgramLine, RestartFlaw } from "../model/program-faults.ts";
+import { faultsIn } from "../model/test-end.ts";
+import { blameOnLines, faultyNodeText, functionText } from "./blamed-lines.ts";
+import { LastActions } from "./last-actions.ts";
+
+export const snapshotEntriesAreNotRead: ObservedDetector = {
+  id: "snapshot-entries-are-not-read",
+  watch() {
+    const past = new LastActions();
+    return (fact, found) => {
+      past.take(fact);
+      for (const panic of faultsIn(fact, "panic")) {
+        const { node, message, missed = -1, snapshot, isBeforeLog } = panic;
+        if (!isBeforeLog) continue;
+        // An index below 0 is no entry: the code may have subtracted the snapshot's index twice.
+        const entry = missed < 0 ? "before the beginning of its log" : `entry ${missed}`;
+        const replaced = snapshot === 0 ? "the first entries" : `the entries up to ${snapshot}`;
+        const text = `${faultyNodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}; it panics with "${message}"`;
+        found(panicFound(panic, text, past));
+      }
+    };
+  },
+};
+
+export const noPanic: ObservedDetector = {
+  id: "no-panic",
+  watch() {
+    const past = new LastActions();
+    return (fact, found) => {
+      past.take(fact);
+      for (const panic of faultsIn(fact, "panic")) {
+        const { node, message, isBeforeLog } = panic;
+        if (isBeforeLog) continue;
+        const snapshot =
+          panic.snapshot === 0 ? "" : `; its snapshot ends with entry ${panic.snapshot}`;
+        const text = `${faultyNodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}`;
+        found(panicFound(panic, text, past));
+      }
+      for (const { at, message } of faultsIn(fact, "exit")) {
+        const text = `${functionText(at)} ends the program with log.Fatal: "${message}"`;
+        found({ about: functionText(at), text, ...blameOnLines(undefined, [at]) });
+      }
+    };
+  },
+};
+
+/** Adds to the facts of a panic its cause if the source shows one, and otherwise the node's last events. */
+function panicFound(panic: Panic, facts: string, past: LastActions): ObservedFinding {
+  const { node, snapshot, restartFlaw } = panic;
+  const flaw = snapshot > 0 && past.hasJustRestarted(node) ? restartFlaw : undefined;
+  return {
+    about: functionText(panic.at),
+    text: facts + (flaw === undefined ? past.textOf(node) : flawText(flaw)),
+    because: past.eventsOf(node),
+    ...blameOnLines(node, [...(flaw === undefined ? [] : [flaw.at]), ...linesOf(panic)]),
+  };
+}
+
+function flawText({ kind, fields, at }: RestartFlaw): string {
+  const names = fields.join(" and ");
+  const mistake =
+    kind === "unsaved"
+      ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
+      : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
+  return `. The node has just restarted, and ${functionText(at)} ${mistake}`;
+}
+
+function placeOf({ at, callers }: Panic): string {
+  return [at, ...callers].map((line) => functionText(line)).join(", called by ");
+}
+
+function linesOf({ at, callers }: Panic): readonly ProgramLine[] {
+  return [at, ...callers].toReversed();
+}

@@ -1,0 +1,79 @@
+import { majorityOf, type LogIndex } from "../../../raft/index.ts";
+import { callIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { remembered } from "../model/remembered.ts";
+import { observedNodesText } from "./stall.ts";
+
+/** If the tester complains that the nodes did not agree on a command, says how far the command got. */
+export const commandIsAgreedOn: ObservedDetector = {
+  id: "command-is-agreed-on",
+  watch(cluster) {
+    const applied = remembered<string, Set<NodeNumber>>();
+    let last: Call | undefined;
+    return (fact, found) => {
+      last = callIn(fact, "called", "AppendEntries") ?? last;
+      if (fact.kind === "applied") {
+        const nodes = applied.get(fact.command) ?? new Set<NodeNumber>();
+        applied.set(fact.command, nodes.add(fact.node));
+      }
+      if (fact.kind !== "testEnded") return;
+      const command = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
+      // Requests without a term show neither who leads nor what the logs hold.
+      if (command === null || (last !== undefined && cluster.lacksTerm(last))) return;
+      const appliers = [...(applied.get(command) ?? [])].toSorted((one, other) => one - other);
+      const text = whereItStopped(command, cluster, appliers, last);
+      // The mistake may be anywhere, so we point at no code.
+      const blame = last && { node: last.from, clues: [] };
+      found({ about: command, text, call: last ?? null, certainty: "likely", ...blame });
+    };
+  },
+};
+
+function whereItStopped(
+  command: string,
+  cluster: ObservedCluster,
+  applied: readonly NodeNumber[],
+  last: Call | undefined,
+): string {
+  const { index, holders = [] } = widestPlaceOf(command, cluster) ?? {};
+  const leader =
+    last === undefined
+      ? "no node has led"
+      : `the last leader was node ${last.from}, in term ${last.request.term}`;
+  if (index === undefined) return `no log holds the command ${command}; ${leader}`;
+  const place = `the command ${command} is entry ${index} on ${observedNodesText(holders)}`;
+  const needed = majorityOf(cluster.members);
+  if (applied.length === cluster.members)
+    return `${place}, and all nodes applied it, but perhaps too late, or at another index than Start returned; ${leader}`;
+  if (applied.length > 0) {
+    const all = Array.from({ length: cluster.members }, (_, node) => node);
+    const others = observedNodesText(all.filter((node) => !applied.includes(node)));
+    return `${place}, and ${observedNodesText(applied)} applied it, but ${others} did not; ${leader}`;
+  }
+  if (holders.length >= needed)
+    return `${place}, which are a majority, but no node applied it; ${leader}`;
+  return `${place} only, but ${needed} of ${cluster.members} nodes must hold it; ${leader}`;
+}
+
+/**
+ * The index at which most nodes hold the command; the highest, if several are equal. The tester submits a
+ * command again and again, so it may be in a log at many indexes.
+ */
+function widestPlaceOf(command: string, cluster: ObservedCluster) {
+  const places = new Map<LogIndex, NodeNumber[]>();
+  for (let node = 0; node < cluster.members; node++) {
+    const log = cluster.logOf(node);
+    for (let index = log?.lastIndex ?? 0; index > 0; index--) {
+      const entry = log?.entryAt(index);
+      if (entry === undefined) break;
+      if (entry.kind !== "command" || entry.command !== command) continue;
+      places.set(index, [...(places.get(index) ?? []), node]);
+    }
+  }
+  return [...places]
+    .map(([index, holders]) => ({ index, holders }))
+    .toSorted((one, other) => other.holders.length - one.holders.length || other.index - one.index)
+    .at(0);
+}

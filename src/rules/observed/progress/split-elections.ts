@@ -1,0 +1,45 @@
+import type { Term } from "../../../raft/index.ts";
+import { callIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import { complains } from "../model/test-end.ts";
+
+/** So many elections in a row are not split by chance. */
+const leastSplit = 4;
+
+/**
+ * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
+ * since then had several candidates. The election timeouts of the nodes are then too similar.
+ */
+export const electionsAreApart: ObservedDetector = {
+  id: "elections-are-apart",
+  watch(cluster) {
+    /** The candidates of each term since a node last led. A node that is cut off is none. */
+    const candidates = new Map<Term, Set<NodeNumber>>();
+    let last: Call | undefined;
+    return (fact, found) => {
+      const asked = callIn(fact, "arrived", "RequestVote");
+      if (asked !== undefined) {
+        const { from, request } = asked;
+        candidates.set(request.term, (candidates.get(request.term) ?? new Set()).add(from));
+        last = asked;
+      }
+      const led = callIn(fact, "called", "AppendEntries");
+      if (led !== undefined) {
+        const won = cluster.lacksTerm(led) ? cluster.termOf(led.from) : led.request.term;
+        for (const term of candidates.keys()) {
+          if (term <= won) candidates.delete(term);
+        }
+      }
+      if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
+      const split = [...candidates.values()].filter(({ size }) => size > 1).length;
+      if (split < leastSplit || split <= candidates.size / 2) return;
+      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
+      const clues = [
+        { kind: "caller", method: last.method, mentions: ["rand", "timeout"] },
+      ] as const;
+      const at = last.requestEvent;
+      found({ about: "", text, call: last, at, certainty: "likely", node: last.from, clues });
+    };
+  },
+};

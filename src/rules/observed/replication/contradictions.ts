@@ -1,0 +1,25 @@
+import type { ObservedDetector } from "../model/detector.ts";
+import type { LogMistake } from "../model/log-mistakes.ts";
+
+export const logIsWhatWasAccepted = audited("log-is-what-was-accepted");
+export const logSurvivesRestart = audited("log-survives-restart");
+export const previousEntryIsChecked = audited("previous-entry-is-checked");
+export const requestDescribesOwnLog = audited("request-describes-own-log");
+
+/**
+ * A program may give the fields of its messages a meaning of its own, and then seems to contradict its
+ * rebuilt log. So a contradiction is only a hint, and only for a test that has failed.
+ */
+function audited(id: LogMistake["rule"]): ObservedDetector {
+  return {
+    id,
+    watch: (cluster) => (fact, found) => {
+      if (fact.kind !== "testEnded" || !fact.hasFailed) return;
+      const { mistake } = cluster.audit;
+      if (mistake?.rule !== id) return;
+      const { node, text, call, clues, at } = mistake;
+      const because = [call?.requestEvent];
+      found({ about: "", text, call, node, clues, at, because, certainty: "likely" });
+    },
+  };
+}

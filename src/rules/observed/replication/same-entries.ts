@@ -1,0 +1,66 @@
+import type { Entry } from "../../../raft/index.ts";
+import { placedAppendIn } from "../model/calls.ts";
+import type { ObservedDetector } from "../model/detector.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import { isSameCommand } from "../model/log-mistakes.ts";
+import { remembered } from "../model/remembered.ts";
+
+export const observedLogMatching: ObservedDetector = {
+  id: "log-matching",
+  watch() {
+    /** A whole call, with its reply and its other entries, would take many times the memory. */
+    const known = remembered<
+      string,
+      { readonly entry: Entry } & Pick<Call, "from" | "requestEvent">
+    >();
+    /** The last entry sent at each index. Most entries are sent again, and need no second check. */
+    const newest: Entry[] = [];
+    return (fact, found) => {
+      const call = placedAppendIn(fact, "called");
+      if (call === undefined) return;
+      let index = call.request.prevLogIndex;
+      for (const entry of call.request.entries) {
+        index++;
+        if (newest[index] === entry) continue;
+        newest[index] = entry;
+        const about = `${index} ${entry.term}`;
+        const before = known.get(about);
+        if (before === undefined) {
+          known.set(about, {
+            entry,
+            from: call.from,
+            ...(call.requestEvent && { requestEvent: call.requestEvent }),
+          });
+        } else if (!isSameCommand(before.entry, entry)) {
+          const text = `entry ${index} of term ${entry.term} is ${commandOf(before.entry)} on node ${before.from}, but ${commandOf(entry)} on node ${call.from}`;
+          const clues = [
+            { kind: "caller", method: call.method, mentions: ["PrevLogIndex", "Entries"] },
+            { kind: "handler", method: call.method, mentions: ["append(", "Entries"] },
+          ] as const;
+          found({ about, text, call, because: [before.requestEvent], node: call.from, clues });
+        }
+      }
+    };
+  },
+};
+
+export const observedStateMachineSafety: ObservedDetector = {
+  id: "state-machine-safety",
+  watch() {
+    const applied = remembered<number, { readonly command: string; readonly node: NodeNumber }>();
+    return (fact, found) => {
+      if (fact.kind !== "applied") return;
+      const { index, node, command } = fact;
+      const before = applied.get(index);
+      if (before === undefined) applied.set(index, { command, node });
+      else if (before.command !== command) {
+        const text = `node ${node} applies ${command} as entry ${index}, but node ${before.node} has applied ${before.command} there`;
+        found({ about: `${index}`, text, call: null, node });
+      }
+    };
+  },
+};
+
+function commandOf(entry: Entry): string {
+  return entry.kind === "command" ? entry.command : "empty";
+}

@@ -1,7 +1,7 @@
 import { isPassedOver } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
 import type { Upload } from "../marked.ts";
-import { uploadedFiles, type PassedOver } from "../node/folder-files.ts";
+import { uploadedFiles, type PassedOver } from "./node/folder-files.ts";
 import { Budget, limits, nameOf, TooManyFiles, Unreadable, type HeldFile } from "./held-file.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
 

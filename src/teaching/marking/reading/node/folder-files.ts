@@ -1,10 +1,10 @@
 import { constants } from "node:fs";
 import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { errorName } from "../../../cluster/index.ts";
-import { isPassedOver } from "../../../sources/text/index.ts";
-import type { Upload } from "../marked.ts";
-import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "../reading/held-file.ts";
+import { errorName } from "../../../../cluster/index.ts";
+import { isPassedOver } from "../../../../sources/text/index.ts";
+import type { Upload } from "../../marked.ts";
+import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "../held-file.ts";
 
 /** The files of a submission on disk, and what was left out. */
 export interface FilesOnDisk {

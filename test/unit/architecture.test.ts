@@ -97,7 +97,12 @@ test("a folder imports only folders below it, through their index", () => {
 function circleIn(
   all: readonly Pick<SourceFile, "path" | "text">[],
 ): readonly string[] | undefined {
-  const targets = new Map(all.map((file) => [file.path, importedBy(file)]));
+  return firstCircle(new Map(all.map((file) => [file.path, importedBy(file)])));
+}
+
+function firstCircle(
+  targets: ReadonlyMap<string, readonly string[]>,
+): readonly string[] | undefined {
   const done = new Set<string>();
   const follow = (path: string, way: readonly string[]): readonly string[] | undefined => {
     if (way.includes(path)) return [...way.slice(way.indexOf(path)), path];
@@ -109,8 +114,8 @@ function circleIn(
     done.add(path);
     return undefined;
   };
-  return all.reduce<readonly string[] | undefined>(
-    (found, { path }) => found ?? follow(path, []),
+  return [...targets.keys()].reduce<readonly string[] | undefined>(
+    (found, path) => found ?? follow(path, []),
     undefined,
   );
 }
@@ -132,6 +137,40 @@ test("a planted circle is found, through whichever kind of import it closes", ()
     const circle = circleIn(planted) ?? [];
     assert(circle.includes(lab) && circle.includes("hosts/vscode/window/panel.ts"), line);
   }
+});
+
+/** The first circle among folders that lie side by side. A folder includes all below it, such as its `view`. */
+function circleOfFolders(all: readonly SourceFile[]): readonly string[] | undefined {
+  const targets = new Map<string, string[]>();
+  for (const file of all) {
+    for (const target of importedBy(file)) {
+      const [own, others] = [foldersOf(file.path), foldersOf(target)];
+      const depth = own.findIndex((folder, at) => folder !== others[at]);
+      const [from, to] = [own[depth], others[depth]];
+      if (from === undefined || to === undefined) continue;
+      targets.set(from, [...(targets.get(from) ?? []), to]);
+    }
+  }
+  return firstCircle(targets);
+}
+
+/** `a/b/c.ts` lies in `a` and in `a/b`. */
+function foldersOf(path: string): readonly string[] {
+  return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+}
+
+test("the sub-folders of a folder import each other in no circle", () => {
+  assert.equal(circleOfFolders(files)?.join(" → "), undefined);
+});
+
+test("a planted circle of three folders is found, although their files make none", () => {
+  const planted = [
+    { path: "rules/a/view/one.ts", text: 'import type { Two } from "../../b/two.ts";' },
+    { path: "rules/b/three.ts", text: 'import { four } from "../c/four.ts";' },
+    { path: "rules/c/five.ts", text: 'import { six } from "../a/six.ts";' },
+  ].map((file) => ({ ...file, folder: "rules" }));
+  assert.equal(circleIn(planted), undefined);
+  assert.deepEqual(circleOfFolders(planted), ["rules/a", "rules/b", "rules/c", "rules/a"]);
 });
 
 test("a feature of the VS Code host imports only window and ui, and window only ui", () => {

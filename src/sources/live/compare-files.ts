@@ -22,7 +22,7 @@ import { lastHeld } from "./raftos/raftos-state-file.ts";
 import { readSnapshot } from "./wal/snapshot-file.ts";
 import { joined } from "./wal/wal-and-snapshot.ts";
 import { readWal } from "./wal/read-wal.ts";
-import type { LogFileBeginning } from "./wal/wal-record.ts";
+import type { LogFileBeginning } from "./wal-follower.ts";
 import type { WalOwner } from "./wal/wal.ts";
 
 /** A file of a node that does not hold what it should. */

@@ -4,7 +4,7 @@ import { entryAt, type Log, type LogIndex } from "../../../raft/index.ts";
 import { tellOfReading, readAt } from "../../../platform/node/index.ts";
 import { linesFrom } from "./log-file-lines.ts";
 import { Pace } from "../../../platform/index.ts";
-import type { LogFileBeginning } from "../wal/wal-record.ts";
+import type { LogFileBeginning } from "../wal-follower.ts";
 
 /** The beginning of a `.log` that holds no entry up to `index`. */
 export function nothingBefore(index: LogIndex): LogFileBeginning {

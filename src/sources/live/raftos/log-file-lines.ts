@@ -2,7 +2,7 @@ import type { FileHandle } from "node:fs/promises";
 import { entryAt, firstDifference, type Entry, type Log } from "../../../raft/index.ts";
 import { tellOfReading, readAt } from "../../../platform/node/index.ts";
 import { logLine } from "./raftos-format.ts";
-import type { LogFileBeginning } from "../wal/wal-record.ts";
+import type { LogFileBeginning } from "../wal-follower.ts";
 
 /** A piece is so small that we can make or compare it without holding up the extension host. */
 const linesInPiece = 500;

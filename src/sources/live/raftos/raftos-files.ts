@@ -17,7 +17,7 @@ import { storageText, type Storage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
 import { RaftosStateFile, type Applied } from "./raftos-state-file.ts";
 import { openStorage } from "./raftos-storage-file.ts";
-import type { FollowedWal, WalFollower } from "../wal/wal-file.ts";
+import type { FollowedWal, WalFollower } from "../wal-follower.ts";
 import { WholeFile } from "./whole-file.ts";
 
 export interface RaftosFilesOptions {

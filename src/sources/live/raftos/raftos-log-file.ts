@@ -33,7 +33,7 @@ import { FileGuard } from "../file-guard.ts";
 import { beginsWith, nothingBefore } from "./log-file-beginning.ts";
 import { LineEnds } from "./line-ends.ts";
 import { endsIfPrefix, endsOfLines, linesFrom } from "./log-file-lines.ts";
-import type { LogFileBeginning } from "../wal/wal-record.ts";
+import type { LogFileBeginning } from "../wal-follower.ts";
 
 /** Everything that the file should hold. */
 export interface LogFileContent {

@@ -9,7 +9,6 @@ import {
   truncateFrom,
   type Change,
   type Log,
-  type LogIndex,
   type Persistent,
   type SnapshotChange,
 } from "../../../raft/index.ts";
@@ -44,7 +43,7 @@ import {
   type Recovery,
   type WalOwner,
 } from "./wal.ts";
-import type { LogFileBeginning } from "./wal-record.ts";
+import type { FollowedWal, LogFileBeginning, WalFollower } from "../wal-follower.ts";
 
 /** The result of opening a wal. Only with `opened` can a node start. */
 export type OpenedWal =
@@ -62,33 +61,6 @@ export type OpenedWal =
   | { readonly kind: "missing" }
   | Exclude<Recovery, RecoveredWal>
   | UnusableSnapshot;
-
-/** Writes other files from the wal, and must keep up with it. */
-export interface WalFollower {
-  /** Called when these changes are durable. None of them is a snapshot. */
-  saved(changes: readonly Change[]): void;
-  /**
-   * Called before the wal loses entries. Resolves when the files that should keep these entries hold them
-   * durably, or when that has failed. Never rejects.
-   */
-  beforeCut(): Promise<void>;
-  /** Called when a snapshot has replaced the whole log. The new log begins after this entry. */
-  restarted(after: LogIndex): void;
-}
-
-/** The part of a wal that a `WalFollower` uses. */
-export interface FollowedWal {
-  /** The log, as far as it is durable. */
-  readonly log: Log;
-  /** The lines that the `.log` must hold for the entries that are gone from the wal. */
-  readonly logFile: LogFileBeginning;
-  /**
-   * Call this when the `.log` has lost those lines, and begins where the wal begins. Resolves when the
-   * wal has noted that. Do not wait for this in `beforeCut`: the wal waits for that method, so both would
-   * wait for ever.
-   */
-  logFileLost(): Promise<void>;
-}
 
 /** Thrown by a write that was torn because a user asked for it. */
 export class TornWrite extends Error {

@@ -7,6 +7,7 @@ import {
   type SessionMark,
   type Term,
 } from "../../../raft/index.ts";
+import type { LogFileBeginning } from "../wal-follower.ts";
 
 /**
  * One line of a wal.
@@ -75,17 +76,6 @@ export interface StartRecord extends Place {
   readonly index: LogIndex;
   readonly term: Term;
   readonly logFile: LogFileBeginning;
-}
-
-/**
- * Describes the lines of the `.log` whose entries are gone from the wal. We cannot write these lines again.
- */
-export interface LogFileBeginning {
-  /** The first line of the file holds the entry after this index. The node never had the earlier ones. */
-  readonly after: LogIndex;
-  /** The length of the lines up to the entry where the wal begins, and their CRC-32. */
-  readonly bytes: number;
-  readonly crc: number;
 }
 
 /** The version of the format, in the header of a wal that begins with the first entry. */

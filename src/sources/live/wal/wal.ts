@@ -26,12 +26,12 @@ import {
   walVersion,
   type DecodedLine,
   type EntryRecord,
-  type LogFileBeginning,
   type Place,
   type StartRecord,
   type VoteRecord,
   type WalRecord,
 } from "./wal-record.ts";
+import type { LogFileBeginning } from "../wal-follower.ts";
 
 // The text of a node's wal: a header, and then, in order, every change to the state that Figure 2 calls
 // persistent. To find out what a node has saved, we apply all these changes.

@@ -10,7 +10,7 @@ import {
 } from "../../../../src/sources/live/raftos/import-raftos.ts";
 import { RaftosFiles } from "../../../../src/sources/live/raftos/raftos-files.ts";
 import { decodeLogLine, decodeStorage } from "../../../../src/sources/live/raftos/raftos-decode.ts";
-import type { FollowedWal } from "../../../../src/sources/live/wal/wal-file.ts";
+import type { FollowedWal } from "../../../../src/sources/live/wal-follower.ts";
 import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { folderFor } from "./folders.ts";

@@ -18,7 +18,7 @@ import {
   RaftosFiles,
   type OpenedRaftosFiles,
 } from "../../../../src/sources/live/raftos/raftos-files.ts";
-import type { LogFileBeginning } from "../../../../src/sources/live/wal/wal-record.ts";
+import type { LogFileBeginning } from "../../../../src/sources/live/wal-follower.ts";
 import { wholeLogFile } from "../../../../src/sources/live/wal/wal.ts";
 import type { Notice } from "../../../../src/trace/index.ts";
 import { codePoint } from "../../../support/code-point.ts";

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import type { LessonPicture, Picture } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
-import { sectionMark } from "../../inspector/view/parts.ts";
+import { sectionMark } from "../../drawing/view/section-mark.ts";
 import { predictionBox } from "./prediction-box.ts";
 import type { Send, Surroundings } from "../../drawing/view/view.ts";
 

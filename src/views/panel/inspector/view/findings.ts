@@ -1,7 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { placeText } from "../../heads/diagnosis-words.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
-import { actionButtons, hint, sectionMark, toCode, type InspectorScene } from "./parts.ts";
+import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { actionButtons, hint, toCode, type InspectorScene } from "./parts.ts";
 
 /** The findings of the checks, with buttons that lead to the moments that prove them. */
 export function findingsPart(chosen: number | null, scene: InspectorScene): TemplateResult {

@@ -2,7 +2,8 @@ import { html, nothing, type TemplateResult } from "lit";
 import { roundedMillis } from "../../cluster/node-look.ts";
 import type { OutlookPicture } from "../../protocol/protocol.ts";
 import type { Outlook } from "../../../wording/index.ts";
-import { sectionMark, type InspectorScene } from "./parts.ts";
+import { sectionMark } from "../../drawing/view/section-mark.ts";
+import type { InspectorScene } from "./parts.ts";
 
 /**
  * What must happen before something changes. Empty while the host's answer is still about another

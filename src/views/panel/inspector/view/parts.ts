@@ -3,6 +3,7 @@ import type { PanelAction } from "../../protocol/panel-action.ts";
 import type { Picture, Target } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";
+import { sectionMark } from "../../drawing/view/section-mark.ts";
 
 /** What the parts of the inspector need to draw themselves. */
 export interface InspectorScene extends Surroundings {
@@ -22,11 +23,6 @@ export function termChip(term: number): TemplateResult {
 
 export function termClass(term: number): string {
   return term === 0 ? "of-no-term" : `of-term${((term - 1) % 6) + 1}`;
-}
-
-/** A section of the paper. */
-export function sectionMark(section: string): TemplateResult | typeof nothing {
-  return section === "" ? nothing : html`<span class="section">${section}</span>`;
 }
 
 /** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */

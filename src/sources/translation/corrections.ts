@@ -1,9 +1,9 @@
-import type { Node, ParseError } from "jsonc-parser";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import * as v from "valibot";
 import type { Request } from "../../rules/observed/index.ts";
+import { parseSettings, type Setting, type SettingMistake } from "../settings/index.ts";
 import type { Meaning, Names } from "./figure-names.ts";
-import { jsonMembersOf, jsonTreeOf, type TellMistake } from "./json-tree.ts";
 
 /** What a student says about a solution, where our guesses are wrong. */
 export interface Corrections {
@@ -69,73 +69,59 @@ export async function findCorrections(folder: string): Promise<Corrections> {
 
 /** Reads the text of the file, which is JSON with comments. */
 export function readCorrections(text: string): Corrections {
-  const mistakes: string[] = [];
-  const wrong: TellMistake = ({ offset }, sentence) => {
-    const line = text.slice(0, offset).split("\n").length;
-    mistakes.push(`${correctionsName}:${line}: ${sentence} The file is ignored.`);
-  };
-  const errors: ParseError[] = [];
-  const root = jsonTreeOf(text, errors);
-  if (root === undefined || errors.length > 0) {
-    const sentence = "This is not valid JSON: look for a missing comma, quote or brace.";
-    wrong(errors[0] ?? { offset: 0 }, sentence);
-    return { ...noCorrections, mistakes };
-  }
-  const members = jsonMembersOf(root, wrong, ["methods", "entry", "firstIndex", "$schema"]);
-  const corrections = correctionsIn(members.get("methods"), members, wrong);
-  return mistakes.length > 0 ? { ...noCorrections, mistakes } : corrections;
+  const { root, syntaxError, mistakes } = parseSettings(text);
+  if (syntaxError !== undefined) return ignoredFor([syntaxError]);
+  const top = root.object(["methods", "entry", "firstIndex", "$schema"]);
+  const corrections = correctionsIn(top("methods"), top);
+  return mistakes.length > 0 ? ignoredFor(mistakes) : corrections;
 }
 
-/**
- * Reads the corrections of the methods, and the keys `entry` and `firstIndex` among `members`. With
- * `hasReplies`, a name may also be that of a reply.
- */
+function ignoredFor(found: readonly SettingMistake[]): Corrections {
+  const mistakes = found.map(
+    ({ line, sentence }) => `${correctionsName}:${line}: ${sentence} The file is ignored.`,
+  );
+  return { ...noCorrections, mistakes };
+}
+
+/** Reads the corrections of the methods and of an entry. With `hasReplies`, a name may also be that of a reply. */
 export function correctionsIn(
-  named: Node | undefined,
-  members: ReadonlyMap<string, Node>,
-  wrong: TellMistake,
+  methods: Setting,
+  top: (key: "entry" | "firstIndex") => Setting,
   hasReplies = false,
 ): Corrections {
-  const methods = new Map<string, MethodCorrection>();
-  for (const [name, node] of jsonMembersOf(named, wrong)) {
-    methods.set(name, methodIn(node, wrong, hasReplies));
-  }
-  const entry = namesIn(members.get("entry"), correctable.entry, wrong);
-  const first = members.get("firstIndex");
-  const firstIndex = [0, 1].find((index) => index === first?.value);
-  if (first !== undefined && firstIndex === undefined) wrong(first, `"firstIndex" must be 0 or 1.`);
-  return { methods, entry, firstIndex, mistakes: [] };
-}
-
-function methodIn(node: Node, wrong: TellMistake, hasReplies: boolean): MethodCorrection {
-  const keys = ["is", "request", "reply", ...(hasReplies ? ["answer"] : [])];
-  const members = jsonMembersOf(node, wrong, keys);
-  const [kind, said] = [members.get("is"), members.get("answer")];
-  const is = correctable.is.find((each) => each === kind?.value);
-  const answered = hasReplies ? correctable.is.filter((each) => each !== "other") : [];
-  const answers = answered.find((each) => `${each}Reply` === kind?.value);
-  if (kind !== undefined && (is ?? answers) === undefined) {
-    const kinds = [...correctable.is, ...answered.map((each) => `${each}Reply`)];
-    wrong(kind, `"is" must be one of ${kinds.join(", ")}.`);
-  }
-  if (said !== undefined && said.type !== "boolean") wrong(said, `"answer" must be true or false.`);
   return {
-    is,
-    ...(answers !== undefined && { answers }),
-    ...(said !== undefined && { answer: said.value === true }),
-    request: namesIn(members.get("request"), correctable.request, wrong),
-    reply: namesIn(members.get("reply"), correctable.reply, wrong),
+    methods: new Map(
+      Array.from(methods.record(), ([name, each]) => [name, methodIn(each, hasReplies)]),
+    ),
+    entry: namesIn(top("entry"), correctable.entry),
+    firstIndex: top("firstIndex").read(v.picklist([0, 1]), "0 or 1"),
+    mistakes: [],
   };
 }
 
-function namesIn(node: Node | undefined, meanings: readonly Meaning[], wrong: TellMistake): Names {
+function methodIn(setting: Setting, hasReplies: boolean): MethodCorrection {
+  const method = setting.object(["is", "request", "reply", ...(hasReplies ? ["answer"] : [])]);
+  const answered = hasReplies ? correctable.is.filter((each) => each !== "other") : [];
+  const kinds = [...correctable.is, ...answered.map((each) => `${each}Reply`)];
+  const kind = method("is").read(v.picklist(kinds), `one of ${kinds.join(", ")}`);
+  const answers = answered.find((each) => `${each}Reply` === kind);
+  const answer = hasReplies ? method("answer").read(v.boolean(), "true or false") : undefined;
+  return {
+    is: correctable.is.find((each) => each === kind),
+    ...(answers !== undefined && { answers }),
+    ...(answer !== undefined && { answer }),
+    request: namesIn(method("request"), correctable.request),
+    reply: namesIn(method("reply"), correctable.reply),
+  };
+}
+
+function namesIn(setting: Setting, meanings: readonly Meaning[]): Names {
+  const fields = setting.object(meanings);
   const names: { [M in Meaning]?: string | null } = {};
-  for (const [meaning, member] of jsonMembersOf(node, wrong, meanings)) {
-    const name: unknown = member.value;
-    const known = meanings.find((each) => each === meaning);
-    if (typeof name !== "string" && name !== null) {
-      wrong(member, `"${meaning}" must be the name of your field in quotes, or null for none.`);
-    } else if (known !== undefined) names[known] = name;
+  for (const meaning of meanings) {
+    const expected = "the name of your field in quotes, or null for none";
+    const name = fields(meaning).read(v.nullable(v.string()), expected);
+    if (name !== undefined) names[meaning] = name;
   }
   return names;
 }

@@ -14,6 +14,5 @@ export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messag
 export { isFields } from "./figure-names.ts";
 export type { IndexCounting } from "./index-counting.ts";
 export type { Insight } from "./insight.ts";
-export { jsonMembersOf, jsonTreeOf, type TellMistake } from "./json-tree.ts";
 export { NodeStates } from "./node-states.ts";
 export { TraceWriter } from "./trace-writer.ts";

@@ -1,5 +1,11 @@
-import { parseTree, type Node, type ParseError } from "jsonc-parser";
+import * as v from "valibot";
 import { textOfBytes } from "../../cluster/index.ts";
+import {
+  parseSettings,
+  wholeNumber,
+  type Setting,
+  type SettingMistake,
+} from "../../sources/settings/index.ts";
 import { answersVersion } from "./answers-text.ts";
 import {
   answerLimits,
@@ -29,15 +35,9 @@ export function readAnswers(content: Uint8Array | string): ReadAnswers {
   const sides = sidesOf(text);
   const reader = new AnswersReader();
   if (sides.length > 1) reader.note("has the marks of a git conflict. Both sides were read");
-  try {
-    for (const side of sides) {
-      const refusal = reader.read(side);
-      if (refusal !== undefined) return unreadable(refusal);
-    }
-  } catch (error) {
-    // The parser calls itself for each level.
-    if (error instanceof RangeError) return unreadable("has lists that are nested too deep");
-    throw error;
+  for (const side of sides) {
+    const refusal = reader.read(side);
+    if (refusal !== undefined) return unreadable(refusal);
   }
   return reader.result();
 }
@@ -70,6 +70,11 @@ function sidesOf(text: string): readonly string[] {
 
 const mostProblems = 5;
 
+const numberSchema = wholeNumber(1, 1_000_000_000);
+const nameSchema = v.pipe(v.string(), v.maxLength(answerLimits.name));
+const textsSchema = v.array(v.string());
+const picksSchema = v.array(textsSchema);
+
 /** Collects the entries of one or two texts. Of two entries with the same id or number, the first stays. */
 class AnswersReader {
   #name: string | undefined;
@@ -85,28 +90,27 @@ class AnswersReader {
 
   /** Answers why the text cannot be read at all; undefined if it can. */
   read(text: string): string | undefined {
-    const errors: ParseError[] = [];
-    const root = parseTree(text, errors, { allowTrailingComma: true });
-    const [error] = errors;
+    const { root, syntaxError } = parseSettings(text);
+    if (syntaxError?.isTooDeep === true) return "has lists that are nested too deep";
     this.#text = text;
     this.#end = text.replaceAll("\0", " ").trimEnd().length;
-    this.#isValid = error === undefined;
-    const damage = error && this.#damageText(error);
-    const version = numberIn(memberOf(root, "version"));
+    this.#isValid = syntaxError === undefined;
+    const damage = syntaxError && this.#damageText(syntaxError);
+    const version = root.member("version").ifFits(numberSchema);
     if (version !== undefined && version > answersVersion) {
       return `has version ${version}, which only a newer Raft Lab can read`;
     }
     if (version !== answersVersion) {
-      return (root?.type === "object" ? damage : undefined) ?? "was not written by Raft Lab";
+      return (root.isObject ? damage : undefined) ?? "was not written by Raft Lab";
     }
     if (damage !== undefined) this.note(damage);
-    const named = memberOf(root, "name");
-    const name = named !== undefined && this.#isWhole(named) ? nameIn(named) : undefined;
+    const named = root.member("name");
+    const name = this.#ifWhole(named, nameSchema);
     this.#name ??= name;
-    for (const [part, value] of membersOf(root)) {
-      if (part === "puzzles") this.#readPuzzles(value);
-      else if (part === "questions") this.#readQuestions(value, name);
-      else if (part === "lessons") this.#readLessons(value);
+    for (const part of root.members) {
+      if (part.key === "puzzles") this.#readPuzzles(part);
+      else if (part.key === "questions") this.#readQuestions(part, name);
+      else if (part.key === "lessons") this.#readLessons(part);
     }
     return undefined;
   }
@@ -131,30 +135,31 @@ class AnswersReader {
     return { kind: "answers", answers, problems: [...this.#problems] };
   }
 
-  #readPuzzles(puzzles: Node): void {
-    if (puzzles.type !== "object") this.#leaveOut(puzzles);
-    for (const [id, value] of membersOf(puzzles)) {
-      const moves = this.#isWhole(value) ? textsIn(value) : undefined;
-      if (moves === undefined) this.#leaveOut(value);
-      else if (!this.#puzzles.has(id)) this.#puzzles.set(id, moves);
+  #readPuzzles(puzzles: Setting): void {
+    if (!puzzles.isObject) this.#leaveOut(puzzles);
+    for (const puzzle of puzzles.members) {
+      const moves = this.#ifWhole(puzzle, textsSchema);
+      if (moves === undefined) this.#leaveOut(puzzle);
+      else if (!this.#puzzles.has(puzzle.key)) this.#puzzles.set(puzzle.key, moves);
     }
   }
 
-  #readQuestions(questions: Node, name: string | undefined): void {
-    if (questions.type !== "object") this.#leaveOut(questions);
-    for (const [kind, list] of membersOf(questions)) {
-      if (list.type !== "array") this.#leaveOut(list);
-      else for (const entry of list.children ?? []) this.#readAnswer(kind, entry, name);
+  #readQuestions(questions: Setting, name: string | undefined): void {
+    if (!questions.isObject) this.#leaveOut(questions);
+    for (const list of questions.members) {
+      const entries = list.items;
+      if (entries === undefined) this.#leaveOut(list);
+      else for (const entry of entries) this.#readAnswer(list.key, entry, name);
     }
   }
 
-  #readAnswer(kind: string, entry: Node, nameOfFile: string | undefined): void {
-    const number = numberIn(memberOf(entry, "number"));
-    const picks = picksIn(memberOf(entry, "picks"));
+  #readAnswer(kind: string, entry: Setting, nameOfFile: string | undefined): void {
+    const number = entry.member("number").ifFits(numberSchema);
+    const picks = entry.member("picks").ifFits(picksSchema);
     if (number === undefined || picks === undefined || !this.#isWhole(entry)) {
       return this.#leaveOut(entry);
     }
-    const name = nameIn(memberOf(entry, "name")) ?? nameOfFile;
+    const name = entry.member("name").ifFits(nameSchema) ?? nameOfFile;
     // With any other name we would make other questions, and call right answers wrong.
     if (name === undefined)
       return this.note("has lost the name from which its questions were made");
@@ -167,75 +172,36 @@ class AnswersReader {
     return undefined;
   }
 
-  #readLessons(lessons: Node): void {
-    if (lessons.type !== "array") return this.#leaveOut(lessons);
-    for (const lesson of lessons.children ?? []) {
-      if (lesson.type === "string" && this.#isWhole(lesson))
-        this.#lessons.add(String(lesson.value));
-      else this.#leaveOut(lesson);
+  #readLessons(lessons: Setting): void {
+    if (lessons.items === undefined) this.#leaveOut(lessons);
+    for (const lesson of lessons.items ?? []) {
+      const id = this.#ifWhole(lesson, v.string());
+      if (id === undefined) this.#leaveOut(lesson);
+      else this.#lessons.add(id);
     }
-    return undefined;
   }
 
-  /** The parser also makes a node of an entry that is torn. Its rest must not count as an answer. */
-  #isWhole({ offset, length }: Node): boolean {
+  #ifWhole<Value>(entry: Setting, schema: v.GenericSchema<unknown, Value>): Value | undefined {
+    const value = entry.ifFits(schema);
+    return value !== undefined && this.#isWhole(entry) ? value : undefined;
+  }
+
+  /** The parser also makes a value of an entry that is torn. Its rest must not count as an answer. */
+  #isWhole({ span: { offset, length } }: Setting): boolean {
     if (this.#isValid) return true;
-    const errors: ParseError[] = [];
-    parseTree(this.#text.slice(offset, offset + length), errors, { allowTrailingComma: true });
-    return errors.length === 0;
+    return parseSettings(this.#text.slice(offset, offset + length)).syntaxError === undefined;
   }
 
-  #leaveOut({ offset, length }: Node): void {
+  #leaveOut(entry: Setting): void {
     // The entry in which a file is cut off needs no sentence of its own.
-    if (offset + length >= this.#end) return;
+    if (entry.span.offset + entry.span.length >= this.#end) return;
     // Finding a line reads the whole text, and a file may have a million damaged entries.
     if (++this.#leftOut > mostProblems) return;
-    this.note(`has a damaged entry in line ${this.#lineAt(offset)}, which was left out`);
+    this.note(`has a damaged entry in line ${entry.line}, which was left out`);
   }
 
-  #damageText({ offset, length }: ParseError): string {
-    const line = this.#lineAt(offset);
+  #damageText({ offset, length, line }: SettingMistake): string {
     const isAtEnd = offset + length >= this.#end;
     return isAtEnd ? `is cut off in line ${line}` : `is not valid JSON in line ${line}`;
   }
-
-  #lineAt(offset: number): number {
-    return this.#text.slice(0, offset).split("\n").length;
-  }
-}
-
-function membersOf(node: Node | undefined): readonly (readonly [string, Node])[] {
-  if (node?.type !== "object") return [];
-  return (node.children ?? []).flatMap(({ children: [key, value] = [] }) =>
-    key === undefined || value === undefined ? [] : [[String(key.value), value] as const],
-  );
-}
-
-function memberOf(node: Node | undefined, name: string): Node | undefined {
-  if (node?.type !== "object") return undefined;
-  return node.children?.find(({ children }) => children?.[0]?.value === name)?.children?.[1];
-}
-
-const highestNumber = 1_000_000_000;
-
-function numberIn(node: Node | undefined): number | undefined {
-  const value: unknown = node?.value;
-  if (typeof value !== "number" || !Number.isInteger(value)) return undefined;
-  return value >= 1 && value <= highestNumber ? value : undefined;
-}
-
-function nameIn(node: Node | undefined): string | undefined {
-  const value: unknown = node?.value;
-  return typeof value === "string" && value.length <= answerLimits.name ? value : undefined;
-}
-
-function textsIn({ type, children = [] }: Node): readonly string[] | undefined {
-  const isList = type === "array" && children.every((child) => child.type === "string");
-  return isList ? children.map(({ value }) => String(value)) : undefined;
-}
-
-function picksIn(node: Node | undefined): GivenAnswer["picks"] | undefined {
-  if (node?.type !== "array") return undefined;
-  const parts = (node.children ?? []).map(textsIn);
-  return parts.every((part) => part !== undefined) ? parts : undefined;
 }

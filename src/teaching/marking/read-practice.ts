@@ -1,50 +1,44 @@
-import type { Node } from "jsonc-parser";
+import { wholeNumber, type Setting } from "../../sources/settings/index.ts";
 import { isOwnPuzzle, ownPuzzleId, type PracticeTask } from "../answers/index.ts";
 import { isPuzzleId, puzzleIds } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
-import { membersOf, mostPoints, quotedIds, wholeIn, type TaskComplaint } from "./task-values.ts";
 
+const mostPoints = 1_000;
 const mostPuzzles = 50;
 const mostRightAnswers = 20;
 
 /** Reads the part `practice` of a task file. */
-export function practiceIn(value: Node, wrong: TaskComplaint): PracticeTask {
-  let practice: PracticeTask = { puzzles: [], questions: [] };
-  const members = value.type === "object" ? membersOf(value) : [];
-  for (const { name, at, value: part } of members) {
-    if (name !== "puzzles" && name !== "questions") {
-      wrong(at, `"${name}" is unknown. "practice" may have "puzzles" and "questions".`);
-    } else if (part.type !== "object") wrong(at, shapes[name]);
-    else if (name === "puzzles") practice = { ...practice, puzzles: puzzlesIn(part, wrong) };
-    else practice = { ...practice, questions: questionsIn(part, wrong) };
-  }
-  if (members.every(({ value: part }) => part.type === "object" && membersOf(part).length === 0)) {
-    wrong(
-      value.offset,
+export function practiceIn(setting: Setting): PracticeTask {
+  if (setting.members.every((part) => part.isObject && part.members.length === 0)) {
+    setting.refuse(
       `"practice" must name "puzzles" or "questions", as in {"questions": {"election": 3}}.`,
     );
+    return { puzzles: [], questions: [] };
   }
-  return practice;
+  const practice = setting.object(["puzzles", "questions"]);
+  return { puzzles: puzzlesIn(practice("puzzles")), questions: questionsIn(practice("questions")) };
 }
 
-const shapes = {
-  puzzles: `"puzzles" must give the points for each puzzle, as in {"./own.raft": 2}.`,
-  questions: `"questions" in "practice" must give a number of right answers for each kind, as in {"election": 3}.`,
-};
+/** The points for a puzzle or a requirement. */
+export function pointsIn(setting: Setting): number | undefined {
+  const expected = `a whole number from 0 to ${mostPoints}`;
+  return setting.read(wholeNumber(0, mostPoints), expected, `The points for "${setting.key}"`);
+}
 
-function puzzlesIn(value: Node, wrong: TaskComplaint): PracticeTask["puzzles"] {
+export function quotedIds(ids: readonly string[]): string {
+  return ids.map((id) => `"${id}"`).join(", ");
+}
+
+function puzzlesIn(setting: Setting): PracticeTask["puzzles"] {
   const puzzles = new Map<string, number>();
-  for (const { name, at, value: given } of membersOf(value)) {
-    const id = puzzleIdOf(name);
-    const points = wholeIn(given, 0, mostPoints);
-    const mistake = mistakeInId(id);
-    if (mistake !== undefined) wrong(at, mistake);
-    else if (puzzles.has(id)) wrong(at, `"${name}" is named twice.`);
-    else if (points === undefined) {
-      wrong(at, `The points for "${name}" must be a whole number from 0 to ${mostPoints}.`);
-    } else puzzles.set(id, points);
+  const shape = `"puzzles" must give the points for each puzzle, as in {"./own.raft": 2}.`;
+  for (const each of setting.requireMembers(shape)) {
+    const id = puzzleIdOf(each.key);
+    const mistake = puzzles.has(id) ? `"${each.key}" is named twice.` : mistakeInId(id);
+    const points = mistake === undefined ? pointsIn(each) : each.refuse(mistake);
+    if (points !== undefined) puzzles.set(id, points);
   }
-  if (puzzles.size > mostPuzzles) wrong(value.offset, `A task may have ${mostPuzzles} puzzles.`);
+  if (puzzles.size > mostPuzzles) setting.refuse(`A task may have ${mostPuzzles} puzzles.`);
   return Array.from(puzzles, ([id, points]) => ({ id, points }));
 }
 
@@ -64,20 +58,25 @@ function mistakeInId(id: string): string | undefined {
     : `"${id}" must be a .raft file in the folder of the task, or below it.`;
 }
 
-function questionsIn(value: Node, wrong: TaskComplaint): PracticeTask["questions"] {
-  const questions: PracticeTask["questions"][number][] = [];
-  for (const { name, at, value: given } of membersOf(value)) {
-    const kind = questionKinds.find((each) => each === name);
-    const count = wholeIn(given, 1, mostRightAnswers);
+function questionsIn(setting: Setting): PracticeTask["questions"] {
+  const counts = new Map<(typeof questionKinds)[number], number>();
+  const shape = `"questions" in "practice" must give a number of right answers for each kind, as in {"election": 3}.`;
+  for (const each of setting.requireMembers(shape)) {
+    const kind = questionKinds.find((known) => known === each.key);
     if (kind === undefined) {
-      wrong(at, `"${name}" is not a kind of question. The kinds are ${quotedIds(questionKinds)}.`);
-    } else if (questions.some((each) => each.kind === kind)) wrong(at, `"${name}" is named twice.`);
-    else if (count === undefined) {
-      wrong(
-        at,
-        `The right answers for "${name}" must be a whole number from 1 to ${mostRightAnswers}.`,
+      each.refuse(
+        `"${each.key}" is not a kind of question. The kinds are ${quotedIds(questionKinds)}.`,
       );
-    } else questions.push({ kind, count });
+    } else if (counts.has(kind)) each.refuse(`"${kind}" is named twice.`);
+    else {
+      const expected = `a whole number from 1 to ${mostRightAnswers}`;
+      const count = each.read(
+        wholeNumber(1, mostRightAnswers),
+        expected,
+        `The right answers for "${kind}"`,
+      );
+      if (count !== undefined) counts.set(kind, count);
+    }
   }
-  return questions;
+  return Array.from(counts, ([kind, count]) => ({ kind, count }));
 }

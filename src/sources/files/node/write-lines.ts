@@ -1,4 +1,4 @@
-import { createScanner, parseTree, type Node } from "jsonc-parser";
+import { parseSettings } from "../../settings/index.ts";
 import type { SuggestedLine } from "./suggest-lines.ts";
 import { visible } from "./texts.ts";
 
@@ -22,26 +22,20 @@ const firstExample = `    // Write a line of your log, with placeholders for the
 
 /** Adds the suggested lines at the end of the list `lines`. Returns null if the text has no such list. */
 export function addLines(text: string, suggested: readonly SuggestedLine[]): string | null {
-  const list = listIn(text);
-  if (list === undefined) return null;
-  const close = list.offset + list.length - 1;
-  const last = list.children?.at(-1);
-  const start = last === undefined ? list.offset + 1 : last.offset + last.length;
-  const scanner = createScanner(text, true);
-  scanner.setPosition(start);
-  scanner.scan();
-  const hasComma = last === undefined || text.charAt(scanner.getTokenOffset()) === ",";
+  const { span, items } = parseSettings(text).root.member("lines");
+  if (items === undefined) return null;
+  const close = span.offset + span.length - 1;
+  const last = items.at(-1)?.span;
+  const start = last === undefined ? span.offset + 1 : last.offset + last.length;
   const between = text.slice(start, close).trimEnd();
-  const comma = hasComma ? "" : ",";
-  const entries = entriesOf(suggested);
-  return `${text.slice(0, start)}${comma}${between}\n${entries}\n  ${text.slice(close)}`;
-}
-
-function listIn(text: string): Node | undefined {
-  const root = parseTree(text, [], { allowTrailingComma: true });
-  const lines = root?.children?.find(({ children: [key] = [] }) => key?.value === "lines");
-  const list = lines?.children?.[1];
-  return list?.type === "array" ? list : undefined;
+  // The parser knows a comma after the last line from a comma in a comment.
+  const needsComma =
+    last !== undefined && parseSettings(`[0${between}\n0]`).syntaxError !== undefined;
+  const added = `\n${entriesOf(suggested)}\n  `.replaceAll(
+    "\n",
+    text.includes("\r\n") ? "\r\n" : "\n",
+  );
+  return `${text.slice(0, start)}${needsComma ? "," : ""}${between}${added}${text.slice(close)}`;
 }
 
 /** Lines that are not sure come last, as comments. */

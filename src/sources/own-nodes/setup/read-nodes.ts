@@ -1,5 +1,5 @@
-import type { Node } from "jsonc-parser";
-import { jsonMembersOf, type TellMistake } from "../../translation/index.ts";
+import * as v from "valibot";
+import { wholeNumber, type Setting } from "../../settings/index.ts";
 import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
 import { nodeAddressIn } from "./node-address.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
@@ -9,106 +9,96 @@ import { mostOwnNodes, usualNodeCount, type NodeAddress, type NodeSetup } from "
 /** The keys that one node may have. At the top of the file, they count for all nodes. */
 export const nodeKeys = ["id", "address", "command", "environment"] as const;
 
-type Members = ReadonlyMap<string, Node>;
+type NodeKey = (typeof nodeKeys)[number];
+type Top = (key: NodeKey | "nodes" | "wire") => Setting;
+/** The settings that one node has of its own. */
+type Own = (key: NodeKey) => Setting | undefined;
 
 /** Reads each node from its own keys and from those at the top of the file. */
-export function nodeSetupsIn(root: Node, top: Members, wrong: TellMistake): readonly NodeSetup[] {
+export function nodeSetupsIn(top: Top): readonly NodeSetup[] {
   const taken = new Set<string>();
-  const claim = (what: string, place: Node) => {
-    if (taken.has(what)) wrong(place, `Two nodes have the ${what}. Each node needs its own.`);
+  const claim = (what: string, setting: Setting) => {
+    if (taken.has(what)) setting.refuse(`Two nodes have the ${what}. Each node needs its own.`);
     taken.add(what);
   };
-  return listIn(top, wrong).map((own, index) => {
-    const [idNode, addressNode, command] = ["id", "address", "command"].map(
-      (key) => own.get(key) ?? top.get(key),
-    );
-    const address = addressNode && addressIn(addressNode, index, wrong);
-    const id = idNode && idIn(idNode, index, address, wrong);
-    if (addressNode && address) claim(`port ${address.port}`, addressNode);
-    if (idNode && id !== undefined) claim(`id "${id}"`, idNode);
-    if (command === undefined) {
-      wrong(root, `"command" is missing. It starts one node, as in "python3 node.py {index}".`);
-    }
-    const environment = {
-      ...filledTextsIn(top.get("environment"), wrong),
-      ...filledTextsIn(own.get("environment"), wrong),
+  return listIn(top).map((own, index) => {
+    const node = (key: NodeKey) => {
+      const setting = own(key);
+      return setting?.isGiven === true ? setting : top(key);
     };
-    return { id, address, command: command ? commandIn(command, wrong) : [], environment };
+    const address = addressIn(node("address"), index);
+    const id = idIn(node("id"), index, address);
+    if (address !== undefined) claim(`port ${address.port}`, node("address"));
+    if (id !== undefined) claim(`id "${id}"`, node("id"));
+    const environment = {
+      ...filledTextsIn(top("environment")),
+      ...filledTextsIn(node("environment")),
+    };
+    return { id, address, command: commandIn(node("command")) ?? [], environment };
   });
 }
 
-function listIn(top: Members, wrong: TellMistake): readonly Members[] {
-  const node = top.get("nodes");
-  const listed = node?.type === "array" ? (node.children ?? []) : undefined;
-  const count: unknown =
-    listed?.length ?? (node === undefined ? usualNodeCount(top.get("wire")?.value) : node.value);
-  if (typeof count !== "number" || !Number.isInteger(count) || count < 1 || count > mostOwnNodes) {
-    if (node)
-      wrong(node, `"nodes" must be a number from 1 to ${mostOwnNodes}, or a list of as many.`);
-    return [new Map()];
-  }
-  if (listed === undefined) return Array.from({ length: count }, () => new Map());
-  return listed.map((each) =>
-    each.type === "object" ? jsonMembersOf(each, wrong, nodeKeys) : new Map([["address", each]]),
-  );
+function listIn(top: Top): readonly Own[] {
+  const nodes = top("nodes");
+  const listed = nodes.items ?? [];
+  if (listed.length >= 1 && listed.length <= mostOwnNodes) return listed.map(ownIn);
+  const expected = `a number from 1 to ${mostOwnNodes}, or a list of as many`;
+  const count = nodes.isGiven
+    ? nodes.read(wholeNumber(1, mostOwnNodes), expected)
+    : usualNodeCount(top("wire").ifFits(v.string()));
+  return Array.from({ length: count ?? 1 }, () => () => undefined);
 }
 
-function addressIn(node: Node, index: number, wrong: TellMistake): NodeAddress | undefined {
-  const text = earlyTextIn(node, "address", { index }, wrong);
+/** A listed node is an object, or only its address. */
+function ownIn(item: Setting): Own {
+  return item.isObject ? item.object(nodeKeys) : (key) => (key === "address" ? item : undefined);
+}
+
+function addressIn(setting: Setting, index: number): NodeAddress | undefined {
+  const text = earlyTextIn(setting, "address", { index });
   const address = text === undefined ? undefined : nodeAddressIn(text);
-  if (typeof address !== "string") return address;
-  wrong(node, address);
-  return undefined;
+  return typeof address === "string" ? setting.refuse(address) : address;
 }
 
-function idIn(
-  node: Node,
-  index: number,
-  address: NodeAddress | undefined,
-  wrong: TellMistake,
-): string | undefined {
-  const id = earlyTextIn(node, "id", { index, ...address }, wrong);
+function idIn(setting: Setting, index: number, address?: NodeAddress): string | undefined {
+  const id = earlyTextIn(setting, "id", { index, ...address });
   if (id === undefined || /^[\w.:@[\]-]{1,40}$/.test(id)) return id;
-  wrong(node, `An id has 1 to 40 letters, digits or signs such as "-", and no space.`);
-  return undefined;
+  return setting.refuse(`An id has 1 to 40 letters, digits or signs such as "-", and no space.`);
 }
 
 /** A text that is filled in before the wire has chosen anything. */
 function earlyTextIn(
-  node: Node,
+  setting: Setting,
   key: string,
   known: { readonly index: number } & Partial<NodeAddress>,
-  wrong: TellMistake,
 ): string | undefined {
-  const text = filledTextIn(node, `"${key}"`, wrong);
+  const text = filledTextIn(setting, `"${key}"`);
   if (text === undefined) return undefined;
   const allowed = ["index", "number", ...("port" in known ? ["host", "port", "address"] : [])];
   const other = placeholdersIn(text).find((name) => !allowed.includes(name));
   if (other !== undefined) {
-    wrong(node, `{${other}} is not known yet in "${key}". Use {index} or {number}.`);
-    return undefined;
+    return setting.refuse(`{${other}} is not known yet in "${key}". Use {index} or {number}.`);
   }
   const own = { id: "", host: "", port: 0, port2: 0, ...known };
   return fillText(text, { own, all: [], folder: "", project: "" });
 }
 
-function commandIn(node: Node, wrong: TellMistake): readonly string[] {
-  const words =
-    node.type === "array"
-      ? (node.children ?? []).map(
-          (word) => plainTextIn(word, "Each word of the command", wrong) ?? "",
-        )
-      : wordsOfCommand(plainTextIn(node, `"command"`, wrong) ?? "");
-  if (words === undefined) {
-    wrong(node, "A quote or a brace in the command is not closed.");
-    return [];
+function commandIn(command: Setting): readonly string[] | undefined {
+  if (!command.isGiven) {
+    return command.refuse(
+      `"command" is missing. It starts one node, as in "python3 node.py {index}".`,
+    );
   }
+  const words =
+    command.items?.map((word) => plainTextIn(word, "Each word of the command") ?? "") ??
+    wordsOfCommand(plainTextIn(command) ?? "");
+  if (words === undefined)
+    return command.refuse("A quote or a brace in the command is not closed.");
   const mistake =
     (words[0] ?? "") === ""
       ? "The command must begin with the name of a program."
       : (blankIn(words) ?? shellMistakeIn(words) ?? words.map(placeholderMistakeIn).find(Boolean));
-  if (mistake !== undefined) wrong(node, mistake);
-  return words;
+  return mistake === undefined ? words : command.refuse(mistake);
 }
 
 /** A proposal writes `?` for an argument whose value it has not found. */

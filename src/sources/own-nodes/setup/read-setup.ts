@@ -1,12 +1,8 @@
-import { getNodeValue, type Node, type ParseError } from "jsonc-parser";
 import { isAbsolute, join, resolve } from "node:path";
+import * as v from "valibot";
 import { errorText, isAbsence, readRegular } from "../../../platform/node/index.ts";
-import {
-  correctionsIn,
-  jsonTreeOf,
-  jsonMembersOf,
-  type TellMistake,
-} from "../../translation/index.ts";
+import { parseSettings, type Setting } from "../../settings/index.ts";
+import { correctionsIn } from "../../translation/index.ts";
 import { commandLineOf } from "./command-words.ts";
 import { nodeSetupsIn } from "./read-nodes.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
@@ -71,24 +67,23 @@ export function setupOfFlags(project: string, flags: SetupFlags): SetupReading {
 
 /** Reads the text of the file, which is JSON with comments. */
 export function readSetup(text: string, project: string, flags: SetupFlags = {}): SetupReading {
-  const mistakes = new Map<string, SetupMistake>();
-  const wrong: TellMistake = ({ offset }, sentence) => {
-    const line = offset < 0 ? undefined : text.slice(0, offset).split("\n").length;
-    // A key that all nodes share has its mistake once.
-    if (mistakes.size < 20) mistakes.set(`${line} ${sentence}`, { line, sentence });
-  };
-  const errors: ParseError[] = [];
-  const root = jsonTreeOf(text, errors);
-  if (root === undefined || errors.length > 0) {
-    const sentence = "This is not valid JSON: look for a missing comma, quote or brace.";
-    wrong(errors[0] ?? { offset: 0 }, sentence);
-  } else if (root.type !== "object") wrong(root, "The file must be one object in braces.");
-  else if (isOurVersion(root, wrong)) {
-    const members = withFlags(jsonMembersOf(root, wrong, setupKeys.top), flags, wrong);
-    const setup = setupIn(root, members, resolve(project), wrong);
-    if (mistakes.size === 0) return { kind: "read", setup };
-  }
-  return mistaken(...[...mistakes.values()].toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)));
+  const { root, syntaxError, mistakes } = parseSettings(text);
+  if (syntaxError !== undefined) return mistaken(syntaxError);
+  if (!root.isObject) root.refuse("The file must be one object in braces.");
+  else checkVersion(root.member("version"));
+  if (mistakes.length > 0) return mistaken(...mistakes);
+  const written = root.object(setupKeys.top);
+  const ofFlags = parseSettings(flagsText(flags, written("nodes")));
+  const top = (key: string) =>
+    ofFlags.root.members.find((each) => each.key === key) ?? written(key);
+  const setup = setupIn(top, resolve(project));
+  const all = [
+    ...ofFlags.mistakes.map(({ sentence }) => ({ sentence })),
+    ...mistakes.toSorted((one, other) => one.line - other.line),
+  ];
+  // A key that all nodes share has its mistake once.
+  const once = new Map(all.map((mistake) => [setupMistakeText(mistake), mistake]));
+  return once.size === 0 ? { kind: "read", setup } : mistaken(...[...once.values()].slice(0, 20));
 }
 
 /** A mistake as one line for the user, with its place. */
@@ -109,97 +104,76 @@ export function commandLinesOf({ nodes, input = "" }: Setup): readonly string[] 
 }
 
 function mistaken(...mistakes: readonly SetupMistake[]): SetupReading {
-  return { kind: "mistaken", mistakes };
+  return { kind: "mistaken", mistakes: mistakes.map(({ line, sentence }) => ({ line, sentence })) };
 }
 
-function isOurVersion(root: Node, wrong: TellMistake): boolean {
-  const version = jsonMembersOf(root, wrong).get("version");
-  if (version === undefined || version.value === 1) return true;
-  const isNewer = version.type === "number" && Number(version.value) > 1;
-  wrong(version, isNewer ? "This file needs a newer Raft Lab." : `"version" must be 1.`);
-  return false;
+function checkVersion(version: Setting): void {
+  const isNewer = (version.ifFits(v.number()) ?? 0) > 1;
+  if (isNewer) version.refuse("This file needs a newer Raft Lab.");
+  else version.read(v.literal(1), "1");
 }
 
-/** The keys of the file, as if it had the flags. Those have no place in its text. */
-function withFlags(
-  written: ReadonlyMap<string, Node>,
-  { wire, nodes, command }: SetupFlags,
-  wrong: TellMistake,
-): ReadonlyMap<string, Node> {
-  const nowhere = { offset: -1, length: 0 };
-  const word = (value: string): Node => ({ ...nowhere, type: "string", value });
-  const members = new Map(written);
-  if (wire !== undefined) members.set("wire", word(wire));
-  const listed = written.get("nodes");
-  if (nodes !== undefined && listed?.type !== "array") {
-    members.set("nodes", { ...nowhere, type: "number", value: nodes });
-  } else if (nodes !== undefined && listed !== undefined && listed.children?.length !== nodes) {
-    wrong(listed, "The file lists its nodes one by one, so --nodes cannot change their number.");
+/** The flags as the text of a second file, so that they are judged as the keys are. */
+function flagsText({ wire, nodes, command = [] }: SetupFlags, written: Setting): string {
+  const listed = written.items;
+  if (nodes !== undefined && listed !== undefined && listed.length !== nodes) {
+    written.refuse("The file lists its nodes one by one, so --nodes cannot change their number.");
   }
-  if (command !== undefined && command.length > 0) {
-    members.set("command", { ...nowhere, type: "array", children: command.map(word) });
-  }
-  return members;
+  return JSON.stringify({
+    wire,
+    nodes: listed === undefined ? nodes : undefined,
+    command: command.length > 0 ? command : undefined,
+  });
 }
 
-function setupIn(
-  root: Node,
-  members: ReadonlyMap<string, Node>,
-  project: string,
-  wrong: TellMistake,
-): Setup {
-  const wire = wireNames.find((name) => name === members.get("wire")?.value);
-  if (wire === undefined) {
-    wrong(members.get("wire") ?? root, `"wire" must be one of ${wireNames.join(", ")}.`);
-  }
-  const copy = members.get("copy");
-  if (copy !== undefined && copy.type !== "boolean") wrong(copy, `"copy" must be true or false.`);
-  const proto = members.get("proto");
-  const protos = proto?.type === "array" ? (proto.children ?? []) : proto ? [proto] : [];
+function setupIn(top: (key: string) => Setting, project: string): Setup {
+  const wire = top("wire").ifFits(v.picklist(wireNames));
+  if (wire === undefined) top("wire").refuse(`"wire" must be one of ${wireNames.join(", ")}.`);
+  const proto = top("proto");
+  const protos = proto.items ?? (proto.isGiven ? [proto] : []);
   return {
     wire: wire ?? "maelstrom",
-    nodes: nodeSetupsIn(root, members, wrong),
+    nodes: nodeSetupsIn(top),
     project,
-    input: filledTextIn(members.get("input"), `"input"`, wrong),
-    folder: filledTextIn(members.get("folder"), `"folder"`, wrong) ?? ".",
-    copy: copy?.value === true,
-    files: filesIn(members.get("files"), wrong),
-    proto: protos.map((node) => resolve(project, plainTextIn(node, `"proto"`, wrong) ?? "")),
-    messages: correctionsIn(members.get("messages"), members, wrong, true),
-    client: clientIn(members.get("client"), wrong),
+    input: filledTextIn(top("input")),
+    folder: filledTextIn(top("folder")) ?? ".",
+    copy: top("copy").read(v.boolean(), "true or false") ?? false,
+    files: filesIn(top("files")),
+    proto: protos.map((each) => resolve(project, plainTextIn(each) ?? "")),
+    messages: correctionsIn(top("messages"), top, true),
+    client: clientIn(top("client")),
   };
 }
 
-function filesIn(node: Node | undefined, wrong: TellMistake): Setup["files"] {
-  for (const [name, text] of jsonMembersOf(node, wrong)) {
+function filesIn(files: Setting): Setup["files"] {
+  for (const file of files.members) {
+    const name = file.key;
     if (name === "" || isAbsolute(name) || name.split(/[/\\]/).includes("..")) {
-      wrong(text, `"${name}" must be the name of a file inside the node's own folder.`);
+      file.refuse(`"${name}" must be the name of a file inside the node's own folder.`);
     }
   }
-  return filledTextsIn(node, wrong);
+  return filledTextsIn(files);
 }
 
-function clientIn(node: Node | undefined, wrong: TellMistake): ClientSetup | undefined {
-  if (node === undefined) return undefined;
-  const members = jsonMembersOf(node, wrong, setupKeys.client);
-  const [write, read] = [members.get("write"), members.get("read")];
-  if (write !== undefined)
-    return { write: callIn(write, wrong), read: read && callIn(read, wrong) };
-  wrong(node, `"client" needs "write": the call with which a client writes a value.`);
-  return undefined;
+function clientIn(setting: Setting): ClientSetup | undefined {
+  if (!setting.isGiven) return undefined;
+  const client = setting.object(setupKeys.client);
+  const [write, read] = [client("write"), client("read")];
+  if (write.isGiven) return { write: callIn(write), read: read.isGiven ? callIn(read) : undefined };
+  return setting.refuse(`"client" needs "write": the call with which a client writes a value.`);
 }
 
-function callIn(node: Node, wrong: TellMistake): ClientCallSetup {
-  if (node.type === "string") return { call: String(node.value) };
-  const members = jsonMembersOf(node, wrong, setupKeys.call);
-  const text = (key: string) => plainTextIn(members.get(key), `"${key}"`, wrong);
-  if (!members.has("call")) wrong(node, `"call" is missing, such as "SetVal" or "PUT /kv/{key}".`);
-  const request = members.get("request");
+function callIn(setting: Setting): ClientCallSetup {
+  const name = setting.ifFits(v.string());
+  if (name !== undefined) return { call: name };
+  const call = setting.object(setupKeys.call);
+  if (!call("call").isGiven)
+    setting.refuse(`"call" is missing, such as "SetVal" or "PUT /kv/{key}".`);
   return {
-    call: text("call") ?? "",
-    // The parser's objects have no prototype.
-    request: request && structuredClone<unknown>(getNodeValue(request)),
-    value: text("value"),
-    ok: text("ok"),
+    call: plainTextIn(call("call")) ?? "",
+    // The clone's objects have a prototype.
+    request: structuredClone(call("request").value),
+    value: plainTextIn(call("value")),
+    ok: plainTextIn(call("ok")),
   };
 }

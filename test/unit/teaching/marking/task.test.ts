@@ -57,7 +57,7 @@ test("a mistake is told with its line and with what is allowed", () => {
     ),
     [
       '2: "nodes" must be a whole number from 1 to 100.',
-      '3: "entrys" is unknown. A task may have "nodes", "entries", "points", "handout", "questions" and "practice".',
+      '3: "entrys" is not known here. Use one of nodes, entries, points, handout, questions, practice.',
       '5: The points for "leader" must be a whole number from 0 to 1000.',
       `6: "luck" is not a requirement. The requirements are ${known}.`,
       '8: "handout" must be a list of paths, such as ["handout", "sample/node1.log"].',
@@ -83,10 +83,13 @@ test("a task may ask for a partition, and may hold the teacher's questions", () 
 });
 
 test("a task that is nested very deep is refused in a sentence", () => {
-  for (const level of ["[", '{"a":', "[},", '{]"a":']) {
+  for (const level of ["[", '{"a":', "[},"]) {
     const problems = problemsIn(`{\n"handout": ${level.repeat(50_000)}`);
     assert.match(problems.join(), /^2: Lists and objects are nested more than 100 deep/, level);
   }
+  // The parser skips these brackets, so they nest nothing.
+  const skipped = problemsIn(`{\n"handout": ${'{]"a":'.repeat(50_000)}`);
+  assert.match(skipped.join(), /^2: This is not valid JSON/);
   // Brackets in a text or a comment nest nothing.
   const brackets = "[".repeat(200);
   assert.deepEqual(problemsIn(`{ "questions": ["${brackets}"] } // ${brackets}`), []);
@@ -131,7 +134,7 @@ test("a mistake in the practice is told with its line, and an unknown id with th
     '3: The points for "figure-8" must be a whole number from 0 to 1000.',
     '4: "votes" is not a kind of question. The kinds are "election", "reply", "repair", "together", "safe", "lost".',
     '4: The right answers for "safe" must be a whole number from 1 to 20.',
-    '5: "lessons" is unknown. "practice" may have "puzzles" and "questions".',
+    '5: "lessons" is not known here. Use one of puzzles, questions.',
   ]);
   for (const part of [
     "{}",

@@ -131,7 +131,10 @@ test("each mistake is told once, with its line", () => {
     mistakesOf(readSetup('{\n"wire": "udp"\n"nodes": 3}', project)),
     /:3: .* valid JSON/,
   );
-  assert.match(mistakesOf(readSetup("[".repeat(50_000), project)), /:1: .* valid JSON/);
+  assert.match(
+    mistakesOf(readSetup("[".repeat(50_000), project)),
+    /:1: .* nested more than 100 deep/,
+  );
 });
 
 test("flags make the same setup as the file, and take the place of its keys", () => {

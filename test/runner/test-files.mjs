@@ -9,6 +9,7 @@ const runtime = [
   "sources/files/node",
   "sources/own-nodes/processes",
   "sources/own-nodes/wires",
+  "commands",
   "hosts/language-server",
 ];
 

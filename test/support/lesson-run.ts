@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { play } from "../../src/hosts/vscode/scenarios/open-scenario.ts";
+import { playFromStart } from "../../src/commands/scenarios/show-scenario.ts";
 import { Run } from "../../src/run/index.ts";
 import { scenarioSource } from "../../src/sources/scenario/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
@@ -16,7 +16,7 @@ export async function lessonRun(text: string, keep = 100_000) {
   const played = await run.start(new AbortController().signal);
   assert(played.kind === "played", JSON.stringify(played));
   const session = new PanelSession(sessionOptionsOf(run));
-  play(played.scenario, session);
+  playFromStart(played.scenario, session);
   /** Plays until the session stops by itself. */
   const arrive = (): void => {
     while (session.isPlaying) session.tick(100);

@@ -20,7 +20,6 @@ import { leaderIn } from "../../src/trace/index.ts";
 import { findingOf } from "./findings.ts";
 import { observedRun } from "./observed-run.ts";
 import { virtualRun, virtualSource } from "./virtual-run.ts";
-import { standInForVscode } from "../unit/hosts/vscode/vscode-stand-in.ts";
 import {
   guidedSource,
   liveSource,
@@ -28,9 +27,7 @@ import {
   recordedSource,
   watchedSource,
 } from "./sources.ts";
-
-standInForVscode();
-const { PanelSession } = await import("../../src/views/presenter/panel/panel-session.ts");
+import { PanelSession } from "../../src/views/presenter/panel/panel-session.ts";
 
 /** The timing and the network of the preset `watch`. */
 const timing = { electionTimeoutMillis: { min: 1200, max: 4800 }, heartbeatMillis: 600 };

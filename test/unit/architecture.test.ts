@@ -69,8 +69,8 @@ test("there are files to look at", () => {
   assert(files.every(({ text }) => text.length > 0));
 });
 
-test("every folder under src has its place in the layers, and src has at most eleven", () => {
-  assert(readdirSync(src).length <= 11);
+test("every folder under src has its place in the layers, and src has at most twelve", () => {
+  assert(readdirSync(src).length <= 12);
   for (const { path, folder } of files) assert(layers.has(folder), `${path} has no layer`);
   for (const folder of layers.keys()) {
     assert(existsSync(join(src, folder)), `the layer ${folder} has no folder`);
@@ -125,17 +125,17 @@ test("files import each other in no circle, not even for a type", () => {
 });
 
 test("a planted circle is found, through whichever kind of import it closes", () => {
-  const lab = "hosts/vscode/window/lab.ts";
+  const lab = "commands/lab/lab.ts";
   for (const line of [
-    'import type { ClusterPanel } from "./panel.ts";',
+    'import type { Panel } from "./panel.ts";',
     'export * from "./panel.ts";',
-    'type Panel = import("./panel.ts").ClusterPanel;',
+    'type Panel = import("./panel.ts").Panel;',
   ]) {
     const planted = files.map((file) =>
       file.path === lab ? { ...file, text: `${line}\n${file.text}` } : file,
     );
     const circle = circleIn(planted) ?? [];
-    assert(circle.includes(lab) && circle.includes("hosts/vscode/window/panel.ts"), line);
+    assert(circle.includes(lab) && circle.includes("commands/lab/panel.ts"), line);
   }
 });
 

@@ -63,10 +63,14 @@ test("docs/reference.md names the argument of every command, or says that it has
 test("the fields of arguments in docs/reference.md are those that the commands read", () => {
   // VS Code, the tree and the panel pass these. A user has no need to.
   const internal = ["authority", "hasReturned", "id", "path", "scheme", "webviewSection"];
-  const host = "src/hosts/vscode";
-  const source = readdirSync(join(root, host), { recursive: true, encoding: "utf8" })
+  const source = ["src/commands", "src/hosts/vscode"]
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
+        join(folder, name),
+      ),
+    )
     .filter((name) => name.endsWith(".ts"))
-    .map((name) => read(join(host, name)))
+    .map((name) => read(name))
     .join("\n");
   const readFields = [
     ...fieldsIn(source, /const \{([^{}]*)\} = fieldsOf\(/g),

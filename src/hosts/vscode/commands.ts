@@ -1,4 +1,10 @@
-import { clusterCommands } from "./cluster/commands.ts";
+import {
+  isAskedByHand,
+  isPanelMenuArgument,
+  sharedCommands,
+  type TourGuide,
+} from "../../commands/index.ts";
+import { liveClusterCommands } from "./cluster/commands.ts";
 import { logCommands, type LogState } from "./logs/commands.ts";
 import { markClass } from "./marking/mark-class.ts";
 import { followAccounts } from "./node-output/show-node-output.ts";
@@ -10,13 +16,11 @@ import type { Recordings } from "./recording/recordings.ts";
 import type { ReportEditors } from "./report/report-editors.ts";
 import { writeReport } from "./report/write-report.ts";
 import { savedCommands } from "./saved/commands.ts";
-import { scenarioCommands } from "./scenarios/commands.ts";
 import type { FailedLines } from "./scenarios/failed-lines.ts";
-import { simulationCommands } from "./simulation/commands.ts";
-import { timelineCommands } from "./timeline/commands.ts";
-import { tourCommands } from "./tour/commands.ts";
-import type { TourGuide } from "./tour/tour-guide.ts";
-import { isAskedByHand, isPanelMenuArgument } from "./ui/arguments.ts";
+import { playScenario } from "./scenarios/play-scenario.ts";
+import { exportPicture } from "./timeline/export-picture.ts";
+import { breakFile } from "./tour/break-file.ts";
+import { openWalkthrough } from "./tour/walkthrough-contexts.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { Command } from "./window/command.ts";
 import type { Parts } from "./window/parts.ts";
@@ -36,15 +40,17 @@ export interface FeatureState extends LogState {
 export function allCommands(state: FeatureState): AllCommands {
   const ofRecordings = recordingCommands(state.recordings);
   return {
-    ...clusterCommands,
-    ...timelineCommands,
-    ...simulationCommands,
+    ...sharedCommands(state.guide),
+    ...liveClusterCommands,
     ...savedCommands,
-    ...scenarioCommands({
-      failedLines: state.failedLines,
-      openPuzzle: (...file) => state.practice.openFile(...file),
-    }),
-    ...tourCommands(state.guide),
+    "raftLab.playScenario": (raw, parts) =>
+      playScenario(raw, parts, {
+        failedLines: state.failedLines,
+        openPuzzle: (...file) => state.practice.openFile(...file),
+      }),
+    "raftLab.openWalkthrough": openWalkthrough,
+    "raftLab.breakFile": breakFile,
+    "raftLab.exportPicture": exportPicture,
     ...logCommands(state),
     ...ownNodesCommands,
     ...ofRecordings,

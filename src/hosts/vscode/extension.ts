@@ -3,6 +3,7 @@
  * start. The panel and the commands are in features.ts, which is loaded when it is first needed.
  */
 import { commands, EventEmitter, window, type ExtensionContext } from "vscode";
+import { Lab } from "../../commands/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Features } from "./features.ts";
 import { LanguageClient } from "./logs/language-client.ts";
@@ -24,7 +25,6 @@ import {
 } from "./ui/manifest.ts";
 import { refuseFailed } from "./ui/notifications.ts";
 import { Contexts } from "./window/contexts.ts";
-import { Lab } from "./window/lab.ts";
 import { NodesView } from "./window/nodes-view.ts";
 import { StatusBar } from "./window/status-bar.ts";
 import { WorkspaceContexts } from "./window/workspace-contexts.ts";

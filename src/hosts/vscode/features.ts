@@ -1,4 +1,5 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
+import { TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { FollowView } from "./node-output/node-output-view.ts";
@@ -7,8 +8,8 @@ import { Practice } from "./practice/practice.ts";
 import { Recordings } from "./recording/recordings.ts";
 import { ReportEditors } from "./report/report-editors.ts";
 import { FailedLines } from "./scenarios/failed-lines.ts";
-import { TourGuide } from "./tour/tour-guide.ts";
 import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
+import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import { announce } from "./window/announce.ts";
 import type { Contexts } from "./window/contexts.ts";
@@ -20,7 +21,7 @@ import { rememberTour } from "./window/tour-taken.ts";
 
 /** The objects that `activate` creates. */
 export interface Activated
-  extends Omit<Parts, "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
+  extends Omit<Parts, "host" | "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
   readonly contexts: Contexts;
   readonly course: CourseTree;
   readonly walkthrough: WalkthroughContexts;
@@ -39,11 +40,12 @@ export class Features {
 
   constructor({ contexts, course, walkthrough, language, detection, ...window }: Activated) {
     const { extension, lab, channel } = window;
-    const panel = new ClusterPanel(extension, lab, channel);
+    const host = vscodeHost(extension, channel);
+    const panel = new ClusterPanel(extension, lab, host);
     const failedLines = new FailedLines();
     this.panel = panel;
     this.nodeOutput = new FollowView(extension, lab, panel, channel);
-    this.#parts = { ...window, panel, lastRun: new LastRun(window) };
+    this.#parts = { ...window, host, panel, lastRun: new LastRun(window) };
     this.checklist = new ChecklistView(this.#parts);
     this.reports = new ReportEditors(this.#parts);
     this.practice = new Practice(this.#parts, course);

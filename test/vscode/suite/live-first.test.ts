@@ -16,7 +16,7 @@ import {
 import { until } from "../../support/until.ts";
 
 // Tests what VS Code passes to a command from a key, a menu, a button above the panel, the palette and the
-// tree. test/unit/hosts/vscode/window/live-first.test.ts tests what each command does with it.
+// tree. test/unit/commands/cluster/live-first.test.ts tests what each command does with it.
 
 const settings = () => vscode.workspace.getConfiguration("raftLab");
 const global = vscode.ConfigurationTarget.Global;

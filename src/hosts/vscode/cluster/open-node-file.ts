@@ -7,44 +7,38 @@ import {
   workspace,
   type TextDocumentShowOptions,
 } from "vscode";
+import {
+  allNodes,
+  chosenNode,
+  entryArgument,
+  isCalled,
+  nodeArgument,
+  type Host,
+  type RunningCluster,
+} from "../../../commands/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
 import type { Opened } from "../ui/api.ts";
-import { entryArgument, nodeArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import { allNodes, isCalled } from "../window/node-choice.ts";
-import { chosenNode } from "./node-commands.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
-import type { RunningCluster } from "../window/running-cluster.ts";
 import { readSettings } from "../ui/settings.ts";
 
-/** Opens the account of a node. */
-export function openNodeAccount(
-  raw: unknown,
-  running: RunningCluster,
-): Promise<Opened | Refused | undefined> {
-  return openFile(raw, running, l10n.t("Open Node Output"), "account");
-}
-
 /**
- * Opens the log of a node in the form of raftos, with a line for each entry. The line of the given entry is
- * in sight.
+ * Opens the output of a node, or its log in the form of raftos, with a line for each entry. The line of the
+ * given entry is in sight.
  */
-export function openReplicatedLog(
+export async function openNodeFile(
   raw: unknown,
   running: RunningCluster,
-): Promise<Opened | Refused | undefined> {
-  return openFile(raw, running, l10n.t("Open Replicated Log"), "log");
-}
-
-async function openFile(
-  raw: unknown,
-  running: RunningCluster,
-  title: string,
   which: "account" | "log",
+  host: Host,
 ): Promise<Opened | Refused | undefined> {
   const none = l10n.t("The cluster has no nodes.");
-  const node = await chosenNode(raw, running, { title, among: allNodes, none });
+  const node = await chosenNode(raw, running, host, {
+    title: titleOf(which),
+    among: allNodes,
+    none,
+  });
   if (typeof node !== "string") return node;
   const { cluster, files } = running;
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
@@ -80,7 +74,7 @@ export async function openStoredFile(
   const chosen =
     called === null
       ? await pickOne({
-          title: which === "log" ? l10n.t("Open Replicated Log") : l10n.t("Open Node Output"),
+          title: titleOf(which),
           placeholder: l10n.t("Which node?"),
           items,
           active: items[0],
@@ -93,6 +87,10 @@ export async function openStoredFile(
   const index = which === "log" ? entryArgument(raw) : null;
   const line = index === null ? null : index - (await logFileBeginsAfter(files));
   return await show(files[which], which, line);
+}
+
+function titleOf(which: "account" | "log"): string {
+  return which === "log" ? l10n.t("Open Replicated Log") : l10n.t("Open Node Output");
 }
 
 /** `line` is counted from 1; null stands for the end of the file. */

@@ -1,4 +1,11 @@
 import { l10n, workspace, type LogOutputChannel } from "vscode";
+import {
+  nodesText,
+  refuseBusy,
+  runningCluster,
+  sizes,
+  type RunningCluster,
+} from "../../../commands/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import {
   clustersWithin,
@@ -16,16 +23,14 @@ import { FileIsHeld } from "../../../platform/node/index.ts";
 import type { Started } from "../ui/api.ts";
 import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
-import { refuseBusy } from "../window/busy.ts";
 import { folderFailureText } from "./folder-failure.ts";
 import { closeUnseen, leftTabs } from "./left-tabs.ts";
 import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
-import { runningCluster, type RunningCluster } from "../window/running-cluster.ts";
+import { say } from "../ui/say.ts";
 import { readSettings, type LabFolder } from "../ui/settings.ts";
-import { sizeChoices, sizes, startsAnew } from "../ui/size-choices.ts";
-import { nodesText } from "../ui/nodes-text.ts";
+import { sizeChoices, startsAnew } from "../ui/size-choices.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
 const rememberedSize = "raftLab.size";
@@ -91,23 +96,23 @@ export async function startCluster(
 }
 
 async function start(
-  { lab, channel }: Parts,
+  { host, lab, channel }: Parts,
   folder: LabFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | Refused | undefined> {
-  const title = l10n.t("Starting {0} in {1}", nodesText(options.size), folder.shown);
+  const title = l10n.t("Starting {0} in {1}", nodesText(options.size, say), folder.shown);
   let signal: AbortSignal | undefined;
   try {
     return await withProgress(title, async (cancelling, tell) => {
       // Another cluster may have been started while the user was asked.
-      if (lab.started.kind !== "idle") return refuseBusy({ lab });
+      if (lab.started.kind !== "idle") return refuseBusy({ host, lab });
       signal = cancelling;
       const progress = (share: number): void => tell(progressText(share));
       return await lab.start({
         signal,
         open: async (closing) => {
           const source = await openLiveSource({ ...options, progress, signal: closing });
-          return runningCluster(source, source.control);
+          return runningCluster(source, source.control, say);
         },
       });
     });

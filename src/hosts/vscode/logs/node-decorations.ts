@@ -9,6 +9,7 @@ import {
   type FileDecoration,
   type FileDecorationProvider,
 } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import { addressOf } from "../../../sources/text/index.ts";
 import {
   membersFileName,
@@ -16,7 +17,6 @@ import {
   namesByAddress,
   readMembers,
 } from "../../../sources/files/index.ts";
-import type { Lab } from "../window/lab.ts";
 
 type Names = ReadonlyMap<string, string>;
 

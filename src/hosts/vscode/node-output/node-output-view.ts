@@ -7,6 +7,7 @@ import {
   type LogOutputChannel,
   type WebviewView,
 } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
   decodeFollowRequest,
@@ -15,7 +16,6 @@ import {
 } from "../../../views/node-output/index.ts";
 import { FollowPump, FollowSession, type Followed } from "../../../views/presenter/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { Lab } from "../window/lab.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";

@@ -1,6 +1,6 @@
 import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
-import { fieldsOf } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { lastSetupFile } from "./setup-choice.ts";

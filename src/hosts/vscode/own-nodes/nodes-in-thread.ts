@@ -1,4 +1,5 @@
 import type { Action, Listener, Member, Unsubscribe } from "../../../cluster/index.ts";
+import type { HostedCluster } from "../../../commands/index.ts";
 import type { Thread } from "../../../platform/node/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
 import type { Description, RunInput, RunSource } from "../../../run/index.ts";
@@ -9,7 +10,6 @@ import type {
   SeriesStep,
 } from "../../../sources/own-nodes/index.ts";
 import type { ActionId } from "../../../trace/index.ts";
-import type { HostedCluster } from "../window/running-cluster.ts";
 import type { OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
 
 export interface NodesListener {

@@ -1,9 +1,9 @@
 import { l10n } from "vscode";
+import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
-import { returnToLive } from "../window/live-first.ts";
 import type { Parts } from "../window/parts.ts";
 import { drawSeed, NodesInThread } from "./nodes-in-thread.ts";
 import { seriesVerdict } from "./series-verdict.ts";

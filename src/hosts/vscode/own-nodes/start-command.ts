@@ -1,4 +1,5 @@
 import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
+import { fieldsOf, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
   setupMistakeText,
@@ -6,14 +7,13 @@ import {
   type Setup,
 } from "../../../sources/own-nodes/index.ts";
 import type { OwnNodesStarted } from "../ui/api.ts";
-import { fieldsOf, fileArgument } from "../ui/arguments.ts";
+import { fileArgument } from "../ui/arguments.ts";
 import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
-import { refuseBusy } from "../window/busy.ts";
+import { say } from "../ui/say.ts";
 import type { Parts } from "../window/parts.ts";
-import { runningCluster } from "../window/running-cluster.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
 import { chosenSetupFile, lastSetupFile, rememberSetupFile } from "./setup-choice.ts";
@@ -77,7 +77,7 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
   };
   const open = async (signal: AbortSignal) => {
     const thread = threadFor("ownNodes", extension);
-    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null);
+    return runningCluster(await NodesInThread.open(thread, task, listener, signal), null, say);
   };
   return await withProgressIfLong(l10n.t("Starting your nodes"), async (signal) => {
     try {

@@ -1,7 +1,8 @@
-import { InputBoxValidationSeverity, l10n, type ExtensionContext } from "vscode";
+import { l10n, type ExtensionContext } from "vscode";
+import type { TextJudgement } from "../../../commands/index.ts";
 import { answerLimits, nameKey } from "../../../teaching/answers/index.ts";
 import { mostPageBytes, pageText, typedIn } from "../../../teaching/report/index.ts";
-import { askText, type Judgement } from "../ui/ask.ts";
+import { askText } from "../ui/ask.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { readSmallFile } from "./small-file.ts";
 
@@ -28,13 +29,10 @@ export async function askStudentName(known: string): Promise<string | undefined>
   return answer?.text;
 }
 
-function judgeName(name: string): Judgement {
+function judgeName(name: string): TextJudgement {
   if (name.length > answerLimits.name) {
     const message = l10n.t("A name can have at most {0} characters.", answerLimits.name);
-    return {
-      isAcceptable: false,
-      message: { message, severity: InputBoxValidationSeverity.Error },
-    };
+    return { isAcceptable: false, message: { message, severity: "error" } };
   }
   const refusal = l10n.t("Type your name.");
   return { isAcceptable: nameKey(name) !== "", message: undefined, refusal };

@@ -1,10 +1,10 @@
 import { env, l10n, window, workspace } from "vscode";
+import { runName } from "../../../commands/index.ts";
 import { explanationOf } from "../../../views/presenter/index.ts";
 import type { RunExplained } from "../ui/api.ts";
 import { choose, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { say } from "../ui/say.ts";
-import { nameOf } from "../window/run-name.ts";
 
 /** Opens a new document that explains what led to the first error in the run on the panel. */
 export async function explainRun({
@@ -15,7 +15,7 @@ export async function explainRun({
   }
   const { history, members } = run;
   const { diagnoses } = run.description;
-  const title = nameOf(run) ?? l10n.t("A Raft cluster");
+  const title = runName(run) ?? l10n.t("A Raft cluster");
   const text = explanationOf({ history, members, title, diagnoses }, say);
   const document = await workspace.openTextDocument({ language: "markdown", content: text });
   await window.showTextDocument(document);

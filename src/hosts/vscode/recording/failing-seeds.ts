@@ -1,6 +1,6 @@
 import { EventEmitter, type Memento } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import { seedIn, seedText, type WholeSeed } from "../../../sources/go-tests/index.ts";
-import { fieldsOf } from "../ui/arguments.ts";
 
 /** All that `raftLab.runSeedAgain` needs to make a run again. It is that command's argument. */
 export interface LabSeed {

@@ -1,7 +1,7 @@
 import { l10n, Location, ViewColumn, window } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import type { Finding, SourcePlace } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
-import { fieldsOf } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { handlerIn } from "./handlers.ts";

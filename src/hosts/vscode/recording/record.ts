@@ -125,7 +125,7 @@ class Show {
     this.#recorder = recorder;
     this.#test = order.tests[0];
     this.#refreshing = new Throttle(restMillis, () => {
-      if (recorder.panel.guest === run) recorder.panel.refresh();
+      if (recorder.panel.otherRun === run) recorder.panel.refresh();
     });
   }
 
@@ -147,7 +147,7 @@ class Show {
 
   end(exitCode: number | null): void {
     const { panel } = this.#recorder;
-    const isFollowed = panel.guest === this.#run && panel.session?.isPast === false;
+    const isFollowed = panel.otherRun === this.#run && panel.session?.isPast === false;
     if (isFollowed && exitCode !== null) {
       const { history, description } = this.#run;
       panel.session?.seek(momentWorthSeeing(history, description.diagnoses));

@@ -8,8 +8,8 @@ import {
   type CancellationToken,
   type Uri,
 } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import type { FindingShown, HandlerShown, RunExplained, TestRecorded } from "../ui/api.ts";
-import { fieldsOf } from "../ui/arguments.ts";
 import { confirmed } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../ui/arguments.ts";
+import { fieldsOf } from "../../../commands/index.ts";
 import { pickOrType } from "../ui/ask.ts";
 import { runsAtOnce } from "./node/go-program.ts";
 import type { Repeat } from "../../../sources/go-tests/index.ts";

@@ -1,6 +1,6 @@
 import { l10n } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import { seedIn, type Search, type Seed } from "../../../sources/go-tests/index.ts";
-import { fieldsOf } from "../ui/arguments.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 /** A search asks no question. It ends after this time, unless a seed fails or the user stops it. */

@@ -1,5 +1,6 @@
 import { l10n, type QuickPickItem, type Uri } from "vscode";
-import { fieldsOf, uriArgument } from "../ui/arguments.ts";
+import { fieldsOf } from "../../../commands/index.ts";
+import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { partOf } from "./go-tests.ts";

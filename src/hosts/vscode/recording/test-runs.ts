@@ -1,9 +1,9 @@
 import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
+import { keepOpen } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { ToldTests } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
-import { keepOpen } from "../window/keep-open.ts";
 import type { Parts } from "../window/parts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { Problems } from "./problems.ts";
@@ -144,7 +144,7 @@ export class TestRuns {
     const name = nameOfTests(tests);
     const again = seedToRepeat(order, progress);
     const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
-    const isShown = this.#parts.panel.guest === this.#kept[0];
+    const isShown = this.#parts.panel.otherRun === this.#kept[0];
     if (recorded === undefined) {
       if (search === undefined) return;
       tellStoppedSearch(run, progress);

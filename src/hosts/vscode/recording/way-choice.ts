@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { fieldsOf } from "../ui/arguments.ts";
+import { fieldsOf } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { Lab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";

@@ -1,4 +1,5 @@
 import { commands, l10n, Uri, window, workspace } from "vscode";
+import { runName } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import type { Run } from "../../../run/index.ts";
 import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
@@ -8,7 +9,6 @@ import { keptRuns } from "../window/keep-run.ts";
 import { hasLastRun } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
-import { nameOf } from "../window/run-name.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** The files from which a report is made. The thread that writes the report can read them. */
@@ -141,7 +141,7 @@ export async function chooseSubject(
 }
 
 function nameOfShown({ run }: Parts["panel"]): string {
-  const name = run && nameOf(run);
+  const name = run && runName(run);
   if (name !== undefined) return name;
   return run?.history.start.seq === 0
     ? l10n.t("From the start until now")

@@ -1,8 +1,9 @@
 import { l10n, Uri, window, workspace } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import { reportExtensions } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
-import { fieldsOf, reportArgument } from "../ui/arguments.ts";
+import { reportArgument } from "../ui/arguments.ts";
 import { confirmed, pickOne } from "../ui/ask.ts";
 import { choose, notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";

@@ -1,4 +1,5 @@
 import { l10n, window, workspace, type Uri } from "vscode";
+import { keepOpen, runOfFile, type OpenRuns } from "../../../commands/index.ts";
 import { isAbsence } from "../../../platform/node/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import type { Run } from "../../../run/index.ts";
@@ -7,11 +8,9 @@ import type { RunOpened } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { earlierWorkItems, type RunItem } from "../window/earlier-work-items.ts";
-import { keepOpen, runOfFile } from "../window/keep-open.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
-import type { OpenRuns } from "../window/open-runs.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriOf } from "../ui/uri-of.ts";

@@ -1,22 +1,8 @@
-import {
-  FileType,
-  l10n,
-  QuickPickItemKind,
-  Uri,
-  window,
-  workspace,
-  type QuickPickItem,
-} from "vscode";
-import { pickOne } from "../ui/ask.ts";
-import { byTitle, firstSentence, scenarioGroups, type ListedScenario } from "./scenario-groups.ts";
+import { FileType, l10n, Uri, window, workspace } from "vscode";
+import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
+import type { Parts } from "../window/parts.ts";
 
-interface ScenarioItem extends QuickPickItem {
-  /** Null for the item with which the user looks for another file. */
-  readonly uri: Uri | null;
-}
-
-interface Listed extends ListedScenario {
-  readonly shows: string;
+interface Listed extends OfferedScenario {
   readonly uri: Uri;
 }
 
@@ -29,25 +15,14 @@ const mostFound = 200;
  * Lets the user choose a scenario: one of the workspace, one that comes with the extension, or any other
  * file.
  */
-export async function chooseScenario(extensionUri: Uri): Promise<Uri | undefined> {
+export async function chooseScenario({
+  extension: { extensionUri },
+  host,
+}: Parts): Promise<Uri | undefined> {
   const own = await listed(await foundInWorkspace());
   const brought = await listed(await broughtWith(Uri.joinPath(extensionUri, "scenarios")));
-  const { lessons, figures, rules, events, tests } = scenarioGroups(brought);
-  const items = [
-    ...group(l10n.t("In the workspace"), own.toSorted(byTitle).map(withName)),
-    ...group(l10n.t("Lessons"), lessons.map(withSentence)),
-    ...group(l10n.t("Figures from the paper"), figures.map(withSentence)),
-    ...group(l10n.t("What happens without a rule"), rules.map(withName)),
-    ...group(l10n.t("What can happen to a cluster"), events.map(withName)),
-    ...group(l10n.t("Tests from other projects"), tests.map(withName)),
-    separator(""),
-    { label: l10n.t("Another File…"), uri: null },
-  ];
-  const title = l10n.t("Play Scenario");
-  const placeholder = l10n.t("Which scenario?");
-  const active = items.find(({ kind }) => kind !== QuickPickItemKind.Separator);
-  const chosen = await pickOne({ title, placeholder, items, active });
-  return chosen?.uri === null ? openFile() : chosen?.uri;
+  const chosen = await pickScenario(own, brought, host);
+  return chosen === null ? openFile() : chosen?.uri;
 }
 
 async function foundInWorkspace(): Promise<readonly Uri[]> {
@@ -70,38 +45,18 @@ function listed(files: readonly Uri[]): Promise<readonly Listed[]> {
   return Promise.all(
     files.map(async (uri) => {
       const name = uri.path.slice(uri.path.lastIndexOf("/") + 1, -extension.length);
-      return { name, title: name, shows: "", ...(await headingsOf(uri)), uri };
+      return { name, title: name, shows: "", ...(await headingsIn(uri)), uri };
     }),
   );
 }
 
-/** Reads the lines `title` and `shows` of a scenario. Either may be missing. */
-async function headingsOf(uri: Uri): Promise<Partial<Listed>> {
+async function headingsIn(uri: Uri): Promise<Partial<Listed>> {
   try {
-    const text = new TextDecoder().decode(await workspace.fs.readFile(uri));
-    const lines = text.matchAll(/^[ \t]*(title|shows)[ \t]+(\S.*)$/gm);
-    return Object.fromEntries([...lines].map(([, heading, prose]) => [heading, prose]));
+    return scenarioHeadings(new TextDecoder().decode(await workspace.fs.readFile(uri)));
   } catch {
     // The user learns why the file cannot be read when they play it.
     return {};
   }
-}
-
-function group(name: string, items: readonly ScenarioItem[]): readonly ScenarioItem[] {
-  return items.length === 0 ? [] : [separator(name), ...items];
-}
-
-/** Shows the first sentence of what the scenario teaches, on a second line. */
-function withSentence({ title, shows, uri }: Listed): ScenarioItem {
-  return { label: title, detail: firstSentence(shows), uri };
-}
-
-function withName({ title, name, uri }: Listed): ScenarioItem {
-  return { label: title, description: `${name}${extension}`, uri };
-}
-
-function separator(label: string): ScenarioItem {
-  return { label, kind: QuickPickItemKind.Separator, uri: null };
 }
 
 async function openFile(): Promise<Uri | undefined> {

@@ -1,8 +1,7 @@
 import type { Thread } from "../../../platform/node/index.ts";
 import { Run } from "../../../run/index.ts";
 import { inThread } from "../../../run/node/index.ts";
-import type { PlayedScenario, Scenario, ScenarioTask } from "../../../sources/scenario/index.ts";
-import type { PanelSession } from "../../../views/presenter/index.ts";
+import type { PlayedScenario, ScenarioTask } from "../../../sources/scenario/index.ts";
 
 export interface ScenarioOptions {
   readonly thread: Thread;
@@ -20,13 +19,4 @@ export async function openScenario(
   const source = inThread<never, PlayedScenario>(thread, { text, keep } satisfies ScenarioTask);
   const run = new Run(source, { retention: { keep } });
   return { ...(await run.start(signal)), run };
-}
-
-/**
- * Plays the run from the moment at which all nodes have started, up to its question or to the first thing
- * that goes wrong.
- */
-export function play({ size }: Scenario, session: PanelSession): void {
-  session.seek(size);
-  if (!session.isAsking) session.playOrPause();
 }

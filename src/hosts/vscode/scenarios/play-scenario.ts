@@ -1,4 +1,5 @@
-import { l10n, Range, window, workspace, type TextDocument, type Uri } from "vscode";
+import { l10n, Range, window, workspace, type TextDocument } from "vscode";
+import { playedAnswer, showScenario } from "../../../commands/index.ts";
 import type { Failure, Problem } from "../../../sources/scenario/index.ts";
 import { readLevel, type Level } from "../../../teaching/puzzles/index.ts";
 import type { Played } from "../ui/api.ts";
@@ -6,7 +7,7 @@ import { uriArgument } from "../ui/arguments.ts";
 import { chooseScenario } from "./choose-scenario.ts";
 import { scenarioLanguage } from "../ui/manifest.ts";
 import type { FailedLines } from "./failed-lines.ts";
-import { openScenario, play } from "./open-scenario.ts";
+import { openScenario } from "./open-scenario.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
@@ -24,10 +25,11 @@ export interface ScenarioState {
  */
 export async function playScenario(
   raw: unknown,
-  { extension, panel }: Parts,
+  parts: Parts,
   { failedLines, openPuzzle }: ScenarioState,
 ): Promise<Played | Refused | undefined> {
-  const document = await documentOf(raw, extension.extensionUri);
+  const { extension, panel } = parts;
+  const document = await documentOf(raw, parts);
   if (document === undefined) return undefined;
   const name = workspace.asRelativePath(document.uri);
   const text = document.getText();
@@ -43,7 +45,7 @@ export async function playScenario(
   });
   if (opened === undefined) return undefined;
   if (opened.kind === "problems") return refuseUnread(document, name, opened.problems);
-  const { run, scenario, outcome } = opened;
+  const { scenario, outcome } = opened;
   // The language server underlines the lines of a puzzle that fail.
   const read = scenario.puzzle && readLevel(text);
   if (read?.kind === "problems") return refuseUnread(document, name, read.problems);
@@ -51,20 +53,11 @@ export async function playScenario(
     await openPuzzle(name, text, read.level);
     tellOfSolution(name, outcome.failures);
   } else {
-    panel.exploreScenario(run, document.uri);
-    if (panel.session !== undefined) play(scenario, panel.session);
-    panel.refresh();
+    showScenario(opened, panel, () => panel.scenarioEnded(document.uri));
     // If the text was changed meanwhile, the numbers of the lines may be wrong.
     if (document.getText() === text) failedLines.show(document, outcome.failures);
   }
-  return {
-    title: scenario.title,
-    events: outcome.events,
-    failures: outcome.failures.map(({ line, text: what }) => ({ line, text: what })),
-    findings: [...outcome.findings, ...outcome.expected].map(({ code, text: what }) => {
-      return { check: code, text: what };
-    }),
-  };
+  return playedAnswer(opened);
 }
 
 /** The puzzle covers the editor, so its author would not see the underlined line. */
@@ -99,13 +92,13 @@ async function refuseUnread(
 }
 
 /** The given file; else the scenario in an open editor; else one that the user chooses. */
-async function documentOf(raw: unknown, extensionUri: Uri): Promise<TextDocument | undefined> {
+async function documentOf(raw: unknown, parts: Parts): Promise<TextDocument | undefined> {
   const given = uriArgument(raw);
   if (given !== null) return workspace.openTextDocument(uriOf(given));
   const editors = [window.activeTextEditor, ...window.visibleTextEditors];
   const editor = editors.find((each) => each?.document.languageId === scenarioLanguage);
   if (editor !== undefined) return editor.document;
-  const chosen = await chooseScenario(extensionUri);
+  const chosen = await chooseScenario(parts);
   if (chosen === undefined) return undefined;
   // The user then sees the text beside the panel.
   const document = await workspace.openTextDocument(chosen);

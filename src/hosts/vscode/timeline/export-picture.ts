@@ -1,10 +1,11 @@
 import { commands, l10n, Uri, window, workspace, type QuickPickItem } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import type { DrawnPicture, PictureKind, PictureRequest } from "../../../views/pictures/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
 import { runInThread } from "../../../platform/node/index.ts";
 import type { PictureExported } from "../ui/api.ts";
-import { fieldsOf, fileArgument } from "../ui/arguments.ts";
+import { fileArgument } from "../ui/arguments.ts";
 import { askPage } from "./ask-page.ts";
 import { pickOne } from "../ui/ask.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";

@@ -7,7 +7,7 @@ import {
   type ExtensionContext,
   type Tab,
 } from "vscode";
-import type { Lab } from "../window/lab.ts";
+import type { Lab } from "../../../commands/index.ts";
 import { walkthroughId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
 import { Walkthrough } from "./walkthrough.ts";

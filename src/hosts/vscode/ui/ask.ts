@@ -1,24 +1,26 @@
 import {
+  InputBoxValidationSeverity,
+  QuickPickItemKind,
+  ThemeColor,
+  ThemeIcon,
   window,
-  type InputBoxValidationMessage,
-  type QuickInputButton,
   type QuickPick,
   type QuickPickItem,
 } from "vscode";
+import type {
+  Confirmation,
+  PickItem,
+  PickOptions,
+  PickOrTypeOptions,
+  TextAnswer,
+  TextOptions,
+} from "../../../commands/index.ts";
 import { choose } from "./notifications.ts";
 import { plainText } from "./plain-text.ts";
 
 // Questions to the user. Each answers undefined if the user closes it without an answer.
 
-export interface PickOptions<Item extends QuickPickItem> {
-  readonly title: string;
-  readonly placeholder: string;
-  readonly items: readonly Item[];
-  /** The item that Enter chooses; the first one if this is undefined. */
-  readonly active: Item | undefined;
-}
-
-export function pickOne<Item extends QuickPickItem>(
+export function pickOne<Item extends PickItem>(
   options: PickOptions<Item>,
 ): Promise<Item | undefined> {
   const pick = window.createQuickPick<Shown<Item>>();
@@ -32,7 +34,7 @@ export function pickOne<Item extends QuickPickItem>(
 }
 
 /** Lets the user tick several items, or none. */
-export function pickSome<Item extends QuickPickItem>(
+export function pickSome<Item extends PickItem>(
   options: Omit<PickOptions<Item>, "active">,
 ): Promise<readonly Item[] | undefined> {
   const pick = window.createQuickPick<Shown<Item>>();
@@ -44,16 +46,8 @@ export function pickSome<Item extends QuickPickItem>(
   return accepted(pick, () => pick.selectedItems.map(({ item }) => item));
 }
 
-export interface PickOrTypeOptions<Item extends QuickPickItem> {
-  readonly title: string;
-  readonly placeholder: string;
-  readonly items: readonly Item[];
-  /** Makes an item from a typed text that is none of the items. It stands first in the list. */
-  readonly typed: (text: string) => Item;
-}
-
 /** Lets the user choose an item or type another text. */
-export function pickOrType<Item extends QuickPickItem>(
+export function pickOrType<Item extends PickItem>(
   options: PickOrTypeOptions<Item>,
 ): Promise<Item | undefined> {
   const { title, placeholder, items, typed } = options;
@@ -73,14 +67,15 @@ export function pickOrType<Item extends QuickPickItem>(
 /** An item as VS Code gets it, together with the original item. */
 type Shown<Item> = QuickPickItem & { readonly item: Item };
 
-/** Makes VS Code show `$(name)` in a text as text, not as an icon. An icon is given as `iconPath`. */
-function shown<Item extends QuickPickItem>(item: Item): Shown<Item> {
-  const { label, description, detail } = item;
+/** Makes VS Code show `$(name)` in a text as text, not as an icon. */
+function shown<Item extends PickItem>(item: Item): Shown<Item> {
+  const { label, description, detail, icon, isHeading } = item;
   return {
-    ...item,
     label: plainText(label),
     ...(description === undefined ? {} : { description: plainText(description) }),
     ...(detail === undefined ? {} : { detail: plainText(detail) }),
+    ...(icon && { iconPath: new ThemeIcon(icon.name, new ThemeColor(icon.colour)) }),
+    ...(isHeading === true && { kind: QuickPickItemKind.Separator }),
     item,
   };
 }
@@ -114,29 +109,6 @@ function accepted<Item extends QuickPickItem, Answer>(
   });
 }
 
-export interface TextOptions {
-  readonly title: string;
-  readonly prompt: string;
-  readonly placeholder: string;
-  readonly value: string;
-  /** Judges the text while the user types. Enter works only if the text is acceptable. */
-  readonly judge: (text: string) => Judgement;
-  /** A button beside the title, or null. */
-  readonly button: QuickInputButton | null;
-}
-
-export interface Judgement {
-  readonly isAcceptable: boolean;
-  readonly message: InputBoxValidationMessage | undefined;
-  /** What is wrong, for a text that is no mistake until the user presses Enter: an empty one. */
-  readonly refusal?: string;
-}
-
-export type TextAnswer =
-  | { readonly kind: "text"; readonly text: string }
-  /** The user pressed the button. `text` is what they had typed by then. */
-  | { readonly kind: "button"; readonly text: string };
-
 export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
   const box = window.createInputBox();
   box.title = options.title;
@@ -144,11 +116,16 @@ export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
   box.placeholder = options.placeholder;
   box.value = options.value;
   box.ignoreFocusOut = true;
-  if (options.button !== null) box.buttons = [options.button];
+  const { button } = options;
+  if (button !== null)
+    box.buttons = [{ iconPath: new ThemeIcon(button.icon), tooltip: button.tooltip }];
   const judge = () => {
     const judgement = options.judge(box.value);
-    const { message: told } = judgement;
-    box.validationMessage = told && { ...told, message: plainText(told.message) };
+    const { message: remark } = judgement;
+    box.validationMessage = remark && {
+      message: plainText(remark.message),
+      severity: InputBoxValidationSeverity[remark.severity === "error" ? "Error" : "Info"],
+    };
     return judgement;
   };
   judge();
@@ -170,14 +147,6 @@ export function askText(options: TextOptions): Promise<TextAnswer | undefined> {
     });
     box.show();
   });
-}
-
-export interface Confirmation {
-  readonly question: string;
-  /** Tells what happens if the user confirms. */
-  readonly detail: string;
-  /** The label of the button that confirms. */
-  readonly yes: string;
 }
 
 /** Asks the user to confirm something that cannot be undone. Answers true if they do. */

@@ -1,5 +1,3 @@
-import type { PresetName } from "../../../cluster/index.ts";
-
 // These names also stand in package.json. A test compares the two.
 
 /** Every command. */
@@ -198,15 +196,6 @@ export type Detection = (typeof detections)[number];
 
 export function isDetection(value: unknown): value is Detection {
   return detections.some((each) => each === value);
-}
-
-const timings: Readonly<Record<PresetName, true>> = { watch: true, raftos: true, paper: true };
-
-/** Every value of the setting `raftLab.timing`. */
-export const timingNames: readonly string[] = Object.keys(timings);
-
-export function isTiming(value: unknown): value is PresetName {
-  return typeof value === "string" && timingNames.includes(value);
 }
 
 /** Whether a value fits the setting `raftLab.snapshotAfterEntries`. */

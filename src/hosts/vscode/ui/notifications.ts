@@ -1,7 +1,10 @@
 import { commands, l10n, window, type LogOutputChannel, type MessageOptions } from "vscode";
+import type { Refused } from "../../../commands/index.ts";
 import type { CommandId } from "./manifest.ts";
 import { plainText } from "./plain-text.ts";
 import { unreachable } from "../../../raft/index.ts";
+
+export type { Refused } from "../../../commands/index.ts";
 
 // All notifications are shown from here. Text from outside, such as a file name, is always shown as plain
 // text.
@@ -24,11 +27,6 @@ type BuiltInCommand =
   | "workbench.action.openSettings"
   | "workbench.actions.view.problems"
   | "testing.showMostRecentOutput";
-
-/** A command answers this if it did nothing. The text tells why, and the user has seen it. */
-export interface Refused {
-  readonly refused: string;
-}
 
 /**
  * Tells the user why nothing was done. The buttons offer what they can do. This does not wait for an

@@ -1,16 +1,14 @@
 import { ProgressLocation, window, type CancellationToken } from "vscode";
+import type { CancellableTask } from "../../../commands/index.ts";
 import { plainText } from "./plain-text.ts";
 
 /** After this time, the user is shown that a task is still running. */
 const shortMillis = 1000;
 
-/** A task that can be cancelled. It can tell its progress in a few words. */
-type Task<Result> = (signal: AbortSignal, tell: (message: string) => void) => Promise<Result>;
-
 /** Runs a task. If it takes long, a notification shows its progress, and the user can cancel it there. */
 export async function withProgressIfLong<Result>(
   title: string,
-  task: Task<Result>,
+  task: CancellableTask<Result>,
 ): Promise<Result> {
   const cancelling = new AbortController();
   let shown = (_message: string): void => {};
@@ -24,7 +22,10 @@ export async function withProgressIfLong<Result>(
 }
 
 /** Runs a task. A notification shows its progress from the beginning, and the user can cancel it there. */
-export function withProgress<Result>(title: string, task: Task<Result>): Promise<Result> {
+export function withProgress<Result>(
+  title: string,
+  task: CancellableTask<Result>,
+): Promise<Result> {
   const options = {
     location: ProgressLocation.Notification,
     title: plainText(title),

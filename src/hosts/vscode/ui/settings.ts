@@ -1,9 +1,10 @@
 import { l10n, Uri, workspace, type ExtensionContext } from "vscode";
+import { isTiming } from "../../../commands/index.ts";
 import type { Extensions } from "../../../raft/index.ts";
 import type { PresetName } from "../../../cluster/index.ts";
 import type { SnapshotAfter } from "../../../sources/live/index.ts";
 import { folderWithin } from "./folder-setting.ts";
-import { isEntryCount, isTiming, settingDefaults } from "./manifest.ts";
+import { isEntryCount, settingDefaults } from "./manifest.ts";
 import { workspaceOnDisk } from "./workspace-on-disk.ts";
 
 /** The settings for a cluster, or the setting that is wrong and why. */

@@ -1,7 +1,8 @@
 import { l10n } from "vscode";
+import { crashesText, nodesText, sizes } from "../../../commands/index.ts";
+import { say } from "./say.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
-import { nodesText } from "./nodes-text.ts";
 
 /** An answer to the question how many nodes a cluster has. */
 export interface SizeChoice {
@@ -13,9 +14,6 @@ export interface SizeChoice {
   /** The cluster to continue, if it is not in the lab's folder. */
   readonly elsewhere?: FoundCluster;
 }
-
-/** The sizes that a cluster can have. */
-export const sizes: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
 /**
  * The answers to choose from. If the folder holds files of nodes, the first answer goes on with them. If it
@@ -37,11 +35,11 @@ export function sizeChoices(
   const others = sizes.map((size) => ({
     label:
       hasFiles || present.length > 0
-        ? l10n.t("Start over with {0}", nodesText(size))
-        : nodesText(size),
+        ? l10n.t("Start over with {0}", nodesText(size, say))
+        : nodesText(size, say),
     description: hasFiles
       ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
-      : crashesText(size),
+      : crashesText(size, say),
     size,
     startAnew: hasFiles,
   }));
@@ -76,7 +74,7 @@ function presentChoice(contents: FolderContents, folder: string): readonly SizeC
       return [continued(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
-      const label = l10n.t("Import {0}", nodesText(size));
+      const label = l10n.t("Import {0}", nodesText(size, say));
       const description = l10n.t("the raftos files in {0}", folder);
       return [{ label, description, size, startAnew: false }];
     }
@@ -86,15 +84,6 @@ function presentChoice(contents: FolderContents, folder: string): readonly SizeC
 }
 
 function continued(size: number, folder: string): SizeChoice {
-  const label = l10n.t("Continue with {0}", nodesText(size));
+  const label = l10n.t("Continue with {0}", nodesText(size, say));
   return { label, description: l10n.t("the cluster in {0}", folder), size, startAnew: false };
-}
-
-/** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
-export function crashesText(size: number): string {
-  const crashes = Math.floor((size - 1) / 2);
-  if (crashes === 0) return l10n.t("cannot survive a crash");
-  return crashes === 1
-    ? l10n.t("survives 1 crashed node")
-    : l10n.t("survives {0} crashed nodes", crashes);
 }

@@ -1,8 +1,8 @@
 import { l10n, type Disposable } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import { eventText, inNames, eventLevelOf } from "../../../views/wording/sentences/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import { Announcer } from "./announcer.ts";
-import type { Lab } from "./lab.ts";
 
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
 export function announce(lab: Lab): Disposable {

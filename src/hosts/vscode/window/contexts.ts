@@ -1,10 +1,14 @@
 import { commands, type Disposable } from "vscode";
+import {
+  kindOfOtherRun,
+  selectedNode,
+  type Lab,
+  type LabState,
+  type OtherRunKind,
+} from "../../../commands/index.ts";
 import type { ClusterView } from "../../../trace/index.ts";
-import { guestOf, type Guest } from "./guest.ts";
-import type { Lab, LabState } from "./lab.ts";
 import { contextKeys, type ContextKey } from "../ui/manifest.ts";
 import type { ClusterPanel } from "./panel.ts";
-import { selectedNode } from "../ui/selected.ts";
 import { Throttle } from "../ui/throttle.ts";
 
 /** Sets the contexts from which VS Code decides which commands to show. */
@@ -52,7 +56,7 @@ export class Contexts implements Disposable {
       hasBookmarks: (session?.bookmarks.items.length ?? 0) > 0,
       isPast: session?.isPast ?? false,
       isNodeDown: node !== undefined && node.life.kind !== "running",
-      guest: panel === undefined ? null : guestOf(panel),
+      otherRun: panel === undefined ? null : kindOfOtherRun(panel),
       isSimulated: this.#lab.front !== undefined,
     });
     for (const key of contextKeys) {
@@ -75,7 +79,7 @@ export interface PanelContexts {
   readonly isPast: boolean;
   readonly isNodeDown: boolean;
   /** The kind of run that the panel shows in place of the lab's cluster; null if it shows the cluster. */
-  readonly guest: Guest | null;
+  readonly otherRun: OtherRunKind | null;
   /** Whether a simulated cluster is in front of the lab's own. */
   readonly isSimulated: boolean;
   /** Whether the cluster in front, or the last one, has a student's own nodes. */
@@ -93,7 +97,7 @@ export function contextsOf(
     hasBookmarks: false,
     isPast: false,
     isNodeDown: false,
-    guest: null,
+    otherRun: null,
     isSimulated: false,
     isOwnProgram: false,
   },
@@ -114,11 +118,11 @@ export function contextsOf(
     "raftLab.panel.hasBookmarks": panel.hasBookmarks,
     "raftLab.panel.past": panel.isPast,
     "raftLab.panel.nodeIsDown": panel.isNodeDown,
-    "raftLab.tour": panel.guest === "tour",
-    "raftLab.scenario": panel.guest === "scenario",
+    "raftLab.tour": panel.otherRun === "tour",
+    "raftLab.scenario": panel.otherRun === "scenario",
     "raftLab.simulation": panel.isSimulated,
     "raftLab.ownNodes": panel.isOwnProgram,
-    "raftLab.savedRun": panel.guest === "run" || panel.guest === "recording",
+    "raftLab.savedRun": panel.otherRun === "run" || panel.otherRun === "recording",
   };
 }
 

@@ -1,6 +1,6 @@
 import { l10n, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
+import type { RunningCluster } from "../../../commands/index.ts";
 import { RunKeeper } from "../../../sources/saved/index.ts";
-import type { RunningCluster } from "./running-cluster.ts";
 
 /** The extension in whose storage runs are kept, and the output that is told of failures. */
 export interface Keeping {

@@ -1,6 +1,6 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import { keepRun, type Keeping, type KeptRun } from "./keep-run.ts";
-import type { Lab } from "./lab.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";

@@ -1,11 +1,11 @@
 import { l10n } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
-import { lastIndex, unreachable, type Role } from "../../../raft/index.ts";
+import { nodeSummary } from "../../../commands/index.ts";
+import { lastIndex } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import {
   configurationText,
   failureText,
-  roleText,
   type Words,
 } from "../../../views/wording/sentences/index.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
@@ -31,14 +31,7 @@ export interface NodeRow {
 
 export function nodeRow(member: Member, node: NodeView | undefined, words: Words): NodeRow {
   const state = node?.life.kind ?? "crashed";
-  const { word, icon, colour } = lookOf(state, node);
-  const facts =
-    node === undefined
-      ? []
-      : [
-          l10n.t("term {0}", node.currentTerm),
-          ...(state === "running" ? [l10n.t("commit {0}", node.commitIndex)] : []),
-        ];
+  const { word, icon, colour, facts } = nodeSummary(node, say);
   return {
     label: member.name,
     description: [word, ...facts].join(" · "),
@@ -66,54 +59,6 @@ export function clusterText(view: ClusterView): string {
 
 function isSameRow(one: NodeRow | undefined, other: NodeRow | undefined): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
-}
-
-interface Look {
-  readonly word: string;
-  readonly icon: string;
-  readonly colour: string;
-}
-
-function lookOf(state: NodeState, node: NodeView | undefined): Look {
-  switch (state) {
-    case "crashed":
-      return { word: l10n.t("crashed"), icon: "circle-slash", colour: "disabledForeground" };
-    case "failed":
-      return { word: l10n.t("stopped by an error"), icon: "error", colour: "errorForeground" };
-    case "running":
-      return node === undefined || node.role !== "follower" || isVoterItself(node)
-        ? runningLook(node?.role ?? "follower")
-        : notVoting(node);
-    default:
-      return unreachable(state);
-  }
-}
-
-function runningLook(role: Role["kind"]): Look {
-  return { word: roleText(role, { say }), ...roleLook(role) };
-}
-
-/** True if the node's vote counts, by the configuration in its own log (§6). */
-function isVoterItself({ id, configuration }: NodeView): boolean {
-  return configuration.voters.includes(id) || configuration.outgoing.includes(id);
-}
-
-function notVoting({ id, configuration }: NodeView): Look {
-  const word = configuration.learners.includes(id) ? l10n.t("learner") : l10n.t("not a member");
-  return { word, icon: "circle-large-outline", colour: "charts.blue" };
-}
-
-function roleLook(role: Role["kind"]): Omit<Look, "word"> {
-  switch (role) {
-    case "leader":
-      return { icon: "raftlab-crown", colour: "charts.green" };
-    case "candidate":
-      return { icon: "megaphone", colour: "charts.orange" };
-    case "follower":
-      return { icon: "circle-large-filled", colour: "charts.blue" };
-    default:
-      return unreachable(role);
-  }
 }
 
 function tooltipOf(

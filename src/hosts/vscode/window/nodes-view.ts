@@ -12,8 +12,7 @@ import {
   type TreeView,
 } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
-import type { Lab } from "./lab.ts";
-import type { RunningCluster } from "./running-cluster.ts";
+import type { Lab, RunningCluster } from "../../../commands/index.ts";
 import { nodesView, type CommandId } from "../ui/manifest.ts";
 import { changedNodes, clusterText, nodeRow, type NodeRow } from "./node-row.ts";
 import { say } from "../ui/say.ts";

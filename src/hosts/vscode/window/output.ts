@@ -1,13 +1,11 @@
 import { l10n, LogLevel, type LogOutputChannel } from "vscode";
+import { writeFinding, type Lab, type RunningCluster } from "../../../commands/index.ts";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import {
   eventText,
   eventLevelOf,
   type EventLevel,
 } from "../../../views/wording/sentences/index.ts";
-import type { Lab } from "./lab.ts";
-import type { RunningCluster } from "./running-cluster.ts";
-import { writeFinding } from "./write-finding.ts";
 
 /** Writes the events of the cluster into the output. The log level of the output decides which events. */
 export function writeOutput(channel: Output, lab: Lab): void {

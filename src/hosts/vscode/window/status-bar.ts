@@ -1,5 +1,5 @@
 import { StatusBarAlignment, window, type Disposable, type StatusBarItem } from "vscode";
-import type { Lab } from "./lab.ts";
+import type { Lab } from "../../../commands/index.ts";
 import { nodesView } from "../ui/manifest.ts";
 import { passingStatus, statusOf, type Status } from "./status.ts";
 import { Throttle } from "../ui/throttle.ts";

@@ -1,8 +1,8 @@
 import { commands, Uri, workspace, type Disposable, type ExtensionContext } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import { membersFileName } from "../../../sources/files/index.ts";
 import { goLabFiles, workspaceKeys, type WorkspaceKey } from "../ui/manifest.ts";
 import { readSettings } from "../ui/settings.ts";
-import type { Lab } from "./lab.ts";
 import { hasLastRun } from "./last-run.ts";
 
 /** Sets the contexts for what an earlier day or another program has left in the workspace. */

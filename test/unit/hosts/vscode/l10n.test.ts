@@ -27,6 +27,7 @@ interface Speaker {
 
 const speakers: readonly Speaker[] = [
   { folder: "src/hosts/vscode", call: String.raw`\bl10n\.t` },
+  { folder: "src/commands", call: String.raw`\bsay` },
   { folder: "src/views/presenter", call: String.raw`\b(?:words\.)?say` },
   { folder: "src/teaching/report", call: String.raw`\b(?:words\.)?say` },
   { folder: "src/views/panel", call: String.raw`(?<!function |\.)\bsay` },
@@ -80,7 +81,7 @@ test("no text is shown that is not translated", () => {
   const shown =
     /\b(?:show\w+Message|prompt:|placeholder:|title:|label:|refuse|notify)\(?\s*["'`](?=[A-Z])/;
   for (const { name, source } of files) {
-    if (name.startsWith("src/hosts/vscode")) assert.doesNotMatch(source, shown, name);
+    if (/^src.(?:hosts.vscode|commands)/.test(name)) assert.doesNotMatch(source, shown, name);
   }
 });
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { isSelectedArgument } from "../../../../src/hosts/vscode/ui/arguments.ts";
+import { isSelectedArgument } from "../../../../src/commands/host/arguments.ts";
 import { nodeStates } from "../../../../src/hosts/vscode/ui/manifest.ts";
 import { travelKeys } from "../../../../src/views/node-output/index.ts";
 import { panelCommands } from "../../../../src/views/panel/index.ts";

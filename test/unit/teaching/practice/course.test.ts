@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { lessons } from "../../../../src/hosts/vscode/scenarios/scenario-groups.ts";
+import { lessons } from "../../../../src/commands/scenarios/scenario-groups.ts";
 import {
   courseChapters,
   courseExercises,

@@ -2,14 +2,21 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { emptyView } from "../../../../../src/trace/index.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
+import { ScriptedHost } from "../../../commands/scripted-host.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { clusterCommands } = await import("../../../../../src/hosts/vscode/cluster/commands.ts");
+const { liveClusterCommands } = await import("../../../../../src/hosts/vscode/cluster/commands.ts");
 
 /** The stand-ins in `parts` have only what these commands use. */
-function run(id: keyof typeof clusterCommands, raw: unknown, parts: object): Promise<unknown> {
-  return Promise.resolve(Reflect.apply(clusterCommands[id], undefined, [raw, parts, false]));
+function run(id: keyof typeof liveClusterCommands, raw: unknown, parts: object): Promise<unknown> {
+  return Promise.resolve(
+    Reflect.apply(liveClusterCommands[id], undefined, [
+      raw,
+      { ...parts, host: new ScriptedHost() },
+      false,
+    ]),
+  );
 }
 
 test("the files of a cluster that was stopped are opened by the same commands", async () => {
@@ -31,7 +38,6 @@ test("the files of a cluster that was stopped are opened by the same commands", 
 });
 
 test("if the panel shows another run, its buttons open no file of a cluster that ran earlier", async () => {
-  Object.assign(vscode.window, { showWarningMessage: () => Promise.resolve() });
   const lab = { state: { kind: "idle" }, running: undefined, latest: undefined };
   const parts = { lab, panel: { isVisible: true } };
   const answer = await run("raftLab.openNodeAccount", { selected: true }, parts);

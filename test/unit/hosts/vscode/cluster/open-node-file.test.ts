@@ -8,10 +8,11 @@ import { writeClusterFile } from "../../../../../src/sources/live/cluster-file.t
 import { encodeBeginning } from "../../../../../src/sources/live/wal/wal.ts";
 import type { NodeHappening } from "../../../../../src/trace/index.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
+import { ScriptedHost } from "../../../commands/scripted-host.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { openReplicatedLog, openStoredFile } =
+const { openNodeFile, openStoredFile } =
   await import("../../../../../src/hosts/vscode/cluster/open-node-file.ts");
 const { settingDefaults } = await import("../../../../../src/hosts/vscode/ui/manifest.ts");
 const { Watch } = await import("../../../../../src/run/watch.ts");
@@ -35,7 +36,12 @@ async function lineFor(index: number, happenings: readonly NodeHappening[]): Pro
   };
   // This stand-in for a running cluster has only what the command uses.
   const running = { cluster, files, watch, words: { nameOf: () => "node1" } };
-  await Reflect.apply(openReplicatedLog, undefined, [{ node: "n1", index }, running]);
+  await Reflect.apply(openNodeFile, undefined, [
+    { node: "n1", index },
+    running,
+    "log",
+    new ScriptedHost(),
+  ]);
   return line;
 }
 

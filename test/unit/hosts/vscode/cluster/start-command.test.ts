@@ -6,13 +6,13 @@ import { test } from "node:test";
 import { until } from "../../../../support/until.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
+import { scriptedParts } from "../../../commands/scripted-host.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
 const { settingDefaults } = await import("../../../../../src/hosts/vscode/ui/manifest.ts");
 const { startSimulation } =
-  await import("../../../../../src/hosts/vscode/simulation/start-simulation.ts");
+  await import("../../../../../src/commands/simulation/start-simulation.ts");
 const { startCluster } = await import("../../../../../src/hosts/vscode/cluster/start-command.ts");
 
 const isWindows = process.platform === "win32";
@@ -23,11 +23,9 @@ test(
   async (context) => {
     const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
     const calls = vscodeCalls(vscode);
-    const lab = new Lab();
-    context.after(async () => {
-      await lab.close();
-      await rm(root, { recursive: true });
-    });
+    const shared = scriptedParts(context);
+    const { host, lab } = shared;
+    context.after(() => rm(root, { recursive: true }));
     Object.assign(vscode.Uri, {
       joinPath: (base: { readonly fsPath: string }, ...parts: readonly string[]) => {
         return { fsPath: join(base.fsPath, ...parts) };
@@ -45,6 +43,7 @@ test(
     const nothing = (): void => {};
     // The stand-ins have only what the commands use.
     const parts = {
+      host,
       lab,
       panel: { isOpen: true, show: nothing },
       nodes: { show: nothing },
@@ -55,7 +54,7 @@ test(
     await Reflect.apply(startCluster, undefined, [{ size: 1 }, parts]);
     const { running } = lab;
     assert(running !== undefined);
-    await startSimulation({ size: 1, seed: 7 }, { lab, panel: { show: nothing } });
+    await startSimulation({ size: 1, seed: 7 }, shared);
 
     await rename(join(root, "raft-lab"), join(root, "renamed"));
     // The node writes its vote when it stands for election, and finds its folder gone.

@@ -10,7 +10,8 @@ import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const vscode = await import("vscode");
-const { Lab } = await import("../../../../../src/hosts/vscode/window/lab.ts");
+const { Lab } = await import("../../../../../src/commands/lab/lab.ts");
+const { vscodeHost } = await import("../../../../../src/hosts/vscode/ui/host.ts");
 const { allCommands } = await import("../../../../../src/hosts/vscode/commands.ts");
 
 const repository = join(import.meta.dirname, "../../../../..");
@@ -74,6 +75,7 @@ export async function editorWith(context: TestContext, files: Readonly<Record<st
   const log = (text: string) => void output.push(text);
   // The stand-ins have only what the commands use.
   const parts = {
+    host: Reflect.apply(vscodeHost, undefined, []),
     lab,
     panel: {
       isVisible: false,

@@ -3,7 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { History } from "../../../../../src/run/history/index.ts";
-import { openScenario, play } from "../../../../../src/hosts/vscode/scenarios/open-scenario.ts";
+import { playFromStart } from "../../../../../src/commands/scenarios/show-scenario.ts";
+import { openScenario } from "../../../../../src/hosts/vscode/scenarios/open-scenario.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { PanelSession, sessionOptionsOf } from "../../../../../src/views/presenter/index.ts";
@@ -30,7 +31,7 @@ async function played(text: string, keep?: number) {
   const run = await opened(text, keep);
   let ends = 0;
   const session = new PanelSession({ ...sessionOptionsOf(run.run), playedToEnd: () => ends++ });
-  play(run.scenario, session);
+  playFromStart(run.scenario, session);
   /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
   const arrive = (): number => {
     let millis = 0;

@@ -17,9 +17,9 @@ import {
   practisingKey,
   settingDefaults,
   startFile,
-  timingNames,
   workspaceKeys,
 } from "../../../../../src/hosts/vscode/ui/manifest.ts";
+import { timingNames } from "../../../../../src/commands/simulation/timings.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
 const title = v.pipe(v.string(), v.startsWith("%"), v.endsWith("%"));

@@ -74,7 +74,7 @@ test("whatever shows a text shows it as text", async () => {
     const asked = { title: "", placeholder: "" };
     assert.equal(await pickOne({ ...asked, items: [item], active: item }), item);
     assert.equal(await pickOrType({ ...asked, items: [item], typed: () => item }), item);
-    const message = { message: text, severity: 1 };
+    const message = { message: text, severity: "information" } as const;
     const judge = () => ({ isAcceptable: true, message });
     const box = { title: "", prompt: text, placeholder: "", value: "", judge, button: null };
     await askText(box);

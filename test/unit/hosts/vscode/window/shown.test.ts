@@ -1,15 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
-import { emptyLog, paperTiming, type NodeId } from "../../../../../src/raft/index.ts";
-import {
-  emptyView,
-  leaderIn,
-  viewAfter,
-  type ClusterHappening,
-  type ClusterView,
-  type NodeHappening,
-} from "../../../../../src/trace/index.ts";
+import type { NodeId } from "../../../../../src/raft/index.ts";
+import { emptyView, leaderIn, type ClusterView } from "../../../../../src/trace/index.ts";
+import { crashed, members, viewOf } from "../../../commands/cluster/three-nodes.ts";
 
 // Tests how the tree, the status bar and the menus show a cluster.
 
@@ -18,39 +12,9 @@ const { changedNodes, clusterText, nodeRow } =
   await import("../../../../../src/hosts/vscode/window/node-row.ts");
 const { statusOf } = await import("../../../../../src/hosts/vscode/window/status.ts");
 const { contextsOf } = await import("../../../../../src/hosts/vscode/window/contexts.ts");
-const { survivesCrashWithout } =
-  await import("../../../../../src/hosts/vscode/cluster/survival.ts");
 const { inEnglish, namesOf } = await import("../../../../../src/views/wording/sentences/index.ts");
 
-const members = [1, 2, 3].map((number) => {
-  return { id: `n${number}`, name: `node${number}`, address: `127.0.0.1:${7999 + number}` };
-});
 const words = { say: inEnglish, nameOf: namesOf(members) };
-
-type Happening = ClusterHappening | readonly [NodeId, NodeHappening];
-
-/** A cluster of three nodes in term 3, led by node2, after these events. */
-function viewOf(...happenings: Happening[]): ClusterView {
-  const saved = { currentTerm: 2, votedFor: null, log: emptyLog };
-  const started = members.map(({ id }): Happening => {
-    const ids = members.map((member) => member.id);
-    return [
-      id,
-      { kind: "started", members: ids, timing: paperTiming, seed: 1, saved, action: null },
-    ];
-  });
-  const elected: Happening[] = [
-    ...members.map(({ id }): Happening => [id, { kind: "termChanged", term: 3 }]),
-    ["n2", { kind: "voted", candidate: "n2", term: 3 }],
-    ["n2", { kind: "roleChanged", role: "leader", term: 3 }],
-    ["n2", { kind: "committed", index: 7 }],
-  ];
-  return [...started, ...elected, ...happenings].reduce((view, happening, seq) => {
-    return "kind" in happening
-      ? viewAfter(view, { seq, time: 0, node: null, ...happening })
-      : viewAfter(view, { seq, time: 0, node: happening[0], ...happening[1] });
-  }, emptyView);
-}
 
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);
@@ -66,7 +30,6 @@ function statusIn(view: ClusterView) {
   return statusOf({ view, leader: leaderIn(view), words });
 }
 
-const crashed = { kind: "crashed", unsaved: 0, action: null } as const;
 const failed = {
   kind: "failed",
   failure: { kind: "missingWal", file: "[x](command:evil) <b> https://a.b \u202e.wal" },
@@ -126,42 +89,6 @@ test("§6: a learner is told as one, and a node that nobody has taken in as no m
   assert.notEqual(icons[0], icons[1]);
 });
 
-/**
- * Whether the cluster survives a crash after `node` is removed, if node2 leads and has these
- * voters.
- */
-function survives(node: NodeId, voters: readonly NodeId[], ...happenings: Happening[]): boolean {
-  const configuration = { voters, outgoing: [], learners: [] };
-  const changed: Happening = ["n2", { kind: "configurationChanged", index: 4, configuration }];
-  const started = voters.map((id): Happening => [id, { kind: "termChanged", term: 3 }]);
-  const up = voters.map((id): Happening => {
-    const saved = { currentTerm: 2, votedFor: null, log: emptyLog };
-    return [
-      id,
-      { kind: "started", members: [], timing: paperTiming, seed: 1, saved, action: null },
-    ];
-  });
-  const newcomers = [...up, ...started].filter((each) => !("kind" in each) && each[0] > "n3");
-  const view = viewOf(...newcomers, changed, ...happenings);
-  return survivesCrashWithout(node, view, leaderIn(view));
-}
-
-test("§5.1: two voters survive no crash, nor do three of which one is down", () => {
-  const four = ["n1", "n2", "n3", "n4"];
-  assert.equal(survives("n3", ["n1", "n2", "n3"]), false);
-  assert.equal(survives("n3", four), true);
-  assert.equal(survives("n2", four), true);
-  assert.equal(survives("n3", four, ["n1", crashed]), false);
-  // The node that is removed is the one that is down.
-  assert.equal(survives("n1", four, ["n1", crashed]), true);
-  assert.equal(survives("n5", [...four, "n5"], ["n1", crashed]), false);
-});
-
-test("§6: without a learner a cluster survives what it survives now", () => {
-  assert.equal(survives("n3", ["n1", "n2"]), true);
-  assert.equal(survives("n1", ["n1", "n2", "n3"], ["n2", crashed]), true);
-});
-
 test("a node that came later has its name, whether it is still there or not", () => {
   const later = { id: "n4", name: "node4", address: "127.0.0.1:8003" };
   const named = namesOf(members, { newcomer: (id) => (id === "n4" ? later : undefined) });
@@ -218,7 +145,7 @@ test("the files of a cluster that was stopped can still be opened", () => {
     hasBookmarks: false,
     isPast: false,
     isNodeDown: false,
-    guest: null,
+    otherRun: null,
     isSimulated: false,
     isOwnProgram: false,
   };

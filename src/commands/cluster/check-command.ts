@@ -1,0 +1,65 @@
+import { inNames } from "../../views/wording/sentences/index.ts";
+import type { Checked } from "../host/answers.ts";
+import type { Host } from "../host/host.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { checkSummary, fileText, lineOf } from "./check-summary.ts";
+import { differenceText } from "./difference-text.ts";
+import { nodesText } from "./sizes.ts";
+import { writeFinding } from "./write-finding.ts";
+
+/**
+ * Compares every file with what its node wrote, and with the files of the other nodes. Tells the user the
+ * differences and what the checks have found.
+ */
+export async function checkCluster(
+  _raw: unknown,
+  { cluster, files, watch, words }: RunningCluster,
+  host: Host,
+): Promise<Checked | undefined> {
+  const comparing = host.say(
+    "Comparing the files of {0}",
+    nodesText(cluster.members.length, host.say),
+  );
+  const differences = await host.withProgressIfLong(comparing, async (signal) => {
+    try {
+      return (await files?.compareFiles(signal)) ?? [];
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      throw error;
+    }
+  });
+  if (differences === undefined) return undefined;
+  const { findings, eventCount: events } = watch;
+  for (const finding of findings) writeFinding(host.output, finding, words);
+  const told = differences.map(({ node, file, difference }) => {
+    const firstEntry = watch.logFileBeginsAfter(node) + 1;
+    const text = differenceText(difference, words);
+    return { node, file, text, line: lineOf(difference), firstEntry };
+  });
+  for (const each of told) host.output.warn(fileText(each, words));
+  if (told.length > 0) host.output.info(whatFollows(host));
+  const found = findings.map(({ code, text }) => ({ check: code, text: inNames(text, words) }));
+  const { severity, text, offers } = checkSummary(
+    {
+      findings: found.map((finding) => finding.text),
+      differences: told,
+      events,
+      nodes: cluster.members.length,
+    },
+    words,
+  );
+  if (severity === "information") host.output.info(text);
+  host.notify(severity, text, offers);
+  return {
+    findings: found,
+    differences: told.map(({ node, file, text: what }) => ({ node, file, text: what })),
+    events,
+  };
+}
+
+/** Tells when a changed file is written anew. Until then, the user can look at the change. */
+function whatFollows({ say }: Host): string {
+  return say(
+    "If you edit a .log, .storage or .state_machine, your version stays until the node next writes to it. The node then renames your version to end in .differs, and writes the file again.",
+  );
+}

@@ -1,0 +1,91 @@
+import type { LogIndex, NodeId } from "../../raft/index.ts";
+import type { Difference } from "../../sources/live/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
+import { outputOffer, type CommandOffer } from "../host/host.ts";
+import { nodesText } from "./sizes.ts";
+
+/** A difference that the comparison of the files has found, in words. */
+export interface WordedDifference {
+  readonly node: NodeId;
+  readonly file: string;
+  readonly text: string;
+  /** The line with the difference; null if no single line shows it. */
+  readonly line: number | null;
+  /** The index of the entry that belongs in the first line of the file. */
+  readonly firstEntry: LogIndex;
+}
+
+export interface CheckResult {
+  /** What the checks have found, as sentences. */
+  readonly findings: readonly string[];
+  readonly differences: readonly WordedDifference[];
+  readonly events: number;
+  /** How many nodes the cluster has. */
+  readonly nodes: number;
+}
+
+export interface Summary {
+  readonly severity: "information" | "warning" | "error";
+  readonly text: string;
+  readonly offers: readonly CommandOffer[];
+}
+
+/**
+ * Puts the result of a check into one notification: the first problem, and how many more there are. An
+ * edited file is no fault of Raft, so the text does not call it a violation.
+ */
+export function checkSummary(
+  { findings, differences, events, nodes }: CheckResult,
+  words: Words,
+): Summary {
+  const more = findings.length + differences.length - 1;
+  const withMore = (text: string): string =>
+    more > 0 ? words.say("{0} (And {1} more.)", text, more) : text;
+  const [finding] = findings;
+  if (finding !== undefined) {
+    const text = withMore(words.say("A Raft property is violated: {0}", finding));
+    return { severity: "error", text, offers: [outputOffer(words)] };
+  }
+  const [difference] = differences;
+  if (difference === undefined) {
+    const text = words.say(
+      "No violation in {0} events, and the files of {1} agree.",
+      events,
+      nodesText(nodes, words.say),
+    );
+    return { severity: "information", text, offers: [] };
+  }
+  const held = words.say("No Raft property was violated in {0} events.", events);
+  return {
+    severity: differences.some(isTruth) ? "error" : "warning",
+    text: `${withMore(fileText(difference, words))} ${held}`,
+    offers: [...openingOf(difference, words), outputOffer(words)],
+  };
+}
+
+/** True for the files that a node reads when it starts. The node writes all other files anew from them. */
+function isTruth({ file }: WordedDifference): boolean {
+  return file.endsWith(".wal") || file.endsWith(".snapshot");
+}
+
+/** A sentence that names the node and the file. */
+export function fileText({ node, file, text }: WordedDifference, words: Words): string {
+  return words.say("{0}: {1} {2}", words.nameOf(node), file, text);
+}
+
+/** Null if no single line shows the difference. */
+export function lineOf(difference: Difference): number | null {
+  return "line" in difference ? difference.line : null;
+}
+
+/** A button that opens the log at the line. */
+function openingOf(
+  { node, file, line, firstEntry }: WordedDifference,
+  words: Words,
+): readonly CommandOffer[] {
+  if (line === null || !file.endsWith(".log")) return [];
+  const argument = { node, index: firstEntry + line - 1 };
+  return [
+    { label: words.say("Open Line {0}", line), command: "raftLab.openReplicatedLog", argument },
+  ];
+}

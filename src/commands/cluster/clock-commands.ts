@@ -1,0 +1,72 @@
+import { refusalText } from "../../views/wording/sentences/index.ts";
+import { speedRange } from "../../cluster/index.ts";
+import type { Refused, SpeedSet } from "../host/answers.ts";
+import { speedArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { TextJudgement } from "../host/questions.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { performAction } from "./perform-action.ts";
+import { pickSpeed } from "./speed-choice.ts";
+
+export function pauseCluster(
+  _raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<Refused | undefined> {
+  return performAction(running, { kind: "pause" }, host.say("Pausing the cluster"), host);
+}
+
+export function resumeCluster(
+  _raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<Refused | undefined> {
+  return performAction(running, { kind: "resume" }, host.say("Resuming the cluster"), host);
+}
+
+export async function setSpeed(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<SpeedSet | Refused | undefined> {
+  const speed = speedArgument(raw) ?? (await chosenSpeed(running, host));
+  if (speed === undefined) return undefined;
+  const title = host.say("Setting the speed");
+  return (await performAction(running, { kind: "setSpeed", speed }, title, host)) ?? { speed };
+}
+
+const usualSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
+
+async function chosenSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
+  const another = { label: host.say("Another Speed…"), description: "", speed: null };
+  const choice = await pickSpeed(usualSpeeds, running.watch.view.speed, [another], host);
+  return choice?.speed === null ? askSpeed(running, host) : choice?.speed;
+}
+
+async function askSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
+  const { slowest, fastest } = speedRange;
+  const answer = await host.askText({
+    title: host.say("Set Speed"),
+    prompt: host.say("A factor from {0} to {1}, where 1 is normal speed.", slowest, fastest),
+    placeholder: "0.5",
+    value: "",
+    judge: (text) => judgementOf(text, running),
+    button: null,
+  });
+  return answer === undefined ? undefined : numberIn(answer.text);
+}
+
+function judgementOf(text: string, { words }: RunningCluster): TextJudgement {
+  const { slowest, fastest } = speedRange;
+  const speed = numberIn(text);
+  if (speed >= slowest && speed <= fastest) return { isAcceptable: true, message: undefined };
+  if (text.trim() === "") return { isAcceptable: false, message: undefined };
+  const message = refusalText({ kind: "badSpeed", slowest, fastest }, words);
+  return { isAcceptable: false, message: { message, severity: "error" } };
+}
+
+/** Reads a number; NaN if the text is none. Many users type a decimal comma, so it is accepted. */
+function numberIn(text: string): number {
+  const digits = text.trim().replace(",", ".");
+  return digits === "" ? NaN : Number(digits);
+}

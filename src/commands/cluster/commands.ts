@@ -1,0 +1,158 @@
+import { refusalText } from "../../views/wording/sentences/index.ts";
+import { isSelectedArgument, justReturned } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { CommandHandler, CommandParts, CommandTable } from "../lab/command.ts";
+import type { Panel } from "../lab/panel.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { selectedNode } from "../lab/selected.ts";
+import { refuseBusy } from "./busy.ts";
+import { checkCluster } from "./check-command.ts";
+import { pauseCluster, resumeCluster, setSpeed } from "./clock-commands.ts";
+import { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./live-first.ts";
+import { addNode, removeNode } from "./membership-commands.ts";
+import { dropMessage, duplicateMessage, holdMessage } from "./message-commands.ts";
+import {
+  cutLink,
+  disturbNetwork,
+  healEverything,
+  healLink,
+  isolateNode,
+  partition,
+} from "./network-commands.ts";
+import {
+  crashMidWrite,
+  crashNode,
+  restartNode,
+  takeSnapshot,
+  timeOutNode,
+  transferLeadership,
+} from "./node-commands.ts";
+import { isPlayed, setPlaybackSpeed } from "./playback-speed.ts";
+import { readValue } from "./read-command.ts";
+import { submitEntry, submitEntryToNode } from "./submit-command.ts";
+
+export const clusterCommands = {
+  "raftLab.stopCluster": whileRunning(stopCluster),
+  "raftLab.setSpeed": setSpeedOfShown,
+  "raftLab.crashNode": onCluster(crashNode),
+  "raftLab.restartNode": onCluster(restartNode),
+  "raftLab.transferLeadership": onOurNodes(transferLeadership),
+  "raftLab.takeSnapshot": onOurNodes(takeSnapshot),
+  "raftLab.submitEntry": asClient("submit", submitEntry),
+  "raftLab.submitEntryToNode": asClient("submit", submitEntryToNode),
+  "raftLab.pauseCluster": onOurNodes(pauseCluster),
+  "raftLab.resumeCluster": onOurNodes(resumeCluster),
+  "raftLab.checkCluster": onOurNodes(checkCluster),
+  "raftLab.readValue": asClient("read", readValue),
+  "raftLab.addNode": onOurNodes(addNode),
+  "raftLab.removeNode": onOurNodes(removeNode),
+  "raftLab.partition": onCluster(partition),
+  "raftLab.isolateNode": onCluster(isolateNode),
+  "raftLab.healEverything": onCluster(healEverything),
+  "raftLab.cutLink": onCluster(cutLink),
+  "raftLab.healLink": onCluster(healLink),
+  "raftLab.disturbNetwork": onCluster(disturbNetwork),
+  "raftLab.dropMessage": onCluster(dropMessage),
+  "raftLab.duplicateMessage": onOurNodes(duplicateMessage),
+  "raftLab.holdMessage": onCluster(holdMessage),
+  "raftLab.timeOutNode": onOurNodes(timeOutNode),
+  "raftLab.crashMidWrite": onOurNodes(crashMidWrite),
+} satisfies CommandTable;
+
+type ClusterCommand = (raw: unknown, running: RunningCluster, host: Host, panel: Panel) => unknown;
+
+/** Makes a command that needs a running cluster. Without one, it tells the user to start one. */
+export function whileRunning(
+  command: (
+    raw: unknown,
+    running: RunningCluster,
+    parts: CommandParts,
+    isByHand: boolean,
+  ) => unknown,
+): CommandHandler {
+  return (raw, parts, isByHand) => {
+    const { host, lab } = parts;
+    const { running } = lab;
+    if (running !== undefined) return command(raw, running, parts, isByHand);
+    if (lab.state.kind !== "idle") return refuseBusy(parts);
+    return host.refuse(host.say("No cluster is running. Start one first."), {
+      label: host.say("Start Raft Cluster"),
+      command: "raftLab.startCluster",
+    });
+  };
+}
+
+/**
+ * Makes a command that changes the cluster or tells its present state. If the panel shows the cluster's
+ * past, it first returns to the present. If the panel shows another run, such as a scenario, the command is
+ * refused.
+ */
+function onCluster(command: ClusterCommand): CommandHandler {
+  return whileRunning((raw, running, parts, isByHand) => {
+    const { host, panel } = parts;
+    const shown = isByHand ? shownBy(panel) : "live";
+    if (isOtherRun(shown)) return refuseOverOtherRun(shown, host);
+    const meant = meantBy(raw, parts);
+    if (shown === "past") returnToLive(panel);
+    const given = shown === "past" ? justReturned(meant) : meant;
+    return command(given, running, host, panel);
+  });
+}
+
+/** Makes a command that a student's own nodes cannot obey. It is refused before it asks anything. */
+function onOurNodes(command: ClusterCommand): CommandHandler {
+  return (raw, parts, isByHand) => {
+    const { host, lab } = parts;
+    const { running } = lab;
+    if (running?.isOwnProgram === true) return host.refuse(refusalText(notOffered, running.words));
+    return onCluster(command)(raw, parts, isByHand);
+  };
+}
+
+const notOffered = { kind: "notOffered" } as const;
+
+/** Makes a command of a client. If the client's protocol is unknown, it is refused before it asks anything. */
+function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHandler {
+  return onCluster((raw, running, host, panel) => {
+    const isKnown = !running.isOwnProgram || running.run.description.offered?.includes(kind);
+    if (isKnown === true) return command(raw, running, host, panel);
+    return host.refuse(refusalText({ kind: "noClient" }, running.words), {
+      label: host.say("Open raft-nodes.jsonc"),
+      command: "raftLab.openNodesFile",
+    });
+  });
+}
+
+/**
+ * If a key of the panel called the command, the argument is the node that is selected in the panel, if
+ * there is one.
+ */
+export function meantBy(raw: unknown, { panel }: CommandParts): unknown {
+  return isSelectedArgument(raw) ? (selectedNode(panel.session) ?? undefined) : raw;
+}
+
+/**
+ * Stops the cluster, also if the panel shows something else: nothing is lost by that. The panel then
+ * returns to the cluster, so that the user sees it end.
+ */
+function stopCluster(
+  _raw: unknown,
+  _running: RunningCluster,
+  { lab, panel }: CommandParts,
+  isByHand: boolean,
+): Promise<void> {
+  if (isByHand && shownBy(panel) !== "live") returnToLive(panel);
+  return lab.stop();
+}
+
+/**
+ * Sets the speed of the run that the user looks at. That may be a scenario or a saved run, while the
+ * cluster goes on behind it.
+ */
+function setSpeedOfShown(raw: unknown, parts: CommandParts, isByHand: boolean): unknown {
+  const { panel, lab } = parts;
+  const isOfRecording = isPlayed(panel) && (panel.hasFocus || lab.running === undefined);
+  const isOfOwnPast = lab.latest?.isOwnProgram === true && shownBy(panel) === "past";
+  if (isOfRecording || isOfOwnPast) return setPlaybackSpeed(raw, parts);
+  return onOurNodes(setSpeed)(raw, parts, isByHand);
+}

@@ -1,0 +1,94 @@
+import type { NodeId } from "../../raft/index.ts";
+import { disturbanceOf, linkName } from "../../trace/index.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+
+/** The link from one node to another, in this direction only. */
+export interface Link {
+  readonly from: NodeId;
+  readonly to: NodeId;
+}
+
+/** Both directions of a link, or only the given one if `isOneWay` is true. */
+export function waysOf({
+  from,
+  to,
+  isOneWay = false,
+}: Link & { readonly isOneWay?: boolean }): readonly Link[] {
+  const there = { from, to };
+  return isOneWay ? [there] : [there, { from: to, to: from }];
+}
+
+export interface LinkChoice {
+  readonly title: string;
+  readonly running: RunningCluster;
+  readonly among: (link: Link) => boolean;
+  /** The label of a first item that stands for all links. Without it, there is no such item. */
+  readonly all?: string;
+}
+
+interface LinkItem extends PickItem {
+  /** Null stands for all links. */
+  readonly link: Link | null;
+}
+
+/** Asks the user which link is meant. Null stands for all links. */
+export async function pickLink(choice: LinkChoice, host: Host): Promise<Link | null | undefined> {
+  const { title, running, among, all } = choice;
+  const { cluster, words } = running;
+  const ids = cluster.members.map(({ id }) => id);
+  const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
+  const items: readonly LinkItem[] = [
+    ...(all === undefined ? [] : [{ label: all, link: null }]),
+    ...pairs.filter(among).map((link) => ({
+      label: `${words.nameOf(link.from)} – ${words.nameOf(link.to)}`,
+      description: standingText(link, running, host),
+      link,
+    })),
+  ];
+  const placeholder = host.say("Which link?");
+  return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.link;
+}
+
+/** Tells whether a link is cut or disturbed. The text is empty if it is neither. */
+function standingText({ from, to }: Link, { watch, words }: RunningCluster, { say }: Host): string {
+  const { view } = watch;
+  const ways = waysOf({ from, to });
+  const cut = ways.filter((way) => view.cutLinks.has(linkName(way.from, way.to)));
+  const [only] = cut;
+  if (cut.length === 2) return say("cut");
+  if (only !== undefined) {
+    return say("cut from {0} to {1}", words.nameOf(only.from), words.nameOf(only.to));
+  }
+  const isDisturbed = ways.some((way) => {
+    const found = disturbanceOf(view, way.from, way.to);
+    return found !== undefined && (found.delay.max > 0 || found.loss > 0);
+  });
+  return isDisturbed ? say("slow or lossy") : "";
+}
+
+/** Asks the user whether both directions of a link are meant, or only one. */
+export async function pickWay(
+  {
+    title,
+    running: { words },
+    link,
+  }: {
+    readonly title: string;
+    readonly running: RunningCluster;
+    readonly link: Link;
+  },
+  host: Host,
+): Promise<readonly Link[] | undefined> {
+  const both = waysOf(link);
+  const items = [
+    { label: host.say("Both ways"), ways: both },
+    ...both.map((way) => ({
+      label: host.say("Only from {0} to {1}", words.nameOf(way.from), words.nameOf(way.to)),
+      ways: [way],
+    })),
+  ];
+  const placeholder = host.say("Which direction?");
+  return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.ways;
+}

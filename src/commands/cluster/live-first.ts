@@ -1,0 +1,65 @@
+import { unreachable } from "../../raft/index.ts";
+import type { Refused } from "../host/answers.ts";
+import type { Host } from "../host/host.ts";
+import { kindOfOtherRun, type OtherRunKind } from "../lab/other-run.ts";
+import type { Panel } from "../lab/panel.ts";
+
+// While the cluster runs on, the panel may show the past, the guided tour, a scenario, a saved run or a
+// recorded test. The user does not see the cluster then, so a command must not change it.
+
+/** What the user sees in the panel. It counts as `live` if the panel is not visible. */
+type Shown = "live" | "past" | OtherRunKind;
+
+export function shownBy(panel: Panel): Shown {
+  // If the panel is hidden, the user sees the tree and the status bar. They show the cluster as it is now.
+  if (!panel.isVisible) return "live";
+  return kindOfOtherRun(panel) ?? (panel.session?.isPast === true ? "past" : "live");
+}
+
+/** Makes the panel show the cluster as it is now. */
+export function returnToLive(panel: Panel): void {
+  if (panel.otherRun !== undefined) panel.explore(undefined);
+  panel.session?.goLive();
+  panel.refresh();
+}
+
+/**
+ * Refuses a command while the panel shows another run. Only the user may close that run, because closing it
+ * loses it.
+ */
+export function refuseOverOtherRun(otherRun: OtherRunKind, host: Host): Refused {
+  switch (otherRun) {
+    case "tour":
+      return host.refuse(
+        host.say(
+          "The panel shows the guided tour, not your cluster. End the tour, then try again.",
+        ),
+        { label: host.say("End the Tour"), command: "raftLab.endTour" },
+      );
+    case "scenario":
+      return host.refuse(
+        host.say(
+          "The panel shows a scenario, not your cluster. Close the scenario, then try again.",
+        ),
+        { label: host.say("Close the Scenario"), command: "raftLab.closeScenario" },
+      );
+    case "run":
+      return host.refuse(
+        host.say("The panel shows a saved run, not your cluster. Close the run, then try again."),
+        { label: host.say("Close the Run"), command: "raftLab.closeRun" },
+      );
+    case "recording":
+      return host.refuse(
+        host.say(
+          "The panel shows a recorded test, not your cluster. Close the test, then try again.",
+        ),
+        { label: host.say("Close the Test"), command: "raftLab.closeRun" },
+      );
+    default:
+      return unreachable(otherRun);
+  }
+}
+
+export function isOtherRun(shown: Shown): shown is OtherRunKind {
+  return shown !== "live" && shown !== "past";
+}

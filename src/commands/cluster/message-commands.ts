@@ -1,0 +1,115 @@
+import { paperTiming } from "../../raft/index.ts";
+import { messageLabel } from "../../views/wording/sentences/index.ts";
+import type { MessageId } from "../../trace/index.ts";
+import type { MessageChanged, Refused } from "../host/answers.ts";
+import { hasJustReturned } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+import type { Panel } from "../lab/panel.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { messageArgument, millisArgument } from "./fault-arguments.ts";
+import { performAction } from "./perform-action.ts";
+
+type Answer = Promise<MessageChanged | Refused | undefined>;
+
+export async function dropMessage(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  panel: Panel,
+): Answer {
+  const title = host.say("Drop Message");
+  const message = await chosenMessage(raw, running, host, panel, title);
+  if (typeof message !== "number") return message;
+  return (
+    (await performAction(running, { kind: "dropMessage", message }, title, host)) ?? { message }
+  );
+}
+
+export async function duplicateMessage(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  panel: Panel,
+): Answer {
+  const title = host.say("Duplicate Message");
+  const message = await chosenMessage(raw, running, host, panel, title);
+  if (typeof message !== "number") return message;
+  return (
+    (await performAction(running, { kind: "duplicateMessage", message }, title, host)) ?? {
+      message,
+    }
+  );
+}
+
+/** Makes a message arrive later. If no time is given, it is held back for an election timeout. */
+export async function holdMessage(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  panel: Panel,
+): Answer {
+  const title = host.say("Hold Back Message");
+  const message = await chosenMessage(raw, running, host, panel, title);
+  if (typeof message !== "number") return message;
+  const { history } = running;
+  const { timing } = history.moment(history.count);
+  const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
+  const action = { kind: "holdMessage", message, millis } as const;
+  return (await performAction(running, action, title, host)) ?? { message };
+}
+
+/** The given message; else the one selected in the panel; else one that the user chooses. */
+async function chosenMessage(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  panel: Panel,
+  title: string,
+): Promise<MessageId | Refused | undefined> {
+  const selection = panel.session?.selection;
+  const named = messageArgument(raw) ?? (selection?.kind === "message" ? selection.id : null);
+  if (named === null) return pickMessage(running, title, host);
+  // The user chose this message in the past. It is no longer on its way.
+  if (!hasJustReturned(raw)) return named;
+  return host.refuse(
+    host.say(
+      "The panel is live again, and that message is in the past. Choose one that is in flight now.",
+    ),
+  );
+}
+
+interface MessageItem extends PickItem {
+  readonly id: MessageId;
+}
+
+async function pickMessage(
+  { history, words, isOwnProgram }: RunningCluster,
+  title: string,
+  host: Host,
+): Promise<MessageId | Refused | undefined> {
+  const { inFlight } = history.moment(history.count);
+  const items = [...inFlight].map(([id, { message, original }]): MessageItem => ({
+    label: `${words.nameOf(message.from)} → ${words.nameOf(message.to)}`,
+    description: `${original?.method ?? message.kind}, ${host.say("term {0}", message.term)}, ${messageLabel(message, words)}`,
+    id,
+  }));
+  if (items.length === 0 && isOwnProgram) {
+    const text = host.say(
+      "The messages of your nodes arrive at once. Delay those of one link, then choose one of them.",
+    );
+    return host.refuse(text, {
+      label: host.say("Delay Messages…"),
+      command: "raftLab.disturbNetwork",
+    });
+  }
+  if (items.length === 0) {
+    return host.refuse(
+      host.say("No message is in flight. Pause the cluster when you see one, then try again."),
+    );
+  }
+  const placeholder = isOwnProgram
+    ? host.say("Which message?")
+    : host.say("Which message? Pause the cluster to have time to choose.");
+  return (await host.pickOne({ title, placeholder, items, active: items[0] }))?.id;
+}

@@ -1,0 +1,194 @@
+import { isolationOf } from "../../cluster/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import { cutLinksAmong, linkName } from "../../trace/index.ts";
+import type { NetworkStanding, Refused } from "../host/answers.ts";
+import { hasJustReturned } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { groupsArgument, linkArgument, sideArgument, troubleArgument } from "./fault-arguments.ts";
+import { pickLink, pickWay, waysOf, type Link } from "./link-choice.ts";
+import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
+import { chosenNode, isStillWanted } from "./node-commands.ts";
+import { performAll, type Change } from "./perform-action.ts";
+import { chosenTrouble } from "./trouble-choice.ts";
+
+type Answer = Promise<NetworkStanding | Refused | undefined>;
+
+/**
+ * Splits the network into the given groups, or cuts some nodes off from all others. In the second case, the
+ * links that are cut already stay cut, so a user can split the network into more than two parts.
+ */
+export async function partition(raw: unknown, running: RunningCluster, host: Host): Answer {
+  const members = running.cluster.members.map(({ id }) => id);
+  const named = (names: readonly string[]) => names.map((name) => nodeNamed(name, running));
+  const given = groupsArgument(raw)?.map(named);
+  if (given !== undefined) return change([{ kind: "partition", groups: given }], running, host);
+  const side = sideArgument(raw);
+  const title = host.say("Partition Network");
+  const placeholder = host.say("Which nodes should be cut off? On the panel, Shift+click them.");
+  const nodes =
+    side === null
+      ? await pickNodes({ title, placeholder, running }, host)
+      : [...new Set(named(side))];
+  if (nodes === undefined) return undefined;
+  const others = members.filter((id) => !nodes.includes(id));
+  if (nodes.length === 0 || others.length === 0) {
+    return host.refuse(
+      host.say("A partition has two sides. Choose some of the nodes, but not all of them."),
+    );
+  }
+  if (side !== null && hasJustReturned(raw)) {
+    const names = nodes.map(running.words.nameOf).join(", ");
+    if (!(await isStillWanted(title, host.say("Cut Off {0}", names), host))) return undefined;
+  }
+  const actions = cutsAround(nodes, running);
+  return actions.length > 0
+    ? change(actions, running, host)
+    : host.refuse(host.say("These nodes are already cut off from the others."));
+}
+
+/** Cuts all links of a node. The other links stay as they are. */
+export async function isolateNode(raw: unknown, running: RunningCluster, host: Host): Answer {
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Isolate Node"),
+    among: allNodes,
+    none: host.say("The cluster has no nodes."),
+    label: (name) => host.say("Isolate {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const actions = cutsAround([node], running);
+  if (actions.length > 0) return change(actions, running, host);
+  const name = running.words.nameOf(node);
+  return host.refuse(
+    running.cluster.members.length === 1
+      ? host.say("{0} is the only node, so there is nothing to cut it off from.", name)
+      : host.say("{0} is already isolated.", name),
+  );
+}
+
+/** The changes that cut these nodes off from all others. Empty if they are cut off already. */
+function cutsAround(nodes: readonly NodeId[], { cluster, watch }: RunningCluster) {
+  const members = cluster.members.map(({ id }) => id);
+  return nodes.every((node) => members.includes(node))
+    ? isolationOf(nodes, members, watch.view)
+    : // The cluster does not know one of the nodes. It refuses the action, and the user is told.
+      [{ kind: "partition", groups: [nodes] } as const];
+}
+
+/** Heals all cut links, and ends all delay and loss. */
+export function healEverything(_raw: unknown, running: RunningCluster, host: Host): Answer {
+  return change([{ kind: "healAll" }], running, host);
+}
+
+export function cutLink(raw: unknown, running: RunningCluster, host: Host): Answer {
+  return changeLink(raw, running, host, {
+    kind: "cutLink",
+    title: host.say("Cut Link"),
+    none: host.say("Every link is already cut."),
+    label: (name) => host.say("Cut {0}", name),
+  });
+}
+
+export function healLink(raw: unknown, running: RunningCluster, host: Host): Answer {
+  return changeLink(raw, running, host, {
+    kind: "healLink",
+    title: host.say("Heal Link"),
+    none: host.say("No link is cut."),
+    label: (name) => host.say("Heal {0}", name),
+  });
+}
+
+/** Delays or loses messages, on one link or on all. */
+export async function disturbNetwork(raw: unknown, running: RunningCluster, host: Host): Answer {
+  const title = host.say("Delay or Lose Messages");
+  const given = linkArgument(raw);
+  const trouble = troubleArgument(raw);
+  const all = host.say("All links");
+  const link =
+    given ??
+    (trouble === null ? await pickLink({ title, running, among: () => true, all }, host) : null);
+  if (link === undefined) return undefined;
+  const chosen = trouble ?? (await chosenTrouble(title, running, host));
+  if (chosen === undefined) return undefined;
+  const ways = link === null ? [{ from: null, to: null }] : waysOf(namedLink(link, running));
+  return change(
+    ways.map((way) => ({ kind: "disturb", ...way, ...chosen })),
+    running,
+    host,
+  );
+}
+
+interface LinkChange {
+  readonly kind: "cutLink" | "healLink";
+  readonly title: string;
+  /** Tells the user that there is no link to choose. */
+  readonly none: string;
+  /** Says what the command would do to the link. */
+  readonly label: (name: string) => string;
+}
+
+/** Cuts or heals a link. It does so in both directions, unless only one is meant. */
+async function changeLink(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  options: LinkChange,
+): Answer {
+  const { kind, title, none, label } = options;
+  const isLeft = ({ from, to }: Link) => {
+    return running.watch.view.cutLinks.has(linkName(from, to)) === (kind === "healLink");
+  };
+  const given = linkArgument(raw);
+  if (given !== null) {
+    const link = namedLink(given, running);
+    if (
+      hasJustReturned(raw) &&
+      !(await isStillWanted(title, label(linkText(link, running)), host))
+    ) {
+      return undefined;
+    }
+    const ways = waysOf(link);
+    const left = ways.filter(isLeft);
+    // If there is nothing left to change, the cluster still gets the request. It refuses it, and the user
+    // learns the reason.
+    return change((left.length === 0 ? ways.slice(0, 1) : left).map(withKind(kind)), running, host);
+  }
+  const isOpen = (link: Link) => waysOf(link).some(isLeft);
+  const { members } = running.cluster;
+  const hasAny = members.some((one) =>
+    members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
+  );
+  if (!hasAny) return host.refuse(none);
+  const link = await pickLink({ title, running, among: isOpen }, host);
+  if (link === undefined || link === null) return undefined;
+  const ways = waysOf(link).filter(isLeft);
+  const chosen = ways.length < 2 ? ways : await pickWay({ title, running, link }, host);
+  return chosen && change(chosen.map(withKind(kind)), running, host);
+}
+
+function withKind(kind: LinkChange["kind"]): (link: Link) => Change {
+  return ({ from, to }) => ({ kind, from, to });
+}
+
+function namedLink<Given extends Link>(link: Given, running: RunningCluster): Given {
+  return { ...link, from: nodeNamed(link.from, running), to: nodeNamed(link.to, running) };
+}
+
+function linkText(
+  { from, to, isOneWay }: Link & { readonly isOneWay: boolean },
+  { words }: RunningCluster,
+): string {
+  return `${words.nameOf(from)} ${isOneWay ? "→" : "–"} ${words.nameOf(to)}`;
+}
+
+/** Makes these changes, and answers which links are cut or disturbed afterwards. */
+async function change(actions: readonly Change[], running: RunningCluster, host: Host): Answer {
+  const refused = await performAll(running, actions, host.say("Changing the network"), host);
+  return refused ?? standingOf(running);
+}
+
+function standingOf({ cluster, watch }: RunningCluster): NetworkStanding {
+  const { view } = watch;
+  const cutLinks = cutLinksAmong(cluster.members, view);
+  return { cutLinks, disturbances: view.disturbances };
+}

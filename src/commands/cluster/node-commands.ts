@@ -1,0 +1,171 @@
+import type { NodeId } from "../../raft/index.ts";
+import { leaderIn, type NodeView } from "../../trace/index.ts";
+import type { NodeChanged, Refused } from "../host/answers.ts";
+import { hasJustReturned, nodeArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+import { performAction } from "./perform-action.ts";
+
+export async function crashNode(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Crash Node"),
+    among: runningNodes,
+    none: host.say("No node is running. Restart one first."),
+    label: (name) => host.say("Crash {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = host.say("Crashing {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "crash", node }, title, host)) ?? { node };
+}
+
+export async function restartNode(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Restart Node"),
+    among: crashedNodes,
+    none: host.say("Every node is running. Crash one first."),
+    label: (name) => host.say("Restart {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = host.say("Restarting {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "restart", node }, title, host)) ?? { node };
+}
+
+/** Makes a node crash in the middle of a write, so that only half of it is on the disk. */
+export async function crashMidWrite(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Crash Node in the Middle of a Write"),
+    among: runningNodes,
+    none: host.say("No node is running. Restart one first."),
+    label: (name) => host.say("Crash {0} During Its Next Write", name),
+  });
+  if (typeof node !== "string") return node;
+  const name = running.words.nameOf(node);
+  const action = { kind: "crash", node, midWrite: true } as const;
+  const refused = await performAction(running, action, host.say("Crashing {0}", name), host);
+  if (refused !== undefined) return refused;
+  if (running.watch.view.nodes.get(node)?.life.kind === "running") {
+    host.sayDone(
+      host.say("{0} will crash during its next write. Submit an entry to make it write.", name),
+    );
+  }
+  return { node };
+}
+
+/** Lets the election timeout of a node run out now, so that it stands for election. */
+export async function timeOutNode(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const leader = leaderIn(running.watch.view)?.id;
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Force Election Timeout"),
+    among: (other) => runningNodes(other) && other.id !== leader,
+    none: host.say("No other node is running. Restart one first."),
+    label: (name) => host.say("Time Out {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = host.say("Forcing an election timeout on {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "timeOut", node }, title, host)) ?? { node };
+}
+
+/** Makes the leader hand the leadership over to another node. */
+export async function transferLeadership(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const leader = leaderIn(running.watch.view)?.id;
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Transfer Leadership"),
+    among: (other) => runningNodes(other) && other.id !== leader,
+    none: host.say("No other node is running. Restart one first."),
+    label: (name) => host.say("Make {0} the Leader", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = host.say("Transferring leadership to {0}", running.words.nameOf(node));
+  return (await performAction(running, { kind: "transfer", to: node }, title, host)) ?? { node };
+}
+
+/** Makes a node save its state machine as a snapshot and cut its log (§7). */
+export async function takeSnapshot(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<NodeChanged | Refused | undefined> {
+  const node = await chosenNode(raw, running, host, {
+    title: host.say("Take Snapshot"),
+    among: runningNodes,
+    none: host.say("No node is running. Restart one first."),
+    label: (name) => host.say("Take Snapshot of {0}", name),
+  });
+  if (typeof node !== "string") return node;
+  const title = host.say("Taking a snapshot of {0}", running.words.nameOf(node));
+  const refused = await performAction(running, { kind: "compact", node }, title, host);
+  if (refused !== undefined) return refused;
+  const start = running.watch.view.nodes.get(node)?.logStart ?? 0;
+  const said = host.say(
+    "{0} took a snapshot. Its log now begins after entry {1}.",
+    running.words.nameOf(node),
+    start,
+  );
+  host.sayDone(said);
+  return { node };
+}
+
+interface Choice {
+  readonly title: string;
+  readonly among: (node: NodeView) => boolean;
+  /** Tells the user that there is no node to choose. */
+  readonly none: string;
+  /** Says what the command would do to the node. Given for commands that change it. */
+  readonly label?: (name: string) => string;
+}
+
+/** The given node, or one that the user chooses. */
+export async function chosenNode(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+  { title, among, none, label }: Choice,
+): Promise<NodeId | Refused | undefined> {
+  const nodes = [...running.watch.view.nodes.values()].filter(among);
+  const named = nodeArgument(raw);
+  if (named === null && nodes.length === 0) return host.refuse(none);
+  if (label !== undefined && hasJustReturned(raw)) {
+    const [only, ...others] = nodes;
+    const node = named === null ? only?.id : nodeNamed(named, running);
+    // A list shows the nodes as they are now, so a choice from it is clear. If the given node cannot be
+    // changed now, the cluster refuses it.
+    const isClear = named === null ? others.length === 0 : nodes.some(({ id }) => id === node);
+    if (node !== undefined && isClear) {
+      return (await isStillWanted(title, label(running.words.nameOf(node)), host))
+        ? node
+        : undefined;
+    }
+  }
+  return named === null ? pickNode({ title, running, among }, host) : nodeNamed(named, running);
+}
+
+/**
+ * Asks the user whether to go on, because the panel has only now returned to the present. This is a list
+ * with one row and no notification, because a notification would stay when it is no longer true.
+ */
+export async function isStillWanted(title: string, label: string, host: Host): Promise<boolean> {
+  const row = { label };
+  const placeholder = host.say("The panel is live again.");
+  return (await host.pickOne({ title, placeholder, items: [row], active: row })) !== undefined;
+}

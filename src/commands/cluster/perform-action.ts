@@ -1,0 +1,89 @@
+import type { Action } from "../../cluster/index.ts";
+import { unreachable } from "../../raft/index.ts";
+import {
+  answerText,
+  failureText,
+  membershipText,
+  refusalText,
+  transferText,
+} from "../../views/wording/sentences/index.ts";
+import type { Outcome } from "../../run/index.ts";
+import type { Refused } from "../host/answers.ts";
+import { outputOffer, type Host } from "../host/host.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+
+/** The actions that have no answer: they are carried out or not. */
+export type Change = Exclude<Action, { readonly kind: "submit" | "read" }>;
+
+/** Lets the cluster carry out an action. If the action fails, tells the user why and answers the reason. */
+export async function performAction(
+  running: RunningCluster,
+  action: Change,
+  title: string,
+  host: Host,
+): Promise<Refused | undefined> {
+  const outcome = await host.withProgressIfLong(title, (signal) => running.perform(action, signal));
+  return refusedBy(outcome, running, host);
+}
+
+/**
+ * Lets the cluster carry out several actions at the same time. If some fail, tells the user why the first
+ * of these did.
+ */
+export async function performAll(
+  running: RunningCluster,
+  actions: readonly Change[],
+  title: string,
+  host: Host,
+): Promise<Refused | undefined> {
+  const outcomes = await host.withProgressIfLong(title, (signal) =>
+    Promise.all(actions.map((action) => running.perform(action, signal))),
+  );
+  const failed = outcomes.find(({ kind }) => kind !== "done");
+  return failed && refusedBy(failed, running, host);
+}
+
+/** If an action has failed, tells the user why and answers the reason. */
+export function refusedBy(
+  outcome: Outcome,
+  { words, history }: RunningCluster,
+  host: Host,
+): Refused | undefined {
+  switch (outcome.kind) {
+    case "done":
+      return undefined;
+    case "refused":
+      return host.refuse(refusalText(outcome.reason, words));
+    case "stopped":
+      return host.refuse(refusalText({ kind: "stopped" }, words));
+    case "failed": {
+      const { node, failure } = outcome;
+      const text = host.say(
+        "{0} could not start: {1}",
+        words.nameOf(node),
+        failureText(failure, words),
+      );
+      return host.refuse(text, outputOffer(host));
+    }
+    case "nothingYet":
+      return host.refuse(
+        host.say(
+          "The cluster is still working on this, but Raft Lab has stopped waiting for the result.",
+        ),
+      );
+    case "answered":
+      return host.refuse(answerText(outcome.answer, words));
+    case "notTransferred":
+      return host.refuse(transferText(outcome.why, words));
+    case "membersNotChanged":
+      return host.refuse(membershipText(outcome.why, words));
+    case "unanswered":
+      return host.refuse(
+        history.isObserved
+          ? host.say("{0} has not answered.", words.nameOf(outcome.node))
+          : host.say("{0} stopped before it could answer.", words.nameOf(outcome.node)),
+      );
+    default:
+      return unreachable(outcome);
+  }
+}

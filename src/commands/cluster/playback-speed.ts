@@ -1,0 +1,32 @@
+import { speedRange } from "../../cluster/index.ts";
+import type { Refused, SpeedSet } from "../host/answers.ts";
+import { speedArgument } from "../host/arguments.ts";
+import type { CommandParts } from "../lab/command.ts";
+import type { Panel } from "../lab/panel.ts";
+import { pickSpeed } from "./speed-choice.ts";
+
+const usualSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];
+
+/** True if the panel plays a run on which nobody can act: a scenario, a saved run or a recorded test. */
+export function isPlayed({ otherRun, guide }: Panel): boolean {
+  return otherRun !== undefined && otherRun.control === undefined && guide === undefined;
+}
+
+/** Sets the speed at which the panel plays a scenario or a saved run. */
+export async function setPlaybackSpeed(
+  raw: unknown,
+  { host, panel }: CommandParts,
+): Promise<SpeedSet | Refused | undefined> {
+  const { session } = panel;
+  if (session === undefined) return undefined;
+  const speed =
+    speedArgument(raw) ?? (await pickSpeed(usualSpeeds, session.speed, [], host))?.speed;
+  if (speed === undefined || speed === null) return undefined;
+  const { slowest, fastest } = speedRange;
+  const isInRange = speed >= slowest && speed <= fastest;
+  if (!isInRange)
+    return host.refuse(host.say("The speed must be between {0} and {1}.", slowest, fastest));
+  session.setSpeed(speed);
+  panel.refresh();
+  return { speed };
+}

@@ -1,0 +1,127 @@
+import { memberTextsOf, valueText } from "../../cluster/index.ts";
+import { lastIndex, slice, type NodeId } from "../../raft/index.ts";
+import { leaderIn } from "../../trace/index.ts";
+import type { Confirmed, Refused, ValueRead } from "../host/answers.ts";
+import { readArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+import { refusedBy } from "./perform-action.ts";
+
+/** The names to choose from are taken from this many of the newest entries. */
+const entriesWithNames = 1000;
+
+/** At most this many characters of a value are shown. */
+const shownLength = 200;
+
+/** What the user wants to read. If `name` is null, all values are meant; if `node` is null, the leader. */
+interface ReadRequest {
+  readonly name: string | null;
+  readonly node: NodeId | null;
+}
+
+/** Reads a value from a node. The answer includes everything that was acknowledged before. */
+export async function readValue(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<ValueRead | Confirmed | Refused | undefined> {
+  const request = await askRead(raw, running, host);
+  if (request === undefined) return undefined;
+  const { node, name } = request;
+  const title = host.say("Reading: waiting for the leader to confirm the latest value");
+  const outcome = await host.withProgressIfLong(title, (signal) =>
+    running.perform({ kind: "read", node, name }, signal),
+  );
+  if (outcome.kind === "answered" && outcome.answer.kind === "confirmed") {
+    const confirmed = { node: outcome.node, value: outcome.answer.value ?? null };
+    host.notify("information", confirmedText(name ?? "", confirmed, running, host), []);
+    return confirmed;
+  }
+  if (outcome.kind !== "answered" || outcome.answer.kind !== "read") {
+    return refusedBy(outcome, running, host);
+  }
+  const { index, value } = outcome.answer;
+  const read = { node: outcome.node, name, index, value };
+  host.notify("information", readText(read, running, host), []);
+  return read;
+}
+
+/**
+ * Finds out what to read. If the argument names a value but no node, the leader is meant. If it names no
+ * value, the user chooses the value and the node.
+ */
+async function askRead(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<ReadRequest | undefined> {
+  const argument = readArgument(raw);
+  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  if (argument.name !== undefined) return { name: argument.name, node: named };
+  const title =
+    named === null
+      ? host.say("Read Value")
+      : host.say("Read Value from {0}", running.words.nameOf(named));
+  const choice = await host.pickOrType<NameItem>({
+    title,
+    // The entries of a student's own nodes have a form of their own, and a read names one key.
+    ...(running.isOwnProgram
+      ? { placeholder: host.say("Which key? Type its name."), items: [] }
+      : {
+          placeholder: host.say("Which key? Choose one, or type another."),
+          items: [...namesIn(running), { label: host.say("All values"), name: null }],
+        }),
+    typed: (name) => ({ label: name, name }),
+  });
+  if (choice === undefined) return undefined;
+  const { name } = choice;
+  if (named !== null) return { name, node: named };
+  const node = await pickNode({ title, running, among: runningNodes }, host);
+  return node === undefined ? undefined : { name, node };
+}
+
+interface NameItem extends PickItem {
+  readonly name: string | null;
+}
+
+/** The names in the newest committed entries, the newest first. */
+function namesIn({ watch }: RunningCluster): readonly NameItem[] {
+  const { nodes } = watch.view;
+  const teller = leaderIn(watch.view) ?? [...nodes.values()][0];
+  if (teller === undefined) return [];
+  const last = Math.min(teller.commitIndex, lastIndex(teller.log));
+  const entries = slice(teller.log, Math.max(1, last - entriesWithNames + 1), last);
+  const names = entries.flatMap((entry) =>
+    entry.kind === "command" ? [...(memberTextsOf(entry.command)?.keys() ?? [])] : [],
+  );
+  return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
+}
+
+function readText(
+  { node, name, index, value }: ValueRead,
+  { words }: RunningCluster,
+  { say }: Host,
+): string {
+  const from = words.nameOf(node);
+  if (name !== null && value === null) {
+    return say("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
+  }
+  const shown = valueText(value ?? "{}", shownLength);
+  return name === null
+    ? say("The values are {0} (linearizable read at entry {1}, from {2})", shown, index, from)
+    : say("{0} is {1} (linearizable read at entry {2}, from {3})", name, shown, index, from);
+}
+
+/** Another program may answer with an old value, so the text does not call the read linearizable. */
+function confirmedText(
+  name: string,
+  { node, value }: Required<Confirmed>,
+  { words }: RunningCluster,
+  { say }: Host,
+): string {
+  return value === null
+    ? say("{0} says that {1} is not set.", words.nameOf(node), name)
+    : say("{0} says that {1} is {2}.", words.nameOf(node), name, valueText(value, shownLength));
+}

@@ -1,0 +1,29 @@
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+
+export interface SpeedItem extends PickItem {
+  /** Null for the item with which the user types another speed. */
+  readonly speed: number | null;
+}
+
+/** Lets the user choose the present speed, one of the usual ones, or one of the other items. */
+export function pickSpeed(
+  usual: readonly number[],
+  now: number,
+  others: readonly SpeedItem[],
+  host: Host,
+): Promise<SpeedItem | undefined> {
+  const speeds = [...new Set([...usual, now])].toSorted((one, other) => one - other);
+  const items = speeds.map((speed): SpeedItem => ({
+    label: host.say("{0} ×", speed),
+    description: [
+      ...(speed === 1 ? [host.say("normal speed")] : []),
+      ...(speed === now ? [host.say("now")] : []),
+    ].join(", "),
+    speed,
+  }));
+  const title = host.say("Set Speed");
+  const placeholder = host.say("How fast should timers and messages run?");
+  const active = items.find(({ speed }) => speed === now);
+  return host.pickOne({ title, placeholder, items: [...items, ...others], active });
+}

@@ -1,0 +1,259 @@
+import { commandOf, valueText } from "../../cluster/index.ts";
+import { unreachable, type NodeId } from "../../raft/index.ts";
+import { answerText, refusalText, replacementText } from "../../views/wording/sentences/index.ts";
+import { submit, type Submitted } from "../../run/index.ts";
+import type { Confirmed, Refused, Stored } from "../host/answers.ts";
+import { nodeArgument, submitArgument } from "../host/arguments.ts";
+import type { CommandOffer, Host } from "../host/host.ts";
+import type { TextJudgement } from "../host/questions.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
+
+/** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
+const patienceMillis = 10_000;
+
+/** Submits an entry to the given node, or else to the leader. */
+export async function submitEntry(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<Stored | Confirmed | Refused | undefined> {
+  const argument = submitArgument(raw);
+  const named = argument.node === null ? null : nodeNamed(argument.node, running);
+  if (argument.text === null && ![...running.watch.view.nodes.values()].some(runningNodes)) {
+    return host.refuse(
+      host.say("No node is running. Restart one first."),
+      ...restarting(running, host),
+    );
+  }
+  const entry =
+    argument.text === null
+      ? await askEntry(named, running, host)
+      : { node: named, text: argument.text };
+  if (entry === undefined) return undefined;
+  const { node, text } = entry;
+
+  const read = commandOf(text);
+  if (read.kind !== "command") return host.refuse(problemText(read, host));
+  const title = host.say("Submitting an entry: waiting for a leader and a majority of the nodes");
+  const since = running.history.count;
+  const submitted = await host.withProgressIfLong(title, (signal) =>
+    submit(running, { node, command: read.command, signal, patienceMillis }),
+  );
+  const stored = answer(submitted, { text, command: read.command, since }, running, host);
+  if (stored !== undefined && "index" in stored) {
+    const said = host.say("Entry {0} is committed in term {1}.", stored.index, stored.term);
+    host.sayDone(said);
+  }
+  return stored;
+}
+
+/** Submits an entry to the node that was chosen in the tree. */
+export async function submitEntryToNode(
+  raw: unknown,
+  running: RunningCluster,
+  host: Host,
+): Promise<Stored | Confirmed | Refused | undefined> {
+  const named = nodeArgument(raw);
+  const node =
+    named === null
+      ? await pickNode(
+          { title: host.say("Submit Entry to Node"), running, among: runningNodes },
+          host,
+        )
+      : nodeNamed(named, running);
+  if (node === undefined) return undefined;
+  const entry = await askEntry(node, running, host);
+  return entry && submitEntry(entry, running, host);
+}
+
+/** Asks the user for an entry. With a button, they can choose the node that gets it. */
+async function askEntry(
+  node: NodeId | null,
+  running: RunningCluster,
+  host: Host,
+): Promise<{ readonly node: NodeId | null; readonly text: string } | undefined> {
+  let [to, value] = [node, ""];
+  for (;;) {
+    const given = await host.askText({
+      title: titleOf(to, running, host),
+      prompt: host.say("An entry sets a key to a value: x=1, city=Bern or list=[1, 2]."),
+      placeholder: "x=1",
+      value,
+      judge: (text) => judgementOf(text, host),
+      button: {
+        icon: "server",
+        tooltip: host.say("Choose the Node to Submit To"),
+      },
+    });
+    if (given === undefined) return undefined;
+    value = given.text;
+    if (given.kind === "text") return { node: to, text: value };
+    const title = host.say("Submit Entry to Node");
+    to = (await pickNode({ title, running, among: runningNodes }, host)) ?? to;
+  }
+}
+
+function titleOf(node: NodeId | null, { words }: RunningCluster, { say }: Host): string {
+  return node === null
+    ? say("Submit Entry to the Leader")
+    : say("Submit Entry to {0}", words.nameOf(node));
+}
+
+/** Shows what would be stored, while the user types. */
+function judgementOf(text: string, host: Host): TextJudgement {
+  const read = commandOf(text);
+  switch (read.kind) {
+    case "command": {
+      const message = host.say("Stored as {0}", valueText(read.command, 200));
+      return { isAcceptable: true, message: { message, severity: "information" } };
+    }
+    case "empty":
+      return { isAcceptable: false, message: undefined, refusal: problemText(read, host) };
+    case "tooLong":
+    case "tooDeep": {
+      const message = problemText(read, host);
+      return { isAcceptable: false, message: { message, severity: "error" } };
+    }
+    default:
+      return unreachable(read);
+  }
+}
+
+type NoCommand = Exclude<ReturnType<typeof commandOf>, { readonly kind: "command" }>;
+
+function problemText(problem: NoCommand, { say }: Host): string {
+  switch (problem.kind) {
+    case "empty":
+      return say("An entry cannot be empty. Type something like x=1.");
+    case "tooLong":
+      return say("The entry is too long. The limit is {0} characters.", problem.limit);
+    case "tooDeep":
+      return say("The value is nested too deeply.");
+    default:
+      return unreachable(problem);
+  }
+}
+
+/** What the user has submitted: as it was typed, as it is stored, and at which moment of the run. */
+interface Given {
+  readonly text: string;
+  readonly command: string;
+  readonly since: number;
+}
+
+/** Tells the user how a submission has ended, and makes the answer for programs. */
+function answer(
+  submitted: Submitted,
+  given: Given,
+  running: RunningCluster,
+  host: Host,
+): Stored | Confirmed | Refused | undefined {
+  const { words } = running;
+  const { text } = given;
+  switch (submitted.kind) {
+    case "committed": {
+      const { node, index, term } = submitted;
+      return { node, index, term };
+    }
+    case "confirmed":
+      host.sayDone(host.say("{0} says that the value is written.", words.nameOf(submitted.node)));
+      return { node: submitted.node };
+    case "unknown":
+      return host.refuse(
+        host.say(
+          "{0} has not said whether the value is written. Look at the logs before you submit it again.",
+          words.nameOf(submitted.node),
+        ),
+      );
+    case "cancelled":
+      return undefined;
+    case "notLeader": {
+      const { node, leaderId } = submitted;
+      if (leaderId === null) {
+        const toLeader = submitAgain(host.say("Submit to the Leader"), { text });
+        return host.refuse(
+          host.say("{0} is not the leader, and does not know who is.", words.nameOf(node)),
+          toLeader,
+        );
+      }
+      const label = host.say("Submit to {0}", words.nameOf(leaderId));
+      const said = host.say(
+        "{0} is not the leader; {1} is.",
+        words.nameOf(node),
+        words.nameOf(leaderId),
+      );
+      return host.refuse(said, submitAgain(label, { text, node: leaderId }));
+    }
+    case "replaced":
+      return host.refuse(
+        replacedText(submitted.node, given, running, host),
+        submitAgain(host.say("Submit to the Leader"), { text }),
+      );
+    case "busy":
+      return host.refuse(
+        answerText(submitted, words),
+        submitAgain(host.say("Submit Again"), { text }),
+      );
+    case "unanswered":
+      return host.refuse(
+        host.say(
+          "{0} stopped before it could answer, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
+          words.nameOf(submitted.node),
+        ),
+        { label: host.say("Open Replicated Log"), command: "raftLab.openReplicatedLog" },
+      );
+    case "nothingYet":
+      return host.refuse(
+        host.say(
+          "The entry is not committed yet. The leader commits it once a majority has stored it, unless a new leader overwrites it first.",
+        ),
+      );
+    case "stopped":
+      return host.refuse(
+        host.say(
+          "The cluster was stopped before the entry was committed. It may or may not be committed when you start the cluster again.",
+        ),
+      );
+    case "noLeaderWhilePaused":
+      return host.refuse(
+        host.say("There is no leader, and none will be elected while the cluster is paused."),
+        { label: host.say("Resume"), command: "raftLab.resumeCluster" },
+      );
+    case "noLeader":
+      return host.refuse(refusalText(submitted, words), ...restarting(running, host));
+    case "refused":
+      return host.refuse(refusalText(submitted.reason, words));
+    default:
+      return unreachable(submitted);
+  }
+}
+
+/** The node knows only its own log. Whether another node had committed the entry is known from the run. */
+function replacedText(
+  node: NodeId,
+  { command, since }: Given,
+  { history, words }: RunningCluster,
+  { say }: Host,
+): string {
+  for (const replacement of history.replacedBetween(since, history.count)) {
+    const own = replacement.commands.find(({ entry }) => entry.command === command);
+    if (replacement.node === node && own !== undefined) {
+      return replacementText({ ...replacement, commands: [own] }, words);
+    }
+  }
+  return say("Another leader's entry has replaced this one on {0}.", words.nameOf(node));
+}
+
+/** Offers to restart a node, if one is down. */
+function restarting({ watch }: RunningCluster, { say }: Host): readonly CommandOffer[] {
+  const isOneDown = [...watch.view.nodes.values()].some(crashedNodes);
+  return isOneDown ? [{ label: say("Restart Node"), command: "raftLab.restartNode" }] : [];
+}
+
+function submitAgain(
+  label: string,
+  argument: { readonly text: string; readonly node?: NodeId },
+): CommandOffer {
+  return { label, command: "raftLab.submitEntry", argument };
+}

@@ -1,0 +1,120 @@
+import { longestDelay } from "../../cluster/index.ts";
+import { paperTiming } from "../../raft/index.ts";
+import { refusalText } from "../../views/wording/sentences/index.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem, TextJudgement } from "../host/questions.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import type { Trouble } from "./fault-arguments.ts";
+
+interface TroubleItem extends PickItem {
+  /** Null for the item with which the user types another delay and loss. */
+  readonly trouble: Trouble | null;
+}
+
+const none = { min: 0, max: 0 };
+const pickable = { min: 5000, max: 5000 };
+
+/**
+ * Lets the user choose how late messages arrive and how many are lost. The delays to choose from depend on
+ * the timing of the cluster.
+ */
+export async function chosenTrouble(
+  title: string,
+  running: RunningCluster,
+  host: Host,
+): Promise<Trouble | undefined> {
+  const { history } = running;
+  const { timing } = history.moment(history.count);
+  const { heartbeatMillis, electionTimeoutMillis } = timing ?? paperTiming;
+  const slow = { min: heartbeatMillis / 2, max: heartbeatMillis * 2 };
+  const verySlow = { min: electionTimeoutMillis.min, max: electionTimeoutMillis.max };
+  const later = ({ min, max }: Trouble["delay"]) => host.say("delayed by {0} to {1} ms", min, max);
+  const items: readonly TroubleItem[] = [
+    { label: host.say("Slow"), description: later(slow), trouble: { delay: slow, loss: 0 } },
+    {
+      label: host.say("Too slow for elections"),
+      description: later(verySlow),
+      trouble: { delay: verySlow, loss: 0 },
+    },
+    // Our own cluster can be paused instead.
+    ...(running.isOwnProgram
+      ? [
+          {
+            label: host.say("Slow enough to pick a message"),
+            description: host.say("delayed by {0} s", pickable.max / 1000),
+            trouble: { delay: pickable, loss: 0 },
+          },
+        ]
+      : []),
+    {
+      label: host.say("Lossy"),
+      description: host.say("one message in five is lost"),
+      trouble: { delay: none, loss: 0.2 },
+    },
+    {
+      label: host.say("Very lossy"),
+      description: host.say("half of the messages are lost"),
+      trouble: { delay: none, loss: 0.5 },
+    },
+    {
+      label: host.say("Back to normal"),
+      description: host.say("no delay and no loss"),
+      trouble: { delay: none, loss: 0 },
+    },
+    { label: host.say("Custom Delay and Loss…"), trouble: null },
+  ];
+  const placeholder = host.say("What should happen to these messages from now on?");
+  const choice = await host.pickOne({ title, placeholder, items, active: items[0] });
+  return choice?.trouble === null ? askTrouble(title, running, host) : choice?.trouble;
+}
+
+async function askTrouble(
+  title: string,
+  running: RunningCluster,
+  host: Host,
+): Promise<Trouble | undefined> {
+  const delay = await host.askText({
+    title,
+    prompt: host.say("The extra delay in milliseconds: one number, or a range such as 200-800."),
+    placeholder: "200-800",
+    value: "",
+    judge: (text) => {
+      const reason = { kind: "badDelay", longest: longestDelay } as const;
+      return judgementOf(text, delayIn(text) !== undefined, refusalText(reason, running.words));
+    },
+    button: null,
+  });
+  const longer = delay && delayIn(delay.text);
+  if (longer === undefined) return undefined;
+  const loss = await host.askText({
+    title,
+    prompt: host.say("The percentage of messages that are lost."),
+    placeholder: "20",
+    value: "0",
+    judge: (text) =>
+      judgementOf(text, lossIn(text) !== undefined, host.say("The number must be from 0 to 100.")),
+    button: null,
+  });
+  const lost = loss && lossIn(loss.text);
+  return lost === undefined ? undefined : { delay: longer, loss: lost };
+}
+
+function judgementOf(text: string, isAcceptable: boolean, message: string): TextJudgement {
+  if (isAcceptable || text.trim() === "") return { isAcceptable, message: undefined };
+  return { isAcceptable, message: { message, severity: "error" } };
+}
+
+/** Reads `200` or `200-800`; undefined for any other text. */
+export function delayIn(text: string): Trouble["delay"] | undefined {
+  const [, least, most = least] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
+  if (least === undefined || most === undefined) return undefined;
+  const delay = { min: Number(least), max: Number(most) };
+  return delay.min <= delay.max && delay.max <= longestDelay ? delay : undefined;
+}
+
+/** Reads a number in per cent, and answers the share of messages that are lost, from 0 to 1. */
+export function lossIn(text: string): number | undefined {
+  const [, digits] = /^(\d{1,3}) ?%?$/.exec(text.trim()) ?? [];
+  const loss = Number(digits) / 100;
+  return loss >= 0 && loss <= 1 ? loss : undefined;
+}

@@ -1,0 +1,27 @@
+import { detailsOf, type Finding } from "../../rules/index.ts";
+import { eventText, inNames, type Words } from "../../views/wording/sentences/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { timeText } from "../../views/wording/index.ts";
+import type { HostOutput } from "../host/host.ts";
+
+/**
+ * Writes a finding to the output, with a line for each event that proves it, and with what the broken rule
+ * leads to.
+ */
+export function writeFinding(
+  output: Pick<HostOutput, "error">,
+  finding: Finding,
+  words: Words,
+): void {
+  const { code, section, text, because, at } = finding;
+  const proof = [...because, at].map((event) => `\n    ${proofText(event, words)}`).join("");
+  const told = inNames(text, words);
+  const head = words.say("Finding ({0}): {1} The events that prove it:", code, told);
+  const consequence = words.say("Why it matters ({0}): {1}", section, detailsOf(finding));
+  output.error(`${head}${proof}\n    ${consequence}`);
+}
+
+function proofText(event: TraceEvent, words: Words): string {
+  const time = timeText(event.time);
+  return words.say("event {0}, at {1}: {2}", event.seq, time, eventText(event, words));
+}

@@ -1,0 +1,22 @@
+import { clusterCommands } from "./cluster/commands.ts";
+import { closeRun } from "./lab/close-run.ts";
+import type { CommandTable } from "./lab/command.ts";
+import { closeScenario } from "./scenarios/show-scenario.ts";
+import { simulationCommands } from "./simulation/commands.ts";
+import { timelineCommands } from "./timeline/commands.ts";
+import { tourCommands } from "./tour/commands.ts";
+import type { TourGuide } from "./tour/tour-guide.ts";
+
+/**
+ * The commands that every host has, by their ids. A host adds those that need files, processes or editors.
+ */
+export function sharedCommands(guide: TourGuide) {
+  return {
+    ...clusterCommands,
+    ...timelineCommands,
+    ...simulationCommands,
+    ...tourCommands(guide),
+    "raftLab.closeScenario": (_raw, { panel }) => closeScenario(panel),
+    "raftLab.closeRun": (_raw, parts) => closeRun(parts),
+  } satisfies CommandTable;
+}

@@ -1,0 +1,83 @@
+import type { PanelCommand } from "../../views/panel/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import type { Played, Refused } from "./answers.ts";
+import type {
+  Confirmation,
+  PickItem,
+  PickOptions,
+  PickOrTypeOptions,
+  TextAnswer,
+  TextOptions,
+} from "./questions.ts";
+
+/**
+ * How commands reach the user. A host provides this and a subclass of `Panel`, and nothing else.
+ *
+ * Texts may hold names and values from outside, so a host shows all of them as plain text. A question
+ * answers undefined if the user closes it.
+ */
+export interface Host {
+  /** Translates a text, and fills in its values. */
+  readonly say: Say;
+
+  pickOne<Item extends PickItem>(options: PickOptions<Item>): Promise<Item | undefined>;
+  /** Lets the user tick several items, or none. */
+  pickSome<Item extends PickItem>(
+    options: Omit<PickOptions<Item>, "active">,
+  ): Promise<readonly Item[] | undefined>;
+  /** Lets the user choose an item or type another text. */
+  pickOrType<Item extends PickItem>(options: PickOrTypeOptions<Item>): Promise<Item | undefined>;
+  askText(options: TextOptions): Promise<TextAnswer | undefined>;
+  /** Asks before something that cannot be undone. Answers true if the user confirms. */
+  confirmed(confirmation: Confirmation): Promise<boolean>;
+
+  /** Shows a text with buttons, and does not wait for the user. */
+  notify(
+    severity: "information" | "warning" | "error",
+    text: string,
+    offers: readonly CommandOffer[],
+  ): void;
+  /** Warns the user that nothing was done, and why. The command answers the result to its caller. */
+  refuse(text: string, ...offers: readonly CommandOffer[]): Refused;
+  /** Confirms for a moment a result that the user does not see. */
+  sayDone(text: string): void;
+  /** Runs a task, shows its progress, and lets the user cancel it. */
+  withProgress<Result>(title: string, task: CancellableTask<Result>): Promise<Result>;
+  /** As `withProgress`, but shows nothing if the task ends soon. */
+  withProgressIfLong<Result>(title: string, task: CancellableTask<Result>): Promise<Result>;
+  /** Takes the details that are too long for a notification. */
+  readonly output: HostOutput;
+
+  /** Puts a text on the clipboard. */
+  copy(text: string): PromiseLike<void>;
+  /** Carries out a command: one of `sharedCommands`, or one of the host's own. */
+  execute(id: OfferedCommand, ...given: readonly unknown[]): PromiseLike<unknown>;
+  /** Plays a scenario that comes with Raft Lab. `name` is that of its file, without `.raft`. */
+  playScenario(name: string): PromiseLike<Played | Refused | undefined>;
+}
+
+export interface HostOutput {
+  info(text: string): void;
+  warn(text: string): void;
+  error(error: string | Error): void;
+}
+
+/** The commands that a button of the panel or of a notification can call. */
+export type OfferedCommand = `raftLab.${PanelCommand | "showPanel"}`;
+
+/** A button of a notification. A host that lacks the command leaves the button out. */
+export interface CommandOffer {
+  readonly label: string;
+  readonly command: OfferedCommand;
+  readonly argument?: unknown;
+}
+
+/** A task that can be cancelled. It can tell its progress in a few words. */
+export type CancellableTask<Result> = (
+  signal: AbortSignal,
+  tell: (message: string) => void,
+) => Promise<Result>;
+
+export function outputOffer({ say }: Pick<Host, "say">): CommandOffer {
+  return { label: say("Show Output"), command: "raftLab.showOutput" };
+}

@@ -1,0 +1,61 @@
+/** A row of a list from which the user chooses. */
+export interface PickItem {
+  readonly label: string;
+  /** Stands beside the label. */
+  readonly description?: string;
+  /** Stands below the label. */
+  readonly detail?: string;
+  /** The names of a codicon and of a theme colour. */
+  readonly icon?: { readonly name: string; readonly colour: string };
+  /** True for the heading of the rows that follow. It cannot be chosen. */
+  readonly isHeading?: boolean;
+}
+
+export interface PickOptions<Item extends PickItem> {
+  readonly title: string;
+  readonly placeholder: string;
+  readonly items: readonly Item[];
+  /** The item that Enter chooses; the first one if this is undefined. */
+  readonly active: Item | undefined;
+}
+
+export interface PickOrTypeOptions<Item extends PickItem> {
+  readonly title: string;
+  readonly placeholder: string;
+  readonly items: readonly Item[];
+  /** Makes an item from a typed text that is none of the items. It stands first in the list. */
+  readonly typed: (text: string) => Item;
+}
+
+export interface TextOptions {
+  readonly title: string;
+  readonly prompt: string;
+  readonly placeholder: string;
+  readonly value: string;
+  /** Judges the text while the user types. Enter works only if the text is acceptable. */
+  readonly judge: (text: string) => TextJudgement;
+  /** A button beside the title, with the name of a codicon; or null. */
+  readonly button: { readonly icon: string; readonly tooltip: string } | null;
+}
+
+export interface TextJudgement {
+  readonly isAcceptable: boolean;
+  readonly message:
+    | { readonly message: string; readonly severity: "information" | "error" }
+    | undefined;
+  /** What is wrong, for a text that is no mistake until the user presses Enter: an empty one. */
+  readonly refusal?: string;
+}
+
+export type TextAnswer =
+  | { readonly kind: "text"; readonly text: string }
+  /** The user pressed the button. `text` is what they had typed by then. */
+  | { readonly kind: "button"; readonly text: string };
+
+export interface Confirmation {
+  readonly question: string;
+  /** Tells what happens if the user confirms. */
+  readonly detail: string;
+  /** The label of the button that confirms. */
+  readonly yes: string;
+}

@@ -1,0 +1,57 @@
+export { refuseBusy } from "./cluster/busy.ts";
+export { meantBy, whileRunning } from "./cluster/commands.ts";
+export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";
+export { allNodes, isCalled } from "./cluster/node-choice.ts";
+export { chosenNode } from "./cluster/node-commands.ts";
+export { nodeSummary } from "./cluster/node-summary.ts";
+export { crashesText, nodesText, sizes } from "./cluster/sizes.ts";
+export { writeFinding } from "./cluster/write-finding.ts";
+export { sharedCommands } from "./commands.ts";
+export type {
+  Branched,
+  Checked,
+  Confirmed,
+  MessageChanged,
+  NetworkStanding,
+  NodeChanged,
+  Played,
+  Reached,
+  Refused,
+  RunShown,
+  Simulated,
+  SpeedSet,
+  Stored,
+  TourStanding,
+  ValueRead,
+} from "./host/answers.ts";
+export {
+  entryArgument,
+  fieldsOf,
+  isAskedByHand,
+  isPanelArgument,
+  isPanelMenuArgument,
+  nodeArgument,
+} from "./host/arguments.ts";
+export type { CancellableTask, Host } from "./host/host.ts";
+export type {
+  Confirmation,
+  PickItem,
+  PickOptions,
+  PickOrTypeOptions,
+  TextAnswer,
+  TextJudgement,
+  TextOptions,
+} from "./host/questions.ts";
+export type { CommandHandler, CommandParts } from "./lab/command.ts";
+export { keepOpen, runOfFile } from "./lab/keep-open.ts";
+export { Lab, type LabState } from "./lab/lab.ts";
+export { OpenRuns } from "./lab/open-runs.ts";
+export { kindOfOtherRun, type OtherRunKind } from "./lab/other-run.ts";
+export { Panel } from "./lab/panel.ts";
+export { runName } from "./lab/run-name.ts";
+export { runningCluster, type HostedCluster, type RunningCluster } from "./lab/running-cluster.ts";
+export { selectedNode } from "./lab/selected.ts";
+export { pickScenario, scenarioHeadings, type OfferedScenario } from "./scenarios/pick-scenario.ts";
+export { playedAnswer, showScenario } from "./scenarios/show-scenario.ts";
+export { isTiming } from "./simulation/timings.ts";
+export { TourGuide } from "./tour/tour-guide.ts";

@@ -1,0 +1,23 @@
+import type { Host } from "../host/host.ts";
+import type { Lab } from "./lab.ts";
+import type { Panel } from "./panel.ts";
+
+/** What every command works with. */
+export interface CommandParts {
+  readonly host: Host;
+  readonly lab: Lab;
+  readonly panel: Panel;
+}
+
+/**
+ * Carries out a command. `raw` is its argument, which can be anything; answers.ts tells the answers.
+ * `isByHand` is true if a user called the command and may be looking at the panel: see `isAskedByHand`.
+ */
+export type CommandHandler<Parts = CommandParts> = (
+  raw: unknown,
+  parts: Parts,
+  isByHand: boolean,
+) => unknown;
+
+/** Commands by their ids. */
+export type CommandTable = Readonly<Record<`raftLab.${string}`, CommandHandler>>;

@@ -1,0 +1,202 @@
+import { invariant } from "../../raft/index.ts";
+import type { Finding } from "../../rules/index.ts";
+import type { Run } from "../../run/index.ts";
+import type { ClusterView, TraceEvent } from "../../trace/index.ts";
+import { Emitter } from "./emitter.ts";
+import { OpenRuns } from "./open-runs.ts";
+import type { RunningCluster } from "./running-cluster.ts";
+
+export type LabState =
+  | { readonly kind: "idle" }
+  | { readonly kind: "starting" }
+  | { readonly kind: "running"; readonly running: RunningCluster }
+  | { readonly kind: "stopping" };
+
+export interface StartOptions {
+  /** Opens the cluster. Rejects if opening fails or is aborted. */
+  readonly open: (signal: AbortSignal) => Promise<RunningCluster>;
+  readonly signal: AbortSignal;
+}
+
+/** An event or a finding, with the cluster that it belongs to. */
+export interface Happened<What> {
+  readonly running: RunningCluster;
+  readonly what: What;
+}
+
+/**
+ * The clusters of one window or page: the one that the user started, and perhaps a simulated one in front of it.
+ * Views listen to the lab. Commands go through the lab, which passes them to the cluster in front.
+ */
+export class Lab {
+  readonly #changed = new Emitter<void>();
+  readonly #happened = new Emitter<Happened<TraceEvent>>();
+  readonly #found = new Emitter<Happened<Finding>>();
+  readonly #closing = new AbortController();
+  /** The state of the cluster that the user started, also while a simulated one is in front. */
+  #started: LabState = { kind: "idle" };
+  /** Settles when the current start or stop is over. */
+  #work: Promise<unknown> = Promise.resolve();
+  #latest: RunningCluster | undefined;
+  #front: RunningCluster | undefined;
+
+  /** The runs that the panel can show in turn. */
+  readonly runs = new OpenRuns();
+  /** Fires when the state of the lab changes, or when another cluster comes to the front. */
+  readonly onDidChange = this.#changed.event;
+  /** Fires for every event of every cluster, in order. */
+  readonly onDidHappen = this.#happened.event;
+  readonly onDidFind = this.#found.event;
+
+  /** The state of the cluster in front. */
+  get state(): LabState {
+    const running = this.#front;
+    return running?.watch.isEnded === false ? { kind: "running", running } : this.#started;
+  }
+
+  /** The state of the cluster that the user started. */
+  get started(): LabState {
+    return this.#started;
+  }
+
+  /** The cluster in front, if it runs. */
+  get running(): RunningCluster | undefined {
+    return this.state.kind === "running" ? this.state.running : undefined;
+  }
+
+  /** The simulated cluster in front of the one that was started. It may have ended. */
+  get front(): RunningCluster | undefined {
+    return this.#front;
+  }
+
+  /** The cluster in front, or the one that ran last: its files are still there. */
+  get latest(): RunningCluster | undefined {
+    return this.#front ?? this.#latest;
+  }
+
+  /** The cluster that the user started; the last one if none runs. Never a simulated one. */
+  get latestStarted(): RunningCluster | undefined {
+    return this.#latest;
+  }
+
+  /** The run that the panel can show: that of the cluster in front, or else of the last one. */
+  get run(): Run | undefined {
+    return this.latest?.run;
+  }
+
+  get view(): ClusterView | undefined {
+    return this.running?.watch.view;
+  }
+
+  /** Starts a cluster. If that fails or is aborted, it rejects, and the lab is idle again. */
+  async start(options: StartOptions): Promise<RunningCluster> {
+    invariant(this.#started.kind === "idle", "one cluster at a time");
+    this.#forgetLatest();
+    this.#front?.cluster.standStill?.();
+    this.#front = undefined;
+    this.#become({ kind: "starting" });
+    const opening = this.#open(options);
+    this.#work = opening.catch(() => {});
+    try {
+      return await opening;
+    } catch (error) {
+      this.#become({ kind: "idle" });
+      throw error;
+    }
+  }
+
+  /** Starts the run of a cluster, and tells the lab's listeners of its events and findings. */
+  follow(running: RunningCluster): void {
+    running.start({
+      onEvent: (what) => this.#happened.fire({ running, what }),
+      onFinding: (what) => this.#found.fire({ running, what }),
+    });
+  }
+
+  /**
+   * Puts a simulated cluster in front of the one that the user started; undefined takes it away. A
+   * simulated cluster stands still while it is not in front.
+   */
+  toFront(running: RunningCluster | undefined): void {
+    if (running === this.#front) return;
+    this.#front?.cluster.standStill?.();
+    running?.cluster.goOn?.();
+    this.#front = running;
+    this.#changed.fire();
+  }
+
+  /** Stops the cluster in front. Its files and its run are kept. */
+  async stop(): Promise<void> {
+    const front = this.#front;
+    if (front?.watch.isEnded !== false) return this.stopStarted();
+    await front.stop();
+    if (this.#started.kind === "running") this.toFront(undefined);
+    else this.#changed.fire();
+  }
+
+  /** Ends the simulated cluster in front, and shows what was behind it. */
+  closeFront(): void {
+    const front = this.#front;
+    if (front === undefined) return;
+    void front.stop();
+    this.runs.remove(this.runs.of(front.run));
+    this.toFront(undefined);
+  }
+
+  /**
+   * Forgets the last run. If branches began in it, it stays in the list of runs, so that the user can
+   * return to it.
+   */
+  #forgetLatest(): void {
+    const shown = this.runs.of(this.#latest?.run);
+    if (shown !== undefined && !this.runs.hasBranches(shown)) this.runs.remove(shown);
+    this.#latest = undefined;
+  }
+
+  /** Stops the cluster that the user started, also while a simulated one is in front. */
+  async stopStarted(): Promise<void> {
+    if (this.#started.kind !== "running") return;
+    const { running } = this.#started;
+    this.#become({ kind: "stopping" });
+    const closing = running.stop();
+    this.#work = closing.catch(() => {});
+    try {
+      await closing;
+    } finally {
+      this.#become({ kind: "idle" });
+    }
+  }
+
+  /** Ends all clusters. Afterwards there is no socket, timer or open file. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    await this.#work;
+    this.#front = undefined;
+    for (const { running } of this.runs.all) if (running?.isSimulated === true) void running.stop();
+    await this.stop();
+    this.dispose();
+  }
+
+  dispose(): void {
+    for (const emitter of [this.#changed, this.#happened, this.#found]) emitter.dispose();
+  }
+
+  async #open({ open, signal }: StartOptions): Promise<RunningCluster> {
+    const running = await open(AbortSignal.any([signal, this.#closing.signal]));
+    this.#latest = running;
+    this.runs.add({
+      name: running.words.say("Your Cluster"),
+      run: running.run,
+      running,
+      origin: null,
+    });
+    this.#become({ kind: "running", running });
+    this.follow(running);
+    return running;
+  }
+
+  #become(state: LabState): void {
+    this.#started = state;
+    this.#changed.fire();
+  }
+}

@@ -1,0 +1,245 @@
+import type { Prediction, Run } from "../../run/index.ts";
+import type {
+  ClosedBecause,
+  PanelCommand,
+  PanelRequest,
+  PanelUpdate,
+  Target,
+  TourPicture,
+} from "../../views/panel/index.ts";
+import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
+import { outputOffer, type Host } from "../host/host.ts";
+import { Emitter } from "./emitter.ts";
+import type { Lab } from "./lab.ts";
+import type { ShownRun } from "./open-runs.ts";
+
+/** Leads the user through a run, as the guided tour does. */
+export interface Guide {
+  /** The questions that the panel asks on the way. */
+  readonly predictions: readonly Prediction[];
+  /** The card that the panel shows. */
+  picture(): TourPicture | null;
+  /** Plays the run to the next stop. Answers false if there is none. */
+  play(): boolean;
+}
+
+/**
+ * The panel of the cluster. It shows the lab's cluster, the last one that ran, or another run in its place:
+ * the guided tour, a scenario, or a saved run. Its page can only call the commands in `panelCommands`.
+ *
+ * A host's subclass puts the page on the screen, and passes its requests to `hear`.
+ */
+export abstract class Panel {
+  readonly #lab: Lab;
+  readonly #host: Host;
+  readonly #changed = new Emitter<void>();
+  readonly #pump: PanelPump;
+  readonly #disposables: readonly { dispose(): void }[];
+  #session: PanelSession | undefined;
+  readonly #sessions = new WeakMap<Run, PanelSession>();
+  readonly #guides = new WeakMap<Run, Guide>();
+  readonly #scenarioEnds = new WeakMap<Run, () => void>();
+  /** The run that the session shows. */
+  #sessionRun: Run | undefined;
+  #isUnattended = false;
+  #otherRun: Run | undefined;
+
+  /** Fires when the panel opens or closes, shows another moment, or has another selection. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(lab: Lab, host: Host) {
+    this.#lab = lab;
+    this.#host = host;
+    this.#pump = new PanelPump({
+      session: () => this.session,
+      closed: () => ({ kind: "closed", ...this.withoutRun(), strings: this.strings() }),
+      post: (update) => this.post(update),
+      isVisible: () => this.isVisible,
+      isUnattended: () => this.#isUnattended,
+      failed: (error) => {
+        host.output.error(error instanceof Error ? error : String(error));
+        const text = host.say("The cluster panel stopped working. Close it and open it again.");
+        host.notify("error", text, [outputOffer(host)]);
+      },
+      now: () => performance.now(),
+    });
+    this.#disposables = [
+      this.#changed,
+      this.#pump,
+      lab.onDidHappen(() => this.#pump.ask()),
+      lab.onDidFind(() => this.#pump.ask()),
+      lab.onDidChange(() => this.#labChanged()),
+    ];
+  }
+
+  abstract readonly isOpen: boolean;
+  /** True if the user sees the panel. It may be open behind something else. */
+  abstract readonly isVisible: boolean;
+  /** True if the page has the focus, so that keys are meant for it. */
+  abstract readonly hasFocus: boolean;
+  /** Opens the panel, or brings it to the front. */
+  abstract show(): void;
+  /** Sends an update to the page. Never rejects. */
+  protected abstract post(update: PanelUpdate): Promise<void>;
+  /** What the page says while there is no run to show. */
+  protected abstract withoutRun(): { readonly why: ClosedBecause; readonly hasLastRun: boolean };
+  /** The translations of all texts. The page looks up those that it needs. */
+  protected abstract strings(): Readonly<Record<string, string>>;
+  /** Whether the panel comes to the front when a cluster starts. */
+  protected abstract opensWithCluster(): boolean;
+
+  /** The session of the run that is shown; undefined if there is no run. */
+  get session(): PanelSession | undefined {
+    const { run } = this;
+    if (run !== this.#sessionRun) {
+      this.#sessionRun = run;
+      this.#session = run && this.#sessionOf(run);
+    }
+    return this.#session;
+  }
+
+  /** The run that is shown in place of the lab's cluster: the guided tour, a scenario, or a saved run. */
+  get otherRun(): Run | undefined {
+    return this.#otherRun;
+  }
+
+  /** The guide of the run that is shown, if it has one. */
+  get guide(): Guide | undefined {
+    return this.#otherRun && this.#guides.get(this.#otherRun);
+  }
+
+  /** Shows another run in place of the lab's cluster; undefined returns to the cluster. A run keeps its guide. */
+  explore(otherRun: Run | undefined, guide?: Guide): void {
+    if (otherRun !== undefined && guide !== undefined) this.#guides.set(otherRun, guide);
+    this.#otherRun = otherRun;
+    if (otherRun !== undefined) this.show();
+    this.refresh();
+  }
+
+  /** Shows the run of a scenario in place of the lab's cluster. */
+  exploreScenario(run: Run, playedToEnd: () => void): void {
+    this.#scenarioEnds.set(run, playedToEnd);
+    this.explore(run);
+  }
+
+  /** Shows one of the open runs. If it is that of a simulated cluster, commands then act on this cluster. */
+  showRun({ running, run }: ShownRun): void {
+    if (running !== null && running.isSimulated && !running.watch.isEnded) {
+      this.explore(undefined);
+      this.#lab.toFront(running);
+    } else if (running !== null && running === this.#lab.latestStarted) {
+      this.explore(undefined);
+      this.#lab.toFront(undefined);
+    } else this.explore(run);
+    this.show();
+  }
+
+  /** The run that is shown: that of the lab's cluster, or another one in its place. */
+  get run(): Run | undefined {
+    return this.#otherRun ?? this.#lab.run;
+  }
+
+  /** Updates the page. Call this after a change of the session. */
+  refresh(): void {
+    this.#pump.ask();
+    this.#changed.fire();
+  }
+
+  dispose(): void {
+    for (const disposable of this.#disposables) disposable.dispose();
+  }
+
+  /** Takes a request of the page, which can be anything. */
+  async hear(raw: unknown): Promise<void> {
+    if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
+    // A new page begins as attended, and does not send that.
+    if (isRequest(raw, "ready")) this.#isUnattended = false;
+    const { session } = this;
+    if (session === undefined) return this.#hearClosed(raw);
+    const answer = session.request(raw);
+    if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
+    else if (answer?.kind === "showRun") this.#showRunById(answer.id);
+    else if (answer !== undefined) await this.post(answer);
+    // The page has loaded.
+    else if (isRequest(raw, "ready")) this.#pump.reset();
+    this.refresh();
+  }
+
+  /** Tells the listeners that the page has opened or closed, or that its focus has changed. */
+  protected pageChanged(): void {
+    this.#changed.fire();
+  }
+
+  /** When the user opens the panel the next time, they want to see the present. */
+  protected pageClosed(): void {
+    this.#session?.goLive();
+    this.#changed.fire();
+  }
+
+  /** Sends everything to the page again. While it was hidden, it got no updates. */
+  protected sendAgain(): void {
+    this.session?.reset();
+    this.#pump.reset();
+  }
+
+  /**
+   * The session of a run. A run that was shown before keeps its session. For example, the user closes a
+   * scenario, and the cluster is shown as they left it.
+   */
+  #sessionOf(run: Run): PanelSession {
+    const known = this.#sessions.get(run);
+    known?.reset();
+    if (known !== undefined) return known;
+    const guide = this.#guides.get(run);
+    const playedToEnd = this.#scenarioEnds.get(run);
+    const session = new PanelSession({
+      ...sessionOptionsOf(run, guide && (() => guide.picture())),
+      ...(guide && { predictions: guide.predictions }),
+      say: this.#host.say,
+      strings: this.strings(),
+      runs: () => this.#lab.runs.all,
+      ...(playedToEnd && { playedToEnd }),
+    });
+    this.#sessions.set(run, session);
+    return session;
+  }
+
+  #labChanged(): void {
+    // When a cluster starts, the user wants to see it.
+    if (this.#lab.state.kind === "running") {
+      this.#otherRun = undefined;
+      if (this.opensWithCluster()) this.show();
+    }
+    this.refresh();
+  }
+
+  async #hearClosed(raw: unknown): Promise<void> {
+    const command = isRequest(raw, "run") ? raw["command"] : undefined;
+    const offered = offeredWhenClosed.find((each) => each === command);
+    if (offered !== undefined) await this.#execute(offered, {});
+    this.#pump.reset();
+  }
+
+  #showRunById(id: number): void {
+    const run = this.#lab.runs.byId(id);
+    if (run !== undefined) this.showRun(run);
+  }
+
+  async #execute(command: PanelCommand, target: Target): Promise<void> {
+    await (Object.keys(target).length === 0
+      ? this.#host.execute(`raftLab.${command}`)
+      : // Marks the call as one of the panel. A call with a node and no mark would count as one of a program.
+        this.#host.execute(`raftLab.${command}`, { webviewSection: "button", ...target }));
+  }
+}
+
+/** The commands that the page may call while there is no run to show. */
+const offeredWhenClosed = ["startCluster", "startTour", "playScenario", "openLastRun"] as const;
+
+/** True for a request of this kind. Its other fields are not checked yet. */
+function isRequest(
+  raw: unknown,
+  kind: PanelRequest["kind"],
+): raw is Readonly<Record<string, unknown>> {
+  return typeof raw === "object" && raw !== null && "kind" in raw && raw.kind === kind;
+}

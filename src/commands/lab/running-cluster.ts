@@ -1,0 +1,93 @@
+import { ClientSessions, type Action, type Cluster, type Member } from "../../cluster/index.ts";
+import type { Millis } from "../../raft/index.ts";
+import { runningRetention, type History } from "../../run/history/index.ts";
+import {
+  Run,
+  type Control,
+  type Outcome,
+  type RunListener,
+  type RunOptions,
+  type RunSource,
+  type Watch,
+} from "../../run/index.ts";
+import type { LiveCluster } from "../../sources/live/index.ts";
+import type { Recipe } from "../../sources/simulator/index.ts";
+import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
+
+/** A cluster that runs in step with real time until it is closed. */
+export interface HostedCluster extends Cluster, Control {
+  /** All members that the cluster has ever had. */
+  readonly known: readonly Member[];
+  /** The cluster's time by which the sessions of clients expire (dissertation §6.3). */
+  readonly logTime: Millis;
+  /** The recipe with which a simulated run can be repeated. A real cluster has none. */
+  readonly recipe?: Recipe;
+  /** Stops the time of a simulated cluster while the user does not look at it; `goOn` lets it run again. */
+  standStill?(): void;
+  goOn?(): void;
+}
+
+/** The files of a cluster. A simulated cluster has none. */
+export type ClusterFiles = Pick<
+  LiveCluster,
+  "compareFiles" | "fileNamesOf" | "filesOf" | "folder" | "settled"
+>;
+
+/** The run of a cluster on which the user can act, with its nodes, its files and its clients. */
+export interface RunningCluster {
+  readonly run: Run;
+  readonly cluster: HostedCluster;
+  /** Null for a simulated cluster, and for a student's own nodes. */
+  readonly files: ClusterFiles | null;
+  /** Whether the nodes are processes of a student's own program. */
+  readonly isOwnProgram: boolean;
+  readonly isSimulated: boolean;
+  /** Short for `run.watch` and `run.history`. */
+  readonly watch: Watch;
+  readonly history: History;
+  readonly words: Words;
+  /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */
+  readonly sessions: ClientSessions;
+  /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
+  perform(action: Action, signal: AbortSignal): Promise<Outcome>;
+  /** Begins to take the cluster's events. The lab calls this once it knows the cluster. */
+  start(listener: RunListener): void;
+  /** Ends the run, and closes the cluster. Rejects if it could not be closed in order. */
+  stop(): Promise<void>;
+}
+
+export function runningCluster(
+  source: RunSource & { readonly control: HostedCluster },
+  files: ClusterFiles | null,
+  say: Words["say"],
+  options: Pick<RunOptions, "continues"> = {},
+): RunningCluster {
+  const cluster = source.control;
+  const run = new Run(source, { ...options, retention: runningRetention });
+  const { watch, history } = run;
+  const isOwnProgram = source.description.about?.kind === "ownNodes";
+  const stopping = new AbortController();
+  let ended = Promise.resolve();
+  return {
+    run,
+    cluster,
+    files,
+    isOwnProgram,
+    isSimulated: files === null && !isOwnProgram,
+    watch,
+    history,
+    words: { say, nameOf: namesOf(cluster.known, history) },
+    sessions: new ClientSessions(
+      () => crypto.randomUUID(),
+      () => cluster.logTime,
+    ),
+    perform: (action, signal) => run.perform(action, signal),
+    start(listener) {
+      ended = run.start(stopping.signal, listener);
+    },
+    stop() {
+      stopping.abort();
+      return ended;
+    },
+  };
+}

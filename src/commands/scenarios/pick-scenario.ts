@@ -1,0 +1,65 @@
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+import { byTitle, firstSentence, scenarioGroups, type ListedScenario } from "./scenario-groups.ts";
+
+export interface OfferedScenario extends ListedScenario {
+  /** What the scenario teaches. */
+  readonly shows: string;
+}
+
+interface ScenarioItem<Listed> extends PickItem {
+  readonly scenario: Listed | null;
+}
+
+/**
+ * Lets the user choose one of their own scenarios, or one that Raft Lab has brought. Answers null if they
+ * want to look for another file.
+ */
+export async function pickScenario<Listed extends OfferedScenario>(
+  own: readonly Listed[],
+  brought: readonly Listed[],
+  host: Host,
+): Promise<Listed | null | undefined> {
+  const { lessons, figures, rules, events, tests } = scenarioGroups(brought);
+  const items: readonly ScenarioItem<Listed>[] = [
+    ...group(host.say("In the workspace"), own.toSorted(byTitle).map(withName)),
+    ...group(host.say("Lessons"), lessons.map(withSentence)),
+    ...group(host.say("Figures from the paper"), figures.map(withSentence)),
+    ...group(host.say("What happens without a rule"), rules.map(withName)),
+    ...group(host.say("What can happen to a cluster"), events.map(withName)),
+    ...group(host.say("Tests from other projects"), tests.map(withName)),
+    separator(""),
+    { label: host.say("Another File…"), scenario: null },
+  ];
+  const title = host.say("Play Scenario");
+  const placeholder = host.say("Which scenario?");
+  const active = items.find(({ isHeading }) => isHeading !== true);
+  const chosen = await host.pickOne({ title, placeholder, items, active });
+  return chosen?.scenario;
+}
+
+/** Reads the lines `title` and `shows` of a scenario. Either may be missing. */
+export function scenarioHeadings(text: string): Partial<OfferedScenario> {
+  const lines = text.matchAll(/^[ \t]*(title|shows)[ \t]+(\S.*)$/gm);
+  return Object.fromEntries([...lines].map(([, heading, prose]) => [heading, prose]));
+}
+
+function group<Listed>(
+  name: string,
+  items: readonly ScenarioItem<Listed>[],
+): readonly ScenarioItem<Listed>[] {
+  return items.length === 0 ? [] : [separator(name), ...items];
+}
+
+/** Shows the first sentence of what the scenario teaches, on a second line. */
+function withSentence<Listed extends OfferedScenario>(scenario: Listed): ScenarioItem<Listed> {
+  return { label: scenario.title, detail: firstSentence(scenario.shows), scenario };
+}
+
+function withName<Listed extends OfferedScenario>(scenario: Listed): ScenarioItem<Listed> {
+  return { label: scenario.title, description: `${scenario.name}.raft`, scenario };
+}
+
+function separator(label: string): ScenarioItem<never> {
+  return { label, isHeading: true, scenario: null };
+}

@@ -1,0 +1,40 @@
+import type { Run } from "../../run/index.ts";
+import type { PlayedScenario, Scenario } from "../../sources/scenario/index.ts";
+import type { PanelSession } from "../../views/presenter/index.ts";
+import type { Played } from "../host/answers.ts";
+import { kindOfOtherRun } from "../lab/other-run.ts";
+import type { Panel } from "../lab/panel.ts";
+
+/** A scenario that the host has read and run. */
+type Ran = Extract<PlayedScenario, { readonly kind: "played" }> & { readonly run: Run };
+
+/** Plays a scenario on the panel, in place of the lab's cluster. */
+export function showScenario({ run, scenario }: Ran, panel: Panel, playedToEnd: () => void): void {
+  panel.exploreScenario(run, playedToEnd);
+  if (panel.session !== undefined) playFromStart(scenario, panel.session);
+  panel.refresh();
+}
+
+/**
+ * Plays the run from the moment at which all nodes have started, up to its question or to the first thing
+ * that goes wrong.
+ */
+export function playFromStart({ size }: Scenario, session: PanelSession): void {
+  session.seek(size);
+  if (!session.isAsking) session.playOrPause();
+}
+
+export function playedAnswer({ scenario, outcome }: Ran): Played {
+  return {
+    title: scenario.title,
+    events: outcome.events,
+    failures: outcome.failures.map(({ line, text: what }) => ({ line, text: what })),
+    findings: [...outcome.findings, ...outcome.expected].map(({ code, text: what }) => {
+      return { check: code, text: what };
+    }),
+  };
+}
+
+export function closeScenario(panel: Panel): void {
+  if (kindOfOtherRun(panel) === "scenario") panel.explore(undefined);
+}

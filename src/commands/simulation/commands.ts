@@ -1,0 +1,12 @@
+import { closeSimulation } from "../lab/close-run.ts";
+import type { CommandTable } from "../lab/command.ts";
+import { goOnFromHere } from "./go-on.ts";
+import { leaveOutRule } from "./leave-out-rule.ts";
+import { startSimulation } from "./start-simulation.ts";
+
+export const simulationCommands = {
+  "raftLab.startSimulation": startSimulation,
+  "raftLab.leaveOutRule": leaveOutRule,
+  "raftLab.goOnFromHere": goOnFromHere,
+  "raftLab.closeSimulation": (_raw, parts) => closeSimulation(parts),
+} satisfies CommandTable;

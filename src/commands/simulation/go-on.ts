@@ -1,0 +1,153 @@
+import type { Action } from "../../cluster/index.ts";
+import type { History, Journey } from "../../run/history/index.ts";
+import type { Run } from "../../run/index.ts";
+import { paperTiming } from "../../raft/index.ts";
+import {
+  fairWeather,
+  pastOf,
+  recipeFrom,
+  recipeUntil,
+  Told,
+  type Recipe,
+  type Weather,
+} from "../../sources/simulator/index.ts";
+import type { Branched, Refused } from "../host/answers.ts";
+import { goOnArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { CommandParts } from "../lab/command.ts";
+import type { OpenRuns, ShownRun } from "../lab/open-runs.ts";
+import { runName } from "../lab/run-name.ts";
+import { hostSimulation } from "./host-simulation.ts";
+import { drawnSeed } from "./simulation-choices.ts";
+
+/** The most branches that can be open at a time. Each keeps its own events in memory. */
+const mostBranches = 20;
+
+/**
+ * Makes a simulation that begins at the moment that the panel shows. It is paused there, so that the user
+ * can act before anything else happens. The original run stays as it is.
+ */
+export async function goOnFromHere(
+  raw: unknown,
+  { host, lab, panel }: CommandParts,
+): Promise<Branched | Refused | undefined> {
+  const { run, session } = panel;
+  if (run === undefined || session === undefined) {
+    return host.refuse(
+      host.say("There is no run to branch from. Start a cluster or a simulation first."),
+      {
+        label: host.say("Start Simulation"),
+        command: "raftLab.startSimulation",
+      },
+    );
+  }
+  const { runs } = lab;
+  if (runs.all.filter(({ origin }) => origin !== null).length >= mostBranches) {
+    return host.refuse(
+      host.say("{0} branches are open, which is the limit. Close one first.", mostBranches),
+    );
+  }
+  const { history } = run;
+  if (history.isObserved) {
+    return host.refuse(
+      host.say(
+        "You cannot branch from a recording: Raft Lab does not know the whole state of its nodes.",
+      ),
+    );
+  }
+  const { event, seed = drawnSeed() } = goOnArgument(raw);
+  const { start, count } = history;
+  const seq = event ?? session.seq;
+  if (seq < start.seq || seq > count) {
+    const text = host.say("Choose an event from {0} to {1} to branch from.", start.seq, count);
+    return host.refuse(text);
+  }
+  const origin = runs.of(run) ?? addOrigin(run, runs, host);
+  const running = await host.withProgressIfLong(
+    host.say("Branching from event {0}", seq),
+    async (signal) => {
+      try {
+        return await hostSimulation(
+          {
+            recipe: await recipeAt(origin, seq, seed),
+            continues: { run, seq },
+            first: isPausedAt(history, seq) ? [] : [pause],
+            signal,
+          },
+          { host, lab },
+        );
+      } catch (error) {
+        if (signal.aborted) return undefined;
+        throw error;
+      }
+    },
+  );
+  if (running === undefined) return undefined;
+  const name = host.say("Branch {0}", nextNumber(runs, host));
+  runs.add({ name, run: running.run, running, origin: { of: origin, seq } });
+  panel.explore(undefined);
+  lab.toFront(running);
+  panel.show();
+  return { name, event: seq, members: running.cluster.members };
+}
+
+/** This many events are read at a time. In between, the host can do other work. */
+const atOnce = 10_000;
+
+const pause: Action = { kind: "pause" };
+
+/**
+ * Describes the cluster at this moment, so that it can go on from there. A simulation is run again up to
+ * the moment; if the user does nothing, it goes on exactly as it did. For any other run, the trace tells
+ * the state of the nodes, and what happens next is random.
+ */
+async function recipeAt({ running, run }: ShownRun, seq: number, seed: number): Promise<Recipe> {
+  const recipe = running?.cluster.recipe;
+  if (recipe !== undefined) return recipeUntil(recipe, seq);
+  const { history, members } = run;
+  const told = new Told();
+  for (let at = history.start.seq; at < seq; at += atOnce) {
+    told.take(history.events(at, Math.min(at + atOnce, seq)));
+    await new Promise((goOn) => setTimeout(goOn, 0));
+  }
+  const known = history.knownMembers(members);
+  const past = pastOf(history, seq, { members: history.membersAt(seq, members), known }, told);
+  const timing = history.moment(seq).timing ?? paperTiming;
+  return recipeFrom(past, { seed, timing, weather: weatherAt(history, seq) });
+}
+
+/** This many messages are enough to see how long a message takes. */
+const enoughMessages = 200;
+
+/** Messages take as long as they did in the original run, and none is lost by chance. */
+function weatherAt(history: History, seq: number): Weather {
+  const journeys = history.sentBetween(history.start.seq, seq, enoughMessages);
+  const delays = journeys.flatMap(delayOf).toSorted((one, other) => one - other);
+  const [min, max] = [0.1, 0.9].map((share) => delays[Math.floor(share * delays.length)]);
+  if (min === undefined || max === undefined) return fairWeather;
+  return { ...fairWeather, delay: { min, max } };
+}
+
+function delayOf({ sent, end }: Journey): readonly number[] {
+  return end?.how === "received" ? [end.time - sent] : [];
+}
+
+function isPausedAt(history: History, seq: number): boolean {
+  return history.moment(seq).view.paused;
+}
+
+/**
+ * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
+ * saved run.
+ */
+function addOrigin(run: Run, runs: OpenRuns, { say }: Host): ShownRun {
+  const name = runName(run) ?? say("Original Run");
+  return runs.add({ name, run, running: null, origin: null });
+}
+
+function nextNumber(runs: OpenRuns, { say }: Host): number {
+  const taken = new Set(runs.all.map(({ name }) => name));
+  let number = 1;
+  while (taken.has(say("Branch {0}", number))) number++;
+  return number;
+}

@@ -1,0 +1,33 @@
+import type { Action } from "../../cluster/index.ts";
+import { stopped, type RunOptions } from "../../run/index.ts";
+import { simulationSource, type Recipe } from "../../sources/simulator/index.ts";
+import type { CommandParts } from "../lab/command.ts";
+import { runningCluster, type RunningCluster } from "../lab/running-cluster.ts";
+
+export interface SimulationToHost extends Pick<RunOptions, "continues"> {
+  readonly recipe: Recipe;
+  /** These actions are carried out before anything else happens. */
+  readonly first: readonly Action[];
+  /** What the user should try in this simulation. */
+  readonly advice?: string;
+  /** Ends the simulation before it is ready. The promise then rejects. */
+  readonly signal?: AbortSignal;
+}
+
+/**
+ * Runs a simulated cluster as one of the lab's clusters. Resolves when it has reached the end of its
+ * recipe.
+ */
+export async function hostSimulation(
+  { recipe, first, advice, signal = new AbortController().signal, ...options }: SimulationToHost,
+  { host, lab }: Pick<CommandParts, "host" | "lab">,
+): Promise<RunningCluster> {
+  signal.throwIfAborted();
+  const source = simulationSource(recipe, first, advice);
+  const running = runningCluster(source, null, host.say, options);
+  lab.follow(running);
+  await Promise.race([source.begun, stopped(signal)]);
+  if (signal.aborted) await running.stop();
+  signal.throwIfAborted();
+  return running;
+}

@@ -1,0 +1,55 @@
+import { rules, type RuleId } from "../../raft/index.ts";
+import type { Played, Refused, Simulated } from "../host/answers.ts";
+import { ruleArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
+import type { CommandParts } from "../lab/command.ts";
+import { experiments } from "./experiments.ts";
+import { isRule } from "./simulation-choices.ts";
+import { startSimulation } from "./start-simulation.ts";
+
+/**
+ * Shows what goes wrong without a rule of Raft. If the user can cause the harm, this starts a simulation that
+ * says how. Otherwise it plays the rule's scenario.
+ */
+export async function leaveOutRule(
+  raw: unknown,
+  parts: CommandParts,
+): Promise<Simulated | Played | Refused | undefined> {
+  const { host } = parts;
+  const rule = ruleArgument(raw) ?? (await askRule(host));
+  if (rule === undefined) return undefined;
+  if (!isRule(rule)) return host.refuse(host.say("There is no rule {0}.", rule));
+  if (experiments(host)[rule].moves !== undefined) {
+    return startSimulation({ size: 5, without: [rule] }, parts);
+  }
+  return await host.playScenario(`without-${rule}`);
+}
+
+interface RuleItem extends PickItem {
+  /** Missing in the heading of a group. */
+  readonly id?: RuleId;
+}
+
+async function askRule(host: Host): Promise<RuleId | undefined> {
+  const all = experiments(host);
+  const group = (label: string, hasMoves: boolean): readonly RuleItem[] => [
+    { label, isHeading: true },
+    ...rules
+      .filter(({ id }) => (all[id].moves !== undefined) === hasMoves)
+      .map(({ id, section }) => {
+        const { name, harm } = all[id];
+        return { id, label: name, description: section, detail: host.say("Without it, {0}", harm) };
+      }),
+  ];
+  const chosen = await host.pickOne({
+    title: host.say("Leave Out a Rule of Raft"),
+    placeholder: host.say("Which rule should the nodes ignore?"),
+    items: [
+      ...group(host.say("Try it yourself"), true),
+      ...group(host.say("Watch it happen"), false),
+    ],
+    active: undefined,
+  });
+  return chosen?.id;
+}

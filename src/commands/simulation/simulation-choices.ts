@@ -1,0 +1,165 @@
+import { presets, speedRange, type PresetName } from "../../cluster/index.ts";
+import { paperOnly, rules, type RuleId } from "../../raft/index.ts";
+import { weatherOf, type SimulatorOptions } from "../../sources/simulator/index.ts";
+import { crashesText, nodesText, sizes } from "../cluster/sizes.ts";
+import type { SimulationArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import { experiments } from "./experiments.ts";
+import { isTiming, timingNames } from "./timings.ts";
+
+/** The options of a simulation, and its speed. */
+export interface SimulationChoice {
+  readonly options: SimulatorOptions;
+  readonly speed: number;
+}
+
+/** The greatest seed. */
+const mostSeed = 2 ** 32 - 1;
+/** An unreliable network loses this share of the messages. */
+const loss = 0.1;
+
+/**
+ * Takes the given options, and the usual ones for the rest. If the size is not given, asks the user for it,
+ * and for more options if they want. Answers undefined if the user cancels, and a text if a given option is
+ * wrong.
+ */
+export async function chosenSimulation(
+  given: SimulationArgument,
+  host: Host,
+): Promise<SimulationChoice | string | undefined> {
+  const wrong = problemIn(given, host);
+  if (wrong !== undefined) return wrong;
+  const { size } = given;
+  if (size !== null) return choiceOf({ ...given, size });
+  const answer = await askSize(host);
+  if (answer === undefined) return undefined;
+  if (!answer.wantsMore) return choiceOf({ ...given, size: answer.size });
+  const more = await askMore(host);
+  return more && choiceOf({ ...given, ...more, size: answer.size });
+}
+
+function problemIn(
+  { size, seed, speed, timing, without }: SimulationArgument,
+  { say }: Host,
+): string | undefined {
+  if (size !== null && !sizes.includes(size)) return say("A cluster has 1 to 9 nodes.");
+  if (seed !== null && !isSeed(seed)) {
+    return say("A seed is a whole number from 0 to {0}.", mostSeed);
+  }
+  const { slowest, fastest } = speedRange;
+  if (speed !== null && !(speed >= slowest && speed <= fastest)) {
+    return say("The speed must be between {0} and {1}.", slowest, fastest);
+  }
+  if (timing !== null && !isTiming(timing)) {
+    return say("The timing must be one of these: {0}.", timingNames.join(", "));
+  }
+  const unknown = without.find((id) => !isRule(id));
+  return unknown === undefined ? undefined : say("There is no rule {0}.", unknown);
+}
+
+function choiceOf(given: SimulationArgument & { readonly size: number }): SimulationChoice {
+  const { size, seed, speed, timing, isUnreliable, without } = given;
+  const name: PresetName = isTiming(timing) ? timing : "watch";
+  const preset = presets[name];
+  const weather = weatherOf(preset);
+  return {
+    options: {
+      seed: seed ?? drawnSeed(),
+      size,
+      timing: preset.timing,
+      extensions: paperOnly,
+      weather: isUnreliable ? { ...weather, loss } : weather,
+      ignoring: without.filter(isRule),
+    },
+    speed: speed ?? 1,
+  };
+}
+
+interface SizeItem {
+  readonly label: string;
+  readonly description: string;
+  readonly size: number;
+  readonly wantsMore: boolean;
+}
+
+function askSize(host: Host): Promise<SizeItem | undefined> {
+  const items = sizes.map((size): SizeItem => {
+    return {
+      label: nodesText(size, host.say),
+      description: crashesText(size, host.say),
+      size,
+      wantsMore: false,
+    };
+  });
+  const more: SizeItem = {
+    label: host.say("5 nodes, with more options…"),
+    description: host.say("choose the seed, the network, and rules to leave out"),
+    size: 5,
+    wantsMore: true,
+  };
+  return host.pickOne({
+    title: host.say("Start Simulation"),
+    placeholder: host.say("How many nodes?"),
+    items: [...items, more],
+    active: items.find(({ size }) => size === 5),
+  });
+}
+
+/** Asks for the seed first, because users who want to repeat a run need it most. */
+async function askMore(
+  host: Host,
+): Promise<Pick<SimulationArgument, "isUnreliable" | "seed" | "without"> | undefined> {
+  const title = host.say("Start Simulation");
+  const seed = await host.askText({
+    title,
+    prompt: host.say("The same seed and the same actions give the same run."),
+    placeholder: host.say("A whole number"),
+    value: String(drawnSeed()),
+    judge: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),
+    button: null,
+  });
+  if (seed === undefined) return undefined;
+  const networks = [
+    {
+      label: host.say("Reliable"),
+      description: host.say("every message arrives"),
+      isUnreliable: false,
+    },
+    {
+      label: host.say("Unreliable"),
+      description: host.say("one message in ten is lost"),
+      isUnreliable: true,
+    },
+  ];
+  const placeholder = host.say("How reliable is the network?");
+  const network = await host.pickOne({ title, placeholder, items: networks, active: networks[0] });
+  if (network === undefined) return undefined;
+  const all = experiments(host);
+  const left = await host.pickSome({
+    title,
+    placeholder: host.say(
+      "Select any rules that the nodes should ignore, or press Enter to keep them all.",
+    ),
+    items: rules.map(({ id, section }) => ({ label: all[id].name, description: section, id })),
+  });
+  if (left === undefined) return undefined;
+  const without = left.map(({ id }) => id);
+  return { seed: numberIn(seed.text), isUnreliable: network.isUnreliable, without };
+}
+
+/** A seed for a new run. It is short, so that a user can type it again. */
+export function drawnSeed(): number {
+  return Math.floor(Math.random() * 1000);
+}
+
+function numberIn(text: string): number {
+  return /^\d+$/.test(text.trim()) ? Number(text) : Number.NaN;
+}
+
+function isSeed(value: number): boolean {
+  return Number.isSafeInteger(value) && value >= 0 && value <= mostSeed;
+}
+
+export function isRule(id: string): id is RuleId {
+  return rules.some((rule) => rule.id === id);
+}

@@ -1,0 +1,43 @@
+import type { Action } from "../../cluster/index.ts";
+import { newRecipe, type SimulatorOptions } from "../../sources/simulator/index.ts";
+import type { Refused, Simulated } from "../host/answers.ts";
+import { simulationArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { CommandParts } from "../lab/command.ts";
+import { experiments } from "./experiments.ts";
+import { hostSimulation } from "./host-simulation.ts";
+import { chosenSimulation } from "./simulation-choices.ts";
+
+/** Starts a simulated cluster, on which the user can act. It stands in front of the lab's other clusters. */
+export async function startSimulation(
+  raw: unknown,
+  { host, lab, panel }: CommandParts,
+): Promise<Simulated | Refused | undefined> {
+  const choice = await chosenSimulation(simulationArgument(raw), host);
+  if (choice === undefined) return undefined;
+  if (typeof choice === "string") return host.refuse(choice);
+  const { options, speed } = choice;
+  const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
+  const advice = adviceFor(options, host);
+  const running = await hostSimulation(
+    { recipe: newRecipe(options), first, ...advice },
+    { host, lab },
+  );
+  const { seed } = options;
+  const name = host.say("Simulation {0}", seed);
+  lab.runs.add({ name, run: running.run, running, origin: null });
+  lab.toFront(running);
+  panel.show();
+  return { seed, members: running.cluster.members };
+}
+
+/** The moves of an experiment are made for five nodes that leave out this rule alone. */
+function adviceFor(
+  { size, ignoring = [] }: SimulatorOptions,
+  host: Host,
+): { readonly advice?: string } {
+  const [rule, ...others] = ignoring;
+  if (rule === undefined || others.length > 0 || size !== 5) return {};
+  const { moves } = experiments(host)[rule];
+  return moves === undefined ? {} : { advice: moves };
+}

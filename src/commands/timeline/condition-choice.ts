@@ -1,0 +1,146 @@
+import type { Member } from "../../cluster/index.ts";
+import type { Condition } from "../../run/history/index.ts";
+import { unreachable, type NodeId, type Term } from "../../raft/index.ts";
+import { isCalled } from "../cluster/node-choice.ts";
+import type { ConditionArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+
+/** The conditions that Run Until can wait for. Programs use these names. */
+const conditionKinds = [
+  "election",
+  "leader",
+  "commit",
+  "crash",
+  "restart",
+  "finding",
+  "term",
+  "role",
+] as const satisfies readonly Condition["kind"][];
+
+/** Reads the condition that a program wants to wait for. Answers a text if something is wrong with it. */
+export function conditionNamed(
+  { until, term, index, node }: ConditionArgument,
+  members: readonly Member[],
+  { say }: Host,
+): Condition | string {
+  const kind = conditionKinds.find((each) => each === until);
+  switch (kind) {
+    case undefined:
+      return say("Run Until can wait for one of these: {0}.", conditionKinds.join(", "));
+    case "term":
+      return term === null ? say("Which term? Give its number as “term”.") : { kind, term };
+    case "role": {
+      const member = members.find((each) => isCalled(node ?? "", each));
+      return member === undefined
+        ? say("Which node? Give its name as “node”.")
+        : { kind, node: member.id };
+    }
+    case "commit":
+      return { kind, index };
+    default:
+      return { kind };
+  }
+}
+
+/** The condition as a part of a sentence. */
+export function conditionText(
+  condition: Condition,
+  members: readonly Member[],
+  { say }: Host,
+): string {
+  switch (condition.kind) {
+    case "election":
+      return say("a node becomes a candidate");
+    case "leader":
+      return say("a node becomes the leader");
+    case "commit":
+      return condition.index === null
+        ? say("an entry is committed")
+        : say("entry {0} is committed", condition.index);
+    case "crash":
+      return say("a node crashes");
+    case "restart":
+      return say("a node starts");
+    case "finding":
+      return say("a check finds a violation");
+    case "term":
+      return say("term {0} begins", condition.term);
+    case "role": {
+      const member = members.find(({ id }) => id === condition.node);
+      return say("{0} changes its role", member?.name ?? condition.node);
+    }
+    default:
+      return unreachable(condition);
+  }
+}
+
+/**
+ * Asks the user for a condition. If a node is selected, the list offers a change of its role. `term` is the
+ * newest term.
+ */
+export async function chosenCondition(
+  selected: NodeId | null,
+  members: readonly Member[],
+  term: Term,
+  host: Host,
+): Promise<Condition | undefined> {
+  const simple: readonly Condition[] = [
+    { kind: "election" },
+    { kind: "leader" },
+    { kind: "commit", index: null },
+    { kind: "crash" },
+    { kind: "restart" },
+    { kind: "finding" },
+  ];
+  const itemOf = (condition: Condition) => ({
+    label: capital(conditionText(condition, members, host)),
+    condition,
+    asks: null,
+  });
+  const node = members.find(({ id }) => id === selected);
+  const items = [
+    ...(node === undefined ? [] : [itemOf({ kind: "role", node: node.id })]),
+    ...simple.map((condition) => itemOf(condition)),
+    { label: host.say("A term begins…"), condition: null, asks: "term" } as const,
+    ...(node === undefined
+      ? [{ label: host.say("A node changes its role…"), condition: null, asks: "node" } as const]
+      : []),
+  ];
+  const choice = await host.pickOne({
+    title: host.say("Run Until"),
+    placeholder: host.say("What should happen?"),
+    items,
+    active: undefined,
+  });
+  if (choice === undefined || choice.condition !== null) return choice?.condition ?? undefined;
+  return choice.asks === "term" ? askTerm(term + 1, host) : askNode(members, host);
+}
+
+async function askTerm(next: Term, host: Host): Promise<Condition | undefined> {
+  const isTerm = (text: string) => /^\d{1,15}$/.test(text.trim()) && Number(text) >= next;
+  const answer = await host.askText({
+    title: host.say("Run Until"),
+    prompt: host.say("Which term? The next one is {0}.", next),
+    placeholder: String(next),
+    value: String(next),
+    judge: (text) => ({ isAcceptable: isTerm(text), message: undefined }),
+    button: null,
+  });
+  return answer && { kind: "term", term: Number(answer.text) };
+}
+
+async function askNode(members: readonly Member[], host: Host): Promise<Condition | undefined> {
+  const items = members.map(({ id, name, address }) => ({ label: name, description: address, id }));
+  const title = host.say("Run Until");
+  const choice = await host.pickOne({
+    title,
+    placeholder: host.say("Which node?"),
+    items,
+    active: undefined,
+  });
+  return choice && { kind: "role", node: choice.id };
+}
+
+function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,43 @@
+import type { PanelSession } from "../../views/presenter/index.ts";
+import type { CommandParts } from "../lab/command.ts";
+
+export function showPanel(_raw: unknown, { panel }: CommandParts): void {
+  panel.show();
+}
+
+/**
+ * Plays or pauses what the panel shows. If that is the live cluster, the cluster itself goes on or is
+ * paused.
+ */
+export async function playOrPause(
+  _raw: unknown,
+  { host, panel, lab }: CommandParts,
+): Promise<void> {
+  const { session } = panel;
+  // A tour plays to its next stop, even if the user has stepped to another moment.
+  const isOnTour = session?.isPlaying === false && panel.guide?.play() === true;
+  if (isOnTour || session?.playOrPause() === true) return panel.refresh();
+  // The clocks of a student's own nodes cannot be stopped.
+  if (lab.running === undefined || lab.running.isOwnProgram || panel.otherRun !== undefined) return;
+  const isPaused = lab.view?.paused === true;
+  await host.execute(isPaused ? "raftLab.resumeCluster" : "raftLab.pauseCluster");
+}
+
+export const stepForward = inTime((session) => session.step(1));
+export const stepBack = inTime((session) => session.step(-1));
+export const nextEvent = inTime((session) => session.jump(1));
+export const previousEvent = inTime((session) => session.jump(-1));
+export const goLive = inTime((session) => session.goLive());
+
+function inTime(
+  move: (session: PanelSession) => void,
+): (raw: unknown, parts: CommandParts) => void {
+  return (_raw, { panel }) => {
+    const { session } = panel;
+    if (session === undefined) return;
+    // Open the panel, because the user must see the moment.
+    if (!panel.isOpen) panel.show();
+    move(session);
+    panel.refresh();
+  };
+}

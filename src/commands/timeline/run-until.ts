@@ -1,0 +1,163 @@
+import { Awaited, holdsAlready, newestTerm, type Condition } from "../../run/history/index.ts";
+import { unreachable } from "../../raft/index.ts";
+import type { PanelSession } from "../../views/presenter/index.ts";
+import { search } from "../../run/index.ts";
+import type { Reached, Refused } from "../host/answers.ts";
+import { conditionArgument } from "../host/arguments.ts";
+import type { Host } from "../host/host.ts";
+import type { CommandParts } from "../lab/command.ts";
+import type { Lab } from "../lab/lab.ts";
+import type { RunningCluster } from "../lab/running-cluster.ts";
+import { selectedNode } from "../lab/selected.ts";
+import { refuseWithoutRun } from "./bookmark-commands.ts";
+import { chosenCondition, conditionNamed, conditionText } from "./condition-choice.ts";
+
+/** A moment in the past is reached by playing the run. That takes at most this much real time. */
+const longestPlayMillis = 5000;
+
+/** The current wait. A new one takes its place. */
+let current: AbortController | undefined;
+/** Settles when the last wait is over. */
+let over: Promise<unknown> = Promise.resolve();
+
+/**
+ * Goes to the next moment at which a condition holds. If that has not happened yet, the cluster runs until
+ * it does, and is then paused. A program gets its answer at that moment.
+ */
+export async function runUntil(
+  raw: unknown,
+  { host, panel, lab }: CommandParts,
+): Promise<Reached | Refused | undefined> {
+  const { session, run } = panel;
+  if (session === undefined || run === undefined) {
+    return refuseWithoutRun(host);
+  }
+  const { history } = run;
+  const members = history.membersAt(session.seq, run.members);
+  const moment = history.moment(session.seq);
+  const given = conditionArgument(raw);
+  const condition =
+    given === null
+      ? await chosenCondition(selectedNode(session), members, newestTerm(moment), host)
+      : conditionNamed(given, members, host);
+  if (condition === undefined) return undefined;
+  if (typeof condition === "string") return host.refuse(condition);
+  const text = conditionText(condition, members, host);
+  if (holdsAlready(condition, moment)) {
+    return host.refuse(host.say("This has already happened: {0}.", text));
+  }
+  current?.abort();
+  const stopping = (current = new AbortController());
+  // The wait before may pause the cluster again when it ends. That must not end the new one.
+  await over;
+  if (stopping.signal.aborted) return undefined;
+  if (!panel.isOpen) panel.show();
+  const found = await host.withProgressIfLong(host.say("Searching the run: {0}", text), (signal) =>
+    search(condition, session.seq, history, AbortSignal.any([signal, stopping.signal])),
+  );
+  if (found === "cancelled") return undefined;
+  if (found !== undefined) {
+    travel(found, session, given === null);
+    panel.refresh();
+    return { seq: found, time: history.timeAt(found) };
+  }
+  const { running } = lab;
+  if (running?.history !== history) {
+    return host.refuse(host.say("This does not happen in the rest of the run: {0}.", text));
+  }
+  // A wait ends by pausing the cluster, and the clocks of another program do not stop.
+  if (running.isOwnProgram) {
+    return host.refuse(host.say("This has not happened since the moment shown: {0}.", text));
+  }
+  session.goLive();
+  panel.refresh();
+  const waiting = wait({ condition, text, running, lab, stopping }, host);
+  over = waiting.catch(() => {});
+  return await waiting;
+}
+
+/**
+ * For a user, the run is played to the moment, so that they see how it comes about. For a program, the
+ * panel jumps there.
+ */
+function travel(to: number, session: PanelSession, isByHand: boolean): void {
+  const span = session.timeAt(to) - session.timeAt(session.seq);
+  if (!isByHand || span <= 0) return session.seek(to);
+  session.playTo(to, Math.max(session.speed, span / longestPlayMillis));
+}
+
+interface Waiting {
+  readonly condition: Condition;
+  readonly text: string;
+  readonly running: RunningCluster;
+  readonly lab: Lab;
+  readonly stopping: AbortController;
+}
+
+/** The end of a wait: the moment that was reached, or the reason why the wait ended without it. */
+type End =
+  | {
+      readonly kind: "reached";
+      readonly seq: number;
+      readonly time: number;
+      /** Settles when the cluster is paused. */
+      readonly paused: Promise<unknown>;
+    }
+  | { readonly kind: "cancelled" | "paused" | "stopped" };
+
+async function wait(waiting: Waiting, host: Host): Promise<Reached | Refused | undefined> {
+  const { running, text, stopping } = waiting;
+  const never = new AbortController().signal;
+  const wasPaused = running.watch.view.paused;
+  // The wait must begin before the cluster goes on. Otherwise it could miss an event.
+  const ending = endOf(waiting);
+  if (wasPaused) await running.perform({ kind: "resume" }, never);
+  const title = host.say("Running until {0}", text);
+  const end = await host.withProgress(title, (signal) => {
+    signal.addEventListener("abort", () => stopping.abort());
+    return ending;
+  });
+  switch (end.kind) {
+    case "reached":
+      await end.paused;
+      host.sayDone(host.say("The cluster is paused: {0}", text));
+      return { seq: end.seq, time: end.time };
+    case "cancelled":
+      // The cluster is paused again, as it was before.
+      if (wasPaused) await running.perform({ kind: "pause" }, never);
+      return undefined;
+    case "paused":
+      return host.refuse(host.say("The cluster was paused before this happened: {0}.", text));
+    case "stopped":
+      return host.refuse(host.say("The cluster was stopped before this happened: {0}.", text));
+    default:
+      return unreachable(end);
+  }
+}
+
+function endOf({ condition, running, lab, stopping }: Waiting): Promise<End> {
+  const { history, watch } = running;
+  const awaited = new Awaited(condition, history.moment(history.count));
+  const waiting = new AbortController();
+  return new Promise((resolve) => {
+    const end = (how: End) => {
+      listening.dispose();
+      waiting.abort();
+      resolve(how);
+    };
+    const listening = lab.onDidHappen(({ running: other, what }) => {
+      if (other !== running) return;
+      const isFound = history.findings.at(-1)?.at === what;
+      if (awaited.take(what, isFound)) {
+        // The cluster is paused at once. Otherwise a fast simulation would run far ahead.
+        const paused = running.perform({ kind: "pause" }, new AbortController().signal);
+        end({ kind: "reached", seq: what.seq + 1, time: what.time, paused });
+      } else if (what.kind === "paused") end({ kind: "paused" });
+    });
+    void watch.ended(waiting.signal).then((isEnded) => {
+      if (isEnded) end({ kind: "stopped" });
+    });
+    stopping.signal.addEventListener("abort", () => end({ kind: "cancelled" }));
+    if (stopping.signal.aborted) end({ kind: "cancelled" });
+  });
+}

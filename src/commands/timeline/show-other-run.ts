@@ -1,0 +1,31 @@
+import { timeText } from "../../views/wording/index.ts";
+import type { Refused, RunShown } from "../host/answers.ts";
+import type { Host } from "../host/host.ts";
+import type { CommandParts } from "../lab/command.ts";
+import type { ShownRun } from "../lab/open-runs.ts";
+
+/** Shows the given run, or one that the user chooses. */
+export async function showOtherRun(
+  raw: unknown,
+  { host, lab, panel }: CommandParts,
+): Promise<RunShown | Refused | undefined> {
+  const { all } = lab.runs;
+  if (typeof raw === "string") {
+    const named = all.find(({ name }) => name === raw);
+    if (named === undefined) return host.refuse(host.say("There is no run called {0}.", raw));
+    panel.showRun(named);
+    return { name: raw };
+  }
+  const items = all.map((run) => ({ label: run.name, description: originText(run, host), run }));
+  const [title, placeholder] = [host.say("Show Another Run"), host.say("Which run?")];
+  const chosen = await host.pickOne({ title, placeholder, items, active: undefined });
+  if (chosen === undefined) return undefined;
+  panel.showRun(chosen.run);
+  return { name: chosen.run.name };
+}
+
+function originText({ origin }: ShownRun, { say }: Host): string {
+  if (origin === null) return "";
+  const { of, seq } = origin;
+  return say("from {0}, {1}", of.name, timeText(of.history.timeAt(seq), 100));
+}

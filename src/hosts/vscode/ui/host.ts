@@ -1,0 +1,32 @@
+import { commands, env, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
+import type { Host } from "../../../commands/index.ts";
+import { askText, confirmed, pickOne, pickOrType, pickSome } from "./ask.ts";
+import type { CommandId } from "./manifest.ts";
+import { notify, refuse, sayDone } from "./notifications.ts";
+import { withProgress, withProgressIfLong } from "./progress.ts";
+import { say } from "./say.ts";
+
+/** VS Code, as the commands in `src/commands` see it. */
+export function vscodeHost(extension: ExtensionContext, output: LogOutputChannel): Host {
+  return {
+    say,
+    pickOne,
+    pickSome,
+    pickOrType,
+    askText,
+    confirmed,
+    notify,
+    refuse,
+    sayDone,
+    withProgress,
+    withProgressIfLong,
+    output,
+    copy: (text) => env.clipboard.writeText(text),
+    execute: (id, ...given) => commands.executeCommand(id satisfies CommandId, ...given),
+    playScenario: (name) =>
+      commands.executeCommand(
+        "raftLab.playScenario" satisfies CommandId,
+        Uri.joinPath(extension.extensionUri, "scenarios", `${name}.raft`),
+      ),
+  };
+}

@@ -1,0 +1,80 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  checkSummary,
+  lineOf,
+  type WordedDifference,
+} from "../../../../src/commands/cluster/check-summary.ts";
+import { differenceText } from "../../../../src/commands/cluster/difference-text.ts";
+import type { Difference } from "../../../../src/sources/live/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+
+const words = { say: inEnglish, nameOf: (id: string) => id.replace("n", "node") };
+
+/** A difference in a file of the second node. */
+function told(ending: string, difference: Difference, firstEntry = 1): WordedDifference {
+  const text = differenceText(difference, words);
+  const file = `127.0.0.1_8001.${ending}`;
+  return { node: "n2", file, text, line: lineOf(difference), firstEntry };
+}
+
+function summary(findings: readonly string[], ...differences: readonly WordedDifference[]) {
+  const { severity, text, offers } = checkSummary(
+    { findings, differences, events: 451, nodes: 3 },
+    words,
+  );
+  return { severity, text, labels: offers.map(({ label }) => label), offers };
+}
+
+const edited = told("log", { kind: "otherLine", line: 3 });
+
+test("a check that finds nothing says what it has looked at", () => {
+  const { severity, text, labels } = summary([]);
+  assert.equal(text, "No violation in 451 events, and the files of 3 nodes agree.");
+  assert.deepEqual([severity, labels], ["information", []]);
+});
+
+test("an edited log is told with its file and line, and a button that goes there", () => {
+  const { severity, text, labels, offers } = summary([], edited);
+  assert.equal(
+    text,
+    "node2: 127.0.0.1_8001.log is not what the node wrote: see line 3. No Raft property was violated in 451 events.",
+  );
+  assert.deepEqual([severity, labels], ["warning", ["Open Line 3", "Show Output"]]);
+  assert.equal(offers[0]?.command, "raftLab.openReplicatedLog");
+  assert.deepEqual(offers[0].argument, { node: "n2", index: 3 });
+});
+
+test("a log that begins after entry 9 is opened at the entry that stands in the line", () => {
+  const { labels, offers } = summary([], told("log", { kind: "otherLine", line: 3 }, 10));
+  assert.equal(labels[0], "Open Line 3");
+  assert.deepEqual(offers[0]?.argument, { node: "n2", index: 12 });
+});
+
+test("of several files the first is named, and how many others there are", () => {
+  const vote = told("storage", { kind: "otherVote", term: 2, votedFor: null });
+  const { text, labels } = summary([], vote, edited, edited);
+  assert.match(
+    text,
+    /^node2: 127\.0\.0\.1_8001\.storage should hold term 2 and no vote\. \(And 2 /,
+  );
+  assert.deepEqual(labels, ["Show Output"]);
+});
+
+test("a violated property comes before any file", () => {
+  const { severity, text } = summary(["node1 and node3 lead in term 2."], edited);
+  assert.equal(severity, "error");
+  assert.equal(text, "A Raft property is violated: node1 and node3 lead in term 2. (And 1 more.)");
+});
+
+test("a damaged wal is an error, for its node does not start again", () => {
+  const { severity, text } = summary([], told("wal", { kind: "damaged", line: 5 }));
+  assert.equal(severity, "error");
+  assert.match(text, /^node2: 127\.0\.0\.1_8001\.wal is damaged at line 5\. /);
+});
+
+test("a file that is gone cannot be opened", () => {
+  const { text, labels } = summary([], told("log", { kind: "gone" }));
+  assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is missing\. No Raft property was violated/);
+  assert.deepEqual(labels, ["Show Output"]);
+});

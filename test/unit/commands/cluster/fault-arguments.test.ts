@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  groupsArgument,
+  linkArgument,
+  messageArgument,
+  millisArgument,
+  sideArgument,
+  troubleArgument,
+} from "../../../../src/commands/cluster/fault-arguments.ts";
+import { delayIn, lossIn } from "../../../../src/commands/cluster/trouble-choice.ts";
+
+test("what is not understood counts as not given", () => {
+  for (const raw of [undefined, null, 7, "n1", {}, { groups: "n1", nodes: [1], from: "n1" }]) {
+    assert.equal(groupsArgument(raw), null);
+    assert.equal(sideArgument(raw), null);
+    assert.equal(linkArgument(raw), null);
+    assert.equal(troubleArgument(raw), null);
+    assert.equal(millisArgument(raw), null);
+  }
+  assert.equal(groupsArgument({ groups: [["n1"], [2]] }), null);
+  assert.equal(groupsArgument({ groups: [["n1"], []] }), null);
+  assert.equal(messageArgument({ message: "7" }), null);
+});
+
+test("a program names groups, a link, its trouble and a message", () => {
+  assert.deepEqual(groupsArgument({ groups: [["n1"], ["n2", "n3"]] }), [["n1"], ["n2", "n3"]]);
+  assert.deepEqual(sideArgument({ nodes: ["n1"] }), ["n1"]);
+  const link = { from: "n1", to: "n2" };
+  assert.deepEqual(linkArgument(link), { ...link, isOneWay: false });
+  assert.deepEqual(linkArgument({ ...link, isOneWay: true }), { ...link, isOneWay: true });
+  const usual = { min: 0, max: 0 };
+  assert.deepEqual(troubleArgument({ loss: 0.5 }), { delay: usual, loss: 0.5 });
+  assert.deepEqual(troubleArgument({ delay: 9 }), { delay: { min: 9, max: 9 }, loss: 0 });
+  const delay = { min: 1, max: 2 };
+  assert.deepEqual(troubleArgument({ delay, loss: 1 }), { delay, loss: 1 });
+  assert.equal(messageArgument(7), 7);
+  assert.equal(messageArgument({ message: 7 }), 7);
+  assert.equal(millisArgument({ millis: 50 }), 50);
+});
+
+test("a delay is typed as one number or two, a loss in per cent", () => {
+  assert.deepEqual(delayIn("200"), { min: 200, max: 200 });
+  assert.deepEqual(delayIn(" 200 - 800 "), { min: 200, max: 800 });
+  for (const text of ["", "x", "800-200", "-5", "1.5", "9999999"]) {
+    assert.equal(delayIn(text), undefined, text);
+  }
+  assert.equal(lossIn("20 %"), 0.2);
+  assert.equal(lossIn("0"), 0);
+  for (const text of ["", "101", "-1", "half"]) assert.equal(lossIn(text), undefined, text);
+});

@@ -1,0 +1,159 @@
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { sharedCommands } from "../../../src/commands/commands.ts";
+import { pickScenario, scenarioHeadings } from "../../../src/commands/scenarios/pick-scenario.ts";
+import { showScenario } from "../../../src/commands/scenarios/show-scenario.ts";
+import { TourGuide } from "../../../src/commands/tour/tour-guide.ts";
+import { Run } from "../../../src/run/index.ts";
+import { scenarioSource } from "../../../src/sources/scenario/index.ts";
+import { leaderIn } from "../../../src/trace/index.ts";
+import { panelCommands } from "../../../src/views/panel/protocol/commands.ts";
+import { until } from "../../support/until.ts";
+import { scriptedParts } from "./scripted-host.ts";
+
+const soon = () => AbortSignal.timeout(20_000);
+
+/** The panel's commands that each host must write itself, or leave out, by what they need. */
+const ofTheHost = {
+  "the folder of a live cluster": ["startCluster", "openNodeAccount", "openReplicatedLog"],
+  "a file to read": ["playScenario", "openRun", "openLastRun"],
+  "a file to write": ["saveRun", "exportPicture", "writeReport"],
+  "a student's program": [
+    "goToCode",
+    "runSeedAgain",
+    "startOwnNodes",
+    "runFaultSeries",
+    "openNodesFile",
+  ],
+  "another view": ["followAccounts", "showOutput", "practise"],
+};
+
+test("every host has the panel's commands, but for those that need files, processes or other views", (context) => {
+  const shared = sharedCommands(new TourGuide(scriptedParts(context).panel, () => {}));
+  assert.deepEqual(
+    panelCommands.filter((name) => !(`raftLab.${name}` in shared)).toSorted(),
+    Object.values(ofTheHost).flat().toSorted(),
+  );
+});
+
+/** A simulated cluster of three that has a leader, on a panel whose page has loaded. */
+async function simulated(context: TestContext) {
+  const parts = scriptedParts(context);
+  const { lab, panel, run } = parts;
+  await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
+  await panel.hear({ kind: "ready" });
+  const running = lab.running ?? assert.fail();
+  await running.watch.until((view) => leaderIn(view) !== undefined, soon());
+  const leader = leaderIn(running.watch.view)?.id ?? assert.fail();
+  /** Presses a button of the page. */
+  const press = (command: string, target: object = {}) =>
+    panel.hear({ kind: "run", command, ...target });
+  const lifeOf = (node: string) => lab.view?.nodes.get(node)?.life.kind;
+  return { ...parts, running, leader, press, lifeOf };
+}
+
+test("the page's buttons crash the leader, submit an entry to the next one, and split the network", async (context) => {
+  const { host, panel, running, leader, press, lifeOf } = await simulated(context);
+  await press("crashNode", { node: leader });
+  assert.equal(lifeOf(leader), "crashed");
+
+  host.type("x=1");
+  await press("submitEntry");
+  assert.match(host.done.join(), /^Entry \d+ is committed in term [2-9]\d*\.$/);
+
+  await press("restartNode");
+  assert.equal(lifeOf(leader), "running");
+  await press("partition", { nodes: [leader] });
+  assert.equal(running.watch.view.cutLinks.size, 4);
+  await press("healEverything");
+  assert.equal(running.watch.view.cutLinks.size, 0);
+
+  await press("checkCluster");
+  assert.deepEqual(
+    host.shown.map(({ kind }) => kind),
+    ["input", "message"],
+  );
+  assert.match(host.shown[1]?.text ?? "", /^No \w+ in \d+ events/);
+  await until("the page's picture", () => panel.updates.find(({ kind }) => kind === "opened"));
+});
+
+test("the user goes back before a crash, branches there, and returns to the run with the crash", async (context) => {
+  const { lab, panel, running, leader, press, lifeOf } = await simulated(context);
+  await press("playOrPause");
+  assert.equal(running.watch.view.paused, true);
+  const seq = running.history.count;
+  await press("crashNode", { node: leader });
+  await panel.hear({ kind: "seek", seq });
+  assert.equal(panel.session?.isPast, true);
+
+  await press("goOnFromHere");
+  assert.deepEqual(
+    lab.runs.all.map(({ name }) => name),
+    ["Simulation 7", "Branch 1"],
+  );
+  assert.equal(lifeOf(leader), "running");
+  await press("closeSimulation");
+  assert.equal(panel.run, running.run);
+  assert.equal(lifeOf(leader), "crashed");
+});
+
+test("a node's state is copied, and a node is removed only if the user confirms", async (context) => {
+  const { host, running, leader, run } = await simulated(context);
+  await run("raftLab.copyNodeState", leader);
+  assert.match(host.copied.join(), /currentTerm/);
+  const node = leader === "n1" ? "n2" : "n1";
+  assert.equal(await run("raftLab.removeNode", node), undefined);
+  assert(running.watch.view.nodes.has(node));
+  await run("raftLab.submitEntry", "x=1");
+  host.press(0);
+  assert.deepEqual(await run("raftLab.removeNode", node), { node });
+});
+
+test("the tour takes the cluster's place, protects it, and gives the panel back", async (context) => {
+  const { host, panel, running, leader, press, lifeOf } = await simulated(context);
+  await press("startTour");
+  assert.equal(panel.guide?.picture()?.stop, 0);
+  await press("tourNext");
+  assert.equal(panel.guide?.picture()?.stop, 1);
+
+  await press("crashNode", { node: leader });
+  assert.deepEqual(host.shown.at(-1)?.choices, ["End the Tour"]);
+  assert.equal(lifeOf(leader), "running");
+  await press("endTour");
+  assert.equal(panel.run, running.run);
+});
+
+test("a lesson that the host has read is chosen, played to its end and closed", async (context) => {
+  const { host, panel, run: call } = scriptedParts(context);
+  const name = "heartbeats";
+  const text = await readFile(join(import.meta.dirname, `../../../scenarios/${name}.raft`), "utf8");
+  const lesson = { name, title: "", shows: "", ...scenarioHeadings(text) };
+  host.press(1);
+  assert.equal(await pickScenario([], [lesson], host), lesson);
+  assert.deepEqual(host.shown[0]?.choices, ["Lessons", "Heartbeats", "", "Another File…"]);
+
+  const run = new Run(scenarioSource({ text, keep: 100_000 }));
+  const played = await run.start(soon());
+  assert(played.kind === "played");
+  let hasEnded = false;
+  showScenario({ ...played, run }, panel, () => (hasEnded = true));
+  const session = panel.session ?? assert.fail();
+  // The lesson stops at its question.
+  for (let plays = 0; plays < 3; plays++) {
+    session.tick(600_000);
+    if (!hasEnded) await call("raftLab.playOrPause");
+  }
+  assert(hasEnded);
+  await call("raftLab.closeScenario");
+  assert.equal(panel.run, undefined);
+});
+
+test("without a run, the page can start the tour, and cannot call a command that it does not offer", async (context) => {
+  const { host, panel } = scriptedParts(context);
+  await panel.hear({ kind: "run", command: "crashNode" });
+  assert.deepEqual(host.shown, []);
+  await panel.hear({ kind: "run", command: "startTour" });
+  assert.equal(panel.guide?.picture()?.stop, 0);
+});

@@ -1,0 +1,39 @@
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { runningCluster } from "../../../../src/commands/lab/running-cluster.ts";
+import { openLiveSource, type LiveCluster } from "../../../../src/sources/live/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { scriptedParts } from "../scripted-host.ts";
+
+const never = new AbortController().signal;
+/** Made when it is needed, because all test files are loaded before the first test begins. */
+export const soon = () => AbortSignal.timeout(20_000);
+
+/** A lab, and a function that starts a fast cluster of three in a new folder. */
+export async function newLab(context: TestContext) {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+  const parts = scriptedParts(context);
+  const { lab } = parts;
+  context.after(() => rm(folder, { recursive: true, force: true }));
+  const opened: LiveCluster[] = [];
+  const start = (signal: AbortSignal = never) =>
+    lab.start({
+      signal,
+      open: async (closing) => {
+        const source = await openLiveSource({
+          folder,
+          size: 3,
+          startAnew: false,
+          preset: "paper",
+          signal: closing,
+          fileFailed: (_node, _file, error) => assert.fail(String(error)),
+        });
+        opened.push(source.control);
+        return runningCluster(source, source.control, inEnglish);
+      },
+    });
+  return { lab, parts, start, opened };
+}

@@ -1,0 +1,210 @@
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import {
+  runningCluster,
+  type RunningCluster,
+} from "../../../../src/commands/lab/running-cluster.ts";
+import { closeRun, closeSimulation } from "../../../../src/commands/lab/close-run.ts";
+import { goOnFromHere } from "../../../../src/commands/simulation/go-on.ts";
+import { hostSimulation } from "../../../../src/commands/simulation/host-simulation.ts";
+import { startSimulation } from "../../../../src/commands/simulation/start-simulation.ts";
+import { showOtherRun } from "../../../../src/commands/timeline/show-other-run.ts";
+import type { OpenRun } from "../../../../src/views/presenter/index.ts";
+import { leaderIn } from "../../../../src/trace/index.ts";
+import { openLiveSource } from "../../../../src/sources/live/index.ts";
+import { observedKinds } from "../../../../src/rules/checks/index.ts";
+import { observedRun } from "../../../support/observed-run.ts";
+import { until } from "../../../support/until.ts";
+import { finishedRun } from "../../../support/finished-run.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { scriptedParts } from "../scripted-host.ts";
+
+// From any moment of a run the user can let it go on in another way, and can come back.
+
+/** Made when it is needed, because all test files are loaded before the first test begins. */
+const soon = () => AbortSignal.timeout(20_000);
+
+function newLab(context: TestContext) {
+  const parts = scriptedParts(context);
+  return { ...parts, parts };
+}
+
+function inFront({ lab }: Pick<ReturnType<typeof newLab>, "lab">): RunningCluster {
+  const { running } = lab;
+  assert(running !== undefined);
+  return running;
+}
+
+const hasLeader = (running: RunningCluster) =>
+  running.watch.until((view) => leaderIn(view) !== undefined, soon());
+
+function happened({ history }: RunningCluster, count: number): Promise<boolean> {
+  return until(`event ${count}`, () => (history.count >= count ? true : undefined));
+}
+
+/** The place at which the run that is shown begins to differ from the run called `name`. */
+function difference(panel: ReturnType<typeof newLab>["panel"], name: string) {
+  panel.session?.reset();
+  const update = panel.session?.nextUpdate();
+  assert(update?.kind === "opened");
+  return update.picture.runs.find((each) => each.name === name)?.difference;
+}
+
+test("a branch of a simulation goes on as the simulation did, until the user acts in it", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  await startSimulation({ size: 3, seed: 7, speed: 100 }, parts);
+  const origin = inFront({ lab });
+  await happened(origin, 500);
+  await origin.perform({ kind: "pause" }, soon());
+  const { count } = origin.history;
+
+  const branched = await goOnFromHere({ event: 40 }, parts);
+  assert.deepEqual(branched, { name: "Branch 1", event: 40, members: origin.cluster.members });
+  const branch = inFront({ lab });
+  assert(branch !== origin);
+  assert.equal(branch.watch.view.paused, true, "it stands still until the user goes on");
+  assert.equal(difference(panel, "Simulation 7"), null);
+
+  await branch.perform({ kind: "resume" }, soon());
+  await happened(branch, count + 10);
+  assert.equal(difference(panel, "Simulation 7"), null);
+
+  await showOtherRun("Simulation 7", parts);
+  await goOnFromHere({ event: 40 }, parts);
+  const other = inFront({ lab });
+  assert.deepEqual(await other.perform({ kind: "crash", node: "n2" }, soon()), { kind: "done" });
+  assert.match(difference(panel, "Simulation 7")?.here ?? "", /^node2 .*crash/);
+  assert.equal(origin.history.count, count, "the run that it came from stands still");
+  assert.equal(origin.watch.view.nodes.get("n2")?.life.kind, "running");
+  assert.deepEqual(branch.watch.findings, []);
+
+  await showOtherRun("Branch 1", parts);
+  assert.equal(inFront({ lab }), branch);
+  closeSimulation(parts);
+  assert.equal(inFront({ lab }), origin, "who closes a branch is back where it came from");
+  assert.deepEqual(
+    lab.runs.all.map(({ name }) => name),
+    ["Simulation 7", "Branch 2"],
+  );
+});
+
+test("a branch of a live cluster has its logs, terms and members, and leaves it alone", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+  context.after(() => rm(folder, { recursive: true, force: true }));
+  const own = await lab.start({
+    signal: soon(),
+    open: async (signal) => {
+      const fileFailed = (_node: string, _file: string, error: unknown) =>
+        assert.fail(String(error));
+      const options = { folder, size: 3, startAnew: false, preset: "paper", fileFailed } as const;
+      const source = await openLiveSource({ ...options, signal });
+      return runningCluster(source, source.control, inEnglish);
+    },
+  });
+  await hasLeader(own);
+  const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
+  assert(stored.kind === "answered" && stored.answer.kind === "committed");
+  const { term } = stored.answer;
+  const event = own.history.count;
+
+  await goOnFromHere({ event, seed: 3 }, parts);
+  const branch = inFront({ lab });
+  assert(branch !== own && branch.files === null);
+  await branch.perform({ kind: "resume" }, soon());
+  const read = await branch.perform({ kind: "read", node: null, name: "x" }, soon());
+  assert(read.kind === "answered" && read.answer.kind === "read", JSON.stringify(read));
+  assert.equal(read.answer.value, "1", "what was stored is there");
+  const leader = leaderIn(branch.watch.view);
+  assert(leader !== undefined && leader.currentTerm >= term);
+  await branch.perform({ kind: "crash", node: leader.id }, soon());
+  await branch.watch.until(
+    (view) => (leaderIn(view)?.currentTerm ?? 0) > leader.currentTerm,
+    soon(),
+  );
+  assert.deepEqual(branch.watch.findings, []);
+  assert.equal(own.watch.view.nodes.get(leader.id)?.life.kind, "running");
+  assert(difference(panel, "Your Cluster"), "no two networks are the same");
+});
+
+test("a branch that is cancelled while its run is read does not begin", async (context) => {
+  const { lab, parts } = newLab(context);
+  await startSimulation({ size: 1, seed: 7 }, parts);
+  const { recipe } = inFront({ lab }).cluster;
+  assert(recipe !== undefined);
+  const signal = AbortSignal.abort();
+  await assert.rejects(hostSimulation({ recipe, first: [], signal }, parts), {
+    name: "AbortError",
+  });
+});
+
+test("a run goes on from its own events only, and where there is none that is said", async (context) => {
+  const { lab, parts } = newLab(context);
+  await goOnFromHere(undefined, parts);
+  await startSimulation({ size: 1, seed: 1 }, parts);
+  await goOnFromHere({ event: 1e9 }, parts);
+  const refused = parts.host.shown.map(({ text }) => text);
+  assert.equal(refused.length, 2);
+  assert.match(refused[0] ?? "", /no run to branch from/);
+  assert.match(refused[1] ?? "", /an event from 0 to \d+/);
+  assert.equal(lab.runs.all.length, 1);
+});
+
+test("two branches differ from each other where the second of their acts came", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  await startSimulation({ size: 3, seed: 9, speed: 100 }, parts);
+  const origin = inFront({ lab });
+  await hasLeader(origin);
+  await origin.perform({ kind: "pause" }, soon());
+  const event = Math.floor(origin.history.count / 2);
+  const acts = [];
+  for (const node of ["n1", "n2"]) {
+    await showOtherRun("Simulation 9", parts);
+    await goOnFromHere({ event }, parts);
+    const branch = inFront({ lab });
+    acts.push(branch.history.count);
+    assert.deepEqual(await branch.perform({ kind: "crash", node }, soon()), { kind: "done" });
+  }
+  const found = difference(panel, "Branch 1");
+  assert(found);
+  assert.match(`${found.here} ${found.there}`, /node2 .*node1 /);
+  const runs: readonly OpenRun[] = lab.runs.all;
+  assert.deepEqual(
+    runs.map(({ origin: from }) => from?.seq ?? null),
+    [null, event, event],
+  );
+});
+
+test("a recording cannot go on, because we cannot run its nodes", async (context) => {
+  const { lab, panel, parts } = newLab(context);
+  const about = { kind: "recording", test: "TestBackup3B" } as const;
+  panel.explore(await finishedRun({ about, recorded: observedKinds }, observedRun()));
+  const answer = await goOnFromHere({ event: 30 }, parts);
+  assert(answer !== undefined && "refused" in answer);
+  assert.match(answer.refused, /^You cannot branch from a recording/);
+  assert.equal(lab.running, undefined);
+});
+
+const closers = { "Close Simulation": closeSimulation, "Close Run": closeRun };
+
+for (const [name, close] of Object.entries(closers)) {
+  test(`${name} closes the stopped simulation that is shown, and no other`, async (context) => {
+    const { lab, panel, parts } = newLab(context);
+    for (const seed of [7, 8]) {
+      await lab.stop();
+      await startSimulation({ size: 1, seed }, parts);
+    }
+    const running = inFront({ lab });
+    await showOtherRun("Simulation 7", parts);
+    close(parts);
+    assert.deepEqual([lab.running, panel.run, lab.runs.all.length], [running, running.run, 1]);
+
+    await lab.stop();
+    await showOtherRun("Simulation 8", parts);
+    close(parts);
+    assert.deepEqual([panel.run, lab.runs.all], [undefined, []]);
+  });
+}

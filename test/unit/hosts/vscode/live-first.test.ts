@@ -1,0 +1,99 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sharedCommands } from "../../../../src/commands/commands.ts";
+import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
+import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
+import { byHand, labShowing, type Shows } from "../../commands/cluster/lab-showing.ts";
+import { vscodeCalls } from "./vscode-calls.ts";
+import { standInForVscode } from "./vscode-stand-in.ts";
+
+// Tests what the host's own commands do while the panel does not show the cluster as it is now.
+
+standInForVscode();
+const vscode = await import("vscode");
+const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
+const { vscodeHost } = await import("../../../../src/hosts/vscode/ui/host.ts");
+
+const nothing = () => {};
+const shared: object = Reflect.apply(sharedCommands, undefined, []);
+/** These open files of the running cluster, which hold the past as well. */
+const opening: readonly CommandId[] = ["raftLab.openNodeAccount", "raftLab.openReplicatedLog"];
+const others = commandIds.filter((id) => !(id in shared) && !opening.includes(id));
+const otherRuns = ["tour", "scenario", "run", "recording"] as const;
+
+function extension(shows: Shows) {
+  const calls = vscodeCalls(vscode);
+  const { lab, panel, done, isLive } = labShowing(shows);
+  Object.assign(vscode.commands, {
+    executeCommand: (id: string, ...given: readonly unknown[]) => {
+      const ours = commandIds.find((each) => each === id);
+      return ours === undefined ? Promise.resolve() : run(ours, ...given);
+    },
+  });
+  Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
+  const parts = {
+    host: Reflect.apply(vscodeHost, undefined, []),
+    lab,
+    panel,
+    channel: { info: nothing, show: nothing },
+    lastRun: { settled: nothing, keepForgotten: nothing },
+    extension: {
+      extension: { id: "" },
+      extensionUri: {},
+      globalState: { get: nothing },
+      workspaceState: { get: nothing },
+    },
+  };
+  const recordings = {
+    record: nothing,
+    findFailure: nothing,
+    runSeedAgain: nothing,
+    goToCode: nothing,
+    showFinding: nothing,
+    explainRun: nothing,
+  };
+  // The stand-ins have only what commands use.
+  const state = {
+    language: { restart: nothing },
+    practice: { practise: nothing },
+    recordings: () => recordings,
+  };
+  const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
+  const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>
+    Reflect.apply(runCommand, undefined, [all[id], given, parts]);
+  return { run, done, calls, isLive };
+}
+
+test("the files of a node open while the panel shows the past", async () => {
+  for (const id of opening) {
+    for (const given of byHand("n2")) {
+      const { run, done, calls } = extension("past");
+      // Without an argument, these commands ask for a node.
+      calls.press(0);
+      await run(id, ...given);
+      assert.deepEqual(done, ["open"], `${id} ${JSON.stringify(given)}`);
+    }
+  }
+});
+
+test("a key of the panel opens no file of the cluster while the panel shows another run", async () => {
+  for (const shows of otherRuns) {
+    for (const id of opening) {
+      const { run, done, calls, isLive } = extension(shows);
+      await run(id, { selected: true });
+      assert.deepEqual([done, isLive()], [[], false], id);
+      assert.match(calls.shown[0]?.text ?? "", /not your cluster\. (?:End|Close) the/, id);
+    }
+  }
+});
+
+test("no other command of the host does anything to a cluster that the user does not see", async () => {
+  assert(others.length > 20);
+  for (const shows of ["past", ...otherRuns] as const) {
+    for (const id of others) {
+      const { run, done } = extension(shows);
+      await run(id);
+      assert.deepEqual(done, [], id);
+    }
+  }
+});

@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { leaderIn } from "../../../../../src/trace/index.ts";
+import { newLab, soon } from "../../../commands/lab/live-lab.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const { LogLevel } = await import("vscode");
+const { writeOutput } = await import("../../../../../src/hosts/vscode/window/output.ts");
+
+test("the output tells where the files are of a node that has left", async (context) => {
+  const { lab, start } = await newLab(context);
+  const lines: string[] = [];
+  const info = (line: string) => void lines.push(line);
+  const [logLevel, others] = [LogLevel.Info, () => {}];
+  const rest = { trace: others, debug: others, warn: others, error: others };
+  writeOutput({ logLevel, info, ...rest }, lab);
+  const running = await start();
+  await running.watch.until((view) => leaderIn(view) !== undefined, soon());
+  await running.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
+  const [member] = running.cluster.members.slice(-1);
+  assert(member !== undefined);
+  const node = member.id;
+  // On a busy machine the leader may change in the middle of a removal. Then we ask for the removal
+  // again.
+  const patience = soon();
+  const remove = () => running.perform({ kind: "removeNode", node }, patience);
+  while ((await remove()).kind !== "done") assert(!patience.aborted, "it was not removed");
+  await running.watch.until(({ nodes }) => !nodes.has(node), soon());
+  const told = lines.find((line) => line.startsWith("node3's files stay")) ?? "";
+  assert.match(told, /: node3\.log, /);
+  assert(told.includes(`${member.address.replace(":", "_")}.wal`), told);
+});

@@ -58,7 +58,7 @@ const replayed = [
 
 const src = join(root, "src");
 const files = readdirSync(src, { recursive: true, encoding: "utf8" })
-  .filter((path) => path.endsWith(".ts"))
+  .filter((path) => path.endsWith(".ts") || path.endsWith(".js"))
   .map((path) => path.replaceAll(sep, "/"))
   .map((path) => ({ path, folder: layerOf(path), text: readFileSync(join(src, path), "utf8") }));
 
@@ -173,6 +173,16 @@ test("a planted circle of three folders is found, although their files make none
   assert.deepEqual(circleOfFolders(planted), ["rules/a", "rules/b", "rules/c", "rules/a"]);
 });
 
+test("a planted circle is found that leads through a script, or through its types", () => {
+  for (const through of ["entry.js", "entry.d.ts"]) {
+    const circle = circleIn([
+      { path: "index.ts", text: 'await import("./entry.js");' },
+      { path: through, text: 'export * from "./index.ts";' },
+    ]);
+    assert.deepEqual(circle, ["index.ts", through, "index.ts"]);
+  }
+});
+
 test("a feature of the VS Code host imports only window and ui, and window only ui", () => {
   const featureOf = (path: string) => /^hosts\/vscode\/(?:([^/]+)\/)?/.exec(path)?.[1] ?? "the top";
   const inHost = files.filter(({ folder }) => folder === "hosts/vscode");
@@ -265,11 +275,14 @@ function withoutComments(text: string): string {
   );
 }
 
-/** The paths under src of the files that a file imports. */
+/** The paths under src of the files that a file imports. A script brings the file with its types along. */
 function importedBy({ path, text }: Pick<SourceFile, "path" | "text">): readonly string[] {
   return imports(text)
     .filter((name) => name.startsWith("."))
-    .map((name) => normalize(join(dirname(path), name)).replaceAll(sep, "/"));
+    .map((name) => normalize(join(dirname(path), name)).replaceAll(sep, "/"))
+    .flatMap((target) =>
+      target.endsWith(".js") ? [target, `${target.slice(0, -".js".length)}.d.ts`] : [target],
+    );
 }
 
 function imports(text: string): string[] {

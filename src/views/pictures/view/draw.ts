@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import { loading, modelAfter, mostInRing, nodeLabel, sayIn } from "../../panel/view/index.ts";
-import type { Drawing, PictureRequest } from "../index.ts";
+import type { Drawing, PictureRequest } from "../drawing.ts";
 import { PageElement } from "../page.ts";
 import { svgText } from "../svg-text.ts";
 import { clusterPicture } from "./cluster-picture.ts";

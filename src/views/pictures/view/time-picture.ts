@@ -21,7 +21,7 @@ import {
   type TimelineShape,
 } from "../../panel/view/index.ts";
 import { stoppedSource } from "../../panel/index.ts";
-import type { PictureRequest } from "../index.ts";
+import type { PictureRequest } from "../drawing.ts";
 import type { Sheet } from "./sheet.ts";
 import { laneNotes } from "./lane-notes.ts";
 import { cutMark, quietIn, scaleAround, ticksAround } from "./quiet-time.ts";

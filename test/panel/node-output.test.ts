@@ -1,10 +1,10 @@
 /**
- * Tests the page that follows the accounts, in Chromium: everybody can read it, and it works with mouse and
+ * Tests the page that shows the node output, in Chromium: everybody can read it, and it works with mouse and
  * keyboard.
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { sampleAccounts } from "../support/sample-node-output.ts";
+import { sampleNodeOutput } from "../support/sample-node-output.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { drawn, PreviewServer, type Preview } from "./preview.ts";
@@ -32,11 +32,11 @@ after(() => server.stop());
 
 for (const [nodes, isPast, width] of looks) {
   const shown = `${nodes} nodes${isPast ? " in the past" : ""}, ${width} px wide`;
-  test(`the accounts of ${shown} can be read by all in every theme`, async () => {
+  test(`the output of ${shown} can be read by all in every theme`, async () => {
     const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
     const wrong: string[] = [];
     try {
-      await tell(sampleAccounts(nodes, isPast));
+      await tell(sampleNodeOutput(nodes, isPast));
       await page.locator(".line").first().waitFor();
       for (const theme of themes) {
         await wear(theme);
@@ -67,7 +67,7 @@ async function requestsOf(preview: Preview): Promise<readonly unknown[]> {
 test("the newest lines are in sight, until one reads older ones", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
   const { page, tell } = preview;
-  const update = sampleAccounts(3);
+  const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
   const half = Math.floor(update.lines.length / 2);
   await tell({ ...update, lines: update.lines.slice(0, half) });
@@ -96,7 +96,7 @@ test("the newest lines are in sight, until one reads older ones", async () => {
 test("a line is reached and chosen by keys, and asks for its moment", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
   const { page, tell } = preview;
-  const update = sampleAccounts(3);
+  const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
   await tell(update);
   await page.locator(".line").first().waitFor();
@@ -140,7 +140,7 @@ test("a line is reached and chosen by keys, and asks for its moment", async () =
 test("what is drawn over in a column holds the lines of that node alone", async () => {
   const preview = await server.open({ theme: "dark", width: 1440, height: 500 });
   const { page, tell } = preview;
-  await tell(sampleAccounts(3));
+  await tell(sampleNodeOutput(3));
   const lines = page.locator(".cell:nth-child(2) > .line");
   await lines.first().waitFor();
   const places = await lines.evaluateAll((all) =>
@@ -172,7 +172,7 @@ test("what is drawn over in a column holds the lines of that node alone", async 
 test("text from outside stays text", async () => {
   const preview = await server.open({ theme: "dark", width: 1000, height: 300 });
   const { page, tell, errors } = preview;
-  const update = sampleAccounts(3);
+  const update = sampleNodeOutput(3);
   assert.equal(update.kind, "opened");
   const [line] = update.lines;
   assert(line);

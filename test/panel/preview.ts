@@ -1,5 +1,5 @@
 /**
- * Shows a page of Raft Lab in Chromium, outside VS Code: the panel, the accounts or the marks. The page has
+ * Shows a page of Raft Lab in Chromium, outside VS Code: the panel, the node output or the marks. The page has
  * a stand-in for its host, and the policy, the classes and the theme variables of a webview.
  */
 import { readFile } from "node:fs/promises";
@@ -7,7 +7,7 @@ import { createServer, type Server } from "node:http";
 import { join } from "node:path";
 import { build } from "esbuild";
 import type { Browser, Page } from "playwright-core";
-import type { FollowUpdate } from "../../src/views/node-output/index.ts";
+import type { NodeOutputUpdate } from "../../src/views/node-output/index.ts";
 import type { Checklist } from "../../src/views/checklist/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
 import type { PageOrder, PanelUpdate } from "../../src/views/panel/index.ts";
@@ -34,7 +34,7 @@ export interface PreviewOptions {
 export interface Preview {
   readonly page: Page;
   readonly tell: (
-    update: PanelUpdate | PageOrder | FollowUpdate | MarksUpdate | Checklist | PracticeUpdate,
+    update: PanelUpdate | PageOrder | NodeOutputUpdate | MarksUpdate | Checklist | PracticeUpdate,
   ) => Promise<void>;
   /** Changes the theme, as a user does while the page is open. */
   readonly wear: (theme: PreviewTheme) => Promise<void>;

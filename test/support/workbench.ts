@@ -221,7 +221,7 @@ export class Workbench {
 
   /** Waits until the page of the accounts shows a line. */
   async accounts(): Promise<Frame> {
-    return await this.#frameWith("main.accounts .line", "accounts");
+    return await this.#frameWith("main.node-output .line", "accounts");
   }
 
   /** Waits until the list of the lab shows its steps. */

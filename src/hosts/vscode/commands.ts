@@ -7,7 +7,7 @@ import {
 import { liveClusterCommands } from "./cluster/commands.ts";
 import { logCommands, type LogState } from "./logs/commands.ts";
 import { markClass } from "./marking/mark-class.ts";
-import { followAccounts } from "./node-output/show-node-output.ts";
+import { showNodeOutput } from "./node-output/show-node-output.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
 import { goToOwnCode } from "./own-nodes/go-to-own-code.ts";
 import type { Practice } from "./practice/practice.ts";
@@ -58,7 +58,7 @@ export function allCommands(state: FeatureState): AllCommands {
       parts.panel.run?.description.about?.kind === "ownNodes"
         ? goToOwnCode(raw, parts)
         : ofRecordings["raftLab.goToCode"](raw),
-    "raftLab.followAccounts": followAccounts,
+    "raftLab.followAccounts": showNodeOutput,
     "raftLab.writeReport": (raw, parts) => writeReport(raw, { ...parts, editors: state.reports }),
     "raftLab.practise": (raw) => state.practice.practise(raw),
     "raftLab.markClass": markClass,

@@ -2,7 +2,7 @@
 import { TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
-import { FollowView } from "./node-output/node-output-view.ts";
+import { NodeOutputView } from "./node-output/node-output-view.ts";
 import type { CourseTree } from "./practice/course-tree.ts";
 import { Practice } from "./practice/practice.ts";
 import { Recordings } from "./recording/recordings.ts";
@@ -30,7 +30,7 @@ export interface Activated
 /** Makes the rest of the window and the state of each feature, and connects them. */
 export class Features {
   readonly panel: ClusterPanel;
-  readonly nodeOutput: FollowView;
+  readonly nodeOutput: NodeOutputView;
   readonly checklist: ChecklistView;
   readonly reports: ReportEditors;
   readonly practice: Practice;
@@ -44,7 +44,7 @@ export class Features {
     const panel = new ClusterPanel(extension, lab, host);
     const failedLines = new FailedLines();
     this.panel = panel;
-    this.nodeOutput = new FollowView(extension, lab, panel, channel);
+    this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
     this.#parts = { ...window, host, panel, lastRun: new LastRun(window) };
     this.checklist = new ChecklistView(this.#parts);
     this.reports = new ReportEditors(this.#parts);

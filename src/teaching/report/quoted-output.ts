@@ -1,6 +1,6 @@
 import type { Member } from "../../cluster/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
-import { FollowLines } from "../../views/presenter/index.ts";
+import { NodeOutputLines } from "../../views/presenter/index.ts";
 import { roleText, type Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText } from "../../views/wording/index.ts";
 import { excerptOf, inColumns, isImportant, type ToldLine } from "./node-output.ts";
@@ -35,7 +35,7 @@ export class RunAccounts {
 
   /** `members` are the members of the cluster before the first event. */
   constructor({ history, from, to }: Story, members: readonly Member[], words: Words) {
-    const reader = new FollowLines(history, members, { keep: Infinity });
+    const reader = new NodeOutputLines(history, members, { keep: Infinity });
     reader.read(() => false);
     const lines = reader.between(reader.start, reader.end);
     this.#words = words;

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../raft/index.ts";
-import type { FollowedLine } from "./protocol.ts";
+import type { NumberedLine } from "./protocol.ts";
 import { bareTimeText } from "../wording/index.ts";
 
 /**
@@ -7,7 +7,7 @@ import { bareTimeText } from "../wording/index.ts";
  * alone.
  */
 export function copiedText(
-  lines: readonly FollowedLine[],
+  lines: readonly NumberedLine[],
   nameOf: (node: NodeId) => string,
 ): string {
   return lines

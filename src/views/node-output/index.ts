@@ -1,2 +1,2 @@
-export { decodeFollowRequest } from "./decode-request.ts";
+export { decodeNodeOutputRequest } from "./decode-request.ts";
 export * from "./protocol.ts";

@@ -1,13 +1,13 @@
 import * as v from "valibot";
 import type {
-  FollowedLine,
-  FollowUpdate,
+  NumberedLine,
+  NodeOutputUpdate,
   NothingBecause,
   Strings,
   Surroundings,
 } from "./protocol.ts";
 
-/** How the accounts are shown. */
+/** How the node output is shown. */
 export type Arrangement = "columns" | "merged";
 
 /** What the page knows. */
@@ -19,13 +19,13 @@ export type Model =
 export interface OpenModel {
   readonly kind: "open";
   readonly surroundings: Surroundings;
-  readonly lines: readonly FollowedLine[];
-  readonly before: readonly FollowedLine[];
+  readonly lines: readonly NumberedLine[];
+  readonly before: readonly NumberedLine[];
   readonly strings: Strings;
 }
 
 /** The model after an update. */
-export function modelAfter(model: Model, update: FollowUpdate): Model {
+export function modelAfter(model: Model, update: NodeOutputUpdate): Model {
   if (update.kind === "closed") return update;
   const { surroundings, lines } = update;
   if (update.kind === "opened") {

@@ -5,8 +5,8 @@ import type { Strings } from "../wording/index.ts";
 export type { Strings };
 
 /** An update from the extension host to the page. */
-export type FollowUpdate =
-  /** There are no accounts to show. */
+export type NodeOutputUpdate =
+  /** There is no node output to show. */
   | { readonly kind: "closed"; readonly why: NothingBecause; readonly strings: Strings }
   /**
    * All that the page needs. It comes at the start, and whenever the page must show other lines than
@@ -15,28 +15,28 @@ export type FollowUpdate =
   | {
       readonly kind: "opened";
       readonly surroundings: Surroundings;
-      readonly lines: readonly FollowedLine[];
+      readonly lines: readonly NumberedLine[];
       /** For each node, its last line before `lines`. */
-      readonly before: readonly FollowedLine[];
+      readonly before: readonly NumberedLine[];
       readonly strings: Strings;
     }
   /** New lines, which follow those that the page has already. */
   | {
       readonly kind: "changed";
       readonly surroundings: Surroundings;
-      readonly lines: readonly FollowedLine[];
+      readonly lines: readonly NumberedLine[];
     };
 
 export type NothingBecause = "noCluster" | "starting" | "stopping" | "untrusted";
 
-export interface FollowedLine extends AccountLine {
+export interface NumberedLine extends AccountLine {
   /** The number of the line among all lines of all nodes. */
   readonly at: number;
 }
 
 /** All that the page knows apart from the lines. */
 export interface Surroundings {
-  readonly nodes: readonly FollowedNode[];
+  readonly nodes: readonly ShownNode[];
   /** How many events have happened at the moment that the panel shows; null while it is live. */
   readonly moment: number | null;
   /** Lines that are this close in time stand at the same height. */
@@ -44,12 +44,12 @@ export interface Surroundings {
   /** Whether there are lines before and after those that the page has. */
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
-  /** Whether the accounts are in files. Those of a simulation are not. */
+  /** Whether the node output is in files. That of a simulation is not. */
   readonly hasFiles: boolean;
 }
 
 /** The state of a node at the moment that is shown. */
-export interface FollowedNode {
+export interface ShownNode {
   readonly id: NodeId;
   readonly name: string;
   readonly address: string;
@@ -66,12 +66,16 @@ export const travelKeys = {
 } as const;
 
 /** The only commands that the page may run, without their prefix `raftLab.`. */
-export const followCommands = ["startCluster", "startTour", ...Object.values(travelKeys)] as const;
+export const nodeOutputCommands = [
+  "startCluster",
+  "startTour",
+  ...Object.values(travelKeys),
+] as const;
 
-export type FollowCommand = (typeof followCommands)[number];
+export type NodeOutputCommand = (typeof nodeOutputCommands)[number];
 
 /** A request from the page to the extension host. */
-export type FollowRequest =
+export type NodeOutputRequest =
   /** The page has loaded, and needs everything. */
   | { readonly kind: "ready" }
   /** Shows the moment of a line on the panel. */
@@ -80,6 +84,6 @@ export type FollowRequest =
   | { readonly kind: "newest" }
   /** Asks for the lines around the one with this number. */
   | { readonly kind: "look"; readonly at: number }
-  /** Opens the account of a node in an editor. */
+  /** Opens the output of a node in an editor. */
   | { readonly kind: "open"; readonly node: NodeId }
-  | { readonly kind: "run"; readonly command: FollowCommand };
+  | { readonly kind: "run"; readonly command: NodeOutputCommand };

@@ -1,5 +1,5 @@
 import type { NodeId, Role, Term } from "../../raft/index.ts";
-import type { FollowedLine } from "./protocol.ts";
+import type { NumberedLine } from "./protocol.ts";
 
 /** The state of a node after one of its lines. */
 export interface Lane {
@@ -9,7 +9,7 @@ export interface Lane {
 
 /** A line in its column. */
 export interface ToldLine {
-  readonly line: FollowedLine;
+  readonly line: NumberedLine;
   readonly lane: Lane;
   /** Whether the line is the first of its term in this column. */
   readonly isNewTerm: boolean;
@@ -36,16 +36,16 @@ export interface Columns {
   readonly nodes: readonly NodeId[];
   readonly closeMillis: number;
   /** For each node, its last line before those in the rows. */
-  readonly before: readonly FollowedLine[];
+  readonly before: readonly NumberedLine[];
 }
 
 /**
- * Puts the accounts side by side. Lines of the same time stand at the same height.
+ * Puts the output of the nodes side by side. Lines of the same time stand at the same height.
  *
  * A row holds lines that are close in time. Times without any line take no room. An election or a crash
  * begins a new row, so that it stands at the top, beside its time.
  */
-export function rowsOf(lines: readonly FollowedLine[], columns: Columns): readonly Row[] {
+export function rowsOf(lines: readonly NumberedLine[], columns: Columns): readonly Row[] {
   const lanes = lanesBefore(columns);
   return groupsOf(lines, columns.closeMillis).map((group) => ({
     key: group[0].at,
@@ -58,7 +58,7 @@ export function rowsOf(lines: readonly FollowedLine[], columns: Columns): readon
 }
 
 /** Puts each line in a row of its own. The time is only shown if it differs from the row above. */
-export function rowsByTime(lines: readonly FollowedLine[], columns: Columns): readonly Row[] {
+export function rowsByTime(lines: readonly NumberedLine[], columns: Columns): readonly Row[] {
   const lanes = lanesBefore(columns);
   return lines.map((line, place) => ({
     key: line.at,
@@ -67,9 +67,9 @@ export function rowsByTime(lines: readonly FollowedLine[], columns: Columns): re
   }));
 }
 
-type Group = [FollowedLine, ...FollowedLine[]];
+type Group = [NumberedLine, ...NumberedLine[]];
 
-function groupsOf(lines: readonly FollowedLine[], closeMillis: number): readonly Group[] {
+function groupsOf(lines: readonly NumberedLine[], closeMillis: number): readonly Group[] {
   const groups: Group[] = [];
   for (const line of lines) {
     const group = groups.at(-1);
@@ -82,15 +82,15 @@ function groupsOf(lines: readonly FollowedLine[], closeMillis: number): readonly
   return groups;
 }
 
-/** Lines of these kinds begin a new row, because a reader looks for them in all accounts. */
-const turns: ReadonlySet<FollowedLine["sign"]> = new Set(["leads", "election", "down", "started"]);
+/** Lines of these kinds begin a new row, because a reader looks for them in the output of every node. */
+const turns: ReadonlySet<NumberedLine["sign"]> = new Set(["leads", "election", "down", "started"]);
 
 function lanesBefore({ before }: Columns): Map<NodeId, Lane> {
   return new Map(before.map((line) => [line.node, laneAfter(line)]));
 }
 
 /** Makes the cell of a node, and brings `lanes` up to date with its lines. */
-function cellOf(node: NodeId, lines: readonly FollowedLine[], lanes: Map<NodeId, Lane>): Cell {
+function cellOf(node: NodeId, lines: readonly NumberedLine[], lanes: Map<NodeId, Lane>): Cell {
   const told = lines.map((line): ToldLine => {
     const before = lanes.get(node);
     const lane = laneAfter(line, before);
@@ -101,10 +101,10 @@ function cellOf(node: NodeId, lines: readonly FollowedLine[], lanes: Map<NodeId,
 }
 
 /**
- * After a crash, an account may still tell what the node left unanswered. The node stays down until it
+ * After a crash, the output may still say what the node left unanswered. The node stays down until it
  * starts again.
  */
-function laneAfter({ sign, role, term }: FollowedLine, before?: Lane): Lane {
+function laneAfter({ sign, role, term }: NumberedLine, before?: Lane): Lane {
   const isDown = sign === "down" || (before?.what === "down" && sign !== "started");
   return { what: isDown ? "down" : role, term };
 }

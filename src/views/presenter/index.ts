@@ -1,8 +1,8 @@
 export { explanationLimit, explanationOf } from "./explanation.ts";
 export { findingLines } from "./panel/finding-lines.ts";
-export { FollowLines } from "./node-output/output-lines.ts";
-export { FollowPump, type Followed } from "./node-output/output-pump.ts";
-export { FollowSession } from "./node-output/output-session.ts";
+export { NodeOutputLines } from "./node-output/node-output-lines.ts";
+export { NodeOutputPump, type ShownOutput } from "./node-output/node-output-pump.ts";
+export { NodeOutputSession } from "./node-output/node-output-session.ts";
 export { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 export { PanelPump } from "./panel/panel-pump.ts";
 export { PanelSession, type SessionOptions } from "./panel/panel-session.ts";

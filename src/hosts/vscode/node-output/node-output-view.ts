@@ -10,29 +10,33 @@ import {
 import type { Lab } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
-  decodeFollowRequest,
-  type FollowRequest,
+  decodeNodeOutputRequest,
+  type NodeOutputRequest,
   type NothingBecause,
 } from "../../../views/node-output/index.ts";
-import { FollowPump, FollowSession, type Followed } from "../../../views/presenter/index.ts";
+import {
+  NodeOutputPump,
+  NodeOutputSession,
+  type ShownOutput,
+} from "../../../views/presenter/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 
 /**
- * The view below the editors that follows the accounts of all nodes side by side, like terminals with
- * `tail -f`. It shows the same run and the same moment as the cluster panel.
+ * The view below the editors that shows the output of all nodes side by side, like terminals with
+ * `tail -f`. It has the same run and the same moment as the cluster panel.
  */
-export class FollowView implements Disposable {
+export class NodeOutputView implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
   readonly #panel: ClusterPanel;
   readonly #channel: LogOutputChannel;
   readonly #disposables: Disposable[];
   #view: WebviewView | undefined;
-  #pump: FollowPump | undefined;
-  #session: FollowSession | undefined;
+  #pump: NodeOutputPump | undefined;
+  #session: NodeOutputSession | undefined;
   /** The run that the session shows. */
   #run: Run | undefined;
 
@@ -54,8 +58,8 @@ export class FollowView implements Disposable {
   adopt(view: WebviewView): void {
     this.#view = view;
     this.#pump?.dispose();
-    const pump = new FollowPump({
-      followed: () => this.#followed(),
+    const pump = new NodeOutputPump({
+      shown: () => this.#shown(),
       closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: pageStrings() }),
       post: (update) => postToPage(this.#view, update),
       isVisible: () => view.visible,
@@ -72,7 +76,7 @@ export class FollowView implements Disposable {
       pump.dispose();
       if (this.#view === view) this.#view = undefined;
     });
-    hearPage(view.webview, this.#channel, decodeFollowRequest, (request) =>
+    hearPage(view.webview, this.#channel, decodeNodeOutputRequest, (request) =>
       this.#hear(request, pump),
     );
     showPage(view.webview, this.#extension.extensionUri, {
@@ -86,14 +90,14 @@ export class FollowView implements Disposable {
     for (const disposable of this.#disposables) disposable.dispose();
   }
 
-  #followed(): Followed | undefined {
+  #shown(): ShownOutput | undefined {
     const { run } = this.#panel;
     if (run !== this.#run) {
       this.#run = run;
       const hasOwnLines = run?.description.about?.kind === "ownNodes";
       this.#session =
         run &&
-        new FollowSession({
+        new NodeOutputSession({
           history: run.history,
           members: run.members,
           hasFiles: run === this.#lab.run && !hasOwnLines,
@@ -107,14 +111,14 @@ export class FollowView implements Disposable {
     return { session: this.#session, moment: { seq, isPast }, isPlaying, horizon };
   }
 
-  async #hear(request: FollowRequest, pump: FollowPump): Promise<void> {
+  async #hear(request: NodeOutputRequest, pump: NodeOutputPump): Promise<void> {
     this.#session?.hear(request);
     if (request.kind === "ready") return pump.reset();
     await this.#do(request);
     pump.ask();
   }
 
-  async #do(request: FollowRequest): Promise<void> {
+  async #do(request: NodeOutputRequest): Promise<void> {
     switch (request.kind) {
       case "travel":
         // Open the panel, because the user must see the moment.

@@ -1,12 +1,12 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable } from "../../../raft/index.ts";
-import type { FollowCommand, NothingBecause, Strings } from "../protocol.ts";
+import type { NodeOutputCommand, NothingBecause, Strings } from "../protocol.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 
-/** The page while there are no accounts to show. */
+/** The page while there is no node output to show. */
 export function closedPage(
   { why, strings }: { readonly why: NothingBecause; readonly strings: Strings },
-  run: (command: FollowCommand) => void,
+  run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
   const say = sayIn(strings);
   return html` <p>${textOf(why, say)}</p>

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { Arrangement } from "../model.ts";
-import type { FollowedNode, Surroundings } from "../protocol.ts";
+import type { ShownNode, Surroundings } from "../protocol.ts";
 import type { Say } from "../../wording/index.ts";
 import { iconOfNode, termClass } from "./line-look.ts";
 
@@ -10,7 +10,7 @@ export interface HeadActions {
   readonly open: (node: NodeId) => void;
 }
 
-/** The head of the columns, with the name and state of each node. A click opens the node's account. */
+/** The head of the columns, with the name and state of each node. A click opens the node's output. */
 export function headRow(
   { nodes, hasFiles }: Surroundings,
   arrangement: Arrangement,
@@ -36,7 +36,7 @@ export function headRow(
 }
 
 function headOf(
-  node: FollowedNode,
+  node: ShownNode,
   hasFile: boolean,
   say: Say,
   open: (node: NodeId) => void,
@@ -55,7 +55,7 @@ function headOf(
   </div>`;
 }
 
-export function roleOf(what: FollowedNode["what"], say: Say): string {
+export function roleOf(what: ShownNode["what"], say: Say): string {
   switch (what) {
     case "leader":
       return say("leader");

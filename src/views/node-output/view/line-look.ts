@@ -1,7 +1,7 @@
-import type { FollowedLine, FollowedNode } from "../protocol.ts";
+import type { NumberedLine, ShownNode } from "../protocol.ts";
 
 /** The icons of the lines that matter most. The cluster panel has the same ones. */
-const signIcons: Readonly<Record<NonNullable<FollowedLine["sign"]>, string>> = {
+const signIcons: Readonly<Record<NonNullable<NumberedLine["sign"]>, string>> = {
   leads: "crown",
   leader: "arrow-right",
   leaderless: "question",
@@ -12,18 +12,18 @@ const signIcons: Readonly<Record<NonNullable<FollowedLine["sign"]>, string>> = {
   down: "circle-slash",
 };
 
-export function iconOfLine({ sign }: FollowedLine): string | null {
+export function iconOfLine({ sign }: NumberedLine): string | null {
   return sign === null ? null : signIcons[sign];
 }
 
-const roleIcons: Readonly<Record<FollowedNode["what"], string>> = {
+const roleIcons: Readonly<Record<ShownNode["what"], string>> = {
   leader: "crown",
   candidate: "megaphone",
   follower: "circle-large-filled",
   down: "circle-slash",
 };
 
-export function iconOfNode({ what }: FollowedNode): string {
+export function iconOfNode({ what }: ShownNode): string {
   return roleIcons[what];
 }
 

@@ -3,7 +3,7 @@ import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { NodeId } from "../../../raft/index.ts";
 import type { Arrangement, OpenModel } from "../model.ts";
-import type { FollowedLine } from "../protocol.ts";
+import type { NumberedLine } from "../protocol.ts";
 import { rowsByTime, rowsOf, type Cell, type Lane, type Row, type ToldLine } from "../rows.ts";
 import { bareTimeText, sayIn, timeText, type Say } from "../../wording/index.ts";
 import { roleOf } from "./head-row.ts";
@@ -53,7 +53,7 @@ function signatureOf({ time, cells }: Row, { moment, now }: Surrounding): string
   return `${time} ${parts.join(" | ")}`;
 }
 
-function stateOf({ seq }: FollowedLine, moment: number | null, now: number | null): string {
+function stateOf({ seq }: NumberedLine, moment: number | null, now: number | null): string {
   if (moment !== null && seq >= moment) return "is-future";
   return seq === now ? "is-now" : "";
 }
@@ -106,9 +106,9 @@ function lineOf(
 }
 
 /**
- * The name of the leader in a line. The account has only its address, and the name helps to find the node.
+ * The name of the leader in a line. The line has only its address, and the name helps to find the node.
  */
-function whoOf({ sign, text }: FollowedLine, { addresses }: Surrounding): unknown {
+function whoOf({ sign, text }: NumberedLine, { addresses }: Surrounding): unknown {
   const who = sign === "leader" ? addresses.get(text.split(" ").at(-1) ?? "") : undefined;
   return who === undefined ? nothing : html` <span class="who">${who}</span>`;
 }

@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { copiedText } from "../../../../src/views/node-output/copied-text.ts";
-import { decodeFollowRequest } from "../../../../src/views/node-output/decode-request.ts";
+import { decodeNodeOutputRequest } from "../../../../src/views/node-output/decode-request.ts";
 import {
   arrangementFor,
   modelAfter,
   readArrangement,
 } from "../../../../src/views/node-output/model.ts";
 import type {
-  FollowedLine,
-  FollowRequest,
+  NumberedLine,
+  NodeOutputRequest,
   Surroundings,
 } from "../../../../src/views/node-output/protocol.ts";
 
@@ -22,13 +22,13 @@ const surroundings: Surroundings = {
   hasFiles: true,
 };
 
-function line(at: number): FollowedLine {
+function line(at: number): NumberedLine {
   const said = { role: "leader", text: "LEADER IS NOW NODE 1", sign: "leads" } as const;
   return { at, seq: at, time: 1250, node: "n1", term: 2, ...said };
 }
 
 test("the page may ask for what it knows, and for nothing else", () => {
-  const asked: readonly FollowRequest[] = [
+  const asked: readonly NodeOutputRequest[] = [
     { kind: "ready" },
     { kind: "travel", seq: 7 },
     { kind: "newest" },
@@ -36,7 +36,7 @@ test("the page may ask for what it knows, and for nothing else", () => {
     { kind: "open", node: "n1" },
     { kind: "run", command: "startCluster" },
   ];
-  for (const request of asked) assert.deepEqual(decodeFollowRequest(request), request);
+  for (const request of asked) assert.deepEqual(decodeNodeOutputRequest(request), request);
   for (const raw of [
     undefined,
     null,
@@ -52,7 +52,7 @@ test("the page may ask for what it knows, and for nothing else", () => {
     { kind: "run", command: "crashNode" },
     { kind: "run", command: "workbench.action.quit" },
   ]) {
-    assert.equal(decodeFollowRequest(raw), undefined, JSON.stringify(raw));
+    assert.equal(decodeNodeOutputRequest(raw), undefined, JSON.stringify(raw));
   }
 });
 
@@ -67,7 +67,7 @@ test("lines that follow come to those that are there; other lines replace them",
   assert.deepEqual(numbers, [[0], [0, 1], [9]]);
 });
 
-test("the accounts stand side by side where each can be read, unless the user has chosen", () => {
+test("the nodes' outputs stand side by side where each can be read, unless the user has chosen", () => {
   assert.equal(arrangementFor(null, 3, 1440), "columns");
   assert.equal(arrangementFor(null, 3, 400), "merged");
   assert.equal(arrangementFor(null, 5, 1000), "merged");

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { FollowedLine } from "../../../../src/views/node-output/protocol.ts";
+import type { NumberedLine } from "../../../../src/views/node-output/protocol.ts";
 import { rowsByTime, rowsOf, type Row } from "../../../../src/views/node-output/rows.ts";
 
 /** Lines, each written as `time node text`. The text decides what the line stands for. */
-function lines(...texts: readonly string[]): readonly FollowedLine[] {
+function lines(...texts: readonly string[]): readonly NumberedLine[] {
   return texts.map((each, at) => {
     const [time = "", node = "", ...words] = each.split(" ");
     const text = words.join(" ");

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { leaderIn } from "../../../../../src/trace/index.ts";
-import { FollowLines } from "../../../../../src/views/presenter/node-output/output-lines.ts";
+import { NodeOutputLines } from "../../../../../src/views/presenter/node-output/node-output-lines.ts";
 import { until } from "../../../../support/until.ts";
 import { editorWith } from "./editor-with.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -164,7 +164,7 @@ longTest(
     assert.equal(pids.filter(isAlive).length, 2);
     assert.match(calls.shown.at(-1)?.text ?? "", /seems to save nothing/);
 
-    const lines = new FollowLines(running.history, running.run.members, { hasOwnLines: true });
+    const lines = new NodeOutputLines(running.history, running.run.members, { hasOwnLines: true });
     lines.read(() => false);
     const own = lines.between(0, lines.end).filter((line) => line.node === node);
     assert.deepEqual(

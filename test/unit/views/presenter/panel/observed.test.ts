@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { cite } from "../../../../../src/rules/index.ts";
 import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
-import { FollowSession } from "../../../../../src/views/presenter/node-output/output-session.ts";
+import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
@@ -166,7 +166,7 @@ test("a hang from a saved run marks its node, too", () => {
 
 test("the accounts of recorded nodes can be followed, too", () => {
   const { history } = sessionOf("failed");
-  const session = new FollowSession({ history, members: [], hasFiles: false });
+  const session = new NodeOutputSession({ history, members: [], hasFiles: false });
   session.read(() => false);
   const update = session.nextUpdate({ seq: history.count, isPast: false });
   assert.match(JSON.stringify(update), /LEADER IS NOW NODE 0/);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
-import { FollowSession } from "../../../../../src/views/presenter/index.ts";
+import { NodeOutputSession } from "../../../../../src/views/presenter/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
@@ -122,7 +122,11 @@ test("until the guess, the node output ends at the question, and no entry is exp
   const { run, session, arrive, page, predict, seq } = await begun(
     lesson.replace("crash n2", "run 100 ms\ncrash n2"),
   );
-  const output = new FollowSession({ history: run.history, members: run.members, hasFiles: false });
+  const output = new NodeOutputSession({
+    history: run.history,
+    members: run.members,
+    hasFiles: false,
+  });
   const hasLaterLines = () => {
     assert(output.read(() => false, session.horizon));
     const update = output.nextUpdate(session) ?? assert.fail();

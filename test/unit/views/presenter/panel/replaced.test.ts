@@ -6,7 +6,7 @@ import { History } from "../../../../../src/run/history/index.ts";
 import { readAccountLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
-import { FollowLines } from "../../../../../src/views/presenter/index.ts";
+import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
 import { inEnglish, replacementText } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { SampleCluster } from "../../../../support/sample-pictures.ts";
@@ -44,7 +44,7 @@ function panelOf(cluster: SampleCluster) {
 /** The lines of a node's output that are about deleted commands. */
 function outputOf(history: History, node: NodeId): readonly string[] {
   const members = [...history.view.nodes.keys()].map((id) => ({ id, name: id, address: "" }));
-  const lines = new FollowLines(history, members);
+  const lines = new NodeOutputLines(history, members);
   lines.read(() => false);
   return lines
     .between(lines.start, lines.end)

@@ -1,15 +1,15 @@
 import { html, render } from "lit";
 import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type Arrangement, type OpenModel } from "../model.ts";
-import { travelKeys, type FollowCommand, type FollowRequest } from "../protocol.ts";
+import { travelKeys, type NodeOutputCommand, type NodeOutputRequest } from "../protocol.ts";
 import { bareTimeText, sayIn } from "../../wording/index.ts";
 import { listenToKeys, makeReachable } from "./grid-keys.ts";
 import { headRow } from "./head-row.ts";
 import { lineRows } from "./line-rows.ts";
 import { selectedLines, selectWithinColumns } from "./selecting.ts";
 
-export interface AccountsOptions {
-  readonly send: (request: FollowRequest) => void;
+export interface GridOptions {
+  readonly send: (request: NodeOutputRequest) => void;
   /** Keeps the arrangement that the user has chosen; null if it depends on the width. */
   readonly keep: (arrangement: Arrangement | null) => void;
   readonly arrangement: Arrangement | null;
@@ -22,7 +22,7 @@ const edge = 40;
 /** While the user reads older lines, the page keeps about this many lines at most. */
 const mostWhileReading = 700;
 
-const commandOf: ReadonlyMap<string, FollowCommand> = new Map(Object.entries(travelKeys));
+const commandOf: ReadonlyMap<string, NodeOutputCommand> = new Map(Object.entries(travelKeys));
 
 /** A line that the user sees, and its height on the screen. */
 interface Anchor {
@@ -30,10 +30,10 @@ interface Anchor {
   readonly top: number;
 }
 
-/** The view of the accounts, with its head, its lines, and its place in them. */
-export class AccountsView {
+/** The output of all nodes: a head, the lines, and the place to which the user has scrolled. */
+export class NodeOutputGrid {
   readonly element = document.createElement("main");
-  readonly #options: AccountsOptions;
+  readonly #options: GridOptions;
   readonly #scroller = document.createElement("div");
   readonly #grid = document.createElement("div");
   readonly #newest = document.createElement("div");
@@ -49,10 +49,10 @@ export class AccountsView {
   /** True if the page has asked for other lines that have not come yet. */
   #isAsking = false;
 
-  constructor(options: AccountsOptions) {
+  constructor(options: GridOptions) {
     this.#options = options;
     this.#chosen = options.arrangement;
-    this.element.className = "accounts";
+    this.element.className = "node-output";
     this.#scroller.className = "scroller";
     this.#newest.className = "newest";
     this.#grid.setAttribute("role", "grid");

@@ -1,5 +1,5 @@
-import type { FollowUpdate } from "../../node-output/index.ts";
-import type { FollowSession, PanelMoment } from "./output-session.ts";
+import type { NodeOutputUpdate } from "../../node-output/index.ts";
+import type { NodeOutputSession, PanelMoment } from "./node-output-session.ts";
 import { Pump, type PumpOptions } from "../pump.ts";
 
 /** Seven updates a second at most. */
@@ -7,9 +7,9 @@ const restMillis = 140;
 /** How long events are read before other work gets its turn. */
 const sliceMillis = 6;
 
-/** The accounts that the page shows, and the moment that the panel shows. */
-export interface Followed {
-  readonly session: Pick<FollowSession, "read" | "nextUpdate">;
+/** The node output that the page shows, and the moment that the panel shows. */
+export interface ShownOutput {
+  readonly session: Pick<NodeOutputSession, "read" | "nextUpdate">;
   readonly moment: PanelMoment;
   /** True while the panel plays the past, so that its moment changes without a request. */
   readonly isPlaying: boolean;
@@ -17,27 +17,27 @@ export interface Followed {
   readonly horizon?: number | undefined;
 }
 
-export interface FollowPumpOptions extends Omit<
-  PumpOptions<FollowUpdate>,
+export interface NodeOutputPumpOptions extends Omit<
+  PumpOptions<NodeOutputUpdate>,
   "subject" | "restMillis"
 > {
-  readonly followed: () => Followed | undefined;
+  readonly shown: () => ShownOutput | undefined;
 }
 
 /**
- * Sends the accounts to their page. A long past is read in slices, so that the extension host can
+ * Sends the node output to its page. A long past is read in slices, so that the extension host can
  * do other work in between.
  */
-export class FollowPump extends Pump<FollowUpdate> {
-  constructor({ followed: followedNow, ...page }: FollowPumpOptions) {
-    const next = ({ session, moment, horizon }: Followed) => {
+export class NodeOutputPump extends Pump<NodeOutputUpdate> {
+  constructor({ shown: shownNow, ...page }: NodeOutputPumpOptions) {
+    const next = ({ session, moment, horizon }: ShownOutput) => {
       const late = page.now() + sliceMillis;
       const isRead = session.read(() => page.now() >= late, horizon);
       return isRead ? session.nextUpdate(moment) : "later";
     };
     const subject = () => {
-      const followed = followedNow();
-      return followed && { runs: followed.isPlaying, next: () => next(followed) };
+      const shown = shownNow();
+      return shown && { runs: shown.isPlaying, next: () => next(shown) };
     };
     super({ ...page, restMillis: () => restMillis, subject });
   }

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Account } from "../../../../../src/run/node-output/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
-import { FollowLines } from "../../../../../src/views/presenter/node-output/output-lines.ts";
-import { FollowPump } from "../../../../../src/views/presenter/node-output/output-pump.ts";
-import { FollowSession } from "../../../../../src/views/presenter/node-output/output-session.ts";
-import type { FollowedLine, FollowUpdate } from "../../../../../src/views/node-output/index.ts";
+import { NodeOutputLines } from "../../../../../src/views/presenter/node-output/node-output-lines.ts";
+import { NodeOutputPump } from "../../../../../src/views/presenter/node-output/node-output-pump.ts";
+import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
+import type { NumberedLine, NodeOutputUpdate } from "../../../../../src/views/node-output/index.ts";
 import { paperTiming } from "../../../../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../../../../src/sources/simulator/index.ts";
 import { leaderIn, type TraceEvent } from "../../../../../src/trace/index.ts";
@@ -62,13 +62,15 @@ class Run {
     return { seq: this.history.count, isPast: false };
   }
 
-  session(): FollowSession {
+  session(): NodeOutputSession {
     const { history } = this;
-    return new FollowSession({ history, members: this.simulator.members, hasFiles: true });
+    return new NodeOutputSession({ history, members: this.simulator.members, hasFiles: true });
   }
 }
 
-function opened(update: FollowUpdate | undefined): Extract<FollowUpdate, { kind: "opened" }> {
+function opened(
+  update: NodeOutputUpdate | undefined,
+): Extract<NodeOutputUpdate, { kind: "opened" }> {
   assert.equal(update?.kind, "opened");
   return update;
 }
@@ -76,13 +78,13 @@ function opened(update: FollowUpdate | undefined): Extract<FollowUpdate, { kind:
 test("the lines are those of the files, in the order of time", () => {
   const run = new Run().submit(3);
   run.crashLeader();
-  const lines = new FollowLines(run.history, run.simulator.members);
+  const lines = new NodeOutputLines(run.history, run.simulator.members);
   assert(lines.read(never));
   const found = lines.between(lines.start, lines.end);
   for (const { id } of run.simulator.members) {
-    const account = new Account(id, run.simulator.members);
+    const writer = new Account(id, run.simulator.members);
     const written = run.events.flatMap((event) =>
-      event.node === id ? account.tell(event).map(({ text }) => text) : [],
+      event.node === id ? writer.tell(event).map(({ text }) => text) : [],
     );
     assert(written.length > 5);
     assert.deepEqual(
@@ -98,18 +100,18 @@ test("the lines are those of the files, in the order of time", () => {
 
 test("a long past is read in slices, and nothing is told twice", () => {
   const run = new Run().submit(20);
-  const lines = new FollowLines(run.history, run.simulator.members);
+  const lines = new NodeOutputLines(run.history, run.simulator.members);
   let slices = 1;
   while (!lines.read(() => true)) slices++;
   assert(slices > 3, `only ${slices} slices`);
-  const whole = new FollowLines(run.history, run.simulator.members);
+  const whole = new NodeOutputLines(run.history, run.simulator.members);
   whole.read(never);
   assert.deepEqual(lines.between(0, lines.end), whole.between(0, whole.end));
 });
 
 test("what is kept is bounded, and lines keep their numbers", () => {
   const run = new Run().submit(80);
-  const lines = new FollowLines(run.history, run.simulator.members, { keep: 100 });
+  const lines = new NodeOutputLines(run.history, run.simulator.members, { keep: 100 });
   lines.read(never);
   assert(lines.end > 300);
   assert(lines.end - lines.start <= 110);
@@ -117,10 +119,10 @@ test("what is kept is bounded, and lines keep their numbers", () => {
   assert.equal(first?.at, lines.start);
 });
 
-test("an account whose beginning is forgotten still knows the term and who leads", () => {
+test("node output whose beginning is forgotten still knows the term and who leads", () => {
   const run = new Run(600).submit(120);
   assert(run.history.start.seq > 0);
-  const lines = new FollowLines(run.history, run.simulator.members);
+  const lines = new NodeOutputLines(run.history, run.simulator.members);
   lines.read(never);
   const leading = lines.between(0, lines.end).filter(({ node }) => node === run.leader);
   assert(leading.length > 5);
@@ -177,7 +179,7 @@ test("the page can look at earlier lines, and gets few at a time", () => {
   const run = new Run().submit(250);
   const session = run.session();
   session.read(never);
-  const seen: FollowedLine[][] = [];
+  const seen: NumberedLine[][] = [];
   let update = opened(session.nextUpdate(run.live));
   for (;;) {
     assert(update.lines.length <= 900);
@@ -194,10 +196,10 @@ test("the page can look at earlier lines, and gets few at a time", () => {
 
 test("nobody who does not look costs anything, and a long past costs others no turn", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
-  const posted: FollowUpdate[] = [];
+  const posted: NodeOutputUpdate[] = [];
   const slices: number[] = [];
   let [time, isVisible, left] = [0, false, 5];
-  const update: FollowUpdate = { kind: "closed", why: "noCluster", strings: {} };
+  const update: NodeOutputUpdate = { kind: "closed", why: "noCluster", strings: {} };
   const session = {
     read(isLate: () => boolean): boolean {
       const begin = time;
@@ -207,8 +209,8 @@ test("nobody who does not look costs anything, and a long past costs others no t
     },
     nextUpdate: () => update,
   };
-  const pump = new FollowPump({
-    followed: () => ({ session, moment: { seq: 0, isPast: false }, isPlaying: false }),
+  const pump = new NodeOutputPump({
+    shown: () => ({ session, moment: { seq: 0, isPast: false }, isPlaying: false }),
     closed: () => update,
     post: (each) => Promise.resolve(posted.push(each)),
     isVisible: () => isVisible,
@@ -241,12 +243,12 @@ test("nobody who does not look costs anything, and a long past costs others no t
   pump.dispose();
 });
 
-test("while a past is played, the accounts are looked at a few times a second", async (t) => {
+test("while a past is played, the node output is looked at a few times a second", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   let [time, looks] = [0, 0];
   const session = { read: () => true, nextUpdate: () => void looks++ };
-  const pump = new FollowPump({
-    followed: () => ({ session, moment: { seq: 0, isPast: true }, isPlaying: true }),
+  const pump = new NodeOutputPump({
+    shown: () => ({ session, moment: { seq: 0, isPast: true }, isPlaying: true }),
     closed: () => ({ kind: "closed", why: "noCluster", strings: {} }),
     post: () => Promise.resolve(),
     isVisible: () => true,

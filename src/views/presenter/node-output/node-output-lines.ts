@@ -1,7 +1,7 @@
 import { Account, type AccountLine } from "../../../run/node-output/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import type { FollowedLine } from "../../node-output/index.ts";
+import type { NumberedLine } from "../../node-output/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
 import type { Moment, TraceEvent } from "../../../trace/index.ts";
 
@@ -19,20 +19,20 @@ const ofProcess: ReadonlySet<TraceEvent["kind"]> = new Set([
   "failed",
 ]);
 
-export interface FollowLinesOptions {
+export interface NodeOutputLinesOptions {
   readonly keep?: number;
   /** True if the nodes are processes. Our lines between theirs would look like their own. */
   readonly hasOwnLines?: boolean;
 }
 
-/** The accounts of all nodes of one run, read from its trace. All lines are in the order of time. */
-export class FollowLines {
+/** The output of all nodes of one run, read from its trace. All lines are in the order of time. */
+export class NodeOutputLines {
   readonly #history: History;
   readonly #members: readonly Member[];
   readonly #keep: number;
   readonly #hasOwnLines: boolean;
-  #accounts = new Map<NodeId, Account>();
-  #lines: FollowedLine[] = [];
+  #writers = new Map<NodeId, Account>();
+  #lines: NumberedLine[] = [];
   /** How many events have been read. */
   #read = 0;
   /** The number of the next line. */
@@ -42,7 +42,7 @@ export class FollowLines {
   constructor(
     history: History,
     members: readonly Member[],
-    { keep = defaultKeep, hasOwnLines = false }: FollowLinesOptions = {},
+    { keep = defaultKeep, hasOwnLines = false }: NodeOutputLinesOptions = {},
   ) {
     this.#hasOwnLines = hasOwnLines;
     this.#history = history;
@@ -76,7 +76,7 @@ export class FollowLines {
   }
 
   /** The lines with the numbers from `from` to `to - 1`. Lines that are no longer kept are left out. */
-  between(from: number, to: number): readonly FollowedLine[] {
+  between(from: number, to: number): readonly NumberedLine[] {
     const { start } = this;
     return this.#lines.slice(Math.max(0, from - start), Math.max(0, to - start));
   }
@@ -86,9 +86,9 @@ export class FollowLines {
    * was. A line about a lost request does not show that, because it may come after a crash. So it
    * is skipped.
    */
-  lastBefore(at: number): readonly FollowedLine[] {
-    const wanted = new Set(this.#accounts.keys());
-    const found: FollowedLine[] = [];
+  lastBefore(at: number): readonly NumberedLine[] {
+    const wanted = new Set(this.#writers.keys());
+    const found: NumberedLine[] = [];
     for (let place = at - this.start - 1; place >= 0 && wanted.size > 0; place--) {
       const line = this.#lines[place];
       if (line !== undefined && line.sign !== "lost" && wanted.delete(line.node)) found.push(line);
@@ -108,16 +108,16 @@ export class FollowLines {
   }
 
   #begin(members: readonly Member[], moment?: Moment): void {
-    const accounts = members.map(({ id }): [NodeId, Account] => {
+    const writers = members.map(({ id }): [NodeId, Account] => {
       const node = moment?.view.nodes.get(id);
       const known = moment && node && { term: node.currentTerm, role: node.role, moment };
       return [id, new Account(id, members, known)];
     });
-    this.#accounts = new Map(accounts);
+    this.#writers = new Map(writers);
   }
 
   /**
-   * Skips events that the history has dropped before they were read. The accounts continue from
+   * Skips events that the history has dropped before they were read. The output continues from
    * the state at `seq`.
    */
   #skipTo(seq: number): void {
@@ -126,13 +126,13 @@ export class FollowLines {
   }
 
   #take(event: TraceEvent): void {
-    if (event.kind === "testBegan") this.#accounts.clear();
-    if (event.kind === "appeared" && !this.#accounts.has(event.node)) {
+    if (event.kind === "testBegan") this.#writers.clear();
+    if (event.kind === "appeared" && !this.#writers.has(event.node)) {
       const members = this.#history.membersAt(event.seq + 1, this.#members);
-      this.#accounts.set(event.node, new Account(event.node, members));
+      this.#writers.set(event.node, new Account(event.node, members));
     }
     if (event.node !== null) {
-      const told = this.#accounts.get(event.node)?.tell(event) ?? [];
+      const told = this.#writers.get(event.node)?.tell(event) ?? [];
       const isShown = !this.#hasOwnLines || ofProcess.has(event.kind);
       return isShown ? this.#keepAll(told) : undefined;
     }
@@ -140,8 +140,8 @@ export class FollowLines {
     const { member: id, name, address } = event;
     const newcomer = { id, name, address };
     const members = this.#history.membersAt(event.seq + 1, this.#members);
-    for (const account of this.#accounts.values()) account.know(newcomer);
-    this.#accounts.set(id, new Account(id, members));
+    for (const writer of this.#writers.values()) writer.know(newcomer);
+    this.#writers.set(id, new Account(id, members));
   }
 
   #keepAll(told: readonly AccountLine[]): void {

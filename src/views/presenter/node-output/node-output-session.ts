@@ -1,16 +1,16 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { History, Moment } from "../../../run/history/index.ts";
 import type {
-  FollowedNode,
-  FollowRequest,
-  FollowUpdate,
+  ShownNode,
+  NodeOutputRequest,
+  NodeOutputUpdate,
   Strings,
   Surroundings,
 } from "../../node-output/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
-import { FollowLines, type FollowLinesOptions } from "./output-lines.ts";
+import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
 
-export interface FollowOptions extends Pick<FollowLinesOptions, "hasOwnLines"> {
+export interface NodeOutputSessionOptions extends Pick<NodeOutputLinesOptions, "hasOwnLines"> {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
@@ -32,12 +32,12 @@ export interface PanelMoment {
 const shown = { usually: 600, most: 900 };
 
 /**
- * The part of a run's accounts that one page shows, and what that page has been told. This class
+ * The part of a run's node output that one page shows, and what that page has been told. This class
  * uses neither VS Code nor the page itself.
  */
-export class FollowSession {
-  readonly #options: FollowOptions;
-  readonly #lines: FollowLines;
+export class NodeOutputSession {
+  readonly #options: NodeOutputSessionOptions;
+  readonly #lines: NodeOutputLines;
   /** The numbers of the lines that the page has; null if it has none yet, or needs others. */
   #told: { readonly from: number; readonly to: number } | null = null;
   /** The line in the middle of those that the page shows; null if the page follows the newest line. */
@@ -45,9 +45,9 @@ export class FollowSession {
   #moment: number | null = null;
   #surroundings = "";
 
-  constructor(options: FollowOptions) {
+  constructor(options: NodeOutputSessionOptions) {
     this.#options = options;
-    this.#lines = new FollowLines(options.history, options.members, options);
+    this.#lines = new NodeOutputLines(options.history, options.members, options);
   }
 
   /** Reads new events before the moment `horizon`, until `isLate` answers true. Answers true if all are read. */
@@ -56,7 +56,7 @@ export class FollowSession {
   }
 
   /** Handles the requests that concern only this page. */
-  hear(request: FollowRequest): void {
+  hear(request: NodeOutputRequest): void {
     if (request.kind === "ready") this.reset();
     if (request.kind === "look") this.#lookAround(request.at);
     if (request.kind === "newest") this.#lookAround(null);
@@ -68,7 +68,7 @@ export class FollowSession {
   }
 
   /** The next update for the page; undefined if nothing has changed. */
-  nextUpdate({ seq, isPast }: PanelMoment): FollowUpdate | undefined {
+  nextUpdate({ seq, isPast }: PanelMoment): NodeOutputUpdate | undefined {
     const moment = isPast ? seq : null;
     if (moment !== this.#moment) this.#travelled(moment);
     const told = this.#told;
@@ -103,7 +103,7 @@ export class FollowSession {
     this.#told = null;
   }
 
-  #open(seq: number): FollowUpdate {
+  #open(seq: number): NodeOutputUpdate {
     const lines = this.#lines;
     const to = Math.min(lines.end, (this.#around ?? lines.end) + shown.usually / 2);
     const from = Math.max(lines.start, to - shown.usually);
@@ -143,7 +143,7 @@ export class FollowSession {
   }
 }
 
-function nodeOf({ id, name, address }: Member, { view }: Moment): FollowedNode {
+function nodeOf({ id, name, address }: Member, { view }: Moment): ShownNode {
   const node = view.nodes.get(id);
   const what = node?.life.kind === "running" ? node.role : "down";
   return { id, name, address, what, term: node?.currentTerm ?? 0 };

@@ -165,7 +165,7 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
 
 test("the timeline has a legend of its marks, and the leader wears a crown in every part", async () => {
   await withPage("election", null, 1000, async ({ page }) => {
-    assert.deepEqual(await page.locator(".timeline-key .legend-item:visible").allInnerTexts(), [
+    assert.deepEqual(await page.locator(".timeline-legend .legend-item:visible").allInnerTexts(), [
       "election",
       "new leader",
       "submit",
@@ -178,7 +178,7 @@ test("the timeline has a legend of its marks, and the leader wears a crown in ev
     assert.equal(await page.locator(".event.is-leader .codicon-crown").count(), 1);
   });
   await withPage("n25", null, 1400, async ({ page }) => {
-    const crown = await page.locator(".timeline-key .is-leader path").getAttribute("d");
+    const crown = await page.locator(".timeline-legend .is-leader path").getAttribute("d");
     for (const part of [".ring", ".log-table"]) {
       assert.equal(await page.locator(`${part} .is-leader .node-mark`).getAttribute("d"), crown);
     }

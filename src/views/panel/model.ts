@@ -48,7 +48,7 @@ export const loading: Model = {
   hadCluster: false,
 };
 
-/** The page keeps only this many messages and marks. Older ones are not shown. */
+/** The page keeps only this many messages and marks of the timeline. Older ones are not shown. */
 const keptMessages = 500;
 const keptMarks = 3000;
 /**

@@ -59,8 +59,8 @@ export const narrowBelow = 520;
  * stands there.
  */
 const [leastForBoth, leastForWide] = [580, 880];
-/** The height of the lines that explain the signs in the log table, and of the log table's scroll bar. */
-const [keyHeight, scrollHeight] = [24, 16];
+/** The heights of the log table's legend and of its scroll bar. */
+const [tableLegendHeight, scrollHeight] = [24, 16];
 const legendHeight = 56;
 /** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
@@ -76,7 +76,7 @@ const savings = [
 const withoutTimeline = { hasTimeline: false, hasLanes: false, isLow: true } as const;
 type Saving = (typeof savings)[number] | typeof withoutTimeline;
 
-/** The timeline goes if a node would otherwise be out of sight. A large cluster keeps it, and its rows scroll. */
+/** The timeline is left out if it would hide a node. A large cluster keeps it, and the log table scrolls. */
 function lowest(nodes: number): Saving {
   return nodes <= mostFullRows ? withoutTimeline : savings[3];
 }
@@ -141,8 +141,8 @@ function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arr
 function heightOfLogTable({ nodes, width }: StageRoom, isLow: boolean): number {
   const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow });
   const rows = Math.min(nodes, mostSingleRows);
-  const key = shape.density === "narrow" ? 0 : keyHeight;
-  return logTableHeight(shape, rows) + key + scrollHeight;
+  const legend = shape.density === "narrow" ? 0 : tableLegendHeight;
+  return logTableHeight(shape, rows) + legend + scrollHeight;
 }
 
 function heightWithout({ height, timeline }: StageRoom, { hasTimeline, hasLanes }: Saving): number {

@@ -1,7 +1,7 @@
 import type { Say } from "../../wording/index.ts";
 import { linkState, type Ends } from "./link-look.ts";
 import { offeredBy } from "./offered.ts";
-import type { PanelAction } from "../protocol/panel-action.ts";
+import type { PanelAction } from "./panel-action.ts";
 import {
   isLive,
   type FlightPicture,

@@ -2,7 +2,7 @@ import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { Model } from "../model.ts";
 import { nodeFaults } from "../cluster/fault-actions.ts";
 import { offeredBy } from "../cluster/offered.ts";
-import type { PanelAction } from "../protocol/panel-action.ts";
+import type { PanelAction } from "../cluster/panel-action.ts";
 import {
   isLive,
   isOnlyWatched,

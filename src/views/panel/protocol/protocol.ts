@@ -555,7 +555,7 @@ export type PanelRequest =
   | { readonly kind: "showRun"; readonly id: number }
   /** Runs a command, as a key or a menu can do too. */
   | ({ readonly kind: "run"; readonly command: PanelCommand } & Target)
-  /** Which columns of the log table fit. If `first` is null, the log table follows the end of the logs. */
+  /** Which columns of the log table fit. If `first` is null, it follows the end of the logs. */
   | { readonly kind: "look"; readonly first: LogIndex | null; readonly columns: number }
   | { readonly kind: "select"; readonly selection: Selection | null }
   /** The node that the inspector shows while nothing is selected. No key or command acts on it. */

@@ -15,8 +15,8 @@ export interface Span {
 }
 
 /**
- * The time that the upper timeline shows: the whole run. While the run goes on, the timeline ends at a
- * round time in the future. So the timeline fills up, and its scale changes only now and then.
+ * The time that the upper part of the timeline shows: the whole run. While the run goes on, this part ends
+ * at a round time in the future. So it fills up, and its scale changes only now and then.
  */
 export function wholeSpan(
   timeline: TimelinePicture,

@@ -38,6 +38,6 @@ export { svg, termColour } from "../drawing/view/svg.ts";
 export { timelineHatch, TimelineLanes } from "../timeline/view/lanes.ts";
 export type { LanesScene } from "../timeline/view/scene.ts";
 export { laneY, type TimelineShape } from "../timeline/view/shape.ts";
-export { MessageLayer, timelineMessagesOf } from "../timeline/view/messages.ts";
+export { MessageLayer, timelineMessagesOf } from "../timeline/view/message-layer.ts";
 export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
 export type { Surroundings } from "../drawing/view/view.ts";

@@ -10,7 +10,7 @@ import { RingView } from "../ring/view/ring-view.ts";
 import { say as tell } from "../drawing/view/svg.ts";
 import { sayIn } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
-import { TimelineKey } from "../timeline/view/legend.ts";
+import { TimelineLegend } from "../timeline/view/legend.ts";
 import { loadOf, timelineShape } from "../timeline/view/shape.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
@@ -28,7 +28,7 @@ export class StageView implements View {
   readonly #logTable: LogTableView;
   readonly #timeline: TimelineView;
   readonly #legend = new LegendView();
-  readonly #timelineKey = new TimelineKey();
+  readonly #timelineLegend = new TimelineLegend();
   readonly #heading = html("h1", "visually-hidden");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
@@ -39,7 +39,7 @@ export class StageView implements View {
   #plan: StagePlan | null = null;
   #planned = "";
   #height = 0;
-  #keyHeight = 0;
+  #legendHeight = 0;
   #headHeight = { width: 0, height: 0 };
 
   constructor(surroundings: Surroundings, changed: () => void) {
@@ -61,7 +61,7 @@ export class StageView implements View {
       this.#toolbar,
       this.#logTable,
       this.#timeline,
-      this.#timelineKey,
+      this.#timelineLegend,
       this.#legend,
       tour,
       this.#ring,
@@ -74,7 +74,7 @@ export class StageView implements View {
         "section",
         "region timeline-region",
         this.#timeline.element,
-        this.#timelineKey.element,
+        this.#timelineLegend.element,
       ),
     };
     const pictures = [
@@ -151,8 +151,8 @@ export class StageView implements View {
       isLesson: picture.source.lesson !== undefined,
       tourFocus: picture.tour?.focus,
       timeline: {
-        lanes: timelineShape(load, width, false).height + 1 + this.#keyHeight,
-        run: timelineShape(load, width, true).height + 1 + this.#keyHeight,
+        lanes: timelineShape(load, width, false).height + 1 + this.#legendHeight,
+        run: timelineShape(load, width, true).height + 1 + this.#legendHeight,
       },
     };
     const planned = JSON.stringify(room);
@@ -185,8 +185,9 @@ export class StageView implements View {
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headHeight = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
-    // The key has no height while the timeline is left out. The plan must know the height that it would have.
-    if (this.#plan?.hasTimeline !== false) this.#keyHeight = this.#timelineKey.element.offsetHeight;
+    // The legend has no height while the timeline is left out, but the plan needs that height.
+    if (this.#plan?.hasTimeline !== false)
+      this.#legendHeight = this.#timelineLegend.element.offsetHeight;
     this.#toolbar.resize(width);
     this.#arrange();
     this.#fit();

@@ -19,12 +19,14 @@ export function logsPicture(model: Model, picture: Picture, width: number): Shee
   view.resize(width, room);
   view.draw({ ...model, picture: fitting(picture, width) }, 0);
   const [drawn] = view.element.children;
-  const key = [...view.element.children].find(({ className }) => className === "log-table-key");
+  const legend = [...view.element.children].find(
+    ({ className }) => className === "log-table-legend",
+  );
   const height = Number(drawn?.getAttribute("height") ?? 0) + 8;
-  const rows = legendRows([[...(key?.children ?? [])].map(itemOf)], { top: height, width });
+  const rows = legendRows([[...(legend?.children ?? [])].map(itemOf)], { top: height, width });
   // The colours of the terms that the legend shows.
   for (const name of ["--leader", "--term"]) {
-    const colour = key instanceof HTMLElement ? key.style.getPropertyValue(name) : "";
+    const colour = legend instanceof HTMLElement ? legend.style.getPropertyValue(name) : "";
     rows.element.style.setProperty(name, colour);
   }
   const className = drawn?.getAttribute("class") ?? "";

@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { PanelAction } from "../../protocol/panel-action.ts";
+import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { Picture, Target } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";

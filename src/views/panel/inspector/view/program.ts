@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { bareTimeText, timeText } from "../../../wording/index.ts";
-import { changedPieces } from "../../protocol/changed-pieces.ts";
+import { changedPieces } from "../changed-pieces.ts";
 import { leftOverText, printPlace } from "../../events/print-list.ts";
 import type {
   NodePicture,

@@ -7,8 +7,8 @@ import { logTableHatch } from "./cell.ts";
 import { svg, termColour } from "../../drawing/view/svg.ts";
 
 /** Explains the signs in the log table. */
-export class LogTableKey {
-  readonly element = html("div", "log-table-key");
+export class LogTableLegend {
+  readonly element = html("div", "log-table-legend");
   #drawn = "";
 
   draw({ leader }: LogTableModel, { density }: LogTableShape, width: number, say: Say): void {

@@ -12,11 +12,11 @@ import { html } from "../../drawing/view/html.ts";
 import { logTableHatch } from "./cell.ts";
 import { LogTableFrame } from "./frame.ts";
 import { ColumnHead } from "./head.ts";
-import { LogTableKey } from "./legend.ts";
+import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
 import { RowMark, type RowScene } from "./row.ts";
 import { LogTableScroll } from "./scroll.ts";
-import { LogTableTable } from "./readable-table.ts";
+import { ReadableTable } from "./readable-table.ts";
 import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { Surroundings, View } from "../../drawing/view/view.ts";
 
@@ -42,10 +42,10 @@ export class LogTableView implements View {
   readonly #frame = new LogTableFrame();
   readonly #heads: Pool<number, ColumnHead>;
   readonly #rows: Pool<string, RowMark>;
-  readonly #table = new LogTableTable();
-  readonly #key = new LogTableKey();
+  readonly #table = new ReadableTable();
+  readonly #legend = new LogTableLegend();
   readonly #scroll: LogTableScroll;
-  readonly #keys: LogTableKeys;
+  readonly #legends: LogTableKeys;
   #width = 0;
   #room: LogTableRoom = { isNarrow: false, isLow: false };
   #drawn: Drawn | null = null;
@@ -58,13 +58,13 @@ export class LogTableView implements View {
     this.#svg.append(hatchPatterns(logTableHatch, 1.1), this.#frame.below, heads, rows);
     this.#svg.append(this.#frame.above);
     this.#scroll = new LogTableScroll(send, this.element);
-    this.#keys = new LogTableKeys(this.#svg, {
+    this.#legends = new LogTableKeys(this.#svg, {
       model: () => this.#drawn?.model ?? null,
       elementAt: (row, at) => this.#elementAt(row, at),
       scrollTo: (index) => this.#scroll.reveal(index),
       select,
     });
-    this.element.append(this.#svg, this.#scroll.element, this.#key.element, this.#table.element);
+    this.element.append(this.#svg, this.#scroll.element, this.#legend.element, this.#table.element);
   }
 
   resize(width: number, room: LogTableRoom): void {
@@ -125,9 +125,9 @@ export class LogTableView implements View {
     this.#frame.draw({ model, shape, columns, selected, say, width: this.#width, height, source });
     this.#drawHeads(scene, selected);
     this.#drawRows(scene);
-    this.#key.draw(model, shape, this.#width, say);
+    this.#legend.draw(model, shape, this.#width, say);
     this.#scroll.draw({ model, fit, say, left: shape.left });
-    this.#keys.draw(selected);
+    this.#legends.draw(selected);
     if (this.#room.isPaper === true) return;
     const isFew = model.rows.length * model.columns.length <= mostAtOnce;
     if (isFew || before?.model.columns.length !== model.columns.length) this.#nameCells(scene);

@@ -16,7 +16,7 @@ export interface TableScene {
 }
 
 /** The nodes and their logs as a real table, for users who cannot see the picture. */
-export class LogTableTable {
+export class ReadableTable {
   readonly element = html("div", "visually-hidden");
   #written = "";
 

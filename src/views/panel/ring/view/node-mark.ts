@@ -10,7 +10,7 @@ import {
 } from "../../cluster/node-look.ts";
 import type { Ballot, NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
-import type { WordPlace, WordWish } from "../ring-words.ts";
+import type { WordPlace, WordSize } from "../word-places.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Say } from "../../../wording/index.ts";
 import {
@@ -269,8 +269,8 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
   return Math.min(wanted, (wanted * room) / Math.max(1, ...widths));
 }
 
-/** The text that is to stand beside a node. */
-export function wishOf(node: NodePicture, { picture, layout, say }: NodeScene): WordWish {
+/** Measures the text beside a node. */
+export function wordSizeOf(node: NodePicture, { picture, layout, say }: NodeScene): WordSize {
   const isRunning = node.life === "running";
   const role = roleText(node, picture, say);
   const title = textWidth(role, "600 12px");

@@ -17,7 +17,7 @@ import {
   type Point,
   type RingLayout,
 } from "../ring-layout.ts";
-import { placeWords, type WordPlace } from "../ring-words.ts";
+import { placeWords, type WordPlace } from "../word-places.ts";
 import { cutOn, sideLayout } from "../side-layout.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
@@ -26,7 +26,7 @@ import { html } from "../../drawing/view/html.ts";
 import { Lasso } from "./lasso.ts";
 import { LinkLayer } from "./link-layer.ts";
 import { isMotionReduced } from "../../drawing/view/motion.ts";
-import { NodeMark, wishOf, type NodeScene } from "./node-mark.ts";
+import { NodeMark, wordSizeOf, type NodeScene } from "./node-mark.ts";
 import { rove } from "../../drawing/view/rove.ts";
 import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { Surroundings, View } from "../../drawing/view/view.ts";
@@ -55,7 +55,7 @@ export class RingView implements View {
   #drawn: Drawn | null = null;
   #ways = new Map<string, Way>();
   #words: ReadonlyMap<NodeId, WordPlace> = new Map();
-  #wished = "";
+  #placed = "";
   #group: Model["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
   #focused: string | null = null;
@@ -117,7 +117,7 @@ export class RingView implements View {
       return before.layout;
     }
     this.#ways = new Map();
-    this.#wished = "";
+    this.#placed = "";
     const { width, height } = this.#size;
     const ids = members.map(({ id }) => id);
     const sides = sidesOf(picture).map(({ nodes }) => nodes);
@@ -148,13 +148,13 @@ export class RingView implements View {
     const { layout } = scene;
     const { taken } = this.#links;
     // A low ring has room for few texts, so its followers have none.
-    const wishes = nodes
-      .map((node) => wishOf(node, scene))
+    const sizes = nodes
+      .map((node) => wordSizeOf(node, scene))
       .filter(({ weight }) => weight > 0 || !isLowRing(this.#size.width, this.#size.height));
-    const wished = JSON.stringify([wishes, taken, this.#size]);
-    if (wished === this.#wished) return;
-    this.#wished = wished;
-    this.#words = placeWords(wishes, layout, taken, this.#size);
+    const placed = JSON.stringify([sizes, taken, this.#size]);
+    if (placed === this.#placed) return;
+    this.#placed = placed;
+    this.#words = placeWords(sizes, layout, taken, this.#size);
     for (const { id } of nodes) {
       this.#nodes.get(id)?.write(this.#words.get(id), layout.places.get(id) ?? layout.centre);
     }

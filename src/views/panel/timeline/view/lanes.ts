@@ -8,7 +8,7 @@ import { timeText } from "../../../wording/index.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
-import { MessageLayer, timelineMessagesOf } from "./messages.ts";
+import { MessageLayer, timelineMessagesOf } from "./message-layer.ts";
 import type { LanesScene } from "./scene.ts";
 import { laneY, type TimelineShape } from "./shape.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";

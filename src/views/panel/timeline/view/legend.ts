@@ -3,7 +3,7 @@ import type { Model } from "../../model.ts";
 import type { MarkKind, Picture } from "../../protocol/protocol.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
-import { markSign } from "./mark-shape.ts";
+import { markSign } from "./mark-sign.ts";
 import { svg } from "../../drawing/view/svg.ts";
 import { printSign } from "./prints.ts";
 import type { View } from "../../drawing/view/view.ts";
@@ -11,8 +11,8 @@ import type { View } from "../../drawing/view/view.ts";
 type Meaning = readonly [sign: { readonly className: string; readonly d: string }, text: string];
 
 /** Explains the kinds of marks that the timeline has. */
-export class TimelineKey implements View {
-  readonly element = html("div", "timeline-key");
+export class TimelineLegend implements View {
+  readonly element = html("div", "timeline-legend");
   #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["timeline"], "marks">) | null = null;
 
   draw({ picture, strings }: Model): void {

@@ -19,7 +19,7 @@ import { TimelineFlags } from "./flags.ts";
 import { TimelineHandling } from "./handling.ts";
 import { timelineHatch, TimelineLanes } from "./lanes.ts";
 import { TimelinePrints } from "./prints.ts";
-import { TimelineRun } from "./whole-run.ts";
+import { WholeRun } from "./whole-run.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
 import type { Surroundings, View } from "../../drawing/view/view.ts";
@@ -40,12 +40,12 @@ interface Drawn {
   readonly lanes: LanesScene | null;
 }
 
-/** The run as a timeline. It shows what happened when, and lets the user travel there. */
+/** Shows what happened when, and lets the user go to that moment. */
 export class TimelineView implements View {
   readonly element = html("div", "timeline");
   readonly #svg = svg("svg", { role: "slider", tabindex: 0, class: "timeline-picture" });
   readonly #clip = svg("rect", { y: 0 });
-  readonly #run = new TimelineRun();
+  readonly #run = new WholeRun();
   readonly #lanes = new TimelineLanes();
   readonly #live = html("button", "timeline-live");
   readonly #prints: TimelinePrints;

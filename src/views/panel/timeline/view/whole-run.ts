@@ -2,7 +2,7 @@ import { isGoingOn, type Mark, type Picture } from "../../protocol/protocol.ts";
 import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
 import { termBands, type TermBand } from "../model.ts";
 import { timeText } from "../../../wording/index.ts";
-import { markSign } from "./mark-shape.ts";
+import { markSign } from "./mark-sign.ts";
 import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { TimelineChapters } from "./chapters.ts";
 import type { RunScene } from "./scene.ts";
@@ -13,10 +13,10 @@ import { textSize } from "../../drawing/view/text-size.ts";
 const markGap = 13;
 
 /**
- * The upper timeline. It shows the whole run: its terms, what happened, and which part of it the lanes
- * show.
+ * The upper part of the timeline. It shows the whole run: its terms, what happened, and which
+ * part of it the lanes show.
  */
-export class TimelineRun {
+export class WholeRun {
   readonly element = svg("g");
   readonly #caption = svg("text", { class: "timeline-caption", "text-anchor": "end" });
   /** The time at which the kept part of the run begins, if earlier events were dropped. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { linkFaults, messageFaults } from "../../../../../src/views/panel/cluster/fault-actions.ts";
-import type { PanelAction } from "../../../../../src/views/panel/protocol/panel-action.ts";
+import type { PanelAction } from "../../../../../src/views/panel/cluster/panel-action.ts";
 import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
 import { stoppedSource } from "../../../../support/sources.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
-import { changedPieces } from "../../../../../src/views/panel/protocol/changed-pieces.ts";
+import { changedPieces } from "../../../../../src/views/panel/inspector/changed-pieces.ts";
 import {
   everyPrint,
   type PanelRequest,

@@ -1,4 +1,4 @@
-import type { PanelCommand, Target } from "./protocol.ts";
+import type { PanelCommand, Target } from "../protocol/protocol.ts";
 
 /** Something that the user can do with a button. */
 export interface PanelAction {

@@ -5,20 +5,20 @@ import {
   ringLayout,
   type RingLayout,
 } from "../../../../../src/views/panel/ring/ring-layout.ts";
-import { placeWords, type WordWish } from "../../../../../src/views/panel/ring/ring-words.ts";
+import { placeWords, type WordSize } from "../../../../../src/views/panel/ring/word-places.ts";
 
 function scene(
   count: number,
   width: number,
   height: number,
-): { readonly layout: RingLayout; readonly wishes: readonly WordWish[] } {
+): { readonly layout: RingLayout; readonly words: readonly WordSize[] } {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const layout = ringLayout(ids, width, height);
   assert(layout !== null);
-  const wishes = ids.map((id) => {
+  const words = ids.map((id) => {
     return { id, width: 120, titleWidth: 60, weight: 0, away: layout.radius + 12 };
   });
-  return { layout, wishes };
+  return { layout, words };
 }
 
 const sizes = [
@@ -31,8 +31,8 @@ const sizes = [
 test("words cover neither nodes nor each other, and stay inside, whatever the size", () => {
   for (const [width, height] of sizes) {
     for (let count = 1; count <= 9; count++) {
-      const { layout, wishes } = scene(count, width, height);
-      const boxes = [...placeWords(wishes, layout, [], { width, height }).values()];
+      const { layout, words } = scene(count, width, height);
+      const boxes = [...placeWords(words, layout, [], { width, height }).values()];
       for (const [at, { box }] of boxes.entries()) {
         const about = `${count} nodes in ${width} × ${height}`;
         assert(box.left >= 0 && box.left + box.width <= width, about);
@@ -55,37 +55,37 @@ test("words cover neither nodes nor each other, and stay inside, whatever the si
 
 test("all nodes of a small cluster have both lines", () => {
   for (const count of [1, 3, 5]) {
-    const { layout, wishes } = scene(count, 430, 500);
-    const places = placeWords(wishes, layout, [], { width: 430, height: 500 });
+    const { layout, words } = scene(count, 430, 500);
+    const places = placeWords(words, layout, [], { width: 430, height: 500 });
     assert.equal(places.size, count);
     assert([...places.values()].every(({ lines }) => lines === 2));
   }
 });
 
 test("where there is little room, who matters more keeps its words", () => {
-  const { layout, wishes } = scene(9, 360, 300);
+  const { layout, words } = scene(9, 360, 300);
   const space = { width: 360, height: 300 };
-  const all = placeWords(wishes, layout, [], space);
-  const without = wishes.find(({ id }) => all.get(id)?.lines !== 2);
+  const all = placeWords(words, layout, [], space);
+  const without = words.find(({ id }) => all.get(id)?.lines !== 2);
   assert(without !== undefined, "there was room for all");
-  const weighed = wishes.map((wish) => ({ ...wish, weight: wish === without ? 1 : 0 }));
+  const weighed = words.map((word) => ({ ...word, weight: word === without ? 1 : 0 }));
   assert.equal(placeWords(weighed, layout, [], space).get(without.id)?.lines, 2);
 });
 
 test("words keep clear of what is there already", () => {
-  const { layout, wishes } = scene(5, 430, 500);
+  const { layout, words } = scene(5, 430, 500);
   const space = { width: 430, height: 500 };
-  const before = placeWords(wishes, layout, [], space).get("n1");
+  const before = placeWords(words, layout, [], space).get("n1");
   assert(before !== undefined);
-  const after = placeWords(wishes, layout, [before.box], space).get("n1");
+  const after = placeWords(words, layout, [before.box], space).get("n1");
   assert(after === undefined || !overlaps(after.box, before.box));
 });
 
 test("a text that fits nowhere is shown in its shorter form, and only then", () => {
-  const { layout, wishes } = scene(4, 290, 335);
-  const placed = (more: Partial<WordWish>) => {
-    const wish = { ...(wishes[0] ?? assert.fail()), ...more };
-    return placeWords([wish], layout, [], { width: 290, height: 335 }).get(wish.id);
+  const { layout, words } = scene(4, 290, 335);
+  const placed = (more: Partial<WordSize>) => {
+    const word = { ...(words[0] ?? assert.fail()), ...more };
+    return placeWords([word], layout, [], { width: 290, height: 335 }).get(word.id);
   };
   assert.equal(placed({ width: 300, titleWidth: 300 }), undefined);
   assert.equal(placed({ width: 300, titleWidth: 300, shortWidth: 60 })?.isShort, true);

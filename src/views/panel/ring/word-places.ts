@@ -1,8 +1,8 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { overlaps, type Box, type Point, type RingLayout } from "./ring-layout.ts";
 
-/** The text that is to stand beside a node. */
-export interface WordWish {
+/** How much room the text beside a node needs. */
+export interface WordSize {
   readonly id: NodeId;
   /** The width of both lines together; `titleWidth` is the width of the first line alone. */
   readonly width: number;
@@ -32,7 +32,7 @@ const margin = 4;
  * room for a text, only its first line is shown, or the shorter form of that, or nothing.
  */
 export function placeWords(
-  wishes: readonly WordWish[],
+  sizes: readonly WordSize[],
   { places, fields, radius, centre }: RingLayout,
   taken: readonly Box[],
   space: { readonly width: number; readonly height: number },
@@ -43,27 +43,27 @@ export function placeWords(
     covered.push({ left: x - reach, top: y - reach, width: 2 * reach, height: 2 * reach });
   }
   const found = new Map<NodeId, WordPlace>();
-  for (const wish of wishes.toSorted((one, other) => other.weight - one.weight)) {
-    const node = places.get(wish.id);
+  for (const size of sizes.toSorted((one, other) => other.weight - one.weight)) {
+    const node = places.get(size.id);
     if (node === undefined) continue;
     // The text stays on its node's side of a partition.
-    const field = fields.get(wish.id) ?? { centre, box: { left: 0, top: 0, ...space } };
-    const whole = ([2, 1] as const).flatMap((lines) => candidates(wish, node, field.centre, lines));
-    const place = [...whole, ...shortCandidates(wish, node, field.centre)]
+    const field = fields.get(size.id) ?? { centre, box: { left: 0, top: 0, ...space } };
+    const whole = ([2, 1] as const).flatMap((lines) => candidates(size, node, field.centre, lines));
+    const place = [...whole, ...shortCandidates(size, node, field.centre)]
       .filter(({ box }) => belongsTo(node, box, places))
       .find(
         ({ box }) => isInside(box, field.box) && !covered.some((other) => overlaps(box, other)),
       );
     if (place === undefined) continue;
-    found.set(wish.id, place);
+    found.set(size.id, place);
     covered.push(place.box);
   }
   return found;
 }
 
-function shortCandidates(wish: WordWish, node: Point, centre: Point): readonly WordPlace[] {
-  if (wish.shortWidth === undefined) return [];
-  const places = candidates({ ...wish, titleWidth: wish.shortWidth }, node, centre, 1);
+function shortCandidates(size: WordSize, node: Point, centre: Point): readonly WordPlace[] {
+  if (size.shortWidth === undefined) return [];
+  const places = candidates({ ...size, titleWidth: size.shortWidth }, node, centre, 1);
   return places.map((place) => ({ ...place, isShort: true }));
 }
 
@@ -72,7 +72,7 @@ function shortCandidates(wish: WordWish, node: Point, centre: Point): readonly W
  * ring. Outside is above the upper nodes and below the lower ones.
  */
 function candidates(
-  { width, titleWidth, away }: WordWish,
+  { width, titleWidth, away }: WordSize,
   node: Point,
   centre: Point,
   lines: 1 | 2,

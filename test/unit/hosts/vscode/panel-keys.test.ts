@@ -38,10 +38,10 @@ const formerKeys = new Set([";", "shift+;"]);
 const allPanelKeys = keybindings.filter(({ when }) => when.includes("raftLab.panel.focused"));
 const panelKeys = allPanelKeys.filter(({ key }) => !formerKeys.has(key));
 
-const page = ["src/views/panel", "src/views/panel/view"]
-  .flatMap((folder) => readdirSync(join(root, folder)).map((name) => join(root, folder, name)))
+const folder = join(root, "src/views/panel");
+const page = readdirSync(folder, { recursive: true, encoding: "utf8" })
   .filter((file) => file.endsWith(".ts"))
-  .map((file) => readFileSync(file, "utf8"))
+  .map((file) => readFileSync(join(folder, file), "utf8"))
   .join("\n");
 
 /** Each button of the page, with the key that its tooltip shows. */

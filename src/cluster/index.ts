@@ -29,4 +29,4 @@ export { happeningOf, newestLeader, refusalOf, type Situation } from "./refusal.
 export { isStartEntry, startEntry } from "./start-entry.ts";
 export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
-export { encodingOf, textOfBytes, type Encoding } from "./text-of-bytes.ts";
+export { encodingOf, textOfBytes, textOfUserFile, type Encoding } from "./text-of-bytes.ts";

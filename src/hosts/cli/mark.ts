@@ -23,7 +23,7 @@ import {
   type MarkedSubmission,
   type Task,
 } from "../../teaching/marking/index.ts";
-import { errorName, textOfBytes } from "../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../cluster/index.ts";
 import type { Terminal } from "./terminal.ts";
 import { unreadText } from "./unread.ts";
 
@@ -157,7 +157,7 @@ async function taskFor(
 
 async function textOf(file: string): Promise<string> {
   try {
-    return textOfBytes(await readFile(file));
+    return textOfUserFile(await readFile(file));
   } catch (error) {
     if (errorName(error) === "EISDIR") throw new Refusal(`${file} is a folder, not a task file`);
     throw new Refusal(unreadText(file, errorName(error)));

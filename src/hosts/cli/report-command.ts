@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { errorName, textOfBytes } from "../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import { openTask, type Task } from "../../teaching/marking/index.ts";
@@ -94,7 +94,7 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
 async function taskAt(task: string): Promise<Task | string> {
   let text: string;
   try {
-    text = textOfBytes(await readFile(task));
+    text = textOfUserFile(await readFile(task));
   } catch (error) {
     const name = errorName(error);
     return name === "EISDIR" ? `${task} is a folder, not a task file` : unreadText(task, name);

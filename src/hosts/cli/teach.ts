@@ -1,8 +1,7 @@
-import { isUtf8 } from "node:buffer";
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { encodingOf, errorName } from "../../cluster/index.ts";
+import { encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
 import {
   learnedLines,
   resultWith,
@@ -218,19 +217,29 @@ async function write(
     return null;
   }
   const bytes = await readFile(path);
-  // Characters that cannot be decoded would be lost.
-  if (encodingOf(bytes) === "utf-8" && !isUtf8(bytes)) return "must be saved as UTF-8 first";
-  const text = addLines((await linesAt(path))?.text ?? "", lines);
+  const old = textOfUserFile(bytes);
+  // Only a Unicode encoding has all characters of the new lines. Any other is a guess, and may be wrong.
+  if (!savedAs(bytes, old).equals(bytes)) return "must be saved as UTF-8 first";
+  const text = addLines(old, lines);
   if (text === null) return "has no list of lines any more";
   // If the disk is full, the old file stays whole.
   const draft = `${path}.${process.pid}.new`;
   try {
-    await writeFile(draft, text, { flag: "wx", mode: (await stat(path)).mode });
+    await writeFile(draft, savedAs(bytes, text), { flag: "wx", mode: (await stat(path)).mode });
     await rename(draft, path);
     return null;
   } finally {
     await rm(draft, { force: true });
   }
+}
+
+/** A text in the Unicode encoding of an old file, with a byte order mark if that has one. */
+function savedAs(old: Uint8Array, text: string): Buffer {
+  const encoding = encodingOf(old);
+  const start = new TextDecoder(encoding, { ignoreBOM: true }).decode(old.subarray(0, 4));
+  const marked = start.startsWith("\ufeff") ? `\ufeff${text}` : text;
+  const bytes = Buffer.from(marked, encoding === "utf-8" ? "utf8" : "utf16le");
+  return encoding === "utf-16be" ? bytes.swap16() : bytes;
 }
 
 function writtenText(

@@ -1,6 +1,7 @@
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
+import { textOfUserFile } from "../../cluster/index.ts";
 import type { Request } from "../../rules/observed/index.ts";
 import { parseSettings, type Setting, type SettingMistake } from "../settings/index.ts";
 import type { Meaning, Names } from "./figure-names.ts";
@@ -61,8 +62,8 @@ export async function findCorrections(folder: string): Promise<Corrections> {
   const found = await stat(path).catch(() => undefined);
   if (found === undefined) return noCorrections;
   const isSmall = found.isFile() && found.size <= mostBytes;
-  const text = isSmall ? await readFile(path, "utf8").catch(() => undefined) : undefined;
-  if (text !== undefined) return readCorrections(text);
+  const bytes = isSmall ? await readFile(path).catch(() => undefined) : undefined;
+  if (bytes !== undefined) return readCorrections(textOfUserFile(bytes));
   const mistake = `${correctionsName} is ignored: it must be a readable file of at most ${mostBytes / 1000} kB.`;
   return { ...noCorrections, mistakes: [mistake] };
 }

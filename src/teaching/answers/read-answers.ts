@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { textOfBytes } from "../../cluster/index.ts";
+import { textOfUserFile } from "../../cluster/index.ts";
 import {
   parseSettings,
   wholeNumber,
@@ -27,7 +27,7 @@ export type ReadAnswers =
 /** Reads `raft-practice.json`, as bytes or as text. A damaged entry is left out, and the others are read. */
 export function readAnswers(content: Uint8Array | string): ReadAnswers {
   if (content.length > answerLimits.fileBytes) return tooLarge;
-  const text = (typeof content === "string" ? content : textOfBytes(content)).replace(
+  const text = (typeof content === "string" ? content : textOfUserFile(content)).replace(
     /^\ufeff/,
     "",
   );
@@ -44,7 +44,7 @@ export function readAnswers(content: Uint8Array | string): ReadAnswers {
 
 /** Whether a file with any name is a `raft-practice.json`. Students rename what they hand in. */
 export function holdsAnswers(content: Uint8Array): boolean {
-  return textOfBytes(content).includes('"puzzles"') && readAnswers(content).kind === "answers";
+  return textOfUserFile(content).includes('"puzzles"') && readAnswers(content).kind === "answers";
 }
 
 export const tooLarge = unreadable("is larger than 1 MB");

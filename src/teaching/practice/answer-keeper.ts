@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../cluster/index.ts";
+import { textOfUserFile } from "../../cluster/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import {
   answersFileName,
@@ -102,7 +102,7 @@ export class AnswerKeeper {
       const content = await this.#place.read();
       this.#isNew = content === null;
       if (content === null) return { kind: "answers", answers: noAnswers, problems: [] };
-      const text = typeof content === "string" ? content : textOfBytes(content);
+      const text = typeof content === "string" ? content : textOfUserFile(content);
       if (this.#last?.text !== text) this.#last = { text, read: readAnswers(text) };
       return this.#last.read;
     } catch (error) {

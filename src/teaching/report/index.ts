@@ -2,7 +2,7 @@ export type { Report } from "./model.ts";
 export { withText } from "./page/edit-field.ts";
 export { fieldsIn, typedIn, type Answer, type Typed } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
-export { mostPageBytes, pageText } from "./page/page-text.ts";
+export { mostPageBytes } from "./page/page-html.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
 export { asAsked } from "./questions.ts";
 export { findBrowser } from "./node/find-browser.ts";

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { run } from "../../../src/hosts/cli/run.ts";
+import { encodings } from "../../support/encodings.ts";
 
 const log = [1, 2, 0]
   .flatMap((node, at) => [
@@ -100,4 +101,21 @@ test("teach exits with 2 for a wrong command, and with 3 if it finds no leader",
   const { code, text } = await raftLab(["teach", folder, "--yes"]);
   assert.deepEqual([code, await readdir(folder)], [3, ["logs"]]);
   assert.match(text, /prints nothing when a node wins/);
+});
+
+test("teach keeps the encoding and the line ends of the file, or leaves it as it is", async (t) => {
+  const { folder, file } = await folderWithLog(t);
+  const before =
+    '// “Zoë”\n{ "lines": [{ "line": "{node} x {term}", "says": "stands" } // a, b\n] }\n';
+  await writeFile(file, before);
+  assert.equal((await raftLab(["teach", folder, "--yes"])).code, 0);
+  const after = await readFile(file, "utf8");
+  assert.match(after, /"stands" \}, \/\/ a, b\n[^]*"leads"/);
+  for (const [encoding, bytesOf] of Object.entries(encodings)) {
+    await writeFile(file, bytesOf(before));
+    const { code } = await raftLab(["teach", folder, "--yes"]);
+    const isGuessed = encoding === "Windows-1252" || encoding.endsWith("without a mark");
+    const expected = isGuessed ? [2, bytesOf(before)] : [0, bytesOf(after)];
+    assert.deepEqual([code, await readFile(file)], expected, encoding);
+  }
 });

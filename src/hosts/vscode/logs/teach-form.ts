@@ -15,6 +15,7 @@ import {
   printsBelow,
   sampledLogs,
   suggestLines,
+  type FoundLines,
   type SuggestedLine,
 } from "../../../sources/files/node/index.ts";
 import type { FormTaught } from "../ui/api.ts";
@@ -49,6 +50,14 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
     await window.showTextDocument(Uri.file(existing.path), { selection: rangeOf(problem.range) });
     return refuse(l10n.t("Correct this file first: {0}", problem.message));
   }
+  if (existing !== null && (await isMisread(existing))) {
+    return refuse(
+      l10n.t(
+        "Nothing was added: {0} is not in UTF-8. Run Change File Encoding on it, reopen it with its encoding, and save it as UTF-8.",
+        linesFileName,
+      ),
+    );
+  }
   const forms = existing?.forms ?? [];
   const found = await withProgressIfLong(l10n.t("Learning your log format"), (signal, tell) =>
     suggestionsFor(at, folder, { forms, signal, tell }).catch((error: unknown) => {
@@ -67,6 +76,12 @@ export async function teachForm(raw: unknown): Promise<FormTaught | Refused | un
   const lines = suggested.filter(({ isSure }) => isSure).length;
   if (given === null) tellResult(suggested, found.result);
   return { file: file.fsPath, lines };
+}
+
+/** Whether the editor cannot decode some characters of the file. They would be lost when it is saved. */
+async function isMisread({ path, text }: FoundLines): Promise<boolean> {
+  const document = await workspace.openTextDocument(Uri.file(path));
+  return document.getText().includes("\ufffd") && !text.includes("\ufffd");
 }
 
 function tellResult(suggested: readonly SuggestedLine[], result: string | null): void {

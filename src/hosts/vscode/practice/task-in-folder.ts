@@ -1,5 +1,5 @@
 import { l10n, Uri, workspace } from "vscode";
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import {
   answersFileName,
   isOwnPuzzle,
@@ -92,7 +92,7 @@ async function withOwnPuzzles(
 
 async function textAt(uri: Uri, mostBytes: number): Promise<string | null> {
   const bytes = await readSmallFile(uri, mostBytes);
-  return bytes && textOfBytes(bytes);
+  return bytes && textOfUserFile(bytes);
 }
 
 function mistakeAt(

@@ -1,4 +1,5 @@
 import { FileType, l10n, Uri, window, workspace } from "vscode";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
 import type { Parts } from "../window/parts.ts";
 
@@ -52,7 +53,7 @@ function listed(files: readonly Uri[]): Promise<readonly Listed[]> {
 
 async function headingsIn(uri: Uri): Promise<Partial<Listed>> {
   try {
-    return scenarioHeadings(new TextDecoder().decode(await workspace.fs.readFile(uri)));
+    return scenarioHeadings(textOfUserFile(await workspace.fs.readFile(uri)));
   } catch {
     // The user learns why the file cannot be read when they play it.
     return {};

@@ -1,5 +1,7 @@
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import * as v from "valibot";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
+import { readRegular } from "../../../platform/node/index.ts";
 import {
   meanings,
   neededPlace,
@@ -9,7 +11,7 @@ import {
 } from "../../logs/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
 import type { Range } from "../../text/index.ts";
-import { readLabFile } from "./lab-files.ts";
+import { mostBytes } from "./lab-files.ts";
 
 /** The name of the file in which users describe the lines of their own logs. */
 export const linesFileName = "raft-lines.json";
@@ -46,9 +48,13 @@ export async function findLines(folder: string, top: string): Promise<FoundLines
 
 /** Reads a file with forms of lines, whatever it is called. Returns null if it does not exist. */
 export async function linesAt(path: string): Promise<FoundLines | null> {
-  const found = await readLabFile(path);
-  if (found.kind === "missing") return null;
-  if (found.kind === "text") return { path, up: 0, text: found.text, ...readLines(found.text) };
+  try {
+    const bytes = await readRegular(path, mostBytes);
+    const text = bytes && textOfUserFile(bytes);
+    if (text !== undefined) return { path, up: 0, text, ...readLines(text) };
+  } catch (error) {
+    if (["ENOENT", "ENOTDIR"].includes(errorName(error))) return null;
+  }
   const message = "This file cannot be read, so the logs are read without it.";
   const start = { line: 0, character: 0 };
   return {

@@ -1,5 +1,6 @@
 import { isAbsolute, join, resolve } from "node:path";
 import * as v from "valibot";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import { errorText, isAbsence, readRegular } from "../../../platform/node/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
 import { correctionsIn } from "../../translation/index.ts";
@@ -50,7 +51,7 @@ export async function loadSetup(
 ): Promise<SetupReading | undefined> {
   try {
     const bytes = await readRegular(join(project, setupName), mostBytes);
-    if (bytes !== undefined) return readSetup(bytes.toString(), project, flags);
+    if (bytes !== undefined) return readSetup(textOfUserFile(bytes), project, flags);
     return mistaken({ line: 1, sentence: `The file is larger than ${mostBytes / 1000} kB.` });
   } catch (error) {
     if (isAbsence(error)) return undefined;

@@ -1,5 +1,5 @@
 import { realpath } from "node:fs/promises";
-import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import { answerLimits } from "../answers.ts";
 import { readAnswers, tooLarge, unreadable, type ReadAnswers } from "../read-answers.ts";
@@ -16,7 +16,7 @@ export async function readAnswersAt(path: string): Promise<FoundAnswers | null> 
   try {
     const bytes = await readRegular(await realpath(path), answerLimits.fileBytes);
     if (bytes === undefined) return { read: tooLarge, text: null };
-    return { read: readAnswers(bytes), text: textOfBytes(bytes) };
+    return { read: readAnswers(bytes), text: textOfUserFile(bytes) };
   } catch (error) {
     if (isAbsence(error)) return null;
     return { read: unreadable(`cannot be read (${errorName(error)})`), text: null };

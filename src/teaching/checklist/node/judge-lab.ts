@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
 import { openRun } from "../../../sources/saved/index.ts";
@@ -15,7 +16,7 @@ import {
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { asAsked, mostPageBytes, pageText, readSource, typedIn } from "../../report/index.ts";
+import { asAsked, mostPageBytes, readSource, typedIn } from "../../report/index.ts";
 import type { Progress, ReportProgress } from "../progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
@@ -81,7 +82,7 @@ async function taskIn(workspace: string | null): Promise<Pick<Progress, "task" |
 
 async function reportAt(path: string, task: Task): Promise<ReportProgress | null> {
   const bytes = await readRegular(path, mostPageBytes).catch(unlessAbsent);
-  const typed = bytes ? typedIn(pageText(bytes)) : null;
+  const typed = bytes ? typedIn(textOfUserFile(bytes)) : null;
   if (typed === null) return null;
   const asked = new Set(typed.answers.map(({ question }) => question));
   // A report that could not carry its run is marked by hand and has no total, but its practice earns points.

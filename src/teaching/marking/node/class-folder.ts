@@ -1,5 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import { readRegular } from "../../../platform/node/index.ts";
 import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
@@ -79,5 +80,5 @@ const mostListBytes = 20 * 1024 * 1024;
 /** Without Gradescope's list, the rows have the names of the folders. */
 async function listedPeople(folder: string): Promise<ReadonlyMap<string, string>> {
   const list = await readRegular(join(folder, listName), mostListBytes).catch(() => undefined);
-  return peopleListed(list?.toString("utf8") ?? "");
+  return peopleListed(list === undefined ? "" : textOfUserFile(list));
 }

@@ -1,6 +1,6 @@
 import { readdir, realpath } from "node:fs/promises";
 import { join } from "node:path";
-import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { siteNamesIn } from "../site-names.ts";
 
@@ -37,7 +37,7 @@ export async function findTask(folder: string): Promise<TaskFile | undefined> {
   try {
     const bytes = await readRegular(await realpath(path), mostBytes);
     if (bytes === undefined) return unread("is too large for a task: the limit is 1 MB");
-    return { path, text: textOfBytes(bytes), problem: null };
+    return { path, text: textOfUserFile(bytes), problem: null };
   } catch (error) {
     if (!(error instanceof NotAFile)) return unread(`cannot be read (${errorName(error)})`);
     return unread("must be a file with the task, not a folder or a device");

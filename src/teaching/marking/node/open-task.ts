@@ -1,6 +1,6 @@
 import { realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { isOwnPuzzle } from "../../answers/index.ts";
 import { readLevel } from "../../puzzles/index.ts";
@@ -40,7 +40,7 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
     return error instanceof NotAFile ? "is not a file." : `cannot be read (${errorName(error)}).`;
   }
   if (bytes === undefined) return "is larger than 100 KB.";
-  const text = textOfBytes(bytes);
+  const text = textOfUserFile(bytes);
   const read = readLevel(text);
   if (read.kind === "level") return { text };
   if (read.kind === "noGoal") return "has no goal, so it is a scenario and no puzzle.";

@@ -1,4 +1,4 @@
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
 import { beginsAsLog, copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
@@ -180,7 +180,7 @@ async function ownLinesFor(
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
   try {
-    const { forms, problems } = readLines(textOfBytes(await nearest.read()));
+    const { forms, problems } = readLines(textOfUserFile(await nearest.read()));
     const mistakes = problems
       .slice(0, 1)
       .map(({ range, message }) => `${nearest.path}:${range.start.line + 1}: ${message}`);

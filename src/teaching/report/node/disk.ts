@@ -8,7 +8,7 @@ import {
   temporaryBeside,
 } from "../../../platform/node/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
-import { mostPageBytes } from "../page/page-text.ts";
+import { mostPageBytes } from "../page/page-html.ts";
 
 /**
  * Writes the whole file or nothing. Unlike with `writeAtomically`, other users may read it, because a report

@@ -1,7 +1,7 @@
+import { textOfUserFile } from "../../../cluster/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { withText } from "../page/edit-field.ts";
 import { fieldsIn, isSameField, type FieldKey } from "../page/fields.ts";
-import { pageText } from "../page/page-text.ts";
 import { putFile, readReportFile } from "./disk.ts";
 
 interface Edit {
@@ -64,7 +64,7 @@ export class ReportFile {
   async #save(): Promise<string> {
     const bytes = await readReportFile(this.#path);
     // If the file was deleted, typing brings it back, as in any editor.
-    const found = bytes === null ? this.#known : pageText(bytes);
+    const found = bytes === null ? this.#known : textOfUserFile(bytes);
     if (found === undefined || fieldsIn(found).length === 0) {
       throw new Error(notAReport(this.#say));
     }

@@ -1,14 +1,13 @@
 import { mkdir, stat } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { errorName } from "../../../cluster/index.ts";
+import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
 import { fieldsIn, isAnswer, type Field } from "../page/fields.ts";
-import { pageText } from "../page/page-text.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
 import { practicePart } from "../practice-section.ts";
@@ -128,7 +127,7 @@ async function pageAt(source: string): Promise<string | Unreadable | null> {
   try {
     const bytes = await readReportFile(source);
     if (bytes === null) return null;
-    const html = pageText(bytes);
+    const html = textOfUserFile(bytes);
     if (fieldsIn(html).length > 0) return html;
     return { kind: "unreadable", reason: "It is not a report that Raft Lab has written." };
   } catch (error) {
@@ -170,7 +169,7 @@ async function make(
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
     showsTour:
       request.hasTakenTour === true ||
-      [page, old && pageText(old)].some((each) => hasTour(each ?? "")),
+      [page, old && textOfUserFile(old)].some((each) => hasTour(each ?? "")),
     ...(practice && { practice: practice.section }),
     leftOut: [...carried.leftOut, ...found.remarks],
     say,
@@ -205,7 +204,7 @@ interface NewPage {
 async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOutcome> {
   // The old file is read only now, because the student may have gone on typing.
   const bytes = await readReportFile(out);
-  const old = bytes === null ? null : pageText(bytes);
+  const old = bytes === null ? null : textOfUserFile(bytes);
   const others = fieldsIn(old ?? "").filter(({ label, text }) => {
     return !page.fields.some((each) => each.label === label && each.text === text);
   });
@@ -233,7 +232,7 @@ async function holdsMore(old: string, html: string): Promise<boolean> {
 async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome> {
   const folder = picturesFolder(out);
   const { text, pictures } = toMarkdown(report, basename(folder));
-  const old = pageText((await readReportFile(out)) ?? Buffer.alloc(0));
+  const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
   const keptAs = old !== text && hasAnswers(old, report.labels) ? await keepBeside(out) : null;
   if (!(await isThere(folder))) await mkdir(folder);
   for (const { name, picture } of pictures) await putFile(join(folder, name), picture.svg);

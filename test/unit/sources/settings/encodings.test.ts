@@ -1,0 +1,57 @@
+import assert from "node:assert/strict";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { inspect } from "node:util";
+import { findLines } from "../../../../src/sources/files/node/index.ts";
+import { loadSetup } from "../../../../src/sources/own-nodes/setup/index.ts";
+import { findCorrections } from "../../../../src/sources/translation/index.ts";
+import { readAnswersAt } from "../../../../src/teaching/answers/node/read-answers-at.ts";
+import { findTask } from "../../../../src/teaching/marking/node/find-task.ts";
+import { readTask } from "../../../../src/teaching/marking/index.ts";
+import { encodings } from "../../../support/encodings.ts";
+
+const word = "“Zoë”";
+
+/** Each kind of file, with keys that hold `word`, and the way in which Raft Lab finds it in a folder. */
+const kinds: readonly (readonly [string, string, (folder: string) => Promise<unknown>])[] = [
+  [
+    "lab.jsonc",
+    `"questions": ["${word}"]`,
+    async (folder) => readTask((await findTask(folder))?.text ?? ""),
+  ],
+  ["raft-nodes.jsonc", `"wire": "udp", "command": "node ${word}"`, loadSetup],
+  ["raft-conventions.jsonc", `"entry": { "term": "${word}" }`, findCorrections],
+  [
+    "raft-lines.json",
+    `"lines": [{ "line": "{node} won ${word} in {term}", "says": "leads" }]`,
+    async (folder) => ({ ...(await findLines(folder, folder)), text: "" }),
+  ],
+  [
+    "raft-practice.json",
+    `"version": 1, "name": "${word}", "puzzles": {}`,
+    async (folder) => (await readAnswersAt(join(folder, "raft-practice.json")))?.read,
+  ],
+];
+
+for (const [name, keys, read] of kinds) {
+  for (const [encoding, bytesOf] of Object.entries(encodings)) {
+    test(`${name} in ${encoding} has the same settings and mistakes as in UTF-8`, async (t) => {
+      const folder = await mkdtemp(join(tmpdir(), "raft-lab-encodings-"));
+      t.after(() => rm(folder, { recursive: true }));
+      const resultOf = async (content: string | Buffer) => {
+        await writeFile(join(folder, name), content);
+        return inspect(await read(folder), { depth: null });
+      };
+      for (const [text, sign] of [
+        [`{\n  // ${word}\n  ${keys},\n}\n`, word],
+        [`{\n  // ${word}\n  ${keys}\n  "more": 1\n}\n`, "not valid JSON"],
+      ] as const) {
+        const clean = await resultOf(text);
+        assert(clean.includes(sign), clean);
+        assert.equal(await resultOf(bytesOf(text)), clean);
+      }
+    });
+  }
+}

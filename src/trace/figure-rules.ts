@@ -4,10 +4,9 @@ import {
   lastIndex,
   progressOf,
   termAt,
-  type Input,
   type Message,
-  type RaftState,
 } from "../raft/index.ts";
+import type { NodeStep } from "./node-step.ts";
 
 /** The rules of Figure 2, in the same order. The panel has their texts. */
 export const figureRules = [
@@ -36,18 +35,11 @@ export const figureRules = [
 
 export type FigureRule = (typeof figureRules)[number];
 
-/** One step of a node: the state before, the input and the state after. */
-export interface StepTaken {
-  readonly before: RaftState;
-  readonly input: Input;
-  readonly after: RaftState;
-}
-
 /**
- * The rules of Figure 2 that a node followed in a step. As in `explain`, they are computed from the two
+ * The rules of Figure 2 that a node followed in a step. They are computed from the two
  * states, because the algorithm itself reports nothing.
  */
-export function rulesOfStep(step: StepTaken): readonly FigureRule[] {
+export function rulesOfStep(step: NodeStep): readonly FigureRule[] {
   const { input } = step;
   const ofMessage = input.kind === "receive" ? rulesOfReceipt(step, input.message) : [];
   return [...ofMessage, ...rulesOfElection(step), ...rulesOfLeader(step)];
@@ -68,7 +60,7 @@ export function rulesOfSending(message: Message): readonly FigureRule[] {
   }
 }
 
-function rulesOfReceipt(step: StepTaken, message: Message): readonly FigureRule[] {
+function rulesOfReceipt(step: NodeStep, message: Message): readonly FigureRule[] {
   const { before, after } = step;
   const isNewer = message.term > before.currentTerm && after.currentTerm >= message.term;
   const adopted: readonly FigureRule[] = isNewer ? ["adopt-newer-term"] : [];
@@ -84,14 +76,14 @@ function rulesOfReceipt(step: StepTaken, message: Message): readonly FigureRule[
   }
 }
 
-function rulesOfVote({ before, after }: StepTaken, { term }: Message): readonly FigureRule[] {
+function rulesOfVote({ before, after }: NodeStep, { term }: Message): readonly FigureRule[] {
   if (term < before.currentTerm) return ["refuse-old-candidate"];
   // A node that hears a leader may ignore the request (end of §6).
   return after.currentTerm === term ? ["vote-once-and-up-to-date"] : [];
 }
 
 function rulesOfEntries(
-  { before, after }: StepTaken,
+  { before, after }: NodeStep,
   message: Extract<Message, { readonly kind: "AppendEntries" }>,
 ): readonly FigureRule[] {
   const { term, prevLogIndex, prevLogTerm } = message;
@@ -114,7 +106,7 @@ function rulesOfEntries(
   return rules;
 }
 
-function rulesOfAnswer({ before, after }: StepTaken, from: string): readonly FigureRule[] {
+function rulesOfAnswer({ before, after }: NodeStep, from: string): readonly FigureRule[] {
   if (before.role.kind !== "leader" || after.role.kind !== "leader") return [];
   const [was, is] = [progressOf(before.role, from), progressOf(after.role, from)];
   if (was === undefined || is === undefined) return [];
@@ -122,7 +114,7 @@ function rulesOfAnswer({ before, after }: StepTaken, from: string): readonly Fig
   return is.nextIndex < was.nextIndex ? ["go-back-on-refusal"] : [];
 }
 
-function rulesOfElection({ before, after }: StepTaken): readonly FigureRule[] {
+function rulesOfElection({ before, after }: NodeStep): readonly FigureRule[] {
   const hasStood = after.currentTerm > before.currentTerm && after.votedFor === after.id;
   const hasWon = before.role.kind !== "leader" && after.role.kind === "leader";
   const stood: readonly FigureRule[] = hasStood
@@ -131,7 +123,7 @@ function rulesOfElection({ before, after }: StepTaken): readonly FigureRule[] {
   return hasWon ? [...stood, "win-by-majority"] : stood;
 }
 
-function rulesOfLeader({ before, input, after }: StepTaken): readonly FigureRule[] {
+function rulesOfLeader({ before, input, after }: NodeStep): readonly FigureRule[] {
   if (before.role.kind !== "leader" || after.role.kind !== "leader") return [];
   const hasTaken = input.kind === "propose" && after.log !== before.log;
   const taken: readonly FigureRule[] = hasTaken ? ["take-commands"] : [];

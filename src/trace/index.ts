@@ -37,15 +37,7 @@ export type {
   VariableChange,
 } from "./event.ts";
 export { causeOfLoss, clockOf } from "./event.ts";
-export { explain } from "./explain.ts";
-export {
-  figureRules,
-  rulesOfSending,
-  rulesOfStep,
-  type FigureRule,
-  type StepTaken,
-} from "./figure-rules.ts";
-export type { Explanation } from "./explanation.ts";
+export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
 export {
   Flights,
   rememberedLandings,
@@ -71,6 +63,7 @@ export {
   type Moment,
   type Refusals,
 } from "./moment.ts";
+export type { NodeStep } from "./node-step.ts";
 export { observe } from "./observe.ts";
 export { isSameHappening } from "./same-happening.ts";
 export { Recorder } from "./recorder.ts";

@@ -2,14 +2,14 @@ import { sentence, type Bug } from "./bug.ts";
 
 // The explanation of a step must give the true reason: a wrong reason teaches a wrong rule.
 
-const seeds = (name: string) => sentence("trace/explain-seeds.test.ts", name);
-const entries = (name: string) => sentence("trace/explain-entries.test.ts", name);
+const seeds = (name: string) => sentence("views/wording/narrator/long/seeds.test.ts", name);
+const entries = (name: string) => sentence("views/wording/narrator/long/entries.test.ts", name);
 
 export const explanationBugs: readonly Bug[] = [
   {
     name: "a refusal is explained by a log that is as long as the other",
     id: "",
-    file: "trace/explain-votes.ts",
+    file: "views/wording/narrator/long/votes.ts",
     find: "lastLogIndex < lastIndex(log)",
     replace: "lastLogIndex <= lastIndex(log)",
     caughtBy: [
@@ -21,7 +21,7 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a vote that another has goes without its reason",
     id: "",
-    file: "trace/explain-votes.ts",
+    file: "views/wording/narrator/long/votes.ts",
     find: "if (votedFor !== null && votedFor !== from) {",
     replace: "if (votedFor === id) {",
     caughtBy: [
@@ -33,7 +33,7 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a log that is too short is explained as one that conflicts",
     id: "",
-    file: "trace/explain-entries.ts",
+    file: "views/wording/narrator/long/entries.ts",
     find: "    term === undefined\n      ? `${refusal}: it lacks",
     replace: "    term !== undefined\n      ? `${refusal}: it lacks",
     caughtBy: [seeds("entries are refused for the one reason that is told")],
@@ -41,7 +41,7 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "an entry of the leader's own term is said to be held back",
     id: "",
-    file: "trace/explain-commits.ts",
+    file: "views/wording/narrator/long/commits.ts",
     find: "held <= commitIndex || term === currentTerm ||",
     replace: "held <= commitIndex || term !== currentTerm ||",
     caughtBy: [

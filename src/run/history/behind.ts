@@ -1,46 +1,27 @@
+import { RaftNode, type Message } from "../../raft/index.ts";
 import {
-  RaftNode,
-  type Input,
-  type Message,
-  type Millis,
-  type RaftState,
-} from "../../raft/index.ts";
-import {
-  clockOf,
-  explain,
-  inputOf,
   Replay,
-  type Explanation,
   type MessageOf,
   type Moment,
   type NodeEvent,
+  type NodeStep,
   type TraceEvent,
 } from "../../trace/index.ts";
+import { beginStep } from "./steps.ts";
 
-/** One step of a node. `seq` is the number of the event that gave the node its input. */
-interface Step {
+interface NumberedStep extends NodeStep {
+  /** The number of the event that gave the node its input. */
   readonly seq: number;
-  readonly now: Millis;
-  readonly before: RaftState;
-  readonly input: Input;
-  readonly after: RaftState;
 }
 
-/**
- * Explains why the last of `events` happened: which rules decided the step that it belongs to. It must be an
- * event of a node. `events` begin at the moment `from`.
- */
-export function explainLast(
+/** The step to which `event` belongs. It is the last of `events`, which begin at the moment `from`. */
+export function stepOfLast(
   event: NodeEvent,
   events: readonly TraceEvent[],
   from: Moment,
   messageOf: MessageOf,
-): readonly Explanation[] {
-  const step = stepBehind(event, stepsOf(event, events, from, messageOf));
-  return step === undefined ? [] : explain(step.before, step.input, step.after, step.now);
-}
-
-function stepBehind(event: NodeEvent, steps: readonly Step[]): Step | undefined {
+): NodeStep | undefined {
+  const steps = stepsOf(event, events, from, messageOf);
   switch (event.kind) {
     // A message leaves only when the disk has saved its step. Other steps may have followed by then.
     case "sent":
@@ -69,24 +50,21 @@ function stepsOf(
   events: readonly TraceEvent[],
   { states, inFlight }: Moment,
   messageOf: MessageOf,
-): readonly Step[] {
+): readonly NumberedStep[] {
   const replay = new Replay({ states, inFlight, messageOf });
-  let steps: Step[] = [];
+  let steps: NumberedStep[] = [];
   for (const event of events) {
-    const isOwn = event.node === node;
-    const input = isOwn ? inputOf(event, (id) => replay.message(id)) : undefined;
-    const before = replay.stateOf(node);
+    const endStep = event.node === node ? beginStep(event, replay) : undefined;
     replay.take(event);
-    const after = replay.stateOf(node);
-    if (isOwn && event.kind === "started") steps = [];
-    if (input === undefined || before === undefined || after === undefined) continue;
-    steps.push({ seq: event.seq, now: clockOf(event), before, input, after });
+    const step = endStep?.();
+    if (event.node === node && event.kind === "started") steps = [];
+    if (step !== undefined) steps.push({ ...step, seq: event.seq });
   }
   return steps;
 }
 
 /** True if the node asked in this step for the message to be sent. */
-function sends({ before, input, now }: Step, message: Message): boolean {
+function sends({ before, input, now }: NodeStep, message: Message): boolean {
   const wanted = JSON.stringify(message);
   return RaftNode.at(before)
     .step(input, now)

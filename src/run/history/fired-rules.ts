@@ -2,7 +2,7 @@ import {
   rulesOfSending,
   rulesOfStep,
   type FigureRule,
-  type StepTaken,
+  type NodeStep,
   type TraceEvent,
 } from "../../trace/index.ts";
 import { Growing, placeOf } from "./growing.ts";
@@ -13,7 +13,7 @@ export class FiredRules {
   readonly #events = new Map<FigureRule, Growing<number>>();
 
   /** `step` is the step of the node that began with this event. Undefined if the event was no input. */
-  take(event: TraceEvent, step: StepTaken | undefined): void {
+  take(event: TraceEvent, step: NodeStep | undefined): void {
     for (const rule of rulesOf(event, step)) {
       let events = this.#events.get(rule);
       if (events === undefined) this.#events.set(rule, (events = new Growing()));
@@ -62,7 +62,7 @@ export class FiredRules {
   }
 }
 
-function rulesOf(event: TraceEvent, step: StepTaken | undefined): readonly FigureRule[] {
+function rulesOf(event: TraceEvent, step: NodeStep | undefined): readonly FigureRule[] {
   if (event.kind === "sent") return rulesOfSending(event.message);
   if (event.kind === "applied") return ["apply-committed"];
   return step === undefined ? [] : rulesOfStep(step);

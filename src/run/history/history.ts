@@ -4,15 +4,15 @@ import {
   beginning,
   Replacements,
   type ClusterView,
-  type Explanation,
   type FigureRule,
   type MessageId,
   type Moment,
   type TraceEvent,
+  type NodeStep,
 } from "../../trace/index.ts";
 import { AppliedStates, type ValuesWanted } from "./applied-state.ts";
 import { Assignments } from "./assignments.ts";
-import { explainLast } from "./behind.ts";
+import { stepOfLast } from "./behind.ts";
 import { Commits, type Commit } from "./commits.ts";
 import { FiredRules } from "./fired-rules.ts";
 import { placeOf } from "./growing.ts";
@@ -45,8 +45,8 @@ const chunkSize = 512;
 
 /** To explain an event, we search at least this many events before it for the step that caused it. */
 const patience = 256;
-/** The number of explanations to keep, because a panel asks for the same few again and again. */
-const keptExplanations = 16;
+/** The number of steps to keep, because a panel asks for the same few again and again. */
+const keptSteps = 16;
 
 interface Chunk extends Totals {
   readonly from: Moment;
@@ -79,7 +79,7 @@ export class History {
   #assignments = new Assignments();
   #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
-  readonly #explained = new Map<number, readonly Explanation[]>();
+  readonly #stepsBehind = new Map<number, NodeStep | undefined>();
   readonly #newest: Scene;
   readonly #inFlight = (id: MessageId) => this.#newest.message(id);
   readonly #messageOf = (id: MessageId) => this.#journeys.message(id);
@@ -313,20 +313,16 @@ export class History {
     return standingOf(index, moment, this.commitOf(index));
   }
 
-  /**
-   * Explains the event before the moment `seq`: which rules decided it, and why. The answer is empty if
-   * the event was routine or did not happen at a node.
-   */
-  explain(seq: number): readonly Explanation[] {
-    const known = this.#explained.get(seq);
-    if (known !== undefined) return known;
+  /** The step of a node that caused the event before the moment `seq`. Undefined if no step did. */
+  stepBehind(seq: number): NodeStep | undefined {
+    if (this.#stepsBehind.has(seq)) return this.#stepsBehind.get(seq);
     const event = this.eventBefore(seq);
-    if (event === undefined || event.node === null) return [];
+    if (event === undefined || event.node === null) return undefined;
     const { from } = this.#chunkOf(seq - patience);
-    const found = explainLast(event, this.events(from.seq, seq), from, this.#messageOf);
-    if (this.#explained.size >= keptExplanations) this.#explained.clear();
-    this.#explained.set(seq, found);
-    return found;
+    const step = stepOfLast(event, this.events(from.seq, seq), from, this.#messageOf);
+    if (this.#stepsBehind.size >= keptSteps) this.#stepsBehind.clear();
+    this.#stepsBehind.set(seq, step);
+    return step;
   }
 
   /** The rules of Figure 2 that a node followed in the step before the moment `seq`. */

@@ -1,5 +1,11 @@
 import type { NodeId, RaftState } from "../../raft/index.ts";
-import { inputOf, type MessageOf, type StepTaken, type TraceEvent } from "../../trace/index.ts";
+import {
+  inputOf,
+  clockOf,
+  type MessageOf,
+  type NodeStep,
+  type TraceEvent,
+} from "../../trace/index.ts";
 
 // The events of one step of a node follow each other directly: first its input, then what it changed.
 
@@ -16,14 +22,14 @@ interface World {
  * Call this before the event is replayed, and call its result after that. The result answers the step
  * that the event began, or undefined if the event was no input.
  */
-export function beginStep(event: TraceEvent, world: World): () => StepTaken | undefined {
-  const { node } = event;
-  const before = node === null ? undefined : world.stateOf(node);
+export function beginStep(event: TraceEvent, world: World): () => NodeStep | undefined {
+  if (event.node === null) return () => undefined;
+  const before = world.stateOf(event.node);
   const input = before && inputOf(event, (id) => world.message(id));
   return () => {
-    const after = node === null ? undefined : world.stateOf(node);
+    const after = world.stateOf(event.node);
     if (before === undefined || input === undefined || after === undefined) return undefined;
-    return { before, input, after };
+    return { before, input, after, now: clockOf(event) };
   };
 }
 

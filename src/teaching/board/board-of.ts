@@ -3,7 +3,12 @@ import type { Game, GameNode, GameRequest } from "../../sources/scenario/index.t
 import type { Board, BoardNode, BoardRequest } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { boardMessageOf } from "./message-words.ts";
-import { commandWords, entryWords, nodeName, readWords } from "./phrases.ts";
+import {
+  commandWords,
+  entryWords,
+  nodeName,
+  readWords,
+} from "../../views/wording/narrator/index.ts";
 
 export interface BoardOptions {
   /** If true, entries show only their terms, and there are no clients, as in the paper's figures. */

@@ -1,18 +1,19 @@
-import { ignores, lastIndex, RaftNode, type Log, type Message } from "../../raft/index.ts";
+import { ignores, lastIndex, RaftNode, type Log } from "../../raft/index.ts";
 import type { Game, GameNode, GameRequest, GameTurn } from "../../sources/scenario/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { followerRemarks } from "./follower-remarks.ts";
 import {
-  appendReplyRemarks,
-  heartbeatRemarks,
-  leaderCommitRemarks,
-  proposalRemarks,
-  readRemarks,
-} from "./leader-remarks.ts";
-import { commandWords, nodeName, readWords } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
-import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./vote-remarks.ts";
+  commandWords,
+  nodeName,
+  readWords,
+  aside,
+  neglect,
+  remark,
+  turningPoint,
+  stepRemarks,
+  type Remark,
+  type BoardStep,
+} from "../../views/wording/narrator/index.ts";
 
 const mostSentences = 3;
 
@@ -38,7 +39,7 @@ export function remarksOf(game: Game, say: Say): readonly Remark[] {
   const steps = isFailed ? [] : stepsOf(turn, logs);
   return [
     ...turn.events.flatMap((event) => lifeRemarks(event, nodes, say)),
-    ...steps.flatMap((step) => [...stepRemarks(step, say), ...readRemarks(step, say)]),
+    ...steps.flatMap((step) => stepRemarks(step, say)),
     ...diskRemarks(game, turn, steps, say),
     ...turn.events.flatMap((event) => clientRemarks(event, game.requests, say)),
   ];
@@ -49,84 +50,12 @@ export function isRuleBroken(game: Game, say: Say): boolean {
   return remarksOf(game, say).some(({ broken }) => broken !== undefined);
 }
 
-function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly TakenStep[] {
+function stepsOf({ inputs }: GameTurn, logs: readonly Log[]): readonly BoardStep[] {
   return inputs.map((taken) => {
     const node = RaftNode.at(taken.before);
     const effects = node.step(taken.input, taken.now);
     return { ...taken, after: node.state, effects, logs };
   });
-}
-
-function stepRemarks(step: TakenStep, say: Say): readonly Remark[] {
-  const { before, input, after } = step;
-  switch (input.kind) {
-    case "receive":
-      return messageRemarks(step, input.message, say);
-    case "timeOut": {
-      const text = say(
-        "{0} becomes a candidate in term {1} and votes for itself.",
-        nodeName(after.id),
-        after.currentTerm,
-      );
-      return [remark(text, "§5.2")];
-    }
-    case "wake":
-      return heartbeatRemarks(step, say);
-    case "propose":
-      return proposalRemarks(step, input.commands, say);
-    case "saved":
-      // A candidate counts its own vote only now, so this can be the vote that elects it.
-      return before.role.kind === "candidate" && after.role.kind === "leader"
-        ? tallyRemarks(step, before.role.votes.size + 1, say)
-        : leaderCommitRemarks(step, say);
-    default:
-      return [];
-  }
-}
-
-function messageRemarks(step: TakenStep, message: Message, say: Say): readonly Remark[] {
-  const { id, currentTerm, role } = step.before;
-  const [node, term] = [nodeName(id), message.term];
-  if (term > step.after.currentTerm) {
-    const text = say(
-      "{0} ignores the message from term {1}, and stays in term {2}.",
-      node,
-      term,
-      currentTerm,
-    );
-    return [neglect(text, "newer-terms-are-adopted", say)];
-  }
-  const changed: Remark[] = [];
-  if (term > currentTerm && role.kind === "leader") {
-    changed.push(turningPoint(say("{0} learns of term {1} and steps down.", node, term), "§5.1"));
-  } else if (term > currentTerm && role.kind === "candidate") {
-    changed.push(
-      remark(say("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
-    );
-  }
-  if (message.kind === "RequestVote")
-    return [...changed, ...voteRequestRemarks(step, message, say)];
-  if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message, say)];
-  if (term > currentTerm) {
-    return changed.length > 0
-      ? changed
-      : [aside(say("{0} moves on to term {1}.", node, term), "§5.1")];
-  }
-  if (term < currentTerm) {
-    return [
-      aside(
-        say(
-          "{0} ignores the message: it is from term {1}, and {0} is already in term {2}.",
-          node,
-          term,
-          currentTerm,
-        ),
-        "§5.1",
-      ),
-    ];
-  }
-  if (message.kind === "RequestVoteReply") return voteReplyRemarks(step, message, say);
-  return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message, say) : [];
 }
 
 function lifeRemarks(event: TraceEvent, nodes: readonly GameNode[], say: Say): readonly Remark[] {
@@ -182,7 +111,7 @@ function restartText({ node, saved }: EventOf<"started">, say: Say): string {
 function diskRemarks(
   game: Game,
   turn: GameTurn,
-  steps: readonly TakenStep[],
+  steps: readonly BoardStep[],
   say: Say,
 ): readonly Remark[] {
   const { move, events } = turn;

@@ -5,7 +5,7 @@ import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
 import { boardFrameOf, lastMoveText, markedOf } from "./frame-of.ts";
-import type { Remark } from "./remark.ts";
+import type { Remark } from "../../views/wording/narrator/index.ts";
 
 /**
  * The lines of one frame. A line is a move, or a step such as `elect n1 by n2`, `talk n1 n2` or

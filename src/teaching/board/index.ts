@@ -4,6 +4,5 @@ export { filmOf, frameOfShot, type FilmScript, type Shot } from "./film-of.ts";
 export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";
-export { commandWords, nodeName, placedWords } from "./phrases.ts";
 export { stakeOf, stakesOf, type Stake } from "./stake-of.ts";
 export { winOf } from "./win-of.ts";

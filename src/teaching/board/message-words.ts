@@ -3,8 +3,13 @@ import type { Letter } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName, placedWords, rangeWords, termedRangeWords } from "./phrases.ts";
-import { rivalOf } from "./vote-remarks.ts";
+import {
+  nodeName,
+  placedWords,
+  rangeWords,
+  termedRangeWords,
+  rivalOf,
+} from "../../views/wording/narrator/index.ts";
 
 /** A message names the command of its entry only if the logs on the board show commands, too. */
 export function boardMessageOf(letter: Letter, say: Say, showsCommands = false): BoardMessage {

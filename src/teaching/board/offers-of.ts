@@ -3,7 +3,7 @@ import { lineOfMove, type Game, type GameMove, type Letter } from "../../sources
 import type { MoveOffer } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { letterKey, messageWords } from "./message-words.ts";
-import { commandWords, nodeName } from "./phrases.ts";
+import { commandWords, nodeName } from "../../views/wording/narrator/index.ts";
 
 /** The moves that are possible now, as buttons. */
 export function offersOf(game: Game, say: Say): readonly MoveOffer[] {

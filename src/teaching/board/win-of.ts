@@ -2,7 +2,13 @@ import { sameEntry, unreachable } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
 import { inNames } from "../../views/wording/sentences/index.ts";
 import { joined, type Say, type CitedSentence } from "../../views/wording/index.ts";
-import { commandWords, entryWords, nodeName, placedWords, readWords } from "./phrases.ts";
+import {
+  commandWords,
+  entryWords,
+  nodeName,
+  placedWords,
+  readWords,
+} from "../../views/wording/narrator/index.ts";
 import { stakeOf, type Stake } from "./stake-of.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */

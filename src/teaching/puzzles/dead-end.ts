@@ -6,7 +6,7 @@ import {
   type WinCondition,
 } from "../../sources/scenario/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { commandWords } from "../board/index.ts";
+import { commandWords } from "../../views/wording/narrator/index.ts";
 
 // Each reason here is a proof that no moves can win. In doubt the goal counts as within reach, so silence
 // does not mean that the puzzle can still be won.

@@ -7,7 +7,7 @@ import type {
   Spot,
 } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 
 /** One move, as it ends without a rule and with the rule kept. */
 export interface RuleOutcomes<T> {

@@ -2,7 +2,8 @@ import { sameEntry } from "../../raft/index.ts";
 import type { Feat, Game } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName, placedWords, stakeOf } from "../board/index.ts";
+import { stakeOf } from "../board/index.ts";
+import { nodeName, placedWords } from "../../views/wording/narrator/index.ts";
 
 /** The player's game, which is won, and the game with the same moves and every rule, which is not. */
 interface TwoGames {

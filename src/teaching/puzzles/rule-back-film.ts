@@ -1,7 +1,8 @@
 import { Game, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { boardFrameOf, boardOf, lastMoveText, nodeName } from "../board/index.ts";
+import { boardFrameOf, boardOf, lastMoveText } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { endingOf } from "./ending-of.ts";
 import { quotedRules } from "./left-out.ts";
 import type { Level } from "./level.ts";

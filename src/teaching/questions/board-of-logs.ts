@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Board, BoardNode } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import type { DrawnLog } from "./reachable.ts";
 
 /** Only the logs. With a leader, the board also has the roles and the current terms. */

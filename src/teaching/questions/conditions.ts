@@ -1,6 +1,6 @@
 import type { Message, NodeId } from "../../raft/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isAsUpToDate, type DrawnNode } from "./reachable.ts";
 import { whyVotes } from "./why-vote.ts";
 

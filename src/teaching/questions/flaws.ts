@@ -1,6 +1,6 @@
 import { unreachable, type LogIndex, type Term } from "../../raft/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
 
 /** What is true of any logs that Raft can make. */

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Option } from "../../views/practice/index.ts";
 import { joined, type Say } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { isSamePick } from "./outcome.ts";
 import type { AskedPart } from "./question.ts";
 

@@ -1,7 +1,7 @@
 import { invariant, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { whyLogRule, type Flaw } from "./flaws.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
 import { Retelling } from "./retelling.ts";

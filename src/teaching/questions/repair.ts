@@ -2,7 +2,7 @@ import { invariant, type LogIndex, type Message, type Term } from "../../raft/in
 import { Chance } from "../../sources/simulator/index.ts";
 import type { BoardFrame, Film } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { canSenderLead, drawTrio, electSender, longestLog, type Trio } from "./trio.ts";
 import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";

@@ -3,7 +3,7 @@ import type { Letter } from "../../sources/scenario/index.ts";
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./conditions.ts";
 import { indexOptions, mistakesBeside } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";

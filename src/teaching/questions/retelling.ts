@@ -1,7 +1,7 @@
 import { invariant, majorityOf, type LogIndex, type NodeId, type Term } from "../../raft/index.ts";
 import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";

@@ -2,7 +2,7 @@ import { invariant, majorityOf, type LogIndex, type NodeId } from "../../raft/in
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film, Option } from "../../views/practice/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs, withMatchIndexes } from "./board-of-logs.ts";
 import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";

@@ -1,7 +1,7 @@
 import { majorityOf, type Term } from "../../raft/index.ts";
 import type { Spot } from "../../views/practice/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, canWin, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
 

@@ -1,7 +1,7 @@
 import { Chance } from "../../sources/simulator/index.ts";
 import type { Film } from "../../views/practice/index.ts";
 import { joined, type Say, type CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { boardOfLogs } from "./board-of-logs.ts";
 import { flawsOf, logRules, nodePairsOf, whyImpossible, type Flaw, type LogRule } from "./flaws.ts";
 import { mistakesBeside, nodeOption } from "./parts.ts";

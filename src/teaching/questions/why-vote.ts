@@ -1,5 +1,5 @@
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
-import { nodeName } from "../board/index.ts";
+import { nodeName } from "../../views/wording/narrator/index.ts";
 import { nodeNamesOf } from "./parts.ts";
 import type { DrawnLog } from "./reachable.ts";
 

@@ -2,7 +2,8 @@ import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
-import { eventText, stepTexts, type Words } from "../../views/wording/sentences/index.ts";
+import { eventText, type Words } from "../../views/wording/sentences/index.ts";
+import { stepTexts } from "../../views/wording/narrator/index.ts";
 import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
@@ -238,7 +239,7 @@ function whyTexts({ story, words }: Telling, from: number, to: number): readonly
   const shown =
     deeds.length <= mostReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - mostReasons)];
   return shown.flatMap(({ seq }) => {
-    const [why] = stepTexts(story.history.explain(seq), words);
+    const [why] = stepTexts(story.history.stepBehind(seq), words);
     if (why === undefined) return [];
     return [
       why.section === "" ? why.text : words.say("{0} (Raft paper {1})", why.text, why.section),

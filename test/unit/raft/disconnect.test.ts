@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { paperTiming } from "../../../src/raft/index.ts";
-import { told } from "../trace/explained.ts";
+import { told } from "../views/wording/narrator/long/explained.ts";
 import { follower, following, leader, messagesIn, now, receive, step } from "./cases.ts";
 
 // When the process of a leader has ended, its followers wait only for the random part of their

@@ -10,13 +10,8 @@ import {
   type LogIndex,
   type NodeId,
 } from "../../../raft/index.ts";
-import {
-  entryText,
-  messageFields,
-  stepTexts,
-  whyTexts,
-  type Words,
-} from "../../wording/sentences/index.ts";
+import { entryText, messageFields, whyTexts, type Words } from "../../wording/sentences/index.ts";
+import { stepTexts } from "../../wording/narrator/index.ts";
 import { flightPicture } from "./flight-feed.ts";
 import { programDetail, type ProgramOptions } from "./program-detail.ts";
 
@@ -70,7 +65,7 @@ function receiptTexts(
   { history, words }: DetailOptions,
 ): readonly CitedSentence[] {
   if (end?.how !== "received" || end.seq > seq) return [];
-  return stepTexts(history.explain(end.seq), words);
+  return stepTexts(history.stepBehind(end.seq), words);
 }
 
 function nodeDetail(node: NodeId, moment: Moment, options: DetailOptions): Detail | null {

@@ -35,9 +35,9 @@ import {
   namesOf,
   commandText,
   entryText,
-  stepTexts,
   type Words,
 } from "../../wording/sentences/index.ts";
+import { stepTexts } from "../../wording/narrator/index.ts";
 import { detailOf } from "./detail.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
@@ -495,7 +495,7 @@ export class PanelSession {
       .flatMap(({ details: text = "" }) =>
         text === "" ? [] : [{ text: inNames(text, this.#words), section: "" }],
       );
-    const why = [...details, ...stepTexts(history.explain(seq), this.#words)];
+    const why = [...details, ...stepTexts(history.stepBehind(seq), this.#words)];
     return why.length === 0 ? null : { seq, why };
   }
 

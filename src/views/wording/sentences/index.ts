@@ -7,5 +7,5 @@ export { outlookTexts } from "./outlook-texts.ts";
 export { refusalText } from "./refusal-text.ts";
 export { replacementText } from "./replacement-text.ts";
 export { roleText } from "./role-text.ts";
-export { stepTexts, whyTexts } from "./why.ts";
+export { whyTexts } from "./why.ts";
 export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./words.ts";

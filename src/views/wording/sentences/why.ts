@@ -1,20 +1,7 @@
 import type { Copy, HowCommitted, Standing, Verdict } from "../../../run/history/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
-import type { Explanation } from "../../../trace/index.ts";
 import { joined, type CitedSentence } from "../index.ts";
 import type { Words } from "./words.ts";
-import { inNames } from "./words.ts";
-
-/**
- * Explains what decided a step of a node. Explanations use the ids of nodes, which are replaced by
- * their names here.
- */
-export function stepTexts(
-  explanations: readonly Explanation[],
-  words: Words,
-): readonly CitedSentence[] {
-  return explanations.map(({ text, section }) => ({ text: inNames(text, words), section }));
-}
 
 /** Why an entry is committed or not, and what would change it. */
 export function whyTexts(standing: Standing, words: Words): readonly CitedSentence[] {

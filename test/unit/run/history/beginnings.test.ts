@@ -22,7 +22,7 @@ function told(history: History, from: number) {
     findings,
     marks: timeline.marks.items.filter(({ seq }) => seq > from),
     moments: moments.map((seq) => history.moment(seq)),
-    explained: moments.map((seq) => history.explain(seq)),
+    steps: moments.map((seq) => history.stepBehind(seq)),
     sent: history.sentBetween(from, count, 50),
   };
 }

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { History } from "../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
+import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests the explanations of events, each asked of the run to which the event belongs.
@@ -13,7 +14,8 @@ const runs = Array.from({ length: drawn(16) }, (_, at) => {
 });
 
 function textsOf(history: History, { seq }: TraceEvent): readonly string[] {
-  return history.explain(seq + 1).map(({ text }) => text);
+  const step = history.stepBehind(seq + 1);
+  return step === undefined ? [] : explainStep(step).map(({ text }) => text);
 }
 
 test("a refusal is explained by the step that it was decided in, however late it left the node", () => {
@@ -74,9 +76,9 @@ test("what is asked of the past leaves every moment as it was", () => {
   const { events } = runOf(3);
   const [asked, other] = [historyOf(events), historyOf(events)];
   for (let seq = events.length; seq > 0; seq -= 37) {
-    const explained = asked.explain(seq);
+    const step = asked.stepBehind(seq);
     assert.deepEqual(asked.moment(seq), other.moment(seq));
-    assert.deepEqual(asked.explain(seq), explained);
+    assert.deepEqual(asked.stepBehind(seq), step);
   }
 });
 
@@ -84,8 +86,8 @@ test("what is forgotten, or has not happened, is not explained", () => {
   const { events } = runOf(3, 400);
   const history = historyOf(events, 600);
   assert(history.start.seq > 0);
-  assert.deepEqual(history.explain(history.start.seq), []);
-  assert.deepEqual(history.explain(events.length + 1), []);
+  assert.equal(history.stepBehind(history.start.seq), undefined);
+  assert.equal(history.stepBehind(events.length + 1), undefined);
   const kept = events.slice(history.start.seq);
   assert(kept.some((event) => textsOf(history, event).length > 0));
 });

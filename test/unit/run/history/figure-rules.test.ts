@@ -5,6 +5,7 @@ import type { RuleId } from "../../../../src/raft/index.ts";
 import { figureRules, type FigureRule, type TraceEvent } from "../../../../src/trace/index.ts";
 import { drawn } from "../../../support/drawn.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { explainStep } from "../../../../src/views/wording/narrator/long/explain-step.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // Tests which rules of Figure 2 were followed at a moment, and when a rule is followed next.
@@ -86,7 +87,8 @@ longTest("explanations and the figure name the same rules", () => {
   for (const [history, event, seq] of moments()) {
     if (event.kind !== "received") continue;
     const rules = history.rulesAt(seq);
-    for (const { rule, text } of history.explain(seq)) {
+    const step = history.stepBehind(seq);
+    for (const { rule, text } of step === undefined ? [] : explainStep(step)) {
       const wanted = rule === null ? undefined : same[rule];
       if (rule === null || wanted === undefined) continue;
       compared.add(rule);

@@ -33,7 +33,7 @@ test("a recording answers every question at every moment", () => {
   for (let seq = 0; seq <= history.count; seq++) {
     const moment = history.moment(seq);
     assert.equal(moment.states.size, 0);
-    assert.deepEqual(history.explain(seq), []);
+    assert.equal(history.stepBehind(seq), undefined);
     assert.deepEqual(history.rulesAt(seq), []);
     outlookOfCluster(moment);
     for (const node of moment.view.nodes.keys()) {

@@ -7,7 +7,7 @@ import {
   simpleConfiguration,
   type LogIndex,
   type Message,
-} from "../../../src/raft/index.ts";
+} from "../../../../../../src/raft/index.ts";
 import {
   acknowledgement,
   append,
@@ -22,7 +22,7 @@ import {
   settledLeader,
   step,
   voteRequest,
-} from "../raft/cases.ts";
+} from "../../../../raft/cases.ts";
 import { told, toldOf } from "./explained.ts";
 
 // Tests the explanations of leaders that hand over or give up, of changes of members, of snapshots

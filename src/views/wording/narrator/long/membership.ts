@@ -9,21 +9,15 @@ import {
   type Configuration,
   type LogIndex,
   type MembershipRequest,
-} from "../raft/index.ts";
-import {
-  byRule,
-  bySection,
-  listed,
-  whoLeads,
-  type Explanation,
-  type SeenStep,
-} from "./explanation.ts";
+} from "../../../../raft/index.ts";
+import { byRule, bySection, listed, whoLeads, type Explanation } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains each step of a change of the members, and why a step is refused (§6).
 
 /** Explains why the node does not change the members. If it does, `explainMembership` explains the change. */
 export function explainMembershipRequest(
-  { before, after }: SeenStep,
+  { before, after }: NodeStep,
   { add, remove, as }: MembershipRequest,
 ): readonly Explanation[] {
   const { id, role, configurations, commitIndex } = before;
@@ -54,7 +48,7 @@ export function explainMembershipRequest(
 }
 
 /** Explains why the node now uses another configuration, and how a change of the members ended. */
-export function explainMembership(step: SeenStep): readonly Explanation[] {
+export function explainMembership(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const [old, next] = [before.configurations.at(-1), after.configurations.at(-1)];
   const found: Explanation[] = [];
@@ -68,7 +62,7 @@ export function explainMembership(step: SeenStep): readonly Explanation[] {
 }
 
 /** The leader appends the next configuration on the way to the requested one. */
-function leadersStep({ before, after }: SeenStep, index: LogIndex): Explanation {
+function leadersStep({ before, after }: NodeStep, index: LogIndex): Explanation {
   const { id } = after;
   const [old, next] = [newestConfiguration(before), newestConfiguration(after)];
   if (isJoint(next)) {
@@ -97,7 +91,7 @@ function leadersStep({ before, after }: SeenStep, index: LogIndex): Explanation 
 }
 
 /** A follower uses the newest configuration in its log, even if it is not committed yet (§6). */
-function followersStep({ before, after }: SeenStep, replaced: LogIndex): Explanation {
+function followersStep({ before, after }: NodeStep, replaced: LogIndex): Explanation {
   const { id, configurations, snapshot } = after;
   const index = configurations.at(-1)?.index ?? 0;
   const members = listed(newestConfiguration(after).voters);
@@ -111,7 +105,7 @@ function followersStep({ before, after }: SeenStep, replaced: LogIndex): Explana
   return bySection("§6", `${id} uses ${members} as the voters from now on: ${why}.`);
 }
 
-function explainEnd({ before, after }: SeenStep): readonly Explanation[] {
+function explainEnd({ before, after }: NodeStep): readonly Explanation[] {
   const { id, role } = before;
   if (role.kind !== "leader" || after.currentTerm !== before.currentTerm) return [];
   const newest = after.configurations.at(-1);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { paperTiming, RaftNode, type Message } from "../../../src/raft/index.ts";
+import { paperTiming, RaftNode, type Message } from "../../../../../../src/raft/index.ts";
 import {
   append,
   candidate,
@@ -15,7 +15,7 @@ import {
   voteReply,
   voteRequest,
   wake,
-} from "../raft/cases.ts";
+} from "../../../../raft/cases.ts";
 import { told, toldOf } from "./explained.ts";
 
 // Tests why a node votes, stands for election and wins, or does not.

@@ -8,7 +8,7 @@ import {
   type Input,
   type LogIndex,
   type NodeId,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -19,8 +19,8 @@ import {
   whoLeads,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains what a leader learns about the other nodes' logs, and what it then commits (§5.3, §5.4.2).
 
@@ -30,7 +30,7 @@ type IndexOf = (node: NodeId) => LogIndex;
  * Explains why the leader committed entries in this step, or why it did not commit an entry that a
  * majority has. This can happen after any kind of input.
  */
-export function explainCommit(step: SeenStep): readonly Explanation[] {
+export function explainCommit(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const { id, currentTerm, commitIndex, log } = before;
   if (before.role.kind !== "leader" || after.currentTerm !== currentTerm) return [];
@@ -56,7 +56,7 @@ export function explainCommit(step: SeenStep): readonly Explanation[] {
  * Entries of earlier terms are committed together with the first entry of the leader's own term (Figure
  * 8).
  */
-function earlierTerms({ before }: SeenStep, term: number): readonly Explanation[] {
+function earlierTerms({ before }: NodeStep, term: number): readonly Explanation[] {
   const first = before.commitIndex + 1;
   const earlier = termAt(before.log, first) ?? term;
   if (term !== before.currentTerm || earlier === term) return [];
@@ -65,7 +65,7 @@ function earlierTerms({ before }: SeenStep, term: number): readonly Explanation[
 }
 
 export function explainAppendReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"AppendEntriesReply">,
 ): readonly Explanation[] {
   const stray = strayReply(step, reply);
@@ -77,7 +77,7 @@ export function explainAppendReply(
 
 /** Explains why a reply changes nothing. Undefined if the leader uses the reply. */
 export function strayReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"AppendEntriesReply" | "InstallSnapshotReply">,
 ): readonly Explanation[] | undefined {
   const { id, currentTerm, role } = step.before;
@@ -94,7 +94,7 @@ export function strayReply(
 
 /** Explains a reply in which a peer confirms that the log up to `index` is on its disk. */
 export function explainAcknowledgement(
-  step: SeenStep,
+  step: NodeStep,
   from: NodeId,
   index: LogIndex,
 ): readonly Explanation[] {
@@ -120,7 +120,7 @@ type Refusal = Extract<MessageOfKind<"AppendEntriesReply">["outcome"], { readonl
  * logs may agree, and sends again from there (§5.3).
  */
 function explainRefusal(
-  { before, after }: SeenStep,
+  { before, after }: NodeStep,
   { from }: MessageOfKind<"AppendEntriesReply">,
   { prevLogIndex, conflictTerm }: Refusal,
 ): readonly Explanation[] {
@@ -147,7 +147,7 @@ function explainRefusal(
 }
 
 /** Explains what the node does with the commands of clients. */
-export function explainProposal({ before, after }: SeenStep): readonly Explanation[] {
+export function explainProposal({ before, after }: NodeStep): readonly Explanation[] {
   const { id, role, log } = before;
   if (after.log !== log) {
     const entries = entriesText(lastIndex(log) + 1, lastIndex(after.log));
@@ -167,7 +167,7 @@ export function explainProposal({ before, after }: SeenStep): readonly Explanati
 }
 
 /** The last entry that each node had saved, as far as the leader knew before this step. */
-function knownBefore({ before }: SeenStep): IndexOf {
+function knownBefore({ before }: NodeStep): IndexOf {
   const { id, role, savedIndex } = before;
   return (node) => {
     if (node === id) return savedIndex;
@@ -179,7 +179,7 @@ function knownBefore({ before }: SeenStep): IndexOf {
  * The last entry that each node has saved, as far as the leader knows after the input. We cannot read this
  * from `after`, because the node may have stopped leading.
  */
-function knownNow(step: SeenStep): IndexOf {
+function knownNow(step: NodeStep): IndexOf {
   const { before, input, after } = step;
   const known = knownBefore(step);
   const told = toldBy(input);
@@ -189,7 +189,7 @@ function knownNow(step: SeenStep): IndexOf {
   };
 }
 
-function hasLearnt(step: SeenStep): boolean {
+function hasLearnt(step: NodeStep): boolean {
   const { before, input } = step;
   const node = toldBy(input)?.from ?? before.id;
   return knownNow(step)(node) > knownBefore(step)(node);

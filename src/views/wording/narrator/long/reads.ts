@@ -4,7 +4,7 @@ import {
   newestConfiguration,
   type NodeId,
   type RaftState,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -13,8 +13,8 @@ import {
   whoLeads,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains reads. A read must see every write that was confirmed before the client asked to read (§8,
 // dissertation §6.4).
@@ -25,7 +25,7 @@ const section = "dissertation §6.4";
 
 /** Explains what a node does when a client asks to read. A follower can ask the leader for its clients. */
 export function explainReadRequest(
-  step: SeenStep,
+  step: NodeStep,
   from: NodeId,
   ids: readonly string[],
 ): readonly Explanation[] {
@@ -40,7 +40,7 @@ export function explainReadRequest(
 }
 
 /** Explains why a leader answers a read at once, or why it waits. */
-function leadersAnswer({ after }: SeenStep, ids: readonly string[]): Explanation {
+function leadersAnswer({ after }: NodeStep, ids: readonly string[]): Explanation {
   const { id, currentTerm } = after;
   const read = pendingOf(after).find((each) => ids.includes(each.id));
   if (read === undefined) return bySection(section, `${id} answers at once: ${whyAtOnce(after)}.`);
@@ -62,7 +62,7 @@ function whyAtOnce(state: RaftState): string {
 }
 
 /** Explains what happened to waiting reads in this step. This can happen after any kind of input. */
-export function explainReads(step: SeenStep): readonly Explanation[] {
+export function explainReads(step: NodeStep): readonly Explanation[] {
   const { before, after, now } = step;
   const { id, forwarded } = before;
   const pending = pendingOf(before);
@@ -86,7 +86,7 @@ export function explainReads(step: SeenStep): readonly Explanation[] {
 }
 
 /** When the first entry of its term is committed, a leader knows which earlier entries are committed (§8). */
-function indexFound({ after }: SeenStep, pending: Pending): readonly Explanation[] {
+function indexFound({ after }: NodeStep, pending: Pending): readonly Explanation[] {
   const waited = pending.filter(({ index }) => index === null).length;
   const isKnown = pendingOf(after).every(({ index }) => index !== null);
   if (waited === 0 || !isKnown) return [];
@@ -94,7 +94,7 @@ function indexFound({ after }: SeenStep, pending: Pending): readonly Explanation
   return [byRule("reads-wait-for-own-term", text)];
 }
 
-function answered({ after }: SeenStep, pending: Pending): readonly Explanation[] {
+function answered({ after }: NodeStep, pending: Pending): readonly Explanation[] {
   const left = new Set(pendingOf(after).map(({ id }) => id));
   const { length } = pending.filter(({ id }) => !left.has(id));
   if (length === 0) return [];
@@ -104,7 +104,7 @@ function answered({ after }: SeenStep, pending: Pending): readonly Explanation[]
 
 /** Explains the leader's reply about a read that this node had forwarded to it. */
 export function explainReadReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"ReadIndexReply">,
 ): readonly Explanation[] {
   const { id, currentTerm, forwarded } = step.before;
@@ -127,12 +127,12 @@ export function explainReadReply(
  * The id of the read that the leader has just replied about. This read is not too late, even if its
  * deadline has passed.
  */
-function toldBy(input: SeenStep["input"]): string | undefined {
+function toldBy(input: NodeStep["input"]): string | undefined {
   const isTold = input.kind === "receive" && input.message.kind === "ReadIndexReply";
   return isTold ? input.message.id : undefined;
 }
 
-function hasLostLead({ before, after }: SeenStep): boolean {
+function hasLostLead({ before, after }: NodeStep): boolean {
   return before.role.kind === "leader" && after.role.kind !== "leader";
 }
 

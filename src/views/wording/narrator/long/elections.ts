@@ -8,7 +8,7 @@ import {
   openConfigurations,
   type NodeId,
   type RaftState,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -20,13 +20,13 @@ import {
   tooLate,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains why a node becomes a candidate, and how its election ends (§5.2, dissertation §3.10 and §9.6).
 
 /** Explains why a node began an election or won one in this step. This can happen after any kind of input. */
-export function explainElection(step: SeenStep): readonly Explanation[] {
+export function explainElection(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const hasStood = after.role.kind === "candidate" && after.currentTerm > before.currentTerm;
   if (hasStood) return [bySection("§5.2", standingText(step)), ...nextTimeout(step)];
@@ -34,7 +34,7 @@ export function explainElection(step: SeenStep): readonly Explanation[] {
   return hasWon ? victory(step) : [];
 }
 
-function standingText({ before, input, after, now }: SeenStep): string {
+function standingText({ before, input, after, now }: NodeStep): string {
   const { id, leaderHeard } = before;
   const stands = `${id} starts an election for term ${after.currentTerm}`;
   if (input.kind === "receive" && input.message.kind === "TimeoutNow") {
@@ -58,7 +58,7 @@ function standingText({ before, input, after, now }: SeenStep): string {
  * Explains the random election timeout after an election without a winner: next time, one node usually
  * becomes a candidate before all others.
  */
-function nextTimeout({ before, after, now }: SeenStep): readonly Explanation[] {
+function nextTimeout({ before, after, now }: NodeStep): readonly Explanation[] {
   if (before.role.kind !== "candidate") return [];
   const timeout = millisText(after.electionDeadline - now);
   const text = ignores(before, "random-timeouts")
@@ -67,7 +67,7 @@ function nextTimeout({ before, after, now }: SeenStep): readonly Explanation[] {
   return [byRule("random-timeouts", text)];
 }
 
-function victory({ before, input, after }: SeenStep): readonly Explanation[] {
+function victory({ before, input, after }: NodeStep): readonly Explanation[] {
   const { id } = before;
   const share = shareText(newestConfiguration(before), voters(before, voterIn(input, id)));
   const won = `${id} wins the election for term ${after.currentTerm}: it has votes from ${share}.`;
@@ -78,7 +78,7 @@ function victory({ before, input, after }: SeenStep): readonly Explanation[] {
 }
 
 /** Explains what a follower or a candidate does after its election timeout has ended. */
-export function explainTimeout(step: SeenStep): readonly Explanation[] {
+export function explainTimeout(step: NodeStep): readonly Explanation[] {
   const { before, input, after, now } = step;
   const { id, role, electionDeadline } = before;
   const isByUser = input.kind === "timeOut";
@@ -101,7 +101,7 @@ export function explainTimeout(step: SeenStep): readonly Explanation[] {
 
 /** Explains why a follower that has lost its leader does not wait for its whole election timeout. */
 export function explainDisconnect(
-  { before, after, now }: SeenStep,
+  { before, after, now }: NodeStep,
   from: NodeId,
 ): readonly Explanation[] {
   if (after.electionDeadline === before.electionDeadline) return [];
@@ -114,7 +114,7 @@ export function explainDisconnect(
  * Explains why a candidate counts its own vote only now: its disk has saved it. Before that, a crash
  * could have undone the vote.
  */
-export function explainOwnVote(step: SeenStep): readonly Explanation[] {
+export function explainOwnVote(step: NodeStep): readonly Explanation[] {
   const { before, after } = step;
   const { id, role } = before;
   if (role.kind !== "candidate" || role.votes.has(id)) return [];
@@ -124,7 +124,7 @@ export function explainOwnVote(step: SeenStep): readonly Explanation[] {
 }
 
 export function explainVoteReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"RequestVoteReply">,
 ): readonly Explanation[] {
   const { id, currentTerm, role } = step.before;
@@ -145,7 +145,7 @@ export function explainVoteReply(
 }
 
 export function explainPreVoteReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"PreVoteReply">,
 ): readonly Explanation[] {
   const { before, after } = step;
@@ -171,7 +171,7 @@ export function explainPreVoteReply(
  * leader's term and has a vote.
  */
 export function explainTimeoutNow(
-  step: SeenStep,
+  step: NodeStep,
   request: MessageOfKind<"TimeoutNow">,
 ): readonly Explanation[] {
   const { before, after } = step;
@@ -185,7 +185,7 @@ export function explainTimeoutNow(
 }
 
 /** Tells how many votes a candidate has and how many it needs. Empty if the election is over. */
-function tally({ before, input, after }: SeenStep, has: string): readonly Explanation[] {
+function tally({ before, input, after }: NodeStep, has: string): readonly Explanation[] {
   if (after.role.kind !== "candidate") return [];
   const configuration = newestConfiguration(before);
   const share = shareText(configuration, voters(before, voterIn(input, before.id)));
@@ -197,7 +197,7 @@ function tally({ before, input, after }: SeenStep, has: string): readonly Explan
  * The node whose vote this input brings. An input that is no message tells that the disk has saved the
  * candidate's own vote.
  */
-function voterIn(input: SeenStep["input"], self: NodeId): NodeId | null {
+function voterIn(input: NodeStep["input"], self: NodeId): NodeId | null {
   if (input.kind !== "receive") return self;
   const { message } = input;
   return message.kind === "RequestVoteReply" && message.voteGranted ? message.from : null;

@@ -1,12 +1,18 @@
-import { InvariantViolation, RaftNode, rules, type RaftState, type RuleId } from "../raft/index.ts";
-import { byRule, type Explanation, type SeenStep } from "./explanation.ts";
-import { observe } from "./observe.ts";
+import {
+  InvariantViolation,
+  RaftNode,
+  rules,
+  type RaftState,
+  type RuleId,
+} from "../../../../raft/index.ts";
+import { byRule, type Explanation } from "./explanation.ts";
+import { observe, type NodeStep } from "../../../../trace/index.ts";
 
 /**
  * In a simulation, a node can ignore rules of Raft. This finds the ignored rules that would have changed
  * the step.
  */
-export function explainNeglect(step: SeenStep): readonly Explanation[] {
+export function explainNeglect(step: NodeStep): readonly Explanation[] {
   const { id, ignoring } = step.before;
   if (ignoring.length === 0) return [];
   const done = outcomeOf(step, ignoring);
@@ -21,7 +27,7 @@ export function explainNeglect(step: SeenStep): readonly Explanation[] {
 }
 
 /** Everything that a step changes and requests, as text that can be compared. */
-function outcomeOf({ before, input, now }: SeenStep, ignoring: readonly RuleId[]): string {
+function outcomeOf({ before, input, now }: NodeStep, ignoring: readonly RuleId[]): string {
   const state: RaftState = { ...before, ignoring };
   const node = RaftNode.at(state);
   try {

@@ -8,8 +8,8 @@ import {
   termAt,
   type LogIndex,
   type Message,
-} from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+} from "../../../../raft/index.ts";
+import type { Say } from "../../index.ts";
 import {
   distinctRangeWords,
   entryWords,
@@ -18,13 +18,13 @@ import {
   rangeWords,
   termedRangeWords,
 } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
+import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
 type AppendRequest = Extract<Message, { kind: "AppendEntries" }>;
 
 /** Says what a node does with AppendEntries (§5.3). */
 export function followerRemarks(
-  step: TakenStep,
+  step: BoardStep,
   request: AppendRequest,
   say: Say,
 ): readonly Remark[] {
@@ -74,7 +74,7 @@ export function followerRemarks(
   return [aside(text, "§5.2")];
 }
 
-function logRemarks(step: TakenStep, request: AppendRequest, say: Say): readonly Remark[] {
+function logRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
   const { id, log } = step.before;
   const { prevLogIndex, prevLogTerm } = request;
   const [node, leader] = [nodeName(id), nodeName(request.from)];
@@ -99,7 +99,7 @@ function logRemarks(step: TakenStep, request: AppendRequest, say: Say): readonly
   return [neglect(text, "previous-entry-matches", say), ...changeRemarks(step, request, say)];
 }
 
-function changeRemarks(step: TakenStep, request: AppendRequest, say: Say): readonly Remark[] {
+function changeRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
   const { before, after, logs } = step;
   const { prevLogIndex, entries } = request;
   if (entries.length === 0) return [];
@@ -178,7 +178,7 @@ function changeRemarks(step: TakenStep, request: AppendRequest, say: Say): reado
 
 /** Only two leaders of one term can make different entries with the same index and term. */
 function mistakenRemarks(
-  { after: { id, log } }: TakenStep,
+  { after: { id, log } }: BoardStep,
   { prevLogIndex, entries }: AppendRequest,
   say: Say,
 ): readonly Remark[] {
@@ -201,7 +201,7 @@ function mistakenRemarks(
 
 /** The board shows an entry as committed if it has replaced a committed one. */
 function inheritedCommitRemarks(
-  { before, after }: TakenStep,
+  { before, after }: BoardStep,
   index: LogIndex,
   say: Say,
 ): readonly Remark[] {
@@ -215,7 +215,7 @@ function inheritedCommitRemarks(
   return [turningPoint(text, "")];
 }
 
-function commitRemarks({ before, after }: TakenStep, say: Say): readonly Remark[] {
+function commitRemarks({ before, after }: BoardStep, say: Say): readonly Remark[] {
   if (after.commitIndex <= before.commitIndex) return [];
   return [
     aside(say("{0}'s commit index is now {1}.", nodeName(after.id), after.commitIndex), "§5.3"),

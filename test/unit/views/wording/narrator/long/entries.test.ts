@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { usualLimits, type Message, type RaftNode } from "../../../src/raft/index.ts";
+import { usualLimits, type Message, type RaftNode } from "../../../../../../src/raft/index.ts";
 import {
   acknowledge,
   acknowledgement,
@@ -13,7 +13,7 @@ import {
   saved,
   settledLeader,
   step,
-} from "../raft/cases.ts";
+} from "../../../../raft/cases.ts";
 import { told, toldOf } from "./explained.ts";
 
 // Tests why entries are accepted, refused, dropped and committed, or held back.

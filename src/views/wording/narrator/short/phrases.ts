@@ -1,4 +1,4 @@
-import { isStartEntry, typedCommand, valueText } from "../../cluster/index.ts";
+import { isStartEntry, typedCommand, valueText } from "../../../../cluster/index.ts";
 import {
   slice,
   termAt,
@@ -6,11 +6,10 @@ import {
   type Log,
   type LogIndex,
   type NodeId,
-} from "../../raft/index.ts";
-import { type PlacedEntry } from "../../sources/scenario/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+} from "../../../../raft/index.ts";
+import type { Say } from "../../index.ts";
 
-// The parts of sentences that several files of this folder use.
+// The parts of sentences about a board.
 
 /** `node1` for `n1`, as the simulator names its nodes. */
 export function nodeName(id: NodeId): string {
@@ -64,7 +63,10 @@ export function distinctRangeWords(
 }
 
 /** `entry 2 of term 1 (x=1)`; without the brackets if the entry has no client's command. */
-export function placedWords({ index, entry }: PlacedEntry, say: Say): string {
+export function placedWords(
+  { index, entry }: { readonly index: LogIndex; readonly entry: Entry },
+  say: Say,
+): string {
   const place = termedRangeWords(index, [entry], say);
   const command = entry.kind === "command" ? entryWords(entry, index) : "";
   return command === "" ? place : `${place} (${command})`;

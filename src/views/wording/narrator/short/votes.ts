@@ -7,17 +7,17 @@ import {
   type Message,
   type NodeId,
   type RaftState,
-} from "../../raft/index.ts";
-import type { Say } from "../../views/wording/index.ts";
+} from "../../../../raft/index.ts";
+import type { Say } from "../../index.ts";
 import { nodeName } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
+import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
 // Says how a node answers a request for its vote, and how a candidate counts the votes (§5.2, §5.4.1).
 
 type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
 
 export function voteRequestRemarks(
-  step: TakenStep,
+  step: BoardStep,
   request: VoteRequest,
   say: Say,
 ): readonly Remark[] {
@@ -87,7 +87,7 @@ function nameOrItself(node: NodeId, self: NodeId, say: Say): string {
 
 /** Why the voter's log is more up to date than the candidate's. Undefined if it is not. */
 function whyAhead(
-  { before: { log } }: TakenStep,
+  { before: { log } }: BoardStep,
   request: VoteRequest,
   say: Say,
 ): string | undefined {
@@ -104,7 +104,7 @@ function whyAhead(
 
 /** The reply is from the node's own term. */
 export function voteReplyRemarks(
-  step: TakenStep,
+  step: BoardStep,
   { from, voteGranted }: Extract<Message, { kind: "RequestVoteReply" }>,
   say: Say,
 ): readonly Remark[] {
@@ -125,7 +125,7 @@ export function voteReplyRemarks(
 }
 
 /** A candidate has `count` votes after this step. */
-export function tallyRemarks({ after }: TakenStep, count: number, say: Say): readonly Remark[] {
+export function tallyRemarks({ after }: BoardStep, count: number, say: Say): readonly Remark[] {
   const [node, term] = [nodeName(after.id), after.currentTerm];
   const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {

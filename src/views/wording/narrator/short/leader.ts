@@ -6,21 +6,21 @@ import {
   progressOf,
   slice,
   termAt,
+  sameEntry,
   type Command,
   type LogIndex,
   type Message,
   type RaftState,
-} from "../../raft/index.ts";
-import { logHolds } from "../../sources/scenario/index.ts";
-import { joined, type Say } from "../../views/wording/index.ts";
+} from "../../../../raft/index.ts";
+import { joined, type Say } from "../../index.ts";
 import { distinctRangeWords, nodeName, placedWords, rangeWords } from "./phrases.ts";
-import { aside, neglect, remark, turningPoint, type Remark, type TakenStep } from "./remark.ts";
+import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
 // Says how a leader spreads its entries and commits them (§5.3, §5.4.2), and how it treats reads (§8).
 
 /** The reply is from the node's own term. */
 export function appendReplyRemarks(
-  step: TakenStep,
+  step: BoardStep,
   { from, outcome }: Extract<Message, { kind: "AppendEntriesReply" }>,
   say: Say,
 ): readonly Remark[] {
@@ -47,7 +47,7 @@ export function appendReplyRemarks(
 }
 
 /** Why the leader commits nothing, although it has learnt of another copy of this entry. */
-function countRemark(step: TakenStep, index: LogIndex, say: Say): Remark {
+function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
   const { after: leader } = step;
   const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, say)];
   const { count, all } = copiesOf(leader, index);
@@ -80,11 +80,11 @@ function countRemark(step: TakenStep, index: LogIndex, say: Say): Remark {
   return turningPoint(text, "§5.4.2");
 }
 
-function ownRangeWords({ after, logs }: TakenStep, first: LogIndex, last: LogIndex, say: Say) {
+function ownRangeWords({ after, logs }: BoardStep, first: LogIndex, last: LogIndex, say: Say) {
   return distinctRangeWords({ log: after.log, others: logs }, first, last, say);
 }
 
-export function leaderCommitRemarks(step: TakenStep, say: Say): readonly Remark[] {
+export function leaderCommitRemarks(step: BoardStep, say: Say): readonly Remark[] {
   const { before, after, logs } = step;
   const { id, log, commitIndex: index, currentTerm } = after;
   if (index <= before.commitIndex) return [];
@@ -112,7 +112,9 @@ export function leaderCommitRemarks(step: TakenStep, say: Say): readonly Remark[
     return [neglect(text, "own-term-commits", say)];
   }
   const entry = entryAt(log, index);
-  const holders = logs.filter((each) => entry && logHolds(each, { index, entry })).length;
+  const holders = logs
+    .flatMap((each) => entryAt(each, index) ?? [])
+    .filter((own) => entry && sameEntry(own, entry)).length;
   if (entry !== undefined && holders < count && after.ignoring.length > 0) {
     const text = say(
       "{0} commits {1}. It has counted {2} of {3} nodes, but the entry is on only {4}.",
@@ -143,7 +145,7 @@ function copiesOf({ role, savedIndex }: RaftState, index: LogIndex) {
   return { count: all.filter((reached) => reached >= index).length, all: all.length };
 }
 
-function entriesSent({ effects }: TakenStep) {
+function entriesSent({ effects }: BoardStep) {
   return effects.flatMap((effect) => {
     if (effect.kind !== "send" || effect.message.kind !== "AppendEntries") return [];
     const { to, prevLogIndex, entries } = effect.message;
@@ -153,7 +155,7 @@ function entriesSent({ effects }: TakenStep) {
   });
 }
 
-export function heartbeatRemarks(step: TakenStep, say: Say): readonly Remark[] {
+export function heartbeatRemarks(step: BoardStep, say: Say): readonly Remark[] {
   const { id, currentTerm } = step.before;
   const told = aside(
     say("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
@@ -171,7 +173,7 @@ export function heartbeatRemarks(step: TakenStep, say: Say): readonly Remark[] {
 }
 
 export function proposalRemarks(
-  { before, after }: TakenStep,
+  { before, after }: BoardStep,
   commands: readonly Command[],
   say: Say,
 ): readonly Remark[] {
@@ -207,7 +209,7 @@ function isInLog({ session }: Command, { log }: RaftState): boolean {
 
 /** Says why a leader lets a read wait, or which check it skips. This can follow any input. */
 export function readRemarks(
-  { before, input, after, effects }: TakenStep,
+  { before, input, after, effects }: BoardStep,
   say: Say,
 ): readonly Remark[] {
   if (after.role.kind !== "leader") return [];

@@ -1,14 +1,14 @@
-import { entryAt, lastIndex, type Compaction, type RaftState } from "../raft/index.ts";
-import { explainAcknowledgement, strayReply } from "./explain-commits.ts";
-import { explainLeaderHeard, refusedAsOld, rivalIgnored } from "./explain-entries.ts";
+import { entryAt, lastIndex, type Compaction, type RaftState } from "../../../../raft/index.ts";
+import { explainAcknowledgement, strayReply } from "./commits.ts";
+import { explainLeaderHeard, refusedAsOld, rivalIgnored } from "./entries.ts";
 import {
   byRule,
   bySection,
   entriesText,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains snapshots, which replace the old entries of a log (§7).
 
@@ -16,7 +16,7 @@ type Request = MessageOfKind<"InstallSnapshot">;
 
 /** Explains what happens after the node has saved a snapshot of its own state machine. */
 export function explainCompaction(
-  { before, after }: SeenStep,
+  { before, after }: NodeStep,
   { index }: Compaction,
 ): readonly Explanation[] {
   const { id, snapshot, log } = before;
@@ -33,7 +33,7 @@ export function explainCompaction(
   return [bySection("§7", text)];
 }
 
-export function explainInstallSnapshot(step: SeenStep, request: Request): readonly Explanation[] {
+export function explainInstallSnapshot(step: NodeStep, request: Request): readonly Explanation[] {
   const { before, after } = step;
   if (request.term > after.currentTerm) return [];
   const old = refusedAsOld(step, request);
@@ -63,7 +63,7 @@ function charactersOf({ role }: RaftState, request: Request): number {
   return isSame ? receiving.data.length : 0;
 }
 
-function installed({ before }: SeenStep, request: Request): Explanation {
+function installed({ before }: NodeStep, request: Request): Explanation {
   const { id, log } = before;
   const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
   const taken = `${id} installs the snapshot up to entry ${index}`;
@@ -84,7 +84,7 @@ function installed({ before }: SeenStep, request: Request): Explanation {
 
 /** Explains a follower's reply that says how much of a snapshot it has. */
 export function explainInstallReply(
-  step: SeenStep,
+  step: NodeStep,
   reply: MessageOfKind<"InstallSnapshotReply">,
 ): readonly Explanation[] {
   const stray = strayReply(step, reply);

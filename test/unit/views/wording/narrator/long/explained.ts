@@ -1,6 +1,7 @@
-import type { Input, Message, RaftNode } from "../../../src/raft/index.ts";
-import { explain, type Explanation } from "../../../src/trace/index.ts";
-import { now, step } from "../raft/cases.ts";
+import type { Input, Message, RaftNode } from "../../../../../../src/raft/index.ts";
+import { explainStep } from "../../../../../../src/views/wording/narrator/long/explain-step.ts";
+import type { Explanation } from "../../../../../../src/views/wording/narrator/long/explanation.ts";
+import { now, step } from "../../../../raft/cases.ts";
 
 // Steps are written as in the tests of the algorithm: see test/unit/raft/cases.ts.
 
@@ -8,7 +9,7 @@ import { now, step } from "../raft/cases.ts";
 export function explained(node: RaftNode, input: Input, at = now): readonly Explanation[] {
   const before = node.state;
   step(node, input, at);
-  return explain(before, input, node.state, at);
+  return explainStep({ before, input, after: node.state, now: at });
 }
 
 /** The explanations as text, each after its section of the paper. */

@@ -6,7 +6,7 @@ import {
   progressOf,
   type NodeId,
   type RaftState,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -16,14 +16,14 @@ import {
   shareText,
   whoLeads,
   type Explanation,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains how a leader stops leading: it hears of a newer term, loses contact with the majority, or
 // hands its leadership over.
 
 /** Explains why a node adopts a newer term. Any message can tell it about that term (§5.1). */
-export function explainNewerTerm({ before, input, after }: SeenStep): readonly Explanation[] {
+export function explainNewerTerm({ before, input, after }: NodeStep): readonly Explanation[] {
   if (input.kind !== "receive") return [];
   const { id, currentTerm, role } = before;
   const { kind, from, term } = input.message;
@@ -44,7 +44,7 @@ export function explainNewerTerm({ before, input, after }: SeenStep): readonly E
 }
 
 /** Explains a leader's deadlines: it must hear from a majority in time, and a transfer must end in time. */
-export function explainLeadersDeadline(step: SeenStep): readonly Explanation[] {
+export function explainLeadersDeadline(step: NodeStep): readonly Explanation[] {
   const { before, after, now } = step;
   const { id, role, timing, extensions } = before;
   if (role.kind !== "leader") return [];
@@ -64,11 +64,11 @@ export function explainLeadersDeadline(step: SeenStep): readonly Explanation[] {
 }
 
 /** Explains what a node does when a user wants another node to lead. */
-export function explainTransfer(step: SeenStep, to: NodeId): readonly Explanation[] {
+export function explainTransfer(step: NodeStep, to: NodeId): readonly Explanation[] {
   return [bySection("dissertation §3.10", transferText(step, to))];
 }
 
-function transferText({ before, after }: SeenStep, to: NodeId): string {
+function transferText({ before, after }: NodeStep, to: NodeId): string {
   const { id, role } = before;
   if (role.kind !== "leader") return `${id} cannot transfer leadership: ${whoLeads(before)}.`;
   if (to === id) return `${id} is already the leader.`;
@@ -82,7 +82,7 @@ function transferText({ before, after }: SeenStep, to: NodeId): string {
 }
 
 /** Explains the end of a transfer: the next leader has the whole log now, so it can win an election. */
-export function explainHandOver({ input, after }: SeenStep): readonly Explanation[] {
+export function explainHandOver({ input, after }: NodeStep): readonly Explanation[] {
   if (input.kind !== "receive" || after.role.kind !== "leader") return [];
   const { kind, from } = input.message;
   const isReply = kind === "AppendEntriesReply" || kind === "InstallSnapshotReply";

@@ -6,7 +6,7 @@ import {
   leaderOf,
   termAt,
   type LogIndex,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -16,14 +16,14 @@ import {
   metBy,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains what a node does with its leader's AppendEntries (§5.3).
 
 type Request = MessageOfKind<"AppendEntries">;
 
-export function explainAppendEntries(step: SeenStep, request: Request): readonly Explanation[] {
+export function explainAppendEntries(step: NodeStep, request: Request): readonly Explanation[] {
   const { before, after } = step;
   if (request.term > after.currentTerm) return [];
   const old = refusedAsOld(step, request);
@@ -41,7 +41,7 @@ export function explainAppendEntries(step: SeenStep, request: Request): readonly
  * leader (§5.1).
  */
 export function refusedAsOld(
-  step: SeenStep,
+  step: NodeStep,
   { kind, from, term }: Request | MessageOfKind<"InstallSnapshot">,
 ): Explanation | undefined {
   const { id, currentTerm } = step.before;
@@ -52,7 +52,7 @@ export function refusedAsOld(
 
 /** Explains a request from a second leader of the term. Only a rule that is left out makes that possible. */
 export function rivalIgnored(
-  { before }: SeenStep,
+  { before }: NodeStep,
   { kind, from, term }: Request | MessageOfKind<"InstallSnapshot">,
 ): Explanation {
   const text = `${before.id} ignores the ${kind} from ${from}: both are leaders of term ${term}, and a leader steps down only for a newer term.`;
@@ -61,7 +61,7 @@ export function rivalIgnored(
 
 /** Explains the first message that a node gets from a new leader (§5.2). */
 export function explainLeaderHeard(
-  step: SeenStep,
+  step: NodeStep,
   message: Request | MessageOfKind<"InstallSnapshot">,
 ): readonly Explanation[] {
   const met = metBy(step, message);
@@ -78,7 +78,7 @@ export function explainLeaderHeard(
  * Explains why a node refuses new entries: its log lacks the leader's entry directly before them. If it
  * had that entry, all earlier entries would be the same, too.
  */
-function mismatchIn({ before }: SeenStep, request: Request): Explanation | undefined {
+function mismatchIn({ before }: NodeStep, request: Request): Explanation | undefined {
   const { id, log } = before;
   const { from, prevLogIndex, prevLogTerm } = request;
   const term = termAt(log, prevLogIndex);
@@ -94,7 +94,7 @@ function mismatchIn({ before }: SeenStep, request: Request): Explanation | undef
 }
 
 /** Explains why a node removes nothing: the request came late or twice, and the log has grown since. */
-function heldAlready({ before }: SeenStep, request: Request): readonly Explanation[] {
+function heldAlready({ before }: NodeStep, request: Request): readonly Explanation[] {
   const { id, log } = before;
   const { prevLogIndex, entries } = request;
   const last = prevLogIndex + entries.length;
@@ -111,7 +111,7 @@ function heldAlready({ before }: SeenStep, request: Request): readonly Explanati
   return [byRule("only-conflicts-truncate", text)];
 }
 
-function logChange({ before, after }: SeenStep, { from }: Request): readonly Explanation[] {
+function logChange({ before, after }: NodeStep, { from }: Request): readonly Explanation[] {
   const { id } = before;
   const first = firstDifference(before.log, after.log);
   const found: Explanation[] = [];
@@ -129,7 +129,7 @@ function logChange({ before, after }: SeenStep, { from }: Request): readonly Exp
 }
 
 function dropText(
-  { before, after }: Pick<SeenStep, "before" | "after">,
+  { before, after }: Pick<NodeStep, "before" | "after">,
   first: LogIndex,
   leader: string,
 ): string {
@@ -147,7 +147,7 @@ function dropText(
  * after those in the request, and it must not commit them.
  */
 function explainFollowersCommit(
-  { before, after }: SeenStep,
+  { before, after }: NodeStep,
   { from, leaderCommit }: Request,
 ): readonly Explanation[] {
   const { commitIndex } = after;

@@ -4,7 +4,6 @@ import {
   leaderOf,
   rules,
   type Configuration,
-  type Input,
   type LogIndex,
   type Message,
   type Millis,
@@ -12,9 +11,10 @@ import {
   type RaftState,
   type RuleId,
   type Term,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
-// The types, the checks and the phrases that all explain-*.ts files use.
+// The types, the checks and the phrases that all files of this folder use.
 
 /** A rule that decided something in a step of a node, and why it did. */
 export interface Explanation {
@@ -24,14 +24,6 @@ export interface Explanation {
   readonly rule: RuleId | null;
   /** One or two sentences. They name nodes by their ids. */
   readonly text: string;
-}
-
-/** One step of a node, as it is seen from outside. */
-export interface SeenStep {
-  readonly before: RaftState;
-  readonly input: Input;
-  readonly after: RaftState;
-  readonly now: Millis;
 }
 
 export type MessageOfKind<Kind extends Message["kind"]> = Extract<Message, { readonly kind: Kind }>;
@@ -50,7 +42,7 @@ export function bySection(section: string, text: string): Explanation {
  * The state in which the node handled the content of a message. A newer term in the message first makes the
  * node a follower in that term. If the node did not adopt the term, its state has not changed.
  */
-export function metBy({ before, after }: SeenStep, { term }: Message): RaftState {
+export function metBy({ before, after }: NodeStep, { term }: Message): RaftState {
   if (term <= before.currentTerm || after.currentTerm < term) return before;
   const role = { kind: "follower", leaderId: null } as const;
   return { ...before, currentTerm: term, votedFor: null, role };
@@ -60,12 +52,12 @@ export function metBy({ before, after }: SeenStep, { term }: Message): RaftState
  * True if the node drew a new random election timeout. It does so when it grants a vote or hears its
  * leader.
  */
-export function hasDrawnTimeout({ before, after }: SeenStep): boolean {
+export function hasDrawnTimeout({ before, after }: NodeStep): boolean {
   return before.random !== after.random;
 }
 
 /** Explains a message that came too late: the node is in a newer term already. */
-export function tooLate({ before }: SeenStep, { kind, from, term }: Message): Explanation {
+export function tooLate({ before }: NodeStep, { kind, from, term }: Message): Explanation {
   const { id, currentTerm } = before;
   const text = `${id} ignores the ${kind} from ${from}: it is from term ${term}, and ${id} is in term ${currentTerm}.`;
   return bySection("§5.1", text);

@@ -1,11 +1,5 @@
-import {
-  unreachable,
-  type Input,
-  type Message,
-  type Millis,
-  type RaftState,
-} from "../raft/index.ts";
-import { explainAppendReply, explainCommit, explainProposal } from "./explain-commits.ts";
+import { unreachable, type Message } from "../../../../raft/index.ts";
+import { explainAppendReply, explainCommit, explainProposal } from "./commits.ts";
 import {
   explainElection,
   explainOwnVote,
@@ -14,24 +8,23 @@ import {
   explainTimeout,
   explainTimeoutNow,
   explainVoteReply,
-} from "./explain-elections.ts";
-import { explainAppendEntries } from "./explain-entries.ts";
+} from "./elections.ts";
+import { explainAppendEntries } from "./entries.ts";
 import {
   explainHandOver,
   explainLeadersDeadline,
   explainNewerTerm,
   explainTransfer,
-} from "./explain-leadership.ts";
-import { explainMembership, explainMembershipRequest } from "./explain-membership.ts";
-import { explainNeglect } from "./explain-neglect.ts";
-import { explainReadReply, explainReadRequest, explainReads } from "./explain-reads.ts";
-import {
-  explainCompaction,
-  explainInstallReply,
-  explainInstallSnapshot,
-} from "./explain-snapshots.ts";
-import { explainPreVote, explainRequestVote } from "./explain-votes.ts";
-import type { Explanation, SeenStep } from "./explanation.ts";
+} from "./leadership.ts";
+import { explainMembership, explainMembershipRequest } from "./membership.ts";
+import { explainNeglect } from "./neglect.ts";
+import { explainReadReply, explainReadRequest, explainReads } from "./reads.ts";
+import { explainCompaction, explainInstallReply, explainInstallSnapshot } from "./snapshots.ts";
+import { explainPreVote, explainRequestVote } from "./votes.ts";
+import type { Explanation } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
+import type { CitedSentence } from "../../index.ts";
+import { inNames, type Words } from "../../sentences/index.ts";
 
 /**
  * Explains what a node did with an input: which rules decided it, and why, in the order in which they
@@ -42,13 +35,7 @@ import type { Explanation, SeenStep } from "./explanation.ts";
  * changes nothing. Every refusal has one. So has every step that changes the term, the vote, the role or
  * the commit index, or that removes entries.
  */
-export function explain(
-  before: RaftState,
-  input: Input,
-  after: RaftState,
-  now: Millis,
-): readonly Explanation[] {
-  const step: SeenStep = { before, input, after, now };
+export function explainStep(step: NodeStep): readonly Explanation[] {
   return [
     ...explainNewerTerm(step),
     ...explainInput(step),
@@ -61,7 +48,13 @@ export function explain(
   ];
 }
 
-function explainInput(step: SeenStep): readonly Explanation[] {
+/** The explanations of a step, with the names of the nodes in place of their ids. */
+export function stepTexts(step: NodeStep | undefined, words: Words): readonly CitedSentence[] {
+  if (step === undefined) return [];
+  return explainStep(step).map(({ text, section }) => ({ text: inNames(text, words), section }));
+}
+
+function explainInput(step: NodeStep): readonly Explanation[] {
   const { input, before } = step;
   switch (input.kind) {
     case "receive":
@@ -89,7 +82,7 @@ function explainInput(step: SeenStep): readonly Explanation[] {
   }
 }
 
-function explainMessage(step: SeenStep, message: Message): readonly Explanation[] {
+function explainMessage(step: NodeStep, message: Message): readonly Explanation[] {
   switch (message.kind) {
     case "RequestVote":
       return explainRequestVote(step, message);

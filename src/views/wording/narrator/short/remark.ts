@@ -1,10 +1,9 @@
-import { rules, type Effect, type Log, type RaftState, type RuleId } from "../../raft/index.ts";
-import type { NodeInput } from "../../sources/scenario/index.ts";
-import type { Say, CitedSentence } from "../../views/wording/index.ts";
+import { rules, type Effect, type Log, type RuleId } from "../../../../raft/index.ts";
+import type { Say, CitedSentence } from "../../index.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
-/** One step of a node, and what came of it. */
-export interface TakenStep extends NodeInput {
-  readonly after: RaftState;
+/** One step of a node in a game, and what came of it. */
+export interface BoardStep extends NodeStep {
   readonly effects: readonly Effect[];
   /** The logs of all nodes, as the board shows them after the move. */
   readonly logs: readonly Log[];

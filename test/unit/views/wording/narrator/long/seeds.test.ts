@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { runSeed } from "../../../tools/hunt/index.ts";
+import { runSeed } from "../../../../../../tools/hunt/index.ts";
 import {
   lastIndex,
   RaftNode,
@@ -11,17 +11,12 @@ import {
   type Millis,
   type RaftState,
   type RuleId,
-} from "../../../src/raft/index.ts";
-import {
-  clockOf,
-  explain,
-  inputOf,
-  observe,
-  Replay,
-  type Explanation,
-} from "../../../src/trace/index.ts";
-import { drawn } from "../../support/drawn.ts";
-import { longTest } from "../../support/long-test.ts";
+} from "../../../../../../src/raft/index.ts";
+import { clockOf, inputOf, observe, Replay } from "../../../../../../src/trace/index.ts";
+import { explainStep } from "../../../../../../src/views/wording/narrator/long/explain-step.ts";
+import type { Explanation } from "../../../../../../src/views/wording/narrator/long/explanation.ts";
+import { drawn } from "../../../../../support/drawn.ts";
+import { longTest } from "../../../../../support/long-test.ts";
 
 // Compares the explanations of every step of whole runs with what the nodes did.
 
@@ -52,7 +47,7 @@ function watch(seed: number, look: (seen: Seen) => void): void {
     const after = event.node === null ? undefined : replay.stateOf(event.node);
     if (input === undefined || before === undefined || after === undefined) return;
     const where = `event ${event.seq}; repeat with: npm run seeds -- 1 --seed ${seed}`;
-    const explanations = explain(before, input, after, clockOf(event));
+    const explanations = explainStep({ before, input, after, now: clockOf(event) });
     look({ before, input, after, now: clockOf(event), explanations, where });
   });
 }

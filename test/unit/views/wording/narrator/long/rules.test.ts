@@ -8,8 +8,8 @@ import {
   type Message,
   type RaftState,
   type RuleId,
-} from "../../../src/raft/index.ts";
-import type { Explanation } from "../../../src/trace/index.ts";
+} from "../../../../../../src/raft/index.ts";
+import type { Explanation } from "../../../../../../src/views/wording/narrator/long/explanation.ts";
 import {
   acknowledgement,
   append,
@@ -23,7 +23,7 @@ import {
   settledLeader,
   voteReply,
   voteRequest,
-} from "../raft/cases.ts";
+} from "../../../../raft/cases.ts";
 import { explained } from "./explained.ts";
 
 // Tests that an explanation names the rule of src/raft/rules.ts that decided a step, and the rule

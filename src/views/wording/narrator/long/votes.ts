@@ -8,7 +8,7 @@ import {
   type Millis,
   type NodeId,
   type RaftState,
-} from "../raft/index.ts";
+} from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
@@ -18,15 +18,15 @@ import {
   millisText,
   type Explanation,
   type MessageOfKind,
-  type SeenStep,
 } from "./explanation.ts";
+import type { NodeStep } from "../../../../trace/index.ts";
 
 // Explains how a node answers a request for its vote (§5.2, §5.4.1, end of §6).
 
 type VoteRequest = MessageOfKind<"RequestVote">;
 type PreVoteRequest = MessageOfKind<"PreVote">;
 
-export function explainRequestVote(step: SeenStep, request: VoteRequest): readonly Explanation[] {
+export function explainRequestVote(step: NodeStep, request: VoteRequest): readonly Explanation[] {
   const ignored = disregarded(step, request);
   if (ignored !== undefined) return [ignored];
   const met = metBy(step, request);
@@ -38,7 +38,7 @@ export function explainRequestVote(step: SeenStep, request: VoteRequest): readon
  * Explains whether the node would vote for a candidate. A PreVote changes nothing in the node's state, so
  * we must apply the rules here again.
  */
-export function explainPreVote(step: SeenStep, request: PreVoteRequest): readonly Explanation[] {
+export function explainPreVote(step: NodeStep, request: PreVoteRequest): readonly Explanation[] {
   const { id } = step.before;
   const { from, term } = request;
   const refusal = `${id} would not vote for ${from}`;
@@ -58,7 +58,7 @@ export function explainPreVote(step: SeenStep, request: PreVoteRequest): readonl
 }
 
 /** Why the node is sure that there is a leader, as text. Undefined if it is not sure. */
-function faithInLeader({ before, now }: SeenStep): string | undefined {
+function faithInLeader({ before, now }: NodeStep): string | undefined {
   const { role, currentTerm, leaderHeard, timing } = before;
   if (role.kind === "leader") return `it is the leader of term ${currentTerm}`;
   if (leaderHeard === null) return undefined;
@@ -76,7 +76,7 @@ function agoText(millis: Millis): string {
 }
 
 /** Explains why the node does not answer a request for its vote (end of §6). Undefined if it does answer. */
-function disregarded(step: SeenStep, request: VoteRequest): Explanation | undefined {
+function disregarded(step: NodeStep, request: VoteRequest): Explanation | undefined {
   const { before } = step;
   const { from, term } = request;
   const faith = request.isTransfer === true ? undefined : faithInLeader(step);
@@ -89,7 +89,7 @@ function disregarded(step: SeenStep, request: VoteRequest): Explanation | undefi
   return before.extensions.checkQuorum ? bySection("§6", `${text}.`) : undefined;
 }
 
-function isGranted(step: SeenStep, met: RaftState, { from, term }: VoteRequest): boolean {
+function isGranted(step: NodeStep, met: RaftState, { from, term }: VoteRequest): boolean {
   const { votedFor, currentTerm } = step.after;
   if (votedFor !== from || currentTerm !== term) return false;
   return met.votedFor !== from || hasDrawnTimeout(step);

@@ -1,0 +1,22 @@
+// Says why a node did something. The reasons are data (`trace/reasons`). `long` words them for the panel and
+// the report, and `short` for the board of a puzzle or a question.
+export { stepTexts } from "./long/explain-step.ts";
+export {
+  commandWords,
+  entryWords,
+  nodeName,
+  placedWords,
+  rangeWords,
+  readWords,
+  termedRangeWords,
+} from "./short/phrases.ts";
+export {
+  aside,
+  neglect,
+  remark,
+  turningPoint,
+  type BoardStep,
+  type Remark,
+} from "./short/remark.ts";
+export { stepRemarks } from "./short/step-remarks.ts";
+export { rivalOf } from "./short/votes.ts";

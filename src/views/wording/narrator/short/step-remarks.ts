@@ -1,0 +1,90 @@
+import type { Message } from "../../../../raft/index.ts";
+import type { Say } from "../../index.ts";
+import { followerRemarks } from "./entries.ts";
+import {
+  appendReplyRemarks,
+  heartbeatRemarks,
+  leaderCommitRemarks,
+  proposalRemarks,
+  readRemarks,
+} from "./leader.ts";
+import { nodeName } from "./phrases.ts";
+import { aside, neglect, remark, turningPoint, type BoardStep, type Remark } from "./remark.ts";
+import { tallyRemarks, voteReplyRemarks, voteRequestRemarks } from "./votes.ts";
+
+/** Says in short sentences what a node did in a step. A game has no snapshots and no changes of its members. */
+export function stepRemarks(step: BoardStep, say: Say): readonly Remark[] {
+  return [...inputRemarks(step, say), ...readRemarks(step, say)];
+}
+
+function inputRemarks(step: BoardStep, say: Say): readonly Remark[] {
+  const { before, input, after } = step;
+  switch (input.kind) {
+    case "receive":
+      return messageRemarks(step, input.message, say);
+    case "timeOut": {
+      const text = say(
+        "{0} becomes a candidate in term {1} and votes for itself.",
+        nodeName(after.id),
+        after.currentTerm,
+      );
+      return [remark(text, "§5.2")];
+    }
+    case "wake":
+      return heartbeatRemarks(step, say);
+    case "propose":
+      return proposalRemarks(step, input.commands, say);
+    case "saved":
+      // A candidate counts its own vote only now, so this can be the vote that elects it.
+      return before.role.kind === "candidate" && after.role.kind === "leader"
+        ? tallyRemarks(step, before.role.votes.size + 1, say)
+        : leaderCommitRemarks(step, say);
+    default:
+      return [];
+  }
+}
+
+function messageRemarks(step: BoardStep, message: Message, say: Say): readonly Remark[] {
+  const { id, currentTerm, role } = step.before;
+  const [node, term] = [nodeName(id), message.term];
+  if (term > step.after.currentTerm) {
+    const text = say(
+      "{0} ignores the message from term {1}, and stays in term {2}.",
+      node,
+      term,
+      currentTerm,
+    );
+    return [neglect(text, "newer-terms-are-adopted", say)];
+  }
+  const changed: Remark[] = [];
+  if (term > currentTerm && role.kind === "leader") {
+    changed.push(turningPoint(say("{0} learns of term {1} and steps down.", node, term), "§5.1"));
+  } else if (term > currentTerm && role.kind === "candidate") {
+    changed.push(
+      remark(say("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
+    );
+  }
+  if (message.kind === "RequestVote")
+    return [...changed, ...voteRequestRemarks(step, message, say)];
+  if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message, say)];
+  if (term > currentTerm) {
+    return changed.length > 0
+      ? changed
+      : [aside(say("{0} moves on to term {1}.", node, term), "§5.1")];
+  }
+  if (term < currentTerm) {
+    return [
+      aside(
+        say(
+          "{0} ignores the message: it is from term {1}, and {0} is already in term {2}.",
+          node,
+          term,
+          currentTerm,
+        ),
+        "§5.1",
+      ),
+    ];
+  }
+  if (message.kind === "RequestVoteReply") return voteReplyRemarks(step, message, say);
+  return message.kind === "AppendEntriesReply" ? appendReplyRemarks(step, message, say) : [];
+}

@@ -1,16 +1,17 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
 import { book } from "../../src/rules/index.ts";
 
-// The documents name files, scenarios, checks and commands. All of them must exist.
+// The documents name files, headings, scenarios, rules and commands. All of them must exist.
 
 const root = join(import.meta.dirname, "../..");
 const documents = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "bench/FIGURES.md"].concat(
+  "test/sabotage/README.md",
   readdirSync(join(root, "docs"))
     .filter((name) => name.endsWith(".md"))
     .map((name) => `docs/${name}`),
@@ -42,12 +43,33 @@ for (const document of documents) {
       );
     }
   });
+
+  test(`the links of ${document} lead to files and headings that exist`, () => {
+    const links = [...text.matchAll(/\]\(([^()]+)\)/g)].map(([, link = ""]) => link);
+    assert.deepEqual(
+      links.filter((link) => !link.startsWith("https://") && !leadsSomewhere(link, document)),
+      [],
+    );
+  });
 }
 
-test("docs/features.md names scenarios, checks and planted bugs that there are", () => {
-  const text = readFileSync(join(root, "docs/features.md"), "utf8");
+test("the pages that the source names exist", () => {
+  const named = sources
+    .filter((path) => path.startsWith("/src/") && path.endsWith(".ts"))
+    .flatMap(
+      (path) => readFileSync(join(root, path), "utf8").match(/docs\/[\w-]+\.md[#\w-]*/g) ?? [],
+    );
+  assert(named.length > 0);
+  assert.deepEqual(
+    named.filter((link) => !leadsSomewhere(link, "README.md")),
+    [],
+  );
+});
+
+test("test/sabotage/README.md names scenarios, rules and planted bugs that there are", () => {
+  const text = readFileSync(join(root, "test/sabotage/README.md"), "utf8");
   const named = [...text.matchAll(/`([a-z\d]+(?:-[a-z\d]+)+)`/g)].map(([, name = ""]) => name);
-  assert(named.length > 50, `only ${named.length} names`);
+  assert(named.length > 20, `only ${named.length} names`);
   assert.deepEqual(
     named.filter((name) => !names.has(name)),
     [],
@@ -60,3 +82,21 @@ test("docs/features.md names scenarios, checks and planted bugs that there are",
     [],
   );
 });
+
+/** Whether a relative link in the document names a file that exists, and a heading of that file. */
+function leadsSomewhere(link: string, document: string): boolean {
+  const [path = "", anchor] = link.split("#");
+  const file = path === "" ? join(root, document) : join(root, dirname(document), path);
+  if (!existsSync(file)) return false;
+  if (anchor === undefined) return true;
+  const headings = readFileSync(file, "utf8").matchAll(/^#+ (.+)/gm);
+  return [...headings].some(([, heading = ""]) => anchorOf(heading) === anchor);
+}
+
+/** The anchor that GitHub and VS Code give to a heading. */
+function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\w -]/g, "")
+    .replaceAll(" ", "-");
+}

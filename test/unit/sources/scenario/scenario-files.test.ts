@@ -39,6 +39,14 @@ for (const { name, text } of files) {
   });
 }
 
+test("the lesson in docs/lessons.md passes", () => {
+  const [, example = ""] = readFileSync(join(root, "docs/lessons.md"), "utf8").split("```");
+  const parsed = parseScenario(example);
+  assert(parsed.kind === "scenario", problemsIn(example).join("\n"));
+  const { failures, findings } = runScenario(parsed.scenario);
+  assert.deepEqual([failures, findings], [[], []]);
+});
+
 test("every word of docs/scenarios.md stands in a scenario", () => {
   const used = new Set(
     files.flatMap(({ text }) =>

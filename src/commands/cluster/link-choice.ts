@@ -5,7 +5,7 @@ import type { PickItem } from "../host/questions.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 
 /** The link from one node to another, in this direction only. */
-export interface Link {
+export interface DirectedLink {
   readonly from: NodeId;
   readonly to: NodeId;
 }
@@ -15,7 +15,7 @@ export function waysOf({
   from,
   to,
   isOneWay = false,
-}: Link & { readonly isOneWay?: boolean }): readonly Link[] {
+}: DirectedLink & { readonly isOneWay?: boolean }): readonly DirectedLink[] {
   const there = { from, to };
   return isOneWay ? [there] : [there, { from: to, to: from }];
 }
@@ -23,18 +23,21 @@ export function waysOf({
 export interface LinkChoice {
   readonly title: string;
   readonly running: RunningCluster;
-  readonly among: (link: Link) => boolean;
+  readonly among: (link: DirectedLink) => boolean;
   /** The label of a first item that stands for all links. Without it, there is no such item. */
   readonly all?: string;
 }
 
 interface LinkItem extends PickItem {
   /** Null stands for all links. */
-  readonly link: Link | null;
+  readonly link: DirectedLink | null;
 }
 
 /** Asks the user which link is meant. Null stands for all links. */
-export async function pickLink(choice: LinkChoice, host: Host): Promise<Link | null | undefined> {
+export async function pickLink(
+  choice: LinkChoice,
+  host: Host,
+): Promise<DirectedLink | null | undefined> {
   const { title, running, among, all } = choice;
   const { cluster, words } = running;
   const ids = cluster.members.map(({ id }) => id);
@@ -52,7 +55,11 @@ export async function pickLink(choice: LinkChoice, host: Host): Promise<Link | n
 }
 
 /** Tells whether a link is cut or disturbed. The text is empty if it is neither. */
-function standingText({ from, to }: Link, { watch, words }: RunningCluster, { say }: Host): string {
+function standingText(
+  { from, to }: DirectedLink,
+  { watch, words }: RunningCluster,
+  { say }: Host,
+): string {
   const { view } = watch;
   const ways = waysOf({ from, to });
   const cut = ways.filter((way) => view.cutLinks.has(linkName(way.from, way.to)));
@@ -77,10 +84,10 @@ export async function pickWay(
   }: {
     readonly title: string;
     readonly running: RunningCluster;
-    readonly link: Link;
+    readonly link: DirectedLink;
   },
   host: Host,
-): Promise<readonly Link[] | undefined> {
+): Promise<readonly DirectedLink[] | undefined> {
   const both = waysOf(link);
   const items = [
     { label: host.say("Both ways"), ways: both },

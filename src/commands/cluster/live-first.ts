@@ -27,8 +27,8 @@ export function returnToLive(panel: Panel): void {
  * Refuses a command while the panel shows another run. Only the user may close that run, because closing it
  * loses it.
  */
-export function refuseOverOtherRun(otherRun: OtherRunKind, host: Host): Refused {
-  switch (otherRun) {
+export function refuseOverOtherRun(kind: OtherRunKind, host: Host): Refused {
+  switch (kind) {
     case "tour":
       return host.refuse(
         host.say(
@@ -56,7 +56,7 @@ export function refuseOverOtherRun(otherRun: OtherRunKind, host: Host): Refused 
         { label: host.say("Close the Test"), command: "raftLab.closeRun" },
       );
     default:
-      return unreachable(otherRun);
+      return unreachable(kind);
   }
 }
 

@@ -8,56 +8,43 @@ import type { PickItem } from "../host/questions.ts";
 import type { Panel } from "../lab/panel.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { messageArgument, millisArgument } from "./fault-arguments.ts";
-import { performAction } from "./perform-action.ts";
+import { performAction, type ClusterChange } from "./perform-action.ts";
 
-type Answer = Promise<MessageChanged | Refused | undefined>;
+export const dropMessage = onMessage(
+  ({ say }) => say("Drop Message"),
+  (message) => ({ kind: "dropMessage", message }),
+);
 
-export async function dropMessage(
-  raw: unknown,
-  running: RunningCluster,
-  host: Host,
-  panel: Panel,
-): Answer {
-  const title = host.say("Drop Message");
-  const message = await chosenMessage(raw, running, host, panel, title);
-  if (typeof message !== "number") return message;
-  return (
-    (await performAction(running, { kind: "dropMessage", message }, title, host)) ?? { message }
-  );
-}
-
-export async function duplicateMessage(
-  raw: unknown,
-  running: RunningCluster,
-  host: Host,
-  panel: Panel,
-): Answer {
-  const title = host.say("Duplicate Message");
-  const message = await chosenMessage(raw, running, host, panel, title);
-  if (typeof message !== "number") return message;
-  return (
-    (await performAction(running, { kind: "duplicateMessage", message }, title, host)) ?? {
-      message,
-    }
-  );
-}
+export const duplicateMessage = onMessage(
+  ({ say }) => say("Duplicate Message"),
+  (message) => ({ kind: "duplicateMessage", message }),
+);
 
 /** Makes a message arrive later. If no time is given, it is held back for an election timeout. */
-export async function holdMessage(
-  raw: unknown,
-  running: RunningCluster,
-  host: Host,
-  panel: Panel,
-): Answer {
-  const title = host.say("Hold Back Message");
-  const message = await chosenMessage(raw, running, host, panel, title);
-  if (typeof message !== "number") return message;
-  const { history } = running;
-  const { timing } = history.moment(history.count);
-  const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
-  const action = { kind: "holdMessage", message, millis } as const;
-  return (await performAction(running, action, title, host)) ?? { message };
+export const holdMessage = onMessage(
+  ({ say }) => say("Hold Back Message"),
+  (message, raw, { history }) => {
+    const { timing } = history.moment(history.count);
+    const millis = millisArgument(raw) ?? (timing ?? paperTiming).electionTimeoutMillis.max;
+    return { kind: "holdMessage", message, millis };
+  },
+);
+
+/** Makes a command that acts on one message in flight. */
+function onMessage(
+  titleOf: (host: Host) => string,
+  actionOn: (message: MessageId, raw: unknown, running: RunningCluster) => ClusterChange,
+) {
+  return async (raw: unknown, running: RunningCluster, host: Host, panel: Panel): Answer => {
+    const title = titleOf(host);
+    const message = await chosenMessage(raw, running, host, panel, title);
+    if (typeof message !== "number") return message;
+    const action = actionOn(message, raw, running);
+    return (await performAction(running, action, title, host)) ?? { message };
+  };
 }
+
+type Answer = Promise<MessageChanged | Refused | undefined>;
 
 /** The given message; else the one selected in the panel; else one that the user chooses. */
 async function chosenMessage(

@@ -6,10 +6,10 @@ import { hasJustReturned } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 import { groupsArgument, linkArgument, sideArgument, troubleArgument } from "./fault-arguments.ts";
-import { pickLink, pickWay, waysOf, type Link } from "./link-choice.ts";
+import { pickLink, pickWay, waysOf, type DirectedLink } from "./link-choice.ts";
 import { allNodes, nodeNamed, pickNodes } from "./node-choice.ts";
 import { chosenNode, isStillWanted } from "./node-commands.ts";
-import { performAll, type Change } from "./perform-action.ts";
+import { performAll, type ClusterChange } from "./perform-action.ts";
 import { chosenTrouble } from "./trouble-choice.ts";
 
 type Answer = Promise<NetworkStanding | Refused | undefined>;
@@ -135,7 +135,7 @@ async function changeLink(
   options: LinkChange,
 ): Answer {
   const { kind, title, none, label } = options;
-  const isLeft = ({ from, to }: Link) => {
+  const isLeft = ({ from, to }: DirectedLink) => {
     return running.watch.view.cutLinks.has(linkName(from, to)) === (kind === "healLink");
   };
   const given = linkArgument(raw);
@@ -153,7 +153,7 @@ async function changeLink(
     // learns the reason.
     return change((left.length === 0 ? ways.slice(0, 1) : left).map(withKind(kind)), running, host);
   }
-  const isOpen = (link: Link) => waysOf(link).some(isLeft);
+  const isOpen = (link: DirectedLink) => waysOf(link).some(isLeft);
   const { members } = running.cluster;
   const hasAny = members.some((one) =>
     members.some((other) => one !== other && isOpen({ from: one.id, to: other.id })),
@@ -166,23 +166,27 @@ async function changeLink(
   return chosen && change(chosen.map(withKind(kind)), running, host);
 }
 
-function withKind(kind: LinkChange["kind"]): (link: Link) => Change {
+function withKind(kind: LinkChange["kind"]): (link: DirectedLink) => ClusterChange {
   return ({ from, to }) => ({ kind, from, to });
 }
 
-function namedLink<Given extends Link>(link: Given, running: RunningCluster): Given {
+function namedLink<Given extends DirectedLink>(link: Given, running: RunningCluster): Given {
   return { ...link, from: nodeNamed(link.from, running), to: nodeNamed(link.to, running) };
 }
 
 function linkText(
-  { from, to, isOneWay }: Link & { readonly isOneWay: boolean },
+  { from, to, isOneWay }: DirectedLink & { readonly isOneWay: boolean },
   { words }: RunningCluster,
 ): string {
   return `${words.nameOf(from)} ${isOneWay ? "→" : "–"} ${words.nameOf(to)}`;
 }
 
 /** Makes these changes, and answers which links are cut or disturbed afterwards. */
-async function change(actions: readonly Change[], running: RunningCluster, host: Host): Answer {
+async function change(
+  actions: readonly ClusterChange[],
+  running: RunningCluster,
+  host: Host,
+): Answer {
   const refused = await performAll(running, actions, host.say("Changing the network"), host);
   return refused ?? standingOf(running);
 }

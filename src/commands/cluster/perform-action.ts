@@ -13,12 +13,12 @@ import { outputOffer, type Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
 
 /** The actions that have no answer: they are carried out or not. */
-export type Change = Exclude<Action, { readonly kind: "submit" | "read" }>;
+export type ClusterChange = Exclude<Action, { readonly kind: "submit" | "read" }>;
 
 /** Lets the cluster carry out an action. If the action fails, tells the user why and answers the reason. */
 export async function performAction(
   running: RunningCluster,
-  action: Change,
+  action: ClusterChange,
   title: string,
   host: Host,
 ): Promise<Refused | undefined> {
@@ -32,7 +32,7 @@ export async function performAction(
  */
 export async function performAll(
   running: RunningCluster,
-  actions: readonly Change[],
+  actions: readonly ClusterChange[],
   title: string,
   host: Host,
 ): Promise<Refused | undefined> {

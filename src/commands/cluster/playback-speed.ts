@@ -24,8 +24,9 @@ export async function setPlaybackSpeed(
   if (speed === undefined || speed === null) return undefined;
   const { slowest, fastest } = speedRange;
   const isInRange = speed >= slowest && speed <= fastest;
-  if (!isInRange)
+  if (!isInRange) {
     return host.refuse(host.say("The speed must be between {0} and {1}.", slowest, fastest));
+  }
   session.setSpeed(speed);
   panel.refresh();
   return { speed };

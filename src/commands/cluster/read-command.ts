@@ -1,6 +1,7 @@
 import { memberTextsOf, valueText } from "../../cluster/index.ts";
 import { lastIndex, slice, type NodeId } from "../../raft/index.ts";
 import { leaderIn } from "../../trace/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
 import type { Confirmed, Refused, ValueRead } from "../host/answers.ts";
 import { readArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
@@ -36,7 +37,7 @@ export async function readValue(
   );
   if (outcome.kind === "answered" && outcome.answer.kind === "confirmed") {
     const confirmed = { node: outcome.node, value: outcome.answer.value ?? null };
-    host.notify("information", confirmedText(name ?? "", confirmed, running, host), []);
+    host.notify("information", confirmedText(name ?? "", confirmed, running.words), []);
     return confirmed;
   }
   if (outcome.kind !== "answered" || outcome.answer.kind !== "read") {
@@ -44,7 +45,7 @@ export async function readValue(
   }
   const { index, value } = outcome.answer;
   const read = { node: outcome.node, name, index, value };
-  host.notify("information", readText(read, running, host), []);
+  host.notify("information", readText(read, running.words), []);
   return read;
 }
 
@@ -99,12 +100,8 @@ function namesIn({ watch }: RunningCluster): readonly NameItem[] {
   return [...new Set(names.toReversed())].map((name) => ({ label: name, name }));
 }
 
-function readText(
-  { node, name, index, value }: ValueRead,
-  { words }: RunningCluster,
-  { say }: Host,
-): string {
-  const from = words.nameOf(node);
+function readText({ node, name, index, value }: ValueRead, { say, nameOf }: Words): string {
+  const from = nameOf(node);
   if (name !== null && value === null) {
     return say("{0} is not set (linearizable read at entry {1}, from {2})", name, index, from);
   }
@@ -118,10 +115,9 @@ function readText(
 function confirmedText(
   name: string,
   { node, value }: Required<Confirmed>,
-  { words }: RunningCluster,
-  { say }: Host,
+  { say, nameOf }: Words,
 ): string {
   return value === null
-    ? say("{0} says that {1} is not set.", words.nameOf(node), name)
-    : say("{0} says that {1} is {2}.", words.nameOf(node), name, valueText(value, shownLength));
+    ? say("{0} says that {1} is not set.", nameOf(node), name)
+    : say("{0} says that {1} is {2}.", nameOf(node), name, valueText(value, shownLength));
 }

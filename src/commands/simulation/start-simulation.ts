@@ -11,18 +11,16 @@ import { chosenSimulation } from "./simulation-choices.ts";
 /** Starts a simulated cluster, on which the user can act. It stands in front of the lab's other clusters. */
 export async function startSimulation(
   raw: unknown,
-  { host, lab, panel }: CommandParts,
+  parts: CommandParts,
 ): Promise<Simulated | Refused | undefined> {
+  const { host, lab, panel } = parts;
   const choice = await chosenSimulation(simulationArgument(raw), host);
   if (choice === undefined) return undefined;
   if (typeof choice === "string") return host.refuse(choice);
   const { options, speed } = choice;
   const first: readonly Action[] = speed === 1 ? [] : [{ kind: "setSpeed", speed }];
   const advice = adviceFor(options, host);
-  const running = await hostSimulation(
-    { recipe: newRecipe(options), first, ...advice },
-    { host, lab },
-  );
+  const running = await hostSimulation({ recipe: newRecipe(options), first, ...advice }, parts);
   const { seed } = options;
   const name = host.say("Simulation {0}", seed);
   lab.runs.add({ name, run: running.run, running, origin: null });

@@ -17,8 +17,9 @@ export async function copyEntry(raw: unknown, { host, panel }: CommandParts): Pr
   const { session } = panel;
   const index = entryArgument(raw) ?? selectedEntry(session);
   const text = index === null ? undefined : session?.commandAt(index);
-  if (text === undefined)
+  if (text === undefined) {
     return host.refuse(host.say("Select an entry in the cluster panel first."));
+  }
   await host.copy(text);
   return { text };
 }

@@ -1,5 +1,5 @@
 import type { PanelSession } from "../../views/presenter/index.ts";
-import type { CommandParts } from "../lab/command.ts";
+import type { CommandHandler, CommandParts } from "../lab/command.ts";
 
 export function showPanel(_raw: unknown, { panel }: CommandParts): void {
   panel.show();
@@ -29,9 +29,7 @@ export const nextEvent = inTime((session) => session.jump(1));
 export const previousEvent = inTime((session) => session.jump(-1));
 export const goLive = inTime((session) => session.goLive());
 
-function inTime(
-  move: (session: PanelSession) => void,
-): (raw: unknown, parts: CommandParts) => void {
+function inTime(move: (session: PanelSession) => void): CommandHandler {
   return (_raw, { panel }) => {
     const { session } = panel;
     if (session === undefined) return;

@@ -1,12 +1,5 @@
-import {
-  FileType,
-  l10n,
-  Uri,
-  window,
-  workspace,
-  type ExtensionContext,
-  type QuickPickItem,
-} from "vscode";
+import { FileType, l10n, Uri, window, workspace, type ExtensionContext } from "vscode";
+import type { PickItem } from "../../../commands/index.ts";
 import { proposeSetup, setupName, type SetupProposal } from "../../../sources/own-nodes/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -17,7 +10,7 @@ import { pythonProgram } from "./node/python-program.ts";
 
 type Chosen = Promise<Uri | Refused | undefined>;
 
-interface Way extends QuickPickItem {
+interface Way extends PickItem {
   readonly choose: () => Chosen;
 }
 

@@ -1,12 +1,12 @@
-import { l10n, type QuickPickItem, type Uri } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { l10n, type Uri } from "vscode";
+import { fieldsOf, type PickItem } from "../../../commands/index.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { partOf } from "./go-tests.ts";
 import { groupsOf, type LabTest } from "./test-tree.ts";
 
-interface TestsItem extends QuickPickItem {
+interface TestsItem extends PickItem {
   readonly tests: readonly LabTest[];
 }
 

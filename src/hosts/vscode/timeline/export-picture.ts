@@ -1,5 +1,5 @@
-import { commands, l10n, Uri, window, workspace, type QuickPickItem } from "vscode";
-import { fieldsOf } from "../../../commands/index.ts";
+import { commands, l10n, Uri, window, workspace } from "vscode";
+import { fieldsOf, type PickItem } from "../../../commands/index.ts";
 import type { DrawnPicture, PictureKind, PictureRequest } from "../../../views/pictures/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { timeText } from "../../../views/wording/index.ts";
@@ -75,7 +75,7 @@ function kindArgument(raw: unknown): PictureKind | undefined {
 }
 
 async function chosenKind(): Promise<PictureKind | undefined> {
-  const items: readonly (QuickPickItem & { readonly picture: PictureKind })[] = [
+  const items: readonly (PickItem & { readonly picture: PictureKind })[] = [
     {
       picture: "cluster",
       label: l10n.t("Cluster"),
@@ -97,7 +97,7 @@ async function chosenKind(): Promise<PictureKind | undefined> {
 }
 
 async function chosenFile(kind: PictureKind): Promise<Uri | undefined> {
-  const items: readonly (QuickPickItem & { readonly format: Format })[] = [
+  const items: readonly (PickItem & { readonly format: Format })[] = [
     {
       format: "svg",
       label: l10n.t("SVG"),

@@ -1,9 +1,10 @@
-import { env, l10n, Uri, type QuickPickItem } from "vscode";
+import { env, l10n, Uri } from "vscode";
+import type { PickItem } from "../../../commands/index.ts";
 import { earlierCopies } from "../../../sources/saved/index.ts";
 import { keptRuns } from "./keep-run.ts";
 import type { Parts } from "./parts.ts";
 
-export interface RunItem extends QuickPickItem {
+export interface RunItem extends PickItem {
   readonly uri: Uri;
 }
 

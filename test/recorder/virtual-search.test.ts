@@ -9,7 +9,7 @@ import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { recordingText } from "../../src/hosts/cli/recording-report.ts";
+import { recordingText } from "../../src/hosts/cli/record/recording-report.ts";
 import { Run } from "../../src/run/index.ts";
 import {
   Builds,

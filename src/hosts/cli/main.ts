@@ -7,7 +7,7 @@ import { isMainThread } from "node:worker_threads";
 import { serveJobs } from "../../platform/node/index.ts";
 import { searchJob } from "../../sources/go-tests/index.ts";
 import { submissionsJob } from "../../teaching/marking/index.ts";
-import { run } from "./run.ts";
+import { run } from "./command-line.ts";
 
 // The command is one file, so its thread runs this file, too.
 if (isMainThread) void main();

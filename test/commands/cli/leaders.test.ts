@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/run.ts";
+import { run } from "../../../src/hosts/cli/command-line.ts";
 import { a, b, etcd, wins as winsOf } from "../../unit/sources/logs/operations.ts";
 
 const dialects = join(import.meta.dirname, "../../fixtures/dialects");

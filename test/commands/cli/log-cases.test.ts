@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/run.ts";
+import { run } from "../../../src/hosts/cli/command-line.ts";
 
 // Logs that were once read wrongly, one of each kind. In each folder, `expected.txt` tells what went wrong and
 // what is right. `index.tsv` has the command, and what it must and must not print.

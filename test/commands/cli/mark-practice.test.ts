@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run as runHere } from "../../../src/hosts/cli/run.ts";
+import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
 import { answersText, withAnswer, withStudentName } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";

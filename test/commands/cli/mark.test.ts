@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { run as runHere } from "../../../src/hosts/cli/run.ts";
+import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
 import { folderWith, fullMarks, prefixed, zipWith } from "../../marking/class-with.ts";
 import { longTest } from "../../support/long-test.ts";
 

@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
 import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
-import { run as runHere } from "../../../src/hosts/cli/run.ts";
+import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
 // process of its own only where that makes a difference.

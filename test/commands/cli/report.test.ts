@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { run } from "../../../src/hosts/cli/run.ts";
+import { run } from "../../../src/hosts/cli/command-line.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures");

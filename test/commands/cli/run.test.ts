@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as v from "valibot";
-import { run } from "../../../src/hosts/cli/run.ts";
+import { run } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 
 const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");

@@ -15,7 +15,7 @@ import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { gzipSync } from "node:zlib";
 import type { Location } from "vscode-languageserver";
-import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check-folder.ts";
+import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check/check-folder.ts";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { folderFor } from "../../sources/live/folders.ts";

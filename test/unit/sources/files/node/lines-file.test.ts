@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkFolder } from "../../../../../src/hosts/cli/check-folder.ts";
+import { checkFolder } from "../../../../../src/hosts/cli/check/check-folder.ts";
 import { meanings, readTemplate } from "../../../../../src/sources/logs/index.ts";
 import { findLines, readLines } from "../../../../../src/sources/files/node/lines-file.ts";
 import { folderFor } from "../../live/folders.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { leaderHistoryText } from "../../../../../src/hosts/cli/leader-history-text.ts";
+import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-history-text.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import { leadershipsOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";

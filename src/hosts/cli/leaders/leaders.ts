@@ -1,14 +1,14 @@
 import { readdir, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { errorName } from "../../cluster/index.ts";
+import { errorName } from "../../../cluster/index.ts";
 import {
   clustersIn,
   leaderHistoryOf,
   noLinesRead,
   whatWasRead,
   type LabLog,
-} from "../../sources/logs/index.ts";
-import { listed } from "../../sources/text/index.ts";
+} from "../../../sources/logs/index.ts";
+import { listed } from "../../../sources/text/index.ts";
 import {
   findInFolders,
   findNamed,
@@ -16,14 +16,14 @@ import {
   visible,
   type FoundFiles,
   type SkippedFile,
-} from "../../sources/files/node/index.ts";
-import { readingFindings } from "./check-folder.ts";
-import { foldersFrom } from "./folders.ts";
+} from "../../../sources/files/node/index.ts";
+import { readingFindings } from "../check/check-folder.ts";
+import { foldersFrom } from "../folders.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
-import { readingText, withLogsRead, type LogsRead } from "./reading-text.ts";
-import { findingsText } from "./report.ts";
-import type { Terminal } from "./terminal.ts";
-import { unreadText } from "./unread.ts";
+import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
+import { findingsText } from "../check/check-report.ts";
+import type { Terminal } from "../terminal.ts";
+import { unreadText } from "../unread.ts";
 
 const leadersHelp = `Usage: raft-lab leaders FILE_OR_FOLDER…
 

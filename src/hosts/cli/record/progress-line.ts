@@ -1,4 +1,4 @@
-import type { Terminal } from "./terminal.ts";
+import type { Terminal } from "../terminal.ts";
 
 /** A file or a pipe gets a line of progress at most once in this time. */
 const restMillis = 5000;

@@ -1,5 +1,5 @@
-import type { LeaderHistory, Leadership, Sequel } from "../../sources/logs/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import type { LeaderHistory, Leadership, Sequel } from "../../../sources/logs/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 
 /** The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. */
 export function leaderHistoryText(told: LeaderHistory): string {

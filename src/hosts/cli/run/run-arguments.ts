@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { mostOwnNodes, wireNames, type SetupFlags } from "../../sources/own-nodes/index.ts";
+import { mostOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-nodes/index.ts";
 
 export interface OwnNodesAsked {
   readonly flags: SetupFlags;

@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { seedIn, type Seed } from "../../sources/go-tests/index.ts";
+import { seedIn, type Seed } from "../../../sources/go-tests/index.ts";
 
 export interface Asked {
   readonly folder: string;

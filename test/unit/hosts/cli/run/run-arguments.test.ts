@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readOwnNodesArguments } from "../../../../src/hosts/cli/own-nodes-arguments.ts";
+import { readOwnNodesArguments } from "../../../../../src/hosts/cli/run/run-arguments.ts";
 
 const read = (line: string) => readOwnNodesArguments(line.split(" "));
 

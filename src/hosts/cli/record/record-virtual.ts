@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
-import { unreachable } from "../../raft/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 import {
   isWrong,
   seedText,
@@ -11,13 +11,13 @@ import {
   type VirtualNews,
   type VirtualOutcome,
   type VirtualTask,
-} from "../../sources/go-tests/index.ts";
-import { counted } from "./counted.ts";
+} from "../../../sources/go-tests/index.ts";
+import { counted } from "../counted.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { Asked } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText } from "./recording-report.ts";
-import type { Terminal } from "./terminal.ts";
+import type { Terminal } from "../terminal.ts";
 import { isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 
 export type VirtualEnd =

@@ -4,11 +4,11 @@ import {
   type Diagnosis,
   type Finding,
   type SourcePlace,
-} from "../../rules/index.ts";
-import { repeatsIn } from "../../rules/observed/index.ts";
-import { counted } from "./counted.ts";
-import { visible } from "../../sources/files/node/index.ts";
-import type { RecordedTests } from "../../sources/go-tests/index.ts";
+} from "../../../rules/index.ts";
+import { repeatsIn } from "../../../rules/observed/index.ts";
+import { counted } from "../counted.ts";
+import { visible } from "../../../sources/files/node/index.ts";
+import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 
 /** A test in a recording, and when it began. */
 export interface Chapter {

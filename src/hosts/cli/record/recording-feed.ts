@@ -1,6 +1,6 @@
-import { Run, type RunInput, type RunSource } from "../../run/index.ts";
-import type { RecordedTests } from "../../sources/go-tests/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
+import { Run, type RunInput, type RunSource } from "../../../run/index.ts";
+import type { RecordedTests } from "../../../sources/go-tests/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
 import type { Asked } from "./record-arguments.ts";
 import type { Chapter } from "./recording-report.ts";
 

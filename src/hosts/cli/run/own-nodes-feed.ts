@@ -1,7 +1,7 @@
-import type { Millis, NodeId, Term } from "../../raft/index.ts";
-import type { Finding } from "../../rules/index.ts";
-import { Run, type Bookmark } from "../../run/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import type { Millis, NodeId, Term } from "../../../raft/index.ts";
+import type { Finding } from "../../../rules/index.ts";
+import { Run, type Bookmark } from "../../../run/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 import {
   openOwnNodes,
   runSeries,
@@ -11,9 +11,9 @@ import {
   type SeriesResult,
   type SeriesStep,
   type Setup,
-} from "../../sources/own-nodes/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
-import type { OwnNodesAsked } from "./own-nodes-arguments.ts";
+} from "../../../sources/own-nodes/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import type { OwnNodesAsked } from "./run-arguments.ts";
 
 /** A run of `raft-lab run` whose nodes have ended. */
 export interface EndedNodes {

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ProgressLine } from "../../../../src/hosts/cli/progress-line.ts";
-import { seedLine, virtualText } from "../../../../src/hosts/cli/virtual-report.ts";
-import type { WholeSeed } from "../../../../src/sources/go-tests/index.ts";
+import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
+import { seedLine, virtualText } from "../../../../../src/hosts/cli/record/virtual-report.ts";
+import type { WholeSeed } from "../../../../../src/sources/go-tests/index.ts";
 
 const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f9", test: "TestA" };
 

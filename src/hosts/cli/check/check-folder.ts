@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { checksOn, type JudgedCheck } from "../../sources/files/index.ts";
-import type { Problem, Severity } from "../../sources/text/index.ts";
+import { checksOn, type JudgedCheck } from "../../../sources/files/index.ts";
+import type { Problem, Severity } from "../../../sources/text/index.ts";
 import {
   findInFolder,
   linesFileName,
@@ -11,7 +11,7 @@ import {
   visible,
   type FoundFiles,
   type Notice,
-} from "../../sources/files/node/index.ts";
+} from "../../../sources/files/node/index.ts";
 import type { LogsRead } from "./reading-text.ts";
 
 /** A finding, or a notice about reading a file, as the terminal prints it. */

@@ -3,10 +3,10 @@ import {
   noLinesRead,
   type TesterLines,
   type WhatWasRead,
-} from "../../sources/logs/index.ts";
-import { listed } from "../../sources/text/index.ts";
-import { visible, type SkippedFile } from "../../sources/files/node/index.ts";
-import { counted } from "./counted.ts";
+} from "../../../sources/logs/index.ts";
+import { listed } from "../../../sources/text/index.ts";
+import { visible, type SkippedFile } from "../../../sources/files/node/index.ts";
+import { counted } from "../counted.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
 export interface LogsRead {

@@ -9,17 +9,17 @@ import {
   standardInput,
   visible,
 } from "../../sources/files/node/index.ts";
-import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check-folder.ts";
-import { checksReport } from "./checks-report.ts";
+import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check/check-folder.ts";
+import { checksReport } from "./check/checks-report.ts";
 import { errorName } from "../../cluster/index.ts";
 import { foldersFrom, labFoldersBelow } from "./folders.ts";
-import { leaders } from "./leaders.ts";
+import { leaders } from "./leaders/leaders.ts";
 import { mark } from "./mark.ts";
-import { runOwnNodes } from "./own-nodes.ts";
-import { noLogsRead, readingText, withLogsRead } from "./reading-text.ts";
-import { record } from "./record.ts";
+import { runOwnNodes } from "./run/run.ts";
+import { noLogsRead, readingText, withLogsRead } from "./check/reading-text.ts";
+import { record } from "./record/record.ts";
 import { report } from "./report-command.ts";
-import { countOf, jsonReport, textReport, type Report } from "./report.ts";
+import { countOf, jsonReport, textReport, type Report } from "./check/check-report.ts";
 import { teach } from "./teach.ts";
 import type { Terminal } from "./terminal.ts";
 import { unreadText } from "./unread.ts";

@@ -1,5 +1,5 @@
-import type { JudgedCheck } from "../../sources/files/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import type { JudgedCheck } from "../../../sources/files/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 
 const words = { holds: "holds", broken: "broken", notJudged: "cannot be judged" } as const;
 

@@ -1,8 +1,8 @@
 import { access } from "node:fs/promises";
 import { resolve } from "node:path";
-import { errorName } from "../../cluster/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
-import { unreachable } from "../../raft/index.ts";
+import { errorName } from "../../../cluster/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
+import { unreachable } from "../../../raft/index.ts";
 import {
   Builds,
   findLab,
@@ -10,14 +10,14 @@ import {
   isWrong,
   obstacleIn,
   oneRunSource,
-} from "../../sources/go-tests/index.ts";
+} from "../../../sources/go-tests/index.ts";
 import { readRecordArguments, type Asked } from "./record-arguments.ts";
 import { recordVirtual } from "./record-virtual.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText } from "./recording-report.ts";
-import { saveOut } from "./save-out.ts";
-import type { Terminal } from "./terminal.ts";
-import { unreadText } from "./unread.ts";
+import { saveOut } from "../save-out.ts";
+import type { Terminal } from "../terminal.ts";
+import { unreadText } from "../unread.ts";
 
 const recordHelp = `Usage: raft-lab record FOLDER --run NAME [--race] [--until-failure N]
                        [--group NAME] [--out FILE.rafttrace] [--format text|json]

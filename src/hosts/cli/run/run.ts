@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { visible } from "../../sources/files/node/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 import {
   commandLinesOf,
   loadSetup,
@@ -11,13 +11,13 @@ import {
   wireNames,
   type Setup,
   type SetupFlags,
-} from "../../sources/own-nodes/index.ts";
-import { counted } from "./counted.ts";
-import { readOwnNodesArguments } from "./own-nodes-arguments.ts";
+} from "../../../sources/own-nodes/index.ts";
+import { counted } from "../counted.ts";
+import { readOwnNodesArguments } from "./run-arguments.ts";
 import { feedOwnNodes } from "./own-nodes-feed.ts";
 import { isBroken, isUnjudged, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
-import { saveOut } from "./save-out.ts";
-import type { Terminal } from "./terminal.ts";
+import { saveOut } from "../save-out.ts";
+import type { Terminal } from "../terminal.ts";
 
 const runHelp = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
                     [--out FILE.rafttrace] [--format text|json] [-- COMMAND…]

@@ -1,8 +1,8 @@
 import { join } from "node:path";
-import type { Severity } from "../../sources/text/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import type { Severity } from "../../../sources/text/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
-import { counted } from "./counted.ts";
+import { counted } from "../counted.ts";
 import { readingText, type LogsRead } from "./reading-text.ts";
 
 export interface Report extends LogsRead {

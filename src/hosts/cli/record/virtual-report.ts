@@ -1,4 +1,4 @@
-import { visible } from "../../sources/files/node/index.ts";
+import { visible } from "../../../sources/files/node/index.ts";
 import {
   isWrong,
   seedText,
@@ -6,7 +6,7 @@ import {
   type TriedSeed,
   type VirtualNotice,
   type VirtualOutcome,
-} from "../../sources/go-tests/index.ts";
+} from "../../../sources/go-tests/index.ts";
 import type { Asked } from "./record-arguments.ts";
 
 /** The search that is offered after a seed has passed. */

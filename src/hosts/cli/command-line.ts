@@ -18,7 +18,7 @@ import { mark } from "./mark.ts";
 import { runOwnNodes } from "./run/run.ts";
 import { noLogsRead, readingText, withLogsRead } from "./check/reading-text.ts";
 import { record } from "./record/record.ts";
-import { report } from "./report-command.ts";
+import { report } from "./report.ts";
 import { countOf, jsonReport, textReport, type Report } from "./check/check-report.ts";
 import { teach } from "./teach.ts";
 import type { Terminal } from "./terminal.ts";

@@ -7,7 +7,7 @@ import { isMainThread } from "node:worker_threads";
 import { serveJobs } from "../../platform/node/index.ts";
 import { searchJob } from "../../sources/go-tests/index.ts";
 import { submissionsJob } from "../../teaching/marking/index.ts";
-import { run } from "./command-line.ts";
+import { runCommandLine } from "./command-line.ts";
 
 // The command is one file, so its thread runs this file, too.
 if (isMainThread) void main();
@@ -20,7 +20,7 @@ else
 async function main(): Promise<void> {
   // A program such as `head` closes our output when it has read enough. That is no error.
   process.stdout.on("error", () => process.exit());
-  process.exitCode = await run(process.argv.slice(2), {
+  process.exitCode = await runCommandLine(process.argv.slice(2), {
     out: (text) => process.stdout.write(text),
     err: (text) => process.stderr.write(text),
     version,

@@ -1,6 +1,5 @@
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
-import { parseArgs } from "node:util";
 import { visible } from "../../sources/files/node/index.ts";
 import {
   classroom50Text,
@@ -14,7 +13,6 @@ import {
   markdownText,
   markSubmission,
   missingForClassroom50,
-  openTask,
   singleText,
   tableText,
   usualTask,
@@ -23,11 +21,13 @@ import {
   type MarkedSubmission,
   type Task,
 } from "../../teaching/marking/index.ts";
-import { errorName, textOfUserFile } from "../../cluster/index.ts";
+import { errorName } from "../../cluster/index.ts";
+import { unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { onlyPath, subcommand } from "./subcommand.ts";
+import { taskAt, taskOfText } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
-import { unreadText } from "./unread.ts";
 
-const markHelp = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
+const help = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
        raft-lab mark --single SUBMISSION [--task FILE] [--out FILE] ...
        raft-lab mark --example > lab.jsonc
 
@@ -50,7 +50,6 @@ wrong, a file cannot be written, or no submission can be judged. It is 3 if FOLD
 submissions. With results.json or result.json it is 0 once that file is written.
 `;
 
-const wrong = 2;
 const nothingToMark = 3;
 
 interface Asked {
@@ -60,70 +59,43 @@ interface Asked {
   readonly out: readonly string[];
 }
 
-/** Thrown when the command cannot be carried out. The message tells the user why. */
-class Refusal extends Error {}
-
-/** Runs `raft-lab mark` with the arguments after it. Returns the exit code. */
-export async function mark(words: readonly string[], terminal: Terminal): Promise<number> {
-  try {
-    const asked = read(words);
-    if (asked === "help" || asked === "example") {
-      terminal.out(asked === "help" ? markHelp : exampleTask);
+export const markSubcommand = subcommand({
+  name: "mark",
+  options: {
+    task: { type: "string" },
+    out: { type: "string", multiple: true },
+    single: { type: "boolean", default: false },
+    example: { type: "boolean", default: false },
+  },
+  help,
+  async run({ values, positionals }, terminal) {
+    if (values.example) {
+      terminal.out(exampleTask);
       return 0;
     }
+    const { single: isSingle, out = [] } = values;
+    const what = isSingle
+      ? "SUBMISSION: a folder, a zip or a report"
+      : "FOLDER that holds the submissions";
+    const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
+    for (const file of out) checkForm(file, isSingle);
+    const asked = { path, isSingle, task: values.task, out };
     const { task, folder } = await taskFor(asked, terminal);
-    return asked.isSingle
-      ? await markOne(asked, task, folder, terminal)
-      : await markAll(asked, task, folder, terminal);
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    const lines = error.message.split("\n").map((line) => visible(line));
-    terminal.err(`raft-lab: ${lines.join("\n")}\nSee raft-lab mark --help.\n`);
-    return wrong;
-  }
-}
-
-function read(words: readonly string[]): Asked | "help" | "example" {
-  let parsed;
-  try {
-    parsed = parseArgs({
-      args: [...words],
-      allowPositionals: true,
-      options: {
-        task: { type: "string" },
-        out: { type: "string", multiple: true, default: [] },
-        single: { type: "boolean", default: false },
-        example: { type: "boolean", default: false },
-        help: { type: "boolean", short: "h", default: false },
-      },
-    });
-  } catch (error) {
-    throw new Refusal(error instanceof Error ? error.message : String(error));
-  }
-  const { values, positionals } = parsed;
-  if (values.help) return "help";
-  if (values.example) return "example";
-  const [path, ...more] = positionals;
-  const what = values.single
-    ? "SUBMISSION: a folder, a zip or a report"
-    : "FOLDER that holds the submissions";
-  if (path === undefined || path === "") throw new Refusal(`name the ${what}`);
-  if (more.length > 0) throw new Refusal("name one folder only");
-  for (const file of values.out) checkForm(file, values.single);
-  return { path, isSingle: values.single, task: values.task, out: values.out };
-}
+    return (isSingle ? markOne : markAll)(asked, task, folder, terminal);
+  },
+});
 
 function checkForm(file: string, isSingle: boolean): void {
   const name = basename(file);
   if (isForAutograder(name)) {
-    if (!isSingle) throw new Refusal(`${name} is about one submission: add --single`);
+    if (!isSingle) throw new UsageError(`${name} is about one submission: add --single`);
   } else if (!/\.(?:csv|json|md)$/.test(name)) {
-    throw new Refusal(`${file} must end in .csv, .json or .md`);
+    throw new UsageError(`${file} must end in .csv, .json or .md`);
   }
   const missing = name === "result.json" ? missingForClassroom50(process.env) : [];
   if (missing.length > 0) {
     const names = missing.join(", ");
-    throw new Refusal(
+    throw new UsageError(
       `result.json is for Classroom 50, whose runner sets ${names}. They are not set here`,
     );
   }
@@ -138,30 +110,13 @@ async function taskFor(
   { path, task: file, isSingle }: Asked,
   { err }: Terminal,
 ): Promise<{ readonly task: Task; readonly folder: string | undefined }> {
-  const found =
-    file === undefined
-      ? isSingle
-        ? undefined
-        : await findTask(path)
-      : { path: file, text: await textOf(file), problem: null };
+  if (file !== undefined) return { task: await taskAt(file), folder: dirname(file) };
+  const found = isSingle ? undefined : await findTask(path);
   if (found === undefined) return { task: usualTask, folder: undefined };
-  if (found.problem !== null) throw new Refusal(found.problem);
-  const result = await openTask(found);
-  if (result.kind === "problems") {
-    const lines = result.problems.map(({ line, text }) => `${found.path}:${line}: ${text}`);
-    throw new Refusal(`the task has mistakes\n${lines.join("\n")}`);
-  }
-  if (file === undefined) err(`The task is ${visible(found.path)}.\n`);
-  return { task: result.task, folder: dirname(found.path) };
-}
-
-async function textOf(file: string): Promise<string> {
-  try {
-    return textOfUserFile(await readFile(file));
-  } catch (error) {
-    if (errorName(error) === "EISDIR") throw new Refusal(`${file} is a folder, not a task file`);
-    throw new Refusal(unreadText(file, errorName(error)));
-  }
+  if (found.problem !== null) throw new UsageError(found.problem);
+  const task = await taskOfText(found.path, found.text);
+  err(`The task is ${visible(found.path)}.\n`);
+  return { task, folder: dirname(found.path) };
 }
 
 async function markAll(
@@ -171,7 +126,7 @@ async function markAll(
   terminal: Terminal,
 ): Promise<number> {
   if (!(await statOf(path)).isDirectory()) {
-    throw new Refusal(`${path} is not a folder. Unpack it first, or add --single`);
+    throw new UsageError(`${path} is not a folder. Unpack it first, or add --single`);
   }
   const begun = performance.now();
   let marked: MarkedClass;
@@ -179,7 +134,7 @@ async function markAll(
     const ownFiles = taskFile === undefined ? out : [taskFile, ...out];
     marked = await markClass(path, task, { taskFolder, ownFiles, thread: terminal.markingThread });
   } catch (error) {
-    throw new Refusal(unreadText(path, errorName(error)));
+    throw new UsageError(unreadText(path, errorName(error)));
   }
   const { submissions, notes } = marked;
   if (submissions.length === 0) {
@@ -193,7 +148,7 @@ async function markAll(
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   terminal.err(`Marked in ${seconds} s.\n`);
   await write(out, path, (name) => classFile(name, marked), terminal);
-  if (submissions.every(({ problem }) => problem !== null)) return wrong;
+  if (submissions.every(({ problem }) => problem !== null)) return wrongExitCode;
   return submissions.every(isFull) ? 0 : 1;
 }
 
@@ -212,7 +167,7 @@ async function markOne(
   await write(out, path, (name) => singleFile(name, submission, task), terminal);
   // Autograders read any other code as a failure of the autograder itself.
   if (out.some((file) => isForAutograder(basename(file)))) return 0;
-  if (submission.problem !== null) return wrong;
+  if (submission.problem !== null) return wrongExitCode;
   return isFull(submission) ? 0 : 1;
 }
 
@@ -231,7 +186,7 @@ async function statOf(path: string) {
   try {
     return await stat(path);
   } catch (error) {
-    throw new Refusal(unreadText(path, errorName(error)));
+    throw new UsageError(unreadText(path, errorName(error)));
   }
 }
 
@@ -251,5 +206,5 @@ async function write(
       err(`${visible(`${old} is kept as ${result.kept}.`)}\n`);
     }
   }
-  if (failures.length > 0) throw new Refusal(failures.join("\n"));
+  if (failures.length > 0) throw new UsageError(...failures);
 }

@@ -1,16 +1,14 @@
-import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { parseArgs } from "node:util";
-import { errorName, textOfUserFile } from "../../cluster/index.ts";
 import { visible } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
-import { openTask, type Task } from "../../teaching/marking/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
+import { fail, unreadText, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
+import { onlyPath, subcommand, type ParsedWords } from "./subcommand.ts";
+import { taskAt } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
-import { unreadText } from "./unread.ts";
 
-const reportHelp = `Usage: raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.pdf|FILE.md
+const help = `Usage: raft-lab report FOLDER_OR_RUN --out FILE.html|FILE.pdf|FILE.md
                        [--title TEXT] [--name TEXT] [--task FILE] [--force]
 
 report writes a lab report: pictures of the elections and the logs, each node's output and
@@ -32,35 +30,33 @@ the puzzles and practice questions; name that file itself for a report about the
 Exits with 0 if the report is written, 3 if the folder has no node files, and 2 otherwise.
 `;
 
-const wrong = 2;
 const nothingFound = 3;
 
-interface Asked {
-  readonly source: string;
-  readonly out: string;
-  readonly title: string | undefined;
-  readonly name: string | undefined;
-  readonly task: string | undefined;
-  readonly isForced: boolean;
-}
+const options = {
+  out: { type: "string", short: "o" },
+  title: { type: "string" },
+  name: { type: "string" },
+  task: { type: "string" },
+  force: { type: "boolean", default: false },
+} as const;
 
-/** Runs `raft-lab report` with the arguments after it. Returns the exit code. */
-export async function report(words: readonly string[], terminal: Terminal): Promise<number> {
-  const asked = read(words);
-  if (asked === null) {
-    terminal.out(reportHelp);
-    return 0;
+export const reportSubcommand = subcommand({ name: "report", options, help, run: report });
+
+async function report(
+  { values, positionals }: ParsedWords<typeof options>,
+  terminal: Terminal,
+): Promise<number> {
+  const source = onlyPath(
+    positionals,
+    "name a FOLDER or a saved run",
+    "name one FOLDER or one saved run only",
+  );
+  const { out, title, name, task, force: isForced } = values;
+  if (out === undefined) throw new UsageError("name the file to write: --out report.html");
+  if (!reportExtensions.some((each) => out.toLowerCase().endsWith(each))) {
+    throw new UsageError("the name after --out must end with .html, .pdf or .md");
   }
-  if (typeof asked === "string") {
-    terminal.err(`raft-lab: ${visible(asked)}\nSee raft-lab report --help.\n`);
-    return wrong;
-  }
-  const { source, out, title, name, task, isForced } = asked;
   const set = task === undefined ? undefined : await taskAt(task);
-  if (typeof set === "string") {
-    terminal.err(`raft-lab: ${visible(set)}\n`);
-    return wrong;
-  }
   // If Ctrl+C ended the process at once, the browser would go on, and leave its profile behind.
   const signal = /\.pdf$/i.test(out) ? terminal.interrupted?.() : undefined;
   const request = {
@@ -86,22 +82,8 @@ export async function report(words: readonly string[], terminal: Terminal): Prom
     return 0;
   }
   const below = outcome.kind === "noFiles" ? await labFoldersBelow(source) : [];
-  terminal.err(`raft-lab: ${visible(problemOf(outcome, asked, below))}\n`);
-  return outcome.kind === "noFiles" ? nothingFound : wrong;
-}
-
-/** A task, or a sentence that says what is wrong with it. */
-async function taskAt(task: string): Promise<Task | string> {
-  let text: string;
-  try {
-    text = textOfUserFile(await readFile(task));
-  } catch (error) {
-    const name = errorName(error);
-    return name === "EISDIR" ? `${task} is a folder, not a task file` : unreadText(task, name);
-  }
-  const result = await openTask({ path: task, text });
-  if (result.kind === "task") return result.task;
-  return result.problems.map(({ line, text: said }) => `${task}:${line}: ${said}`).join(" ");
+  const exitCode = fail(terminal, problemOf(outcome, source, out, below));
+  return outcome.kind === "noFiles" ? nothingFound : exitCode;
 }
 
 function writtenText(
@@ -122,7 +104,8 @@ function writtenText(
 
 function problemOf(
   outcome: Exclude<ReportOutcome, { readonly kind: "written" }>,
-  { source, out }: Asked,
+  source: string,
+  out: string,
   below: readonly string[],
 ): string {
   switch (outcome.kind) {
@@ -148,36 +131,4 @@ function problemOf(
     default:
       return unreachable(outcome);
   }
-}
-
-/** Reads the arguments. Returns a sentence if they are wrong, and null if they ask for help. */
-function read(words: readonly string[]): Asked | string | null {
-  let parsed;
-  try {
-    parsed = parseArgs({
-      args: [...words],
-      allowPositionals: true,
-      options: {
-        out: { type: "string", short: "o" },
-        title: { type: "string" },
-        name: { type: "string" },
-        task: { type: "string" },
-        force: { type: "boolean", default: false },
-        help: { type: "boolean", short: "h", default: false },
-      },
-    });
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
-  const { values, positionals } = parsed;
-  if (values.help) return null;
-  const [source, ...more] = positionals;
-  if (source === undefined || source === "") return "name a FOLDER or a saved run";
-  if (more.length > 0) return "name one FOLDER or one saved run only";
-  const { out, title, name, task, force: isForced } = values;
-  if (out === undefined) return "name the file to write: --out report.html";
-  if (!reportExtensions.some((each) => out.toLowerCase().endsWith(each))) {
-    return "the name after --out must end with .html, .pdf or .md";
-  }
-  return { source, out, title, name, task, isForced };
 }

@@ -1,6 +1,5 @@
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { parseArgs } from "node:util";
 import { encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
 import {
   learnedLines,
@@ -22,10 +21,11 @@ import {
   type FoundLines,
 } from "../../sources/files/node/index.ts";
 import { counted } from "./counted.ts";
+import { fail, unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { subcommand, type ParsedWords } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
-import { unreadText } from "./unread.ts";
 
-const teachHelp = `Usage: raft-lab teach FILE_OR_FOLDER… [--yes] [--out FILE]
+const help = `Usage: raft-lab teach FILE_OR_FOLDER… [--yes] [--out FILE]
 
 teach learns how your own Raft prints who leads, in any language and wording. It groups the
 lines of your logs by their form, guesses what the forms mean, and tests each guess against the
@@ -43,32 +43,36 @@ The exit code is 0 on success, 2 if the command is wrong or a file cannot be rea
 and 3 if the logs show no leader, even with the new lines.
 `;
 
-/** Runs `raft-lab teach` with the arguments after it. Returns the exit code. */
-export async function teach(words: readonly string[], terminal: Terminal): Promise<number> {
-  const fail = (reason: string) => {
-    terminal.err(`raft-lab: ${reason}\n`);
-    return 2;
-  };
-  const asked = askedBy(words);
-  if (typeof asked === "string") return fail(`${visible(asked)}\nSee raft-lab teach --help.`);
-  if (asked.help) {
-    terminal.out(teachHelp);
-    return 0;
+const options = {
+  yes: { type: "boolean", short: "y", default: false },
+  out: { type: "string" },
+} as const;
+
+export const teachSubcommand = subcommand({ name: "teach", options, help, run: teach });
+
+async function teach(
+  { values: asked, positionals: paths }: ParsedWords<typeof options>,
+  terminal: Terminal,
+): Promise<number> {
+  if (paths.length === 0) throw new UsageError("name a FILE or FOLDER");
+  if (paths.includes("-")) {
+    throw new UsageError("teach cannot read the standard input: save the log as a file");
   }
-  const found = await logsAt(asked.paths);
-  if (typeof found === "string") return fail(visible(found));
+  if (asked.out === "") throw new UsageError("--out needs a FILE");
+  const found = await logsAt(paths);
+  if (typeof found === "string") return fail(terminal, found);
   const { logs, folder } = found;
   const existing = await (asked.out === undefined ? taughtLines(folder) : linesAt(asked.out));
   const path =
     asked.out ?? (existing === null ? join(folder, linesFileName) : shown(existing.path));
   const [problem] = existing?.problems ?? [];
   if (problem !== undefined) {
-    const place = `${visible(path)}:${problem.range.start.line + 1}`;
-    return fail(`${place}: ${visible(problem.message)} Nothing was added to this file.`);
+    const place = `${path}:${problem.range.start.line + 1}`;
+    return fail(terminal, `${place}: ${problem.message} Nothing was added to this file.`);
   }
   const { sample, unread } = await sampledLogs(logs, { forms: existing?.forms ?? [], folder });
-  for (const name of unread) fail(`${visible(name)} cannot be read to its end`);
-  if (unread.length > 0 && sample.count === 0) return 2;
+  for (const name of unread) fail(terminal, `${name} cannot be read to its end`);
+  if (unread.length > 0 && sample.count === 0) return wrongExitCode;
   const offered = await inSlices(learnedLines(sample));
   const before = await inSlices(resultWith(sample, []));
   terminal.out(`So far, Raft Lab finds ${before.text}.\n`);
@@ -90,9 +94,9 @@ export async function teach(words: readonly string[], terminal: Terminal): Promi
   } else {
     try {
       const obstacle = await write(path, existing, added);
-      if (obstacle !== null) return fail(`${visible(path)} ${obstacle}. Nothing was added to it.`);
+      if (obstacle !== null) return fail(terminal, `${path} ${obstacle}. Nothing was added to it.`);
     } catch (error) {
-      return fail(`${visible(path)} cannot be written (${errorName(error)})`);
+      return fail(terminal, `${path} cannot be written (${errorName(error)})`);
     }
     terminal.out(writtenText(path, added, after.text, folder));
   }
@@ -103,34 +107,6 @@ const nothingToAdd = "There is nothing to add.\n";
 const nothingFound = `No line was added. If your program prints nothing when a node wins, add such a line with the
 node and its term, such as "S1 becomes leader in term 3", and run it again.
 `;
-
-interface Asked {
-  readonly paths: readonly string[];
-  readonly yes: boolean;
-  readonly help: boolean;
-  readonly out?: string;
-}
-
-/** Returns a sentence if the command is wrong. */
-function askedBy(words: readonly string[]): Asked | string {
-  try {
-    const { values, positionals } = parseArgs({
-      args: [...words],
-      allowPositionals: true,
-      options: {
-        yes: { type: "boolean", short: "y", default: false },
-        out: { type: "string" },
-        help: { type: "boolean", short: "h", default: false },
-      },
-    });
-    if (positionals.length === 0 && !values.help) return "name a FILE or FOLDER";
-    if (positionals.includes("-"))
-      return "teach cannot read the standard input: save the log as a file";
-    return values.out === "" ? "--out needs a FILE" : { ...values, paths: positionals };
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error);
-  }
-}
 
 /** The logs, and the nearest folder that holds them all. Returns a sentence if there are none. */
 async function logsAt(

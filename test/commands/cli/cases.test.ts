@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { join, sep } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
 // Folders as users really have them, with files that a browser, a zip program, PowerShell or a typing
 // error has changed.
@@ -14,7 +14,7 @@ const cases = join(import.meta.dirname, "../../fixtures/cases");
  */
 async function checked(name: string, ...options: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await run(["check", join(cases, name), ...options], {
+  const code = await runCommandLine(["check", join(cases, name), ...options], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -3,7 +3,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { folderFor } from "../../unit/sources/live/folders.ts";
 
 // All commands find logs in the same way, and say what they have read.
@@ -19,7 +19,7 @@ async function ran(t: TestContext, files: Files, line: string) {
   }
   const printed = { out: "", err: "" };
   const shown = (text: string) => text.replaceAll(folder, "@").replaceAll(sep, "/");
-  const code = await run(
+  const code = await runCommandLine(
     line.split(" ").map((word) => word.replace("@", folder)),
     {
       out: (text) => (printed.out += shown(text)),

@@ -3,14 +3,14 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { a, b, etcd, wins as winsOf } from "../../unit/sources/logs/operations.ts";
 
 const dialects = join(import.meta.dirname, "../../fixtures/dialects");
 
 async function leaders(...words: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await run(["leaders", ...words], {
+  const code = await runCommandLine(["leaders", ...words], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
 // Logs that were once read wrongly, one of each kind. In each folder, `expected.txt` tells what went wrong and
 // what is right. `index.tsv` has the command, and what it must and must not print.
@@ -28,7 +28,11 @@ for (const [name = "", line = "", wanted = "", unwanted = "", exitCode] of rows)
       .map((word, at) => (at === 0 || word.startsWith("-") ? word : folder + word));
     let printed = "";
     const print = (text: string) => (printed += text.replaceAll(folder, ""));
-    const code = await run(words, { out: print, err: print, version: () => Promise.resolve("0") });
+    const code = await runCommandLine(words, {
+      out: print,
+      err: print,
+      version: () => Promise.resolve("0"),
+    });
     assert.match(printed, new RegExp(wanted));
     assert.doesNotMatch(printed, new RegExp(unwanted));
     assert.equal(code, Number(exitCode), printed);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { answersText, withAnswer, withStudentName } from "../../../src/teaching/answers/index.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
@@ -27,7 +27,7 @@ import {
 
 async function run(...words: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runHere(words, {
+  const code = await runCommandLine(words, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

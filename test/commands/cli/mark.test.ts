@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { folderWith, fullMarks, prefixed, zipWith } from "../../marking/class-with.ts";
 import { longTest } from "../../support/long-test.ts";
 
@@ -24,7 +24,7 @@ const noCrash = "a2_healthy_writes_py37";
 
 async function run(...words: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await runHere(["mark", ...words], {
+  const code = await runCommandLine(["mark", ...words], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),
@@ -264,7 +264,7 @@ test("the file that raft-lab report writes gets full marks by itself", async (t)
   for (const source of ["1-kept-run/raft-lab", "2-traces/simulation.rafttrace"]) {
     const quiet = { out: () => {}, err: () => {}, version: () => Promise.resolve("") };
     await rm(page, { force: true });
-    assert.equal(await runHere(["report", join(released, source), "--out", page], quiet), 0);
+    assert.equal(await runCommandLine(["report", join(released, source), "--out", page], quiet), 0);
     assert.match((await run("--single", page)).out, /^10 of 10 points\.$/m, source);
   }
 });

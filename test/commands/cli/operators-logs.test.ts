@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
 // Operators bring logs of many days, logs of many Raft groups, and excerpts of a few lines.
 
@@ -17,7 +17,7 @@ async function printed(command: string, files: Record<string, readonly string[]>
     let text = "";
     const add = (more: string) => void (text += more);
     const version = () => Promise.reject(new Error("not asked for"));
-    assert.equal(await run([command, folder], { out: add, err: add, version }), 0, text);
+    assert.equal(await runCommandLine([command, folder], { out: add, err: add, version }), 0, text);
     return text.replaceAll(/ {2,9}/g, " ");
   } finally {
     await rm(folder, { recursive: true });

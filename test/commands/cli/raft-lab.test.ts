@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
 import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
-import { run as runHere } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
 // process of its own only where that makes a difference.
@@ -51,7 +51,7 @@ interface Ended {
 
 async function run(...words: readonly string[]): Promise<Ended> {
   let [out, err] = ["", ""];
-  const code = await runHere(words, {
+  const code = await runCommandLine(words, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("only the process knows")),
@@ -339,6 +339,13 @@ test("a wrong command is told, and ends with 2", async (t) => {
     assert.equal(out, "");
   }
   assert.deepEqual(await spawned("check"), await run("check"));
+});
+
+test("the options of check may come before its name", async (t) => {
+  const folder = await folderWith(t, { "a/127.0.0.1_1.log": good });
+  const before = await run("--format", "json", "-r", "check", folder);
+  assert.equal(before.code, 0);
+  assert.deepEqual(before, await run("check", folder, "--format", "json", "-r"));
 });
 
 test("help and version are told", async () => {

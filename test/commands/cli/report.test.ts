@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { typedIn } from "../../../src/teaching/report/index.ts";
 
 const fixtures = join(import.meta.dirname, "../../fixtures");
@@ -15,7 +15,7 @@ after(() => rm(folder, { recursive: true, force: true }));
 
 async function report(...words: readonly string[]) {
   let [out, err] = ["", ""];
-  const code = await run(["report", ...words], {
+  const code = await runCommandLine(["report", ...words], {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as v from "valibot";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRun } from "../../../src/sources/saved/index.ts";
 
 const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
@@ -22,7 +22,7 @@ async function raftLab(folder: string, words: readonly string[]) {
   let [out, err] = ["", ""];
   const before = process.cwd();
   process.chdir(folder);
-  const code = await run(words, {
+  const code = await runCommandLine(words, {
     out: (text) => (out += text),
     err: (text) => (err += text),
     version: () => Promise.reject(new Error("not asked for")),

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { run } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { encodings } from "../../support/encodings.ts";
 
 const log = [1, 2, 0]
@@ -27,7 +27,12 @@ async function raftLab(words: readonly string[], answers?: string[]) {
   let text = "";
   const add = (more: string) => void (text += more);
   const ask = answers && { ask: () => Promise.resolve(answers.shift() ?? null) };
-  const code = await run(words, { out: add, err: add, version: () => Promise.resolve(""), ...ask });
+  const code = await runCommandLine(words, {
+    out: add,
+    err: add,
+    version: () => Promise.resolve(""),
+    ...ask,
+  });
   return { code, text };
 }
 

@@ -5,7 +5,7 @@ import type { PrintedFinding } from "./check-folder.ts";
 import { counted } from "../counted.ts";
 import { readingText, type LogsRead } from "./reading-text.ts";
 
-export interface Report extends LogsRead {
+export interface CheckReport extends LogsRead {
   /** The names of their files are paths from the folder that the user named. */
   readonly findings: readonly PrintedFinding[];
   readonly files: number;
@@ -17,7 +17,7 @@ export interface Report extends LogsRead {
  * Prints each finding on a line, in the form of a compiler's message. Indented lines below it name the
  * places that it refers to. Then it says what was read of printed logs. A summary ends the text.
  */
-export function textReport(report: Report, folder: string): string {
+export function textReport(report: CheckReport, folder: string): string {
   const { findings, files, folders } = report;
   const counts = (["error", "warning"] as const)
     .map((severity) => counted(countOf(findings, severity), severity))
@@ -39,7 +39,7 @@ export function findingsText(findings: readonly PrintedFinding[], folder: string
 }
 
 /** The findings as JSON, for other programs. */
-export function jsonReport({ findings }: Report): string {
+export function jsonReport({ findings }: CheckReport): string {
   const list = findings.map(({ file, line, code, severity, message, related }) => {
     return { file, line, code, severity, message, related };
   });

@@ -1,5 +1,6 @@
 import type { LeaderHistory, Leadership, Sequel } from "../../../sources/logs/index.ts";
 import { visible } from "../../../sources/files/node/index.ts";
+import { aligned } from "../aligned.ts";
 
 /** The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. */
 export function leaderHistoryText(told: LeaderHistory): string {
@@ -22,20 +23,6 @@ export function leaderHistoryText(told: LeaderHistory): string {
     ...clocks.map((text) => `Times were corrected: ${text}`),
   ];
   return `${all.join("\n")}\n`;
-}
-
-/** Pads the cells, so that they form columns. */
-export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
-  const widths: number[] = [];
-  for (const row of rows) {
-    for (const [at, cell] of row.entries()) widths[at] = Math.max(cell.length, widths[at] ?? 0);
-  }
-  return rows.map((row) =>
-    row
-      .map((cell, at) => cell.padEnd(widths[at] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
 }
 
 /** Says that leaders are guessed, and names one line so that the user can check the guess. */

@@ -23,9 +23,10 @@ import { leaderHistoryText } from "./leader-history-text.ts";
 import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { unreadText } from "../unread.ts";
+import { fail, unreadText, UsageError } from "../failure.ts";
+import { subcommand } from "../subcommand.ts";
 
-const leadersHelp = `Usage: raft-lab leaders FILE_OR_FOLDER…
+const help = `Usage: raft-lab leaders FILE_OR_FOLDER…
 
 leaders reads the logs of etcd, TiKV, CockroachDB, Consul, Nomad, Vault, rqlite, Kafka, NATS,
 RabbitMQ, MongoDB, or of your own Raft for MIT 6.5840, and prints who led when, how each
@@ -42,25 +43,23 @@ log mentions an election.
 const onlyAsked =
   "A node asked whether it would get votes. No line that was understood shows a candidate or a leader.\n";
 
-/** Runs `raft-lab leaders` with the arguments after it. Returns the exit code. */
-export async function leaders(words: readonly string[], terminal: Terminal): Promise<number> {
-  const [first] = words;
-  if (first === "--help" || first === "-h") {
-    terminal.out(leadersHelp);
-    return 0;
-  }
-  if (first === undefined || words.some((word) => word !== standardInput && word.startsWith("-"))) {
-    terminal.err("raft-lab: name a FILE or FOLDER\nSee raft-lab leaders --help.\n");
-    return 2;
-  }
+export const leadersSubcommand = subcommand({
+  name: "leaders",
+  options: {},
+  help,
+  run: ({ positionals }, terminal) => leaders(positionals, terminal),
+});
+
+async function leaders(paths: readonly string[], terminal: Terminal): Promise<number> {
+  const [first] = paths;
+  if (first === undefined) throw new UsageError("name a FILE or FOLDER");
   const gathered: Gathered = { groups: [], remarks: new Set(), skipped: [] };
   const named: LabLog[] = [];
-  for (const path of words) {
+  for (const path of paths) {
     try {
       named.push(...(await gather(path, gathered)));
     } catch (error) {
-      terminal.err(`raft-lab: ${unreadText(visible(path), errorName(error))}\n`);
-      return 2;
+      return fail(terminal, unreadText(path, errorName(error)));
     }
   }
   const groups = [named, ...gathered.groups].filter((logs) => logs.length > 0);
@@ -91,7 +90,7 @@ export async function leaders(words: readonly string[], terminal: Terminal): Pro
     terminal.out([...texts, remarks].join("\n"));
     return 0;
   }
-  const place = words.length === 1 ? visible(first) : "these files";
+  const place = paths.length === 1 ? visible(first) : "these files";
   const unread = groups.flat().find((log) => log.unread !== null)?.unread;
   const why = unread == null ? "" : ` Raft Lab does not read the logs of ${unread}.`;
   terminal.err(

@@ -13,8 +13,9 @@ import {
   type VirtualTask,
 } from "../../../sources/go-tests/index.ts";
 import { counted } from "../counted.ts";
+import { UsageError } from "../failure.ts";
 import { ProgressLine } from "./progress-line.ts";
-import type { Asked } from "./record-arguments.ts";
+import type { RecordAsked } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
@@ -23,12 +24,11 @@ import { isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 export type VirtualEnd =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
   /** The tests must run in real time. `json` has the fields that the report gets besides its own. */
-  | { readonly kind: "realTime"; readonly json: object; readonly isOnce: boolean }
-  | { readonly kind: "refused"; readonly reason: string };
+  | { readonly kind: "realTime"; readonly json: object; readonly isOnce: boolean };
 
 /** Runs `raft-lab record --virtual`, and prints its report. */
 export async function recordVirtual(
-  asked: Asked,
+  asked: RecordAsked,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
@@ -59,8 +59,7 @@ export async function recordVirtual(
   const { result, ...fed } = await feedRecording(source, asked, signal).finally(() =>
     progress.clear(),
   );
-  if (result.kind === "whichTest")
-    return { kind: "refused", reason: whichText(seed, result.tests) };
+  if (result.kind === "whichTest") throw new UsageError(whichText(seed, result.tests));
   const json = { virtual: virtualJson(result.virtual, seeds) };
   if (result.kind === "realTime") return { kind: "realTime", json, isOnce: result.isFutile };
   const { recorded, virtual } = result;
@@ -74,7 +73,10 @@ export async function recordVirtual(
   return { kind: "reported", recording, exitCode: exitCodeOf(recorded, virtual) };
 }
 
-function aimOf({ seed, times }: Asked, { searchThread: thread }: Terminal): VirtualTask["aim"] {
+function aimOf(
+  { seed, times }: RecordAsked,
+  { searchThread: thread }: Terminal,
+): VirtualTask["aim"] {
   if (times === undefined)
     return seed === undefined ? { kind: "once", thread } : { kind: "seed", seed };
   const millis = Number.POSITIVE_INFINITY;

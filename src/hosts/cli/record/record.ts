@@ -11,15 +11,16 @@ import {
   obstacleIn,
   oneRunSource,
 } from "../../../sources/go-tests/index.ts";
-import { readRecordArguments, type Asked } from "./record-arguments.ts";
+import { readRecordArguments, recordOptions, type RecordAsked } from "./record-arguments.ts";
 import { recordVirtual } from "./record-virtual.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText } from "./recording-report.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
-import { unreadText } from "../unread.ts";
+import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
+import { subcommand } from "../subcommand.ts";
 
-const recordHelp = `Usage: raft-lab record FOLDER --run NAME [--race] [--until-failure N]
+const help = `Usage: raft-lab record FOLDER --run NAME [--race] [--until-failure N]
                        [--group NAME] [--out FILE.rafttrace] [--format text|json]
        raft-lab record FOLDER --virtual [--run NAME] [--until-failure N] [--seed SEED] ...
 
@@ -50,35 +51,27 @@ It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot 
 It is 130 if you stop the command; it then still reports and saves what it has recorded.
 `;
 
-const wrong = 2;
 const stopped = 130;
 
-/** Runs `raft-lab record` with the arguments after it. Returns the exit code. */
-export async function record(words: readonly string[], terminal: Terminal): Promise<number> {
-  const refuse = (reason: string): number => {
-    terminal.err(`raft-lab: ${visible(reason)}\nSee raft-lab record --help.\n`);
-    return wrong;
-  };
-  const asked = readRecordArguments(words);
-  if (asked === null) {
-    terminal.out(recordHelp);
-    return 0;
-  }
-  if (typeof asked === "string") return refuse(asked);
+export const recordSubcommand = subcommand({
+  name: "record",
+  options: recordOptions,
+  help,
+  run: (parsed, terminal) => record(readRecordArguments(parsed), terminal),
+});
+
+async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   const go = await goIn(asked);
-  if (go.path === undefined) return refuse(go.problem);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const finish = async (recording: Recording, exitCode: number | null): Promise<number> => {
-    if (asked.out !== undefined && !(await save(recording, asked.out, terminal))) return wrong;
+    if (asked.out !== undefined && !(await save(recording, asked.out, terminal)))
+      return wrongExitCode;
     return signal.aborted ? stopped : (exitCode ?? stopped);
   };
-  const virtual = asked.isVirtual
-    ? await recordVirtual(asked, go.path, terminal, signal)
-    : undefined;
-  if (virtual?.kind === "refused") return refuse(virtual.reason);
+  const virtual = asked.isVirtual ? await recordVirtual(asked, go, terminal, signal) : undefined;
   if (virtual?.kind === "reported") return finish(virtual.recording, virtual.exitCode);
   const times = virtual?.isOnce === true ? 1 : (asked.times ?? 1);
-  const recording = await recordUntilFailure({ ...asked, times }, go.path, terminal, signal);
+  const recording = await recordUntilFailure({ ...asked, times }, go, terminal, signal);
   if (recording === undefined) return stopped;
   const { result, chapters } = recording;
   terminal.out(
@@ -89,43 +82,42 @@ export async function record(words: readonly string[], terminal: Terminal): Prom
   return finish(recording, isBroken ? 1 : result.exitCode);
 }
 
-type GoFound = { readonly path: string } | { readonly path?: undefined; readonly problem: string };
-
-/** Finds the `go` program for the tests in the folder, or says why they cannot run. */
-async function goIn({ folder, group }: Asked): Promise<GoFound> {
+/** Finds the `go` program for the tests in the folder. A `UsageError` says why they cannot run. */
+async function goIn({ folder, group }: RecordAsked): Promise<string> {
   const lab = await findLab(folder);
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);
-    if (unread !== undefined) return { problem: unreadText(folder, unread) };
+    if (unread !== undefined) throw new UsageError(unreadText(folder, unread));
     const cause = await obstacleIn(folder);
     if (cause !== undefined)
-      return { problem: `the tests in ${folder} cannot be recorded: ${cause}` };
-    const problem = `${folder} holds no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`;
-    return { problem };
+      throw new UsageError(`the tests in ${folder} cannot be recorded: ${cause}`);
+    throw new UsageError(
+      `${folder} holds no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`,
+    );
   }
   if (group !== undefined && lab.groups.length === 0) {
-    return { problem: "--group is for a sharded lab, but these tests have only one group" };
+    throw new UsageError("--group is for a sharded lab, but these tests have only one group");
   }
   const found = await goFor(lab);
   switch (found.kind) {
     case "found":
-      return found.go;
+      return found.go.path;
     case "windows":
-      return { problem: "this lab does not run on Windows. Run it in WSL, on Linux or on a Mac" };
+      throw new UsageError("this lab does not run on Windows. Run it in WSL, on Linux or on a Mac");
     case "missing":
-      return { problem: "Go was not found on this machine. Install it from https://go.dev/dl" };
+      throw new UsageError("Go was not found on this machine. Install it from https://go.dev/dl");
     case "old": {
       const { path, version } = found.go;
-      return {
-        problem: `this lab needs Go ${lab.minimumGo} or newer, but ${path} is Go ${version}`,
-      };
+      throw new UsageError(
+        `this lab needs Go ${lab.minimumGo} or newer, but ${path} is Go ${version}`,
+      );
     }
     default:
       return unreachable(found);
   }
 }
 
-type RealTime = Asked & { readonly times: number };
+type RealTime = RecordAsked & { readonly times: number };
 
 async function recordUntilFailure(
   asked: RealTime,

@@ -7,7 +7,7 @@ import {
   type VirtualNotice,
   type VirtualOutcome,
 } from "../../../sources/go-tests/index.ts";
-import type { Asked } from "./record-arguments.ts";
+import type { RecordAsked } from "./record-arguments.ts";
 
 /** The search that is offered after a seed has passed. */
 const offeredSeeds = "1000";
@@ -25,7 +25,7 @@ export function seedLine({ seed, hasFailed, isJudged }: TriedSeed): string {
 
 /** The end of a report in virtual time: what the result means, and the command for the next step. */
 export function virtualText(
-  asked: Pick<Asked, "folder" | "group" | "isRace" | "run">,
+  asked: Pick<RecordAsked, "folder" | "group" | "isRace" | "run">,
   recorded: RecordedTests,
   virtual: VirtualOutcome,
 ): string {
@@ -39,7 +39,7 @@ export function virtualText(
 }
 
 function nextSteps(
-  { folder, group, isRace, run }: Pick<Asked, "folder" | "group" | "isRace" | "run">,
+  { folder, group, isRace, run }: Pick<RecordAsked, "folder" | "group" | "isRace" | "run">,
   recorded: RecordedTests,
   { seed, search }: VirtualOutcome,
 ): readonly string[] {

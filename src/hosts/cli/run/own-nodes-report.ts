@@ -2,7 +2,7 @@ import type { ClientsSummary } from "../../../rules/linearizability/index.ts";
 import { visible } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { counted } from "../counted.ts";
-import { aligned } from "../leaders/leader-history-text.ts";
+import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
 

@@ -13,13 +13,15 @@ import {
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
 import { counted } from "../counted.ts";
-import { readOwnNodesArguments } from "./run-arguments.ts";
+import { UsageError, wrongExitCode } from "../failure.ts";
+import { subcommand } from "../subcommand.ts";
+import { readRunArguments, runOptions, type OwnNodesAsked } from "./run-arguments.ts";
 import { feedOwnNodes } from "./own-nodes-feed.ts";
 import { isBroken, isUnjudged, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
 
-const runHelp = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
+const help = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
                     [--out FILE.rafttrace] [--format text|json] [-- COMMAND…]
 
 run starts your own Raft nodes, in any language, reads the messages between them, and
@@ -50,16 +52,16 @@ be written. It is 3 if there was too little to judge, because no node was seen t
 It is 130 if you stop the command; it then ends all nodes, and still reports and saves.
 `;
 
-const exitCodes = { fine: 0, broken: 1, wrong: 2, unjudged: 3, stopped: 130 } as const;
+const exitCodes = { fine: 0, broken: 1, wrong: wrongExitCode, unjudged: 3, stopped: 130 } as const;
 
-/** Runs `raft-lab run` with the arguments after it. Returns the exit code. */
-export async function runOwnNodes(words: readonly string[], terminal: Terminal): Promise<number> {
-  const asked = readOwnNodesArguments(words);
-  if (asked === null) {
-    terminal.out(runHelp);
-    return exitCodes.fine;
-  }
-  if (typeof asked === "string") return refuse([asked], terminal);
+export const runSubcommand = subcommand({
+  name: "run",
+  options: runOptions,
+  help,
+  run: (parsed, terminal) => runOwnNodes(readRunArguments(parsed), terminal),
+});
+
+async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<number> {
   const setup = await setupFor(asked.flags, asked.isJson, terminal);
   if (typeof setup === "number") return setup;
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
@@ -103,22 +105,16 @@ async function setupFor(
   let reading = await loadSetup(project, flags);
   if (reading === undefined && flags.command !== undefined) {
     if (flags.wire === undefined) {
-      return refuse([`say how the nodes talk: --wire ${wireNames.join("|")}`], terminal);
+      throw new UsageError(`say how the nodes talk: --wire ${wireNames.join("|")}`);
     }
     reading = setupOfFlags(project, flags);
   }
   if (reading?.kind === "read") return reading.setup;
-  if (reading !== undefined) return refuse(reading.mistakes.map(setupMistakeText), terminal);
+  if (reading !== undefined) throw new UsageError(...reading.mistakes.map(setupMistakeText));
   const { text } = await proposeSetup(project);
   terminal.err(
     `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a guess at it.\nCheck it, save it under that name, and run the command again.\n\n`,
   );
   (isJson ? terminal.err : terminal.out)(text);
-  return exitCodes.wrong;
-}
-
-function refuse(reasons: readonly string[], { err }: Terminal): number {
-  for (const reason of reasons) err(`raft-lab: ${visible(reason)}\n`);
-  err("See raft-lab run --help.\n");
   return exitCodes.wrong;
 }

@@ -1,22 +1,43 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readOwnNodesArguments } from "../../../../../src/hosts/cli/run/run-arguments.ts";
+import { readRunArguments, runOptions } from "../../../../../src/hosts/cli/run/run-arguments.ts";
+import { subcommand } from "../../../../../src/hosts/cli/subcommand.ts";
 
-const read = (line: string) => readOwnNodesArguments(line.split(" "));
-
-test("all words after -- are the command, also those that look like our options", () => {
-  assert.deepEqual(read("--wire udp --nodes 5 --seconds 1.5 --faults --seed 0 -- go --help -- x"), {
-    flags: { wire: "udp", nodes: 5, command: ["go", "--help", "--", "x"] },
-    seconds: 1.5,
-    hasFaults: true,
-    seed: 0,
-    out: undefined,
-    isJson: false,
+/** What the line asks for, or else the exit code and all that is printed. */
+async function read(line: string): Promise<unknown> {
+  let asked: unknown;
+  let printed = "";
+  const print = (text: string) => void (printed += text);
+  const { start } = subcommand({
+    name: "run",
+    options: runOptions,
+    help: "the help",
+    run(parsed) {
+      asked = readRunArguments(parsed);
+      return Promise.resolve(0);
+    },
   });
-  assert.equal(read("--help"), null);
+  const terminal = { out: print, err: print, version: () => Promise.resolve("") };
+  const exitCode = await start(line.split(" "), terminal);
+  return asked ?? `${exitCode}\n${printed}`;
+}
+
+test("all words after -- are the command, also those that look like our options", async () => {
+  assert.deepEqual(
+    await read("--wire udp --nodes 5 --seconds 1.5 --faults --seed 0 -- go --help -- x"),
+    {
+      flags: { wire: "udp", nodes: 5, command: ["go", "--help", "--", "x"] },
+      seconds: 1.5,
+      hasFaults: true,
+      seed: 0,
+      out: undefined,
+      isJson: false,
+    },
+  );
+  assert.equal(await read("--help"), "0\nthe help");
 });
 
-test("a wrong argument gets a sentence that names it", () => {
+test("a wrong argument gets a sentence that names it", async () => {
   const cases = [
     ["--wire tcp", /^--wire must be one of maelstrom, .*, not tcp$/],
     ["--nodes 0", /^--nodes needs a whole number from 1 to \d+, not 0$/],
@@ -32,8 +53,10 @@ test("a wrong argument gets a sentence that names it", () => {
     ["--faults --", /^name a COMMAND after --$/],
   ] as const;
   for (const [line, sentence] of cases) {
-    const answer = read(line);
+    const answer = await read(line);
     assert(typeof answer === "string", line);
-    assert.match(answer, sentence);
+    const [exitCode, first = "", ...rest] = answer.split("\n");
+    assert.match(first.slice("raft-lab: ".length), sentence);
+    assert.deepEqual([exitCode, ...rest], ["2", "See raft-lab run --help.", ""]);
   }
 });

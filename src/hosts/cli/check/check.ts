@@ -1,0 +1,171 @@
+import { stat } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { errorName } from "../../../cluster/index.ts";
+import {
+  findInFolder,
+  findInFolders,
+  findNamed,
+  standardInput,
+  visible,
+} from "../../../sources/files/node/index.ts";
+import { exampleNames } from "../../../sources/text/index.ts";
+import { fail, unreadText, UsageError } from "../failure.ts";
+import { foldersFrom, labFoldersBelow } from "../folders.ts";
+import { overview } from "../overview.ts";
+import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
+import type { Terminal } from "../terminal.ts";
+import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check-folder.ts";
+import { countOf, jsonReport, textReport, type CheckReport } from "./check-report.ts";
+import { checksReport } from "./checks-report.ts";
+import { noLogsRead, readingText, withLogsRead } from "./reading-text.ts";
+
+export const checkOptions = {
+  recursive: { type: "boolean", short: "r", default: false },
+  format: { type: "string", default: "text" },
+  version: { type: "boolean" },
+} as const;
+
+export const checkSubcommand = subcommand({
+  name: "check",
+  options: checkOptions,
+  help: overview,
+  async run({ values: { recursive, format }, positionals: paths }, terminal) {
+    const isJson = isJsonFormat(format);
+    const areFolders = await Promise.all(paths.map(isFolderAt));
+    const areFiles = paths.length > 1 ? !areFolders.includes(true) : areFolders[0] === false;
+    if (!areFiles) return checkFolders(folderIn(paths), recursive, isJson, terminal);
+    if (recursive) throw new UsageError("--recursive needs a FOLDER");
+    return checkNamed(paths, isJson, terminal);
+  },
+});
+
+export const checksSubcommand = subcommand({
+  name: "checks",
+  options: checkOptions,
+  help: overview,
+  async run({ values: { recursive, format }, positionals }, terminal) {
+    const folder = folderIn(positionals);
+    if (recursive || format !== "text")
+      throw new UsageError("checks takes a FOLDER and no options");
+    const problem = await whyNoFolder(folder);
+    if (problem !== undefined) return fail(terminal, problem);
+    try {
+      const judged = await checksOnFolder(folder);
+      terminal.out(checksReport(judged));
+      return judged.some(({ verdict }) => verdict.kind === "broken") ? 1 : 0;
+    } catch (error) {
+      return fail(terminal, unreadText(folder, errorName(error)));
+    }
+  },
+});
+
+function folderIn(paths: readonly string[]): string {
+  return onlyPath(paths, "name a FOLDER", "name one FOLDER only");
+}
+
+async function whyNoFolder(folder: string): Promise<string | undefined> {
+  try {
+    return (await stat(folder)).isDirectory() ? undefined : `${folder} is not a folder`;
+  } catch (error) {
+    return unreadText(folder, errorName(error));
+  }
+}
+
+/** Undefined if there is nothing with this path. */
+async function isFolderAt(path: string): Promise<boolean | undefined> {
+  if (path === standardInput) return false;
+  return (await stat(path).catch(() => undefined))?.isDirectory();
+}
+
+async function checkNamed(
+  paths: readonly string[],
+  isJson: boolean,
+  terminal: Terminal,
+): Promise<number> {
+  const failures: string[] = [];
+  for (const path of paths) {
+    if (path === standardInput) continue;
+    await stat(path).catch((error: unknown) => {
+      failures.push(unreadText(path, errorName(error)));
+    });
+  }
+  if (failures.length > 0) return fail(terminal, ...failures);
+  const checked = checkFound(await findNamed(paths), dirname(paths[0] ?? "."));
+  print(checked, "", isJson, terminal);
+  return exitCodeOf(checked, [], terminal);
+}
+
+async function checkFolders(
+  folder: string,
+  recursive: boolean,
+  isJson: boolean,
+  terminal: Terminal,
+): Promise<number> {
+  const problem = await whyNoFolder(folder);
+  if (problem !== undefined) return fail(terminal, problem);
+  const failures: string[] = [];
+  const failed = (below: string, error: string) => {
+    failures.push(unreadText(join(folder, below), error));
+  };
+  const { folders, unreadable } = recursive
+    ? await foldersFrom(folder)
+    : { folders: [""], unreadable: [] };
+  const readable = folders.filter((below) => !unreadable.some((each) => each.folder === below));
+  const all = recursive
+    ? findInFolders(folder, readable, failed)
+    : await findInFolder(folder).then(
+        (found) => [found],
+        (error: unknown) => {
+          failed("", errorName(error));
+          return [];
+        },
+      );
+  // Several folders may have the same `raft-lines.json`. Its mistakes are told once.
+  const findings = new Map<string, PrintedFinding>();
+  let [files, logs] = [0, noLogsRead];
+  for await (const found of all) {
+    const checked = checkFound(found);
+    files += checked.files;
+    logs = withLogsRead(logs, checked, (file) => join(folder, found.below, file));
+    for (const finding of checked.findings.map((each) => moved(each, found.below))) {
+      findings.set(JSON.stringify(finding), finding);
+    }
+  }
+  for (const each of unreadable) failed(each.folder, each.error);
+  const judged = { ...logs, findings: [...findings.values()], files, folders: folders.length };
+  print(judged, folder, isJson, terminal);
+  if (failures.length > 0) return fail(terminal, ...failures);
+  return exitCodeOf(judged, files > 0 || recursive ? [] : await labFoldersBelow(folder), terminal);
+}
+
+/** The JSON is a list of findings, so what was read goes to the standard error. */
+function print(judged: CheckReport, folder: string, isJson: boolean, { out, err }: Terminal): void {
+  out(isJson ? jsonReport(judged) : textReport(judged, folder));
+  if (isJson) err(readingText(judged));
+}
+
+function exitCodeOf(judged: CheckReport, below: readonly string[], { err }: Terminal): number {
+  if (judged.files > 0) return countOf(judged.findings, "error") > 0 ? 1 : 0;
+  err(`raft-lab: ${nothingJudged(judged, below)}\n`);
+  return 3;
+}
+
+/** Why nothing was checked, and what to do about it. */
+function nothingJudged(judged: CheckReport, below: readonly string[]): string {
+  const { findings, skipped } = judged;
+  const isTold = readingText(judged) !== "";
+  const sentences = [
+    isTold || findings.length > 0
+      ? "nothing was checked, for the reasons above."
+      : `nothing was checked: no log here has Raft lines that Raft Lab recognises, and no file has a name like ${exampleNames.join(", ")}.`,
+  ];
+  if (!isTold && (skipped.length > 0 || findings.some(({ code }) => code === "unknown-lines"))) {
+    sentences.push('To teach Raft Lab the wording of your logs, run "raft-lab teach FILES".');
+  }
+  const [first] = below;
+  if (first !== undefined) {
+    const others = below.length === 1 ? "" : ` and ${below.length - 1} more`;
+    sentences.push(`There are such files in ${visible(first)}${others}: add --recursive.`);
+  }
+  return sentences.join(" ");
+}

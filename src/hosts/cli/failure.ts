@@ -1,0 +1,26 @@
+import { visible } from "../../sources/files/node/index.ts";
+import type { Terminal } from "./terminal.ts";
+
+/** The exit code of every subcommand if the command is wrong, or a file cannot be read or written. */
+export const wrongExitCode = 2;
+
+/** The command cannot be carried out as it was typed. The user reads these lines, and where the help is. */
+export class UsageError extends Error {
+  readonly lines: readonly string[];
+
+  constructor(...lines: readonly string[]) {
+    super(lines.join("\n"));
+    this.lines = lines;
+  }
+}
+
+/** Prints why the command fails, and returns the exit code. */
+export function fail({ err }: Terminal, ...sentences: readonly string[]): number {
+  for (const sentence of sentences) err(`raft-lab: ${visible(sentence)}\n`);
+  return wrongExitCode;
+}
+
+/** Says why a file or folder that the user named cannot be read. `error` is the name of the error. */
+export function unreadText(path: string, error: string): string {
+  return error === "ENOENT" ? `${path} does not exist` : `${path} cannot be read (${error})`;
+}

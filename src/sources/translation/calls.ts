@@ -2,16 +2,9 @@ import { unreachable, type Entry, type Millis, type Term } from "../../raft/inde
 import type { Call, Reply, Request } from "../../rules/observed/index.ts";
 import type { MethodCorrection } from "./corrections.ts";
 import type { Entries } from "./entries.ts";
-import {
-  boolOf,
-  fieldOf,
-  isFields,
-  numberOf,
-  type Fields,
-  type Meaning,
-  type Names,
-} from "./figure-names.ts";
+import { boolOf, fieldOf, isFields, numberOf, type Fields, type Names } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
+import type { Meaning } from "./vocabulary.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface ObservedCall extends Call {

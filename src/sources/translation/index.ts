@@ -16,3 +16,10 @@ export type { IndexCounting } from "./index-counting.ts";
 export type { Insight } from "./insight.ts";
 export { NodeStates } from "./node-states.ts";
 export { TraceWriter } from "./trace-writer.ts";
+export {
+  borrowedAmong,
+  meaningsAlone,
+  numberMeanings,
+  type AnswerMeaning,
+  type NumberMeaning,
+} from "./vocabulary.ts";

@@ -1,4 +1,11 @@
-import type { MethodCorrection } from "../../translation/index.ts";
+import {
+  borrowedAmong,
+  meaningsAlone,
+  numberMeanings,
+  type AnswerMeaning,
+  type MethodCorrection,
+  type NumberMeaning,
+} from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { byName, integerOf, parsed, unwrapped, type Payload } from "./payload.ts";
 
@@ -17,33 +24,9 @@ export interface MessageFields {
 }
 
 type FieldNames = NonNullable<MethodCorrection["request"]>;
-export type NumberMeaning = (typeof numberShapes)[number][0];
-type AnswerMeaning = (typeof answerShapes)[number][0];
 type TextMeaning = (typeof textShapes)[number][0];
 
-// A name is compared in small letters and without separators. The first shape that fits gives its meaning.
-
-const numberShapes = [
-  ["other", /lease|time|appl|conflict|^x|succ|grant|commit.{0,9}term|^(?:msg|req|request)id$/],
-  ["lastIncludedTerm", /(?:include|snap).{0,20}term/],
-  ["prevLogTerm", /(?:prev|prefix|preced|before|^pre|^plog|^p(?=term)).{0,20}term/],
-  ["lastLogTerm", /(?:last|latest|log).{0,20}term/],
-  ["entryTerm", /(?:entry|command|cmd)term/],
-  ["term", /term|^epoch$/],
-  ["leaderCommit", /comm?it/],
-  ["lastIncludedIndex", /(?:include|snap).{0,20}(?:index|idx)/],
-  ["prevLogIndex", /^prev$|(?:prev|prefix|preced|^pre|^plog).{0,20}(?:ind|idx|len|log$|entry$)/],
-  ["matchIndex", /match|^.?ack|next|lastappended/],
-  ["lastLogIndex", /(?:last|latest|log).{0,20}(?:ind|idx|len|size)|^(?:index|idx|lastlog)$/],
-] as const;
-
-const answerShapes = [
-  ["refusal", /reject|den[iy]|refus|fail/],
-  ["voteGranted", /grant|^(?:is|did|has|v)?vote[ds]?$|vote(?:given|result|ok)/],
-  ["success", /suc{1,2}es|accept|approv|agree/],
-  ["general", /^(?:is)?(?:ok|ack|result|res|status|answer|response|reply|decision|\d)$/],
-] as const;
-
+/** The first shape that fits a name gives its meaning. */
 const textShapes = [
   ["type", /^(?:msg|message|rpc|m)?(?:type|kind)$|^(?:rpc|method|action)$/],
   ["leader", /^.?leader(?:id)?$/],
@@ -55,15 +38,11 @@ const no = /^(?:false|no|fail(?:ed|ure)?|reject(?:ed)?|den(?:y|ied))$/i;
 
 const meaningsOf = byName((name) => {
   const text = name.toLowerCase().replace(/[^a-z\d]/g, "");
-  const first = <Meaning>(shapes: readonly (readonly [Meaning, RegExp])[]) => {
-    return shapes.find(([, shape]) => shape.test(text))?.[0];
-  };
   return {
-    number: first(numberShapes),
-    answer: first(answerShapes),
-    text: first(textShapes),
+    ...meaningsAlone(text),
+    spelling: { name, text },
+    text: textShapes.find(([, shape]) => shape.test(text))?.[0],
     isPlainTerm: /^(?:cur(?:r|rent)?)?term$/.test(text),
-    isEntries: /entr(?:y|ies)|suffix|^(?:new)?logs?$/.test(text) && !/prev|last|num/.test(text),
     isTrial: /^(?:is)?(?:pre(?:vote|election)?|trial|dryrun)$/.test(text),
     // `vote: 1` may name node 1.
     takesNumber: /grant|suc{1,2}es/.test(text),
@@ -95,7 +74,14 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
     if (meanings.isEntries && integer === undefined) entries ??= entriesIn(value);
     isTrial ||= meanings.isTrial && value === true;
   }
-  for (const [meaning] of numberShapes) {
+  const isAppend = entries !== undefined && answers.size === 0 && !texts.has("candidate");
+  if (isAppend && lacksOnlyIndex(numbers)) {
+    const names = Object.keys(payload).filter((name) => integerOf(payload[name]) !== undefined);
+    const spellings = names.map((name) => meaningsOf(name).spelling);
+    const found = borrowedAmong(spellings, "prevLogIndex", "alone");
+    if (found !== undefined) numbers.set("prevLogIndex", integerOf(payload[found.name]));
+  }
+  for (const meaning of numberMeanings) {
     const name = meaning === "other" || meaning === "matchIndex" ? undefined : named[meaning];
     if (name === null) numbers.delete(meaning);
     else if (name !== undefined) numbers.set(meaning, integerOf(payload[name]));
@@ -111,6 +97,14 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
     entries = named.entries === null ? undefined : entriesIn(payload[named.entries] ?? null);
   } else if (numbers.has("prevLogIndex")) entries ??= onlyListIn(payload);
   return { payload, numbers, entries, answers, texts, isTrial };
+}
+
+/** Whether these are the numbers of AppendEntries, and none of them can place its entries. */
+function lacksOnlyIndex(numbers: MessageFields["numbers"]): boolean {
+  const placeless = ["term", "prevLogTerm", "entryTerm", "leaderCommit", "other"];
+  return (
+    numbers.has("leaderCommit") && [...numbers.keys()].every((each) => placeless.includes(each))
+  );
 }
 
 function answerIn(value: unknown, takesNumber: boolean): boolean | undefined {

@@ -94,7 +94,7 @@ test("the task in the folder of the class counts, and its mistakes are told by l
   await writeFile(task, '{\n  "entry": 2\n}');
   const wrong = await run(folder);
   assert.equal(wrong.code, 2);
-  assert.match(wrong.err, /^\S*lab\.jsonc:2: "entry" is unknown\. A task may have/m);
+  assert.match(wrong.err, /^\S*lab\.jsonc:2: "entry" is not known here\. Use one of nodes/m);
 });
 
 test("a wrong command says what is missing", async (t) => {

@@ -1,12 +1,7 @@
-import {
-  firstDifference,
-  ignores,
-  lastIndex,
-  progressOf,
-  termAt,
-  type Message,
-} from "../raft/index.ts";
-import type { NodeStep } from "./node-step.ts";
+import type { Message, NodeId } from "../raft/index.ts";
+import { confirmationIn, wentBackTo } from "./reasons/commits.ts";
+import { appendReasonOf, logRewriteOf, senderReasonOf } from "./reasons/entries.ts";
+import { termReasonOf, type MessageOfKind, type NodeStep } from "./reasons/node-step.ts";
 
 /** The rules of Figure 2, in the same order. The panel has their texts. */
 export const figureRules = [
@@ -35,10 +30,7 @@ export const figureRules = [
 
 export type FigureRule = (typeof figureRules)[number];
 
-/**
- * The rules of Figure 2 that a node followed in a step. They are computed from the two
- * states, because the algorithm itself reports nothing.
- */
+/** The rules of Figure 2 that a node followed in a step. */
 export function rulesOfStep(step: NodeStep): readonly FigureRule[] {
   const { input } = step;
   const ofMessage = input.kind === "receive" ? rulesOfReceipt(step, input.message) : [];
@@ -61,8 +53,7 @@ export function rulesOfSending(message: Message): readonly FigureRule[] {
 }
 
 function rulesOfReceipt(step: NodeStep, message: Message): readonly FigureRule[] {
-  const { before, after } = step;
-  const isNewer = message.term > before.currentTerm && after.currentTerm >= message.term;
+  const isNewer = termReasonOf(step, message) === "adopted";
   const adopted: readonly FigureRule[] = isNewer ? ["adopt-newer-term"] : [];
   switch (message.kind) {
     case "RequestVote":
@@ -76,42 +67,34 @@ function rulesOfReceipt(step: NodeStep, message: Message): readonly FigureRule[]
   }
 }
 
-function rulesOfVote({ before, after }: NodeStep, { term }: Message): readonly FigureRule[] {
-  if (term < before.currentTerm) return ["refuse-old-candidate"];
-  // A node that hears a leader may ignore the request (end of §6).
-  return after.currentTerm === term ? ["vote-once-and-up-to-date"] : [];
+function rulesOfVote(step: NodeStep, request: Message): readonly FigureRule[] {
+  const term = termReasonOf(step, request);
+  if (term === "notAdopted") return [];
+  return [term === "older" ? "refuse-old-candidate" : "vote-once-and-up-to-date"];
 }
 
 function rulesOfEntries(
-  { before, after }: NodeStep,
-  message: Extract<Message, { readonly kind: "AppendEntries" }>,
+  step: NodeStep,
+  request: MessageOfKind<"AppendEntries">,
 ): readonly FigureRule[] {
-  const { term, prevLogIndex, prevLogTerm } = message;
-  if (term < before.currentTerm && !ignores(before, "old-terms-are-refused")) {
-    return ["refuse-old-leader"];
-  }
+  const sender = senderReasonOf(step, request);
+  if (sender.kind !== "followed")
+    return sender.kind === "refusedAsOld" ? ["refuse-old-leader"] : [];
+  const { before, after } = step;
+  const rewrite = logRewriteOf(step);
   const rules: FigureRule[] = [];
-  if (before.role.kind === "candidate" && after.role.kind === "follower") {
-    rules.push("give-way-to-leader");
-  }
-  const { log } = before;
-  const isKnown = prevLogIndex < log.start || termAt(log, prevLogIndex) === prevLogTerm;
-  if (!isKnown && after.log === log) rules.push("previous-entry-matches");
-  if (after.log !== log) {
-    const first = firstDifference(log, after.log);
-    if (first <= lastIndex(log)) rules.push("remove-conflicts");
-    if (first <= lastIndex(after.log)) rules.push("append-missing");
-  }
+  if (before.role.kind === "candidate") rules.push("give-way-to-leader");
+  if (appendReasonOf(step, request).kind !== "accepted") rules.push("previous-entry-matches");
+  if (rewrite?.hasDeleted) rules.push("remove-conflicts");
+  if (rewrite?.hasAppended) rules.push("append-missing");
   if (after.commitIndex > before.commitIndex) rules.push("follow-commit");
   return rules;
 }
 
-function rulesOfAnswer({ before, after }: NodeStep, from: string): readonly FigureRule[] {
-  if (before.role.kind !== "leader" || after.role.kind !== "leader") return [];
-  const [was, is] = [progressOf(before.role, from), progressOf(after.role, from)];
-  if (was === undefined || is === undefined) return [];
-  if (is.matchIndex > was.matchIndex) return ["note-agreement"];
-  return is.nextIndex < was.nextIndex ? ["go-back-on-refusal"] : [];
+function rulesOfAnswer(step: NodeStep, from: NodeId): readonly FigureRule[] {
+  if (step.after.role.kind !== "leader") return [];
+  if (confirmationIn(step) !== undefined) return ["note-agreement"];
+  return wentBackTo(step, from) === undefined ? [] : ["go-back-on-refusal"];
 }
 
 function rulesOfElection({ before, after }: NodeStep): readonly FigureRule[] {

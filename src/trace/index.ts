@@ -63,9 +63,35 @@ export {
   type Moment,
   type Refusals,
 } from "./moment.ts";
-export type { NodeStep } from "./node-step.ts";
 export { observe } from "./observe.ts";
 export { isSameHappening } from "./same-happening.ts";
+export {
+  commitReasonOf,
+  confirmationIn,
+  copiesCounted,
+  wentBackTo,
+  type CountedCopies,
+} from "./reasons/commits.ts";
+export {
+  appendReasonOf,
+  logRewriteOf,
+  senderReasonOf,
+  type AcceptedEntries,
+  type AppendReason,
+  type SenderReason,
+} from "./reasons/entries.ts";
+export { metBy, termReasonOf, type MessageOfKind, type NodeStep } from "./reasons/node-step.ts";
+export {
+  compareLogEnds,
+  isAhead,
+  logComparisons,
+  voteReasonOf,
+  votersLogFor,
+  votesAfter,
+  type LogComparison,
+  type VoteObjection,
+  type VoteReason,
+} from "./reasons/votes.ts";
 export { Recorder } from "./recorder.ts";
 export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
 export { Replay, type ReplayOptions } from "./replay.ts";

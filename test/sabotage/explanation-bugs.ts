@@ -9,9 +9,9 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a refusal is explained by a log that is as long as the other",
     id: "",
-    file: "views/wording/narrator/long/votes.ts",
-    find: "lastLogIndex < lastIndex(log)",
-    replace: "lastLogIndex <= lastIndex(log)",
+    file: "trace/reasons/votes.ts",
+    find: 'comparison === "longer" ||',
+    replace: 'comparison === "same" || comparison === "longer" ||',
     caughtBy: [
       seeds(
         "a vote is refused for the reasons that are told: without them all, and no fewer, it is given",
@@ -21,9 +21,9 @@ export const explanationBugs: readonly Bug[] = [
   {
     name: "a vote that another has goes without its reason",
     id: "",
-    file: "views/wording/narrator/long/votes.ts",
-    find: "if (votedFor !== null && votedFor !== from) {",
-    replace: "if (votedFor === id) {",
+    file: "trace/reasons/votes.ts",
+    find: "if (votedFor !== null && votedFor !== request.from) {",
+    replace: "if (votedFor === voter.id) {",
     caughtBy: [
       seeds(
         "a vote is refused for the reasons that are told: without them all, and no fewer, it is given",
@@ -34,16 +34,16 @@ export const explanationBugs: readonly Bug[] = [
     name: "a log that is too short is explained as one that conflicts",
     id: "",
     file: "views/wording/narrator/long/entries.ts",
-    find: "    term === undefined\n      ? `${refusal}: it lacks",
-    replace: "    term !== undefined\n      ? `${refusal}: it lacks",
+    find: 'reason.kind === "lacksPrevious"',
+    replace: 'reason.kind !== "lacksPrevious"',
     caughtBy: [seeds("entries are refused for the one reason that is told")],
   },
   {
     name: "an entry of the leader's own term is said to be held back",
     id: "",
-    file: "views/wording/narrator/long/commits.ts",
-    find: "held <= commitIndex || term === currentTerm ||",
-    replace: "held <= commitIndex || term !== currentTerm ||",
+    file: "trace/reasons/commits.ts",
+    find: "commitIndex && copies.term !== currentTerm",
+    replace: "commitIndex && copies.term === currentTerm",
     caughtBy: [
       entries(
         "§5.4.2: entries of earlier terms are held back until one of the leader's own is there",

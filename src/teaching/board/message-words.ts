@@ -1,4 +1,4 @@
-import { ignores, type Message } from "../../raft/index.ts";
+import { ignores, unreachable, type Message } from "../../raft/index.ts";
 import type { Letter } from "../../sources/scenario/index.ts";
 import type { BoardMessage } from "../../views/practice/index.ts";
 import { messageFields, messageLabel } from "../../views/wording/sentences/index.ts";
@@ -8,8 +8,8 @@ import {
   placedWords,
   rangeWords,
   termedRangeWords,
-  rivalOf,
 } from "../../views/wording/narrator/index.ts";
+import { voteReasonOf } from "../../trace/index.ts";
 
 /** A message names the command of its entry only if the logs on the board show commands, too. */
 export function boardMessageOf(letter: Letter, say: Say, showsCommands = false): BoardMessage {
@@ -78,14 +78,23 @@ function saysOf(letter: Letter, showsCommands: boolean, say: Say): string {
 
 /** A refusal does not carry its cause. We take it from the state in which the voter got the request. */
 function refusalText({ message: { term, from }, answers }: Letter, say: Say): string {
-  if (answers?.input.kind !== "receive") return say("No vote in term {0}", term);
-  const [voter, request] = [answers.before, answers.input.message];
-  if (request.term < term) return say("No vote: I am already in term {0}", term);
-  const rival = ignores(voter, "one-vote-per-term") ? null : rivalOf(voter, request);
-  if (rival === null) return say("No vote in term {0}: your log is behind", term);
-  return rival === from
-    ? say("No vote in term {0}: I voted for myself", term)
-    : say("No vote in term {0}: I voted for {1}", term, nodeName(rival));
+  const request = answers?.input.kind === "receive" ? answers.input.message : undefined;
+  const reason =
+    answers && request?.kind === "RequestVote" ? voteReasonOf(answers.before, request) : undefined;
+  if (reason?.kind !== "refused") return say("No vote in term {0}", term);
+  const [objection] = reason.objections;
+  switch (objection.kind) {
+    case "old-terms-are-refused":
+      return say("No vote: I am already in term {0}", term);
+    case "one-vote-per-term":
+      return objection.rival === from
+        ? say("No vote in term {0}: I voted for myself", term)
+        : say("No vote in term {0}: I voted for {1}", term, nodeName(objection.rival));
+    case "up-to-date-log":
+      return say("No vote in term {0}: your log is behind", term);
+    default:
+      return unreachable(objection);
+  }
 }
 
 function isAnswerToOlderTerm({ message, answers }: Letter): boolean {

@@ -1,5 +1,6 @@
 import { invariant, majorityOf, type NodeId, type Term } from "../../raft/index.ts";
 import type { Chance } from "../../sources/simulator/index.ts";
+import { compareLogEnds, isAhead, type LogComparison } from "../../trace/index.ts";
 
 /** What a node has on its disk. The log has only the terms of its entries, as in the paper's figures. */
 export interface DrawnNode {
@@ -56,8 +57,15 @@ export function reachableStates(chance: Chance, history: HistoryShape): readonly
 
 /** §5.4.1: whether the first log is at least as up-to-date as the second. */
 export function isAsUpToDate(log: readonly Term[], other: readonly Term[]): boolean {
-  const [last, otherLast] = [log.at(-1) ?? 0, other.at(-1) ?? 0];
-  return last === otherLast ? log.length >= other.length : last > otherLast;
+  return !isAhead(compareDrawnLogs(other, log));
+}
+
+export function compareDrawnLogs(log: readonly Term[], other: readonly Term[]): LogComparison {
+  const endOf = (terms: readonly Term[]) => ({
+    lastLogIndex: terms.length,
+    lastLogTerm: terms.at(-1) ?? 0,
+  });
+  return compareLogEnds(endOf(log), endOf(other));
 }
 
 /** The nodes that would vote for the candidate in a new term. */

@@ -1,12 +1,8 @@
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
+import { logComparisons, type LogComparison } from "../../trace/index.ts";
 import { nodeNamesOf } from "./parts.ts";
-import type { DrawnLog } from "./reachable.ts";
-
-/** How the end of a voter's log compares with that of the candidate's. */
-const endings = ["older", "shorter", "same", "longer", "newer"] as const;
-
-type Ending = (typeof endings)[number];
+import { compareDrawnLogs, type DrawnLog } from "./reachable.ts";
 
 /** What these nodes do if they are free to vote. Voters with the same reason share a sentence. */
 export function whyVotes(
@@ -20,28 +16,21 @@ export function whyVotes(
     candidate.log.length,
     candidate.log.at(-1) ?? 0,
   );
-  const reasons = endings.flatMap((ending) => {
-    const alike = voters.filter((voter) => endingOf(voter, candidate) === ending);
+  const reasons = logComparisons.flatMap((comparison) => {
+    const alike = voters.filter(({ log }) => compareDrawnLogs(log, candidate.log) === comparison);
     if (alike.length === 0) return [];
     const texts = (alike.length === 1 ? textsForOne : textsForSeveral)(
       nodeNamesOf(alike, say),
       say,
     );
-    return [texts[ending]];
+    return [texts[comparison]];
   });
   return [end, ...reasons].map((text, at) => {
     return { text, section: at === reasons.length ? "§5.4.1" : "" };
   });
 }
 
-function endingOf({ log }: DrawnLog, candidate: DrawnLog): Ending {
-  const [own, theirs] = [log.at(-1) ?? 0, candidate.log.at(-1) ?? 0];
-  if (own !== theirs) return own < theirs ? "older" : "newer";
-  if (log.length === candidate.log.length) return "same";
-  return log.length < candidate.log.length ? "shorter" : "longer";
-}
-
-function textsForOne(name: string, say: Say): Record<Ending, string> {
+function textsForOne(name: string, say: Say): Record<LogComparison, string> {
   return {
     older: say("{0} votes for it: its own log ends with an older term.", name),
     shorter: say("{0} votes for it: its own log ends with the same term, and is shorter.", name),
@@ -51,7 +40,7 @@ function textsForOne(name: string, say: Say): Record<Ending, string> {
   };
 }
 
-function textsForSeveral(names: string, say: Say): Record<Ending, string> {
+function textsForSeveral(names: string, say: Say): Record<LogComparison, string> {
   return {
     older: say("{0} vote for it: their logs end with an older term.", names),
     shorter: say("{0} vote for it: their logs end with the same term, and are shorter.", names),

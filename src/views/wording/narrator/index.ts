@@ -19,4 +19,3 @@ export {
   type Remark,
 } from "./short/remark.ts";
 export { stepRemarks } from "./short/step-remarks.ts";
-export { rivalOf } from "./short/votes.ts";

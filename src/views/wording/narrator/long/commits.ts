@@ -1,67 +1,51 @@
-import {
-  isQuorum,
-  lastIndex,
-  newestConfiguration,
-  progressOf,
-  termAt,
-  type Configuration,
-  type Input,
-  type LogIndex,
-  type NodeId,
-} from "../../../../raft/index.ts";
+import { lastIndex, progressOf, termAt } from "../../../../raft/index.ts";
 import {
   byRule,
   bySection,
-  entriesText,
+  indexesText,
   majorityText,
   shareText,
   tooLate,
   whoLeads,
   type Explanation,
-  type MessageOfKind,
 } from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+import {
+  commitReasonOf,
+  confirmationIn,
+  copiesCounted,
+  wentBackTo,
+  type NodeStep,
+  type MessageOfKind,
+  type CountedCopies,
+} from "../../../../trace/index.ts";
 
 // Explains what a leader learns about the other nodes' logs, and what it then commits (§5.3, §5.4.2).
-
-type IndexOf = (node: NodeId) => LogIndex;
 
 /**
  * Explains why the leader committed entries in this step, or why it did not commit an entry that a
  * majority has. This can happen after any kind of input.
  */
 export function explainCommit(step: NodeStep): readonly Explanation[] {
-  const { before, after } = step;
-  const { id, currentTerm, commitIndex, log } = before;
-  if (before.role.kind !== "leader" || after.currentTerm !== currentTerm) return [];
-  const configuration = newestConfiguration(before);
-  const indexOf = knownNow(step);
-  const shareOf = (index: LogIndex) => shareText(configuration, (node) => indexOf(node) >= index);
-  if (after.commitIndex > commitIndex) {
-    const index = after.commitIndex;
-    const term = termAt(log, index) ?? 0;
-    const which = index === commitIndex + 1 ? "it" : `entry ${index}`;
-    const own = term === currentTerm ? `its own term ${term}` : `term ${term}`;
-    const text = `${id} commits ${entriesText(commitIndex + 1, index)}: ${which} is from ${own} and is stored on ${shareOf(index)}.`;
-    return [byRule("majority-commits", text), ...earlierTerms(step, term)];
+  const reason = commitReasonOf(step);
+  if (reason === undefined) return [];
+  const { id, currentTerm } = step.before;
+  const { index, term } = reason.copies;
+  const share = holdersText(reason.copies);
+  if (reason.kind === "heldBack") {
+    const text = `${id} does not commit entry ${index} yet, although it is stored on ${share}: it is from term ${term}, and ${id} is the leader of term ${currentTerm}.`;
+    return [byRule("own-term-commits", text)];
   }
-  const held = indexOfQuorum(configuration, indexOf);
-  const term = termAt(log, held) ?? currentTerm;
-  if (held <= commitIndex || term === currentTerm || !hasLearnt(step)) return [];
-  const text = `${id} does not commit entry ${held} yet, although it is stored on ${shareOf(held)}: it is from term ${term}, and ${id} is the leader of term ${currentTerm}.`;
-  return [byRule("own-term-commits", text)];
+  const { first, hasEarlierTerms } = reason;
+  const which = index === first ? "it" : `entry ${index}`;
+  const own = term === currentTerm ? `its own term ${term}` : `term ${term}`;
+  const text = `${id} commits ${indexesText(first, index)}: ${which} is from ${own} and is stored on ${share}.`;
+  if (!hasEarlierTerms) return [byRule("majority-commits", text)];
+  const earlier = `This also commits the entries from earlier terms, starting at entry ${first}. Counting their copies would not have been enough.`;
+  return [byRule("majority-commits", text), byRule("own-term-commits", earlier)];
 }
 
-/**
- * Entries of earlier terms are committed together with the first entry of the leader's own term (Figure
- * 8).
- */
-function earlierTerms({ before }: NodeStep, term: number): readonly Explanation[] {
-  const first = before.commitIndex + 1;
-  const earlier = termAt(before.log, first) ?? term;
-  if (term !== before.currentTerm || earlier === term) return [];
-  const text = `This also commits the entries from earlier terms, starting at entry ${first}. Counting their copies would not have been enough.`;
-  return [byRule("own-term-commits", text)];
+function holdersText({ configuration, holders }: CountedCopies): string {
+  return shareText(configuration, (node) => holders.has(node));
 }
 
 export function explainAppendReply(
@@ -71,7 +55,7 @@ export function explainAppendReply(
   const stray = strayReply(step, reply);
   if (stray !== undefined) return stray;
   return reply.outcome.success
-    ? explainAcknowledgement(step, reply.from, reply.outcome.matchIndex)
+    ? explainConfirmation(step)
     : explainRefusal(step, reply, reply.outcome);
 }
 
@@ -92,24 +76,18 @@ export function strayReply(
   return [bySection("§6", `${nothing}: ${from} is no longer a member.`)];
 }
 
-/** Explains a reply in which a peer confirms that the log up to `index` is on its disk. */
-export function explainAcknowledgement(
-  step: NodeStep,
-  from: NodeId,
-  index: LogIndex,
-): readonly Explanation[] {
-  const { before, after } = step;
-  const { id, commitIndex } = before;
+/** Explains a reply in which a peer confirms that a part of the log is on its disk. */
+export function explainConfirmation(step: NodeStep): readonly Explanation[] {
   // The reply to a heartbeat tells the leader nothing new. And if entries were committed or held back,
-  // `explainCommit` has explained it already.
-  if (index <= knownBefore(step)(from)) return [];
-  if (after.commitIndex > commitIndex || explainCommit(step).length > 0) return [];
+  // `explainCommit` explains that.
+  const confirmation = confirmationIn(step);
+  if (confirmation === undefined || commitReasonOf(step) !== undefined) return [];
+  const { id, commitIndex } = step.before;
+  const { from, index } = confirmation;
   const holds = `${from}'s log now matches ${id}'s up to entry ${index}`;
   if (index <= commitIndex) return [bySection("§5.3", `${holds}, which is already committed.`)];
-  const configuration = newestConfiguration(before);
-  const indexOf = knownNow(step);
-  const share = shareText(configuration, (node) => indexOf(node) >= index);
-  const text = `${holds}. That entry is stored on ${share}; committing it takes ${majorityText(configuration)}.`;
+  const copies = copiesCounted(step, index);
+  const text = `${holds}. That entry is stored on ${holdersText(copies)}; committing it takes ${majorityText(copies.configuration)}.`;
   return [byRule("majority-commits", text)];
 }
 
@@ -120,14 +98,13 @@ type Refusal = Extract<MessageOfKind<"AppendEntriesReply">["outcome"], { readonl
  * logs may agree, and sends again from there (§5.3).
  */
 function explainRefusal(
-  { before, after }: NodeStep,
+  step: NodeStep,
   { from }: MessageOfKind<"AppendEntriesReply">,
   { prevLogIndex, conflictTerm }: Refusal,
 ): readonly Explanation[] {
-  if (before.role.kind !== "leader" || after.role.kind !== "leader") return [];
-  const { id, log } = before;
-  const next = progressOf(after.role, from)?.nextIndex ?? 1;
-  if (next === progressOf(before.role, from)?.nextIndex) {
+  const { id, log } = step.before;
+  const next = wentBackTo(step, from);
+  if (next === undefined) {
     const text = `${id} ignores the rejection from ${from}: it answers an outdated request.`;
     return [bySection("§5.3", text)];
   }
@@ -150,7 +127,7 @@ function explainRefusal(
 export function explainProposal({ before, after }: NodeStep): readonly Explanation[] {
   const { id, role, log } = before;
   if (after.log !== log) {
-    const entries = entriesText(lastIndex(log) + 1, lastIndex(after.log));
+    const entries = indexesText(lastIndex(log) + 1, lastIndex(after.log));
     const text = `${id} appends ${entries} to its log. The client gets its answer only after the commit.`;
     return [bySection("§5.3", text)];
   }
@@ -164,53 +141,4 @@ export function explainProposal({ before, after }: NodeStep): readonly Explanati
   const { uncommittedCharacters } = before.limits;
   const text = `${id} accepts no more commands for now: ${role.uncommitted} characters are waiting to be committed, and more would exceed the limit of ${uncommittedCharacters}.`;
   return [bySection("", text)];
-}
-
-/** The last entry that each node had saved, as far as the leader knew before this step. */
-function knownBefore({ before }: NodeStep): IndexOf {
-  const { id, role, savedIndex } = before;
-  return (node) => {
-    if (node === id) return savedIndex;
-    return role.kind === "leader" ? (progressOf(role, node)?.matchIndex ?? 0) : 0;
-  };
-}
-
-/**
- * The last entry that each node has saved, as far as the leader knows after the input. We cannot read this
- * from `after`, because the node may have stopped leading.
- */
-function knownNow(step: NodeStep): IndexOf {
-  const { before, input, after } = step;
-  const known = knownBefore(step);
-  const told = toldBy(input);
-  return (node) => {
-    if (node === before.id) return Math.max(known(node), after.savedIndex);
-    return node === told?.from ? Math.max(known(node), told.index) : known(node);
-  };
-}
-
-function hasLearnt(step: NodeStep): boolean {
-  const { before, input } = step;
-  const node = toldBy(input)?.from ?? before.id;
-  return knownNow(step)(node) > knownBefore(step)(node);
-}
-
-function toldBy(input: Input): { readonly from: NodeId; readonly index: LogIndex } | undefined {
-  if (input.kind !== "receive") return undefined;
-  const { message } = input;
-  if (message.kind === "AppendEntriesReply" && message.outcome.success) {
-    return { from: message.from, index: message.outcome.matchIndex };
-  }
-  const isInstalled =
-    message.kind === "InstallSnapshotReply" && message.outcome.kind === "installed";
-  return isInstalled ? { from: message.from, index: message.lastIncludedIndex } : undefined;
-}
-
-/** The highest index that a quorum has. It is always the index of one of the nodes, so we try only those. */
-function indexOfQuorum(configuration: Configuration, indexOf: IndexOf): LogIndex {
-  const { voters, outgoing } = configuration;
-  const held = [...voters, ...outgoing]
-    .map(indexOf)
-    .filter((index) => isQuorum(configuration, (node) => indexOf(node) >= index));
-  return Math.max(0, ...held);
 }

@@ -12,16 +12,13 @@ import {
 import {
   byRule,
   bySection,
-  hasDrawnTimeout,
   majorityText,
-  metBy,
   millisText,
   shareText,
   tooLate,
   type Explanation,
-  type MessageOfKind,
 } from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+import { metBy, votesAfter, type NodeStep, type MessageOfKind } from "../../../../trace/index.ts";
 
 // Explains why a node becomes a candidate, and how its election ends (§5.2, dissertation §3.10 and §9.6).
 
@@ -67,9 +64,10 @@ function nextTimeout({ before, after, now }: NodeStep): readonly Explanation[] {
   return [byRule("random-timeouts", text)];
 }
 
-function victory({ before, input, after }: NodeStep): readonly Explanation[] {
+function victory(step: NodeStep): readonly Explanation[] {
+  const { before, after } = step;
   const { id } = before;
-  const share = shareText(newestConfiguration(before), voters(before, voterIn(input, id)));
+  const share = votesText(step);
   const won = `${id} wins the election for term ${after.currentTerm}: it has votes from ${share}.`;
   const first = lastIndex(before.log) + 1;
   if (entryAt(after.log, first)?.kind !== "noOp") return [byRule("majority-elects", won)];
@@ -84,7 +82,8 @@ export function explainTimeout(step: NodeStep): readonly Explanation[] {
   const isByUser = input.kind === "timeOut";
   if (role.kind === "leader" || (electionDeadline > now && !isByUser)) return [];
   if (after.currentTerm > before.currentTerm) return [];
-  if (isByUser && !hasDrawnTimeout(step)) {
+  const hasDrawnTimeout = before.random !== after.random;
+  if (isByUser && !hasDrawnTimeout) {
     const text = `${id} does not start an election: it has promised not to vote for anyone else while its leader's lease lasts.`;
     return [bySection("dissertation §6.4.1", text)];
   }
@@ -185,26 +184,17 @@ export function explainTimeoutNow(
 }
 
 /** Tells how many votes a candidate has and how many it needs. Empty if the election is over. */
-function tally({ before, input, after }: NodeStep, has: string): readonly Explanation[] {
-  if (after.role.kind !== "candidate") return [];
-  const configuration = newestConfiguration(before);
-  const share = shareText(configuration, voters(before, voterIn(input, before.id)));
-  const text = `${has} votes from ${share}. It needs ${majorityText(configuration)} to win.`;
-  return [byRule("majority-elects", text)];
+function tally(step: NodeStep, has: string): readonly Explanation[] {
+  if (step.after.role.kind !== "candidate") return [];
+  const needed = majorityText(newestConfiguration(step.before));
+  return [
+    byRule("majority-elects", `${has} votes from ${votesText(step)}. It needs ${needed} to win.`),
+  ];
 }
 
-/**
- * The node whose vote this input brings. An input that is no message tells that the disk has saved the
- * candidate's own vote.
- */
-function voterIn(input: NodeStep["input"], self: NodeId): NodeId | null {
-  if (input.kind !== "receive") return self;
-  const { message } = input;
-  return message.kind === "RequestVoteReply" && message.voteGranted ? message.from : null;
-}
-
-function voters({ role }: RaftState, more: NodeId | null): (node: NodeId) => boolean {
-  return (node) => node === more || (role.kind === "candidate" && role.votes.has(node));
+function votesText(step: NodeStep): string {
+  const votes = votesAfter(step);
+  return shareText(newestConfiguration(step.before), (node) => votes.has(node));
 }
 
 function preVoters({ role }: RaftState, more: NodeId): (node: NodeId) => boolean {

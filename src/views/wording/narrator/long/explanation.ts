@@ -2,7 +2,6 @@ import {
   majorityOf,
   isJoint,
   leaderOf,
-  rules,
   type Configuration,
   type LogIndex,
   type Message,
@@ -13,8 +12,11 @@ import {
   type Term,
 } from "../../../../raft/index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
+import { sectionOfRule } from "../section-of-rule.ts";
+import { rangeWords } from "../short/phrases.ts";
+import { inEnglish } from "../../sentences/index.ts";
 
-// The types, the checks and the phrases that all files of this folder use.
+// The types and the phrases that all files of this folder use.
 
 /** A rule that decided something in a step of a node, and why it did. */
 export interface Explanation {
@@ -26,34 +28,13 @@ export interface Explanation {
   readonly text: string;
 }
 
-export type MessageOfKind<Kind extends Message["kind"]> = Extract<Message, { readonly kind: Kind }>;
-
 export function byRule(id: RuleId, text: string): Explanation {
-  const section = rules.find((rule) => rule.id === id)?.section ?? "";
-  return { section, rule: id, text };
+  return { section: sectionOfRule(id), rule: id, text };
 }
 
 /** An explanation without a rule from `rules`, the list of rules that a simulation can ignore. */
 export function bySection(section: string, text: string): Explanation {
   return { section, rule: null, text };
-}
-
-/**
- * The state in which the node handled the content of a message. A newer term in the message first makes the
- * node a follower in that term. If the node did not adopt the term, its state has not changed.
- */
-export function metBy({ before, after }: NodeStep, { term }: Message): RaftState {
-  if (term <= before.currentTerm || after.currentTerm < term) return before;
-  const role = { kind: "follower", leaderId: null } as const;
-  return { ...before, currentTerm: term, votedFor: null, role };
-}
-
-/**
- * True if the node drew a new random election timeout. It does so when it grants a vote or hears its
- * leader.
- */
-export function hasDrawnTimeout({ before, after }: NodeStep): boolean {
-  return before.random !== after.random;
 }
 
 /** Explains a message that came too late: the node is in a newer term already. */
@@ -74,18 +55,12 @@ export function endText(index: LogIndex, term: Term): string {
   return index === 0 ? "is empty" : `ends with entry ${index} of term ${term}`;
 }
 
-export function entriesText(first: LogIndex, last: LogIndex): string {
-  if (first === last) return `entry ${first}`;
-  return `entries ${first} ${last === first + 1 ? "and" : "to"} ${last}`;
+export function indexesText(first: LogIndex, last: LogIndex): string {
+  return rangeWords(first, last, inEnglish);
 }
 
 export function millisText(millis: Millis): string {
   return `${Math.round(millis)} ms`;
-}
-
-export function listed(nodes: readonly NodeId[]): string {
-  const last = nodes.at(-1) ?? "nobody";
-  return nodes.length < 2 ? last : `${nodes.slice(0, -1).join(", ")} and ${last}`;
 }
 
 /**

@@ -10,24 +10,24 @@ import {
 import {
   byRule,
   bySection,
-  entriesText,
+  indexesText,
   majorityText,
   millisText,
   shareText,
   whoLeads,
   type Explanation,
 } from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+import { termReasonOf, type NodeStep } from "../../../../trace/index.ts";
 
 // Explains how a leader stops leading: it hears of a newer term, loses contact with the majority, or
 // hands its leadership over.
 
 /** Explains why a node adopts a newer term. Any message can tell it about that term (§5.1). */
-export function explainNewerTerm({ before, input, after }: NodeStep): readonly Explanation[] {
-  if (input.kind !== "receive") return [];
+export function explainNewerTerm(step: NodeStep): readonly Explanation[] {
+  const { before, input } = step;
+  if (input.kind !== "receive" || termReasonOf(step, input.message) !== "adopted") return [];
   const { id, currentTerm, role } = before;
   const { kind, from, term } = input.message;
-  if (term <= currentTerm || after.currentTerm < term) return [];
   const because = `${from}'s ${kind} carries term ${term}`;
   if (role.kind === "follower") {
     const text = `${id} moves from term ${currentTerm} to term ${term}: ${because}.`;
@@ -94,5 +94,5 @@ export function explainHandOver({ input, after }: NodeStep): readonly Explanatio
 /** The leader's entries that the peer has not confirmed yet, as text. Null if it has confirmed all. */
 function missingFrom({ role, log }: RaftState, peer: NodeId): string | null {
   const known = role.kind === "leader" ? (progressOf(role, peer)?.matchIndex ?? 0) : 0;
-  return known === lastIndex(log) ? null : entriesText(known + 1, lastIndex(log));
+  return known === lastIndex(log) ? null : indexesText(known + 1, lastIndex(log));
 }

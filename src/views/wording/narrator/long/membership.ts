@@ -9,9 +9,12 @@ import {
   type Configuration,
   type LogIndex,
   type MembershipRequest,
+  type NodeId,
 } from "../../../../raft/index.ts";
-import { byRule, bySection, listed, whoLeads, type Explanation } from "./explanation.ts";
+import { byRule, bySection, whoLeads, type Explanation } from "./explanation.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
+import { inEnglish } from "../../sentences/index.ts";
+import { joined } from "../../index.ts";
 
 // Explains each step of a change of the members, and why a step is refused (§6).
 
@@ -118,4 +121,8 @@ function explainEnd({ before, after }: NodeStep): readonly Explanation[] {
   if (role.change === null || after.role.change !== null || !isCommitted) return [];
   const text = `The membership change is complete: the new configuration, entry ${newest.index}, is committed.`;
   return [bySection("§6", text)];
+}
+
+function listed(nodes: readonly NodeId[]): string {
+  return nodes.length === 0 ? "nobody" : joined(nodes, inEnglish);
 }

@@ -12,9 +12,8 @@ import {
   tooLate,
   whoLeads,
   type Explanation,
-  type MessageOfKind,
 } from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+import type { NodeStep, MessageOfKind } from "../../../../trace/index.ts";
 
 // Explains reads. A read must see every write that was confirmed before the client asked to read (§8,
 // dissertation §6.4).
@@ -73,9 +72,9 @@ export function explainReads(step: NodeStep): readonly Explanation[] {
     const text = `${id} gives up on ${readsText(open.length)}: the client must ask the current leader.`;
     return [bySection(section, text)];
   }
-  const told = toldBy(step.input);
+  const replied = readRepliedTo(step.input);
   const late = [...pending, ...forwarded].filter((read) => {
-    return read.deadline <= now && read.id !== told;
+    return read.deadline <= now && read.id !== replied;
   });
   if (late.length > 0) {
     const timeout = millisText(before.timing.electionTimeoutMillis.max);
@@ -127,9 +126,9 @@ export function explainReadReply(
  * The id of the read that the leader has just replied about. This read is not too late, even if its
  * deadline has passed.
  */
-function toldBy(input: NodeStep["input"]): string | undefined {
-  const isTold = input.kind === "receive" && input.message.kind === "ReadIndexReply";
-  return isTold ? input.message.id : undefined;
+function readRepliedTo(input: NodeStep["input"]): string | undefined {
+  const isReply = input.kind === "receive" && input.message.kind === "ReadIndexReply";
+  return isReply ? input.message.id : undefined;
 }
 
 function hasLostLead({ before, after }: NodeStep): boolean {

@@ -1,14 +1,8 @@
 import { entryAt, lastIndex, type Compaction, type RaftState } from "../../../../raft/index.ts";
-import { explainAcknowledgement, strayReply } from "./commits.ts";
-import { explainLeaderHeard, refusedAsOld, rivalIgnored } from "./entries.ts";
-import {
-  byRule,
-  bySection,
-  entriesText,
-  type Explanation,
-  type MessageOfKind,
-} from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+import { strayReply, explainConfirmation } from "./commits.ts";
+import { byRule, bySection, indexesText, type Explanation } from "./explanation.ts";
+import { senderReasonOf, type NodeStep, type MessageOfKind } from "../../../../trace/index.ts";
+import { explainSender } from "./entries.ts";
 
 // Explains snapshots, which replace the old entries of a log (§7).
 
@@ -35,24 +29,22 @@ export function explainCompaction(
 
 export function explainInstallSnapshot(step: NodeStep, request: Request): readonly Explanation[] {
   const { before, after } = step;
-  if (request.term > after.currentTerm) return [];
-  const old = refusedAsOld(step, request);
-  if (old !== undefined) return [old];
-  if (after.role.kind === "leader") return [rivalIgnored(step, request)];
-  const followed = explainLeaderHeard(step, request);
+  const sender = senderReasonOf(step, request);
+  const ofSender = explainSender(sender, step, request);
+  if (sender.kind !== "followed") return ofSender;
   const { id, commitIndex, snapshot } = before;
   const { lastIncludedIndex: index } = request;
-  if (after.snapshot !== snapshot) return [...followed, installed(step, request)];
+  if (after.snapshot !== snapshot) return [...ofSender, installed(step, request)];
   if (index <= commitIndex) {
     const text = `${id} ignores the snapshot up to entry ${index}: its commit index is already ${commitIndex}, and the snapshot would set it back.`;
-    return [...followed, byRule("old-snapshots-are-ignored", text)];
+    return [...ofSender, byRule("old-snapshots-are-ignored", text)];
   }
   const has = charactersOf(after, request);
   const part =
     has === request.offset + request.data.length
       ? `${id} has ${has} characters of the snapshot up to entry ${index}, and waits for the rest.`
       : `${id} needs the snapshot up to entry ${index} from character ${has} on, but this chunk starts at ${request.offset}.`;
-  return [...followed, bySection("§7", part)];
+  return [...ofSender, bySection("§7", part)];
 }
 
 /** How many characters of the same snapshot the node has received. */
@@ -72,7 +64,7 @@ function installed({ before }: NodeStep, request: Request): Explanation {
     const text =
       lastIndex(log) === index
         ? `${taken} in place of its log, which ends with the same entry.`
-        : `${taken} and keeps ${entriesText(index + 1, lastIndex(log))}: its own entry ${index} is also from term ${term}.`;
+        : `${taken} and keeps ${indexesText(index + 1, lastIndex(log))}: its own entry ${index} is also from term ${term}.`;
     return bySection("§7", text);
   }
   const why =
@@ -87,8 +79,5 @@ export function explainInstallReply(
   step: NodeStep,
   reply: MessageOfKind<"InstallSnapshotReply">,
 ): readonly Explanation[] {
-  const stray = strayReply(step, reply);
-  if (stray !== undefined) return stray;
-  const { from, lastIncludedIndex, outcome } = reply;
-  return outcome.kind === "installed" ? explainAcknowledgement(step, from, lastIncludedIndex) : [];
+  return strayReply(step, reply) ?? explainConfirmation(step);
 }

@@ -5,21 +5,23 @@ import {
   lastTerm,
   leaderOf,
   openConfigurations,
+  unreachable,
   type Millis,
   type NodeId,
   type RaftState,
 } from "../../../../raft/index.ts";
+import { byRule, bySection, endText, millisText, type Explanation } from "./explanation.ts";
 import {
-  byRule,
-  bySection,
-  endText,
-  hasDrawnTimeout,
   metBy,
-  millisText,
-  type Explanation,
+  termReasonOf,
+  isAhead,
+  voteReasonOf,
+  votersLogFor,
+  type NodeStep,
   type MessageOfKind,
-} from "./explanation.ts";
-import type { NodeStep } from "../../../../trace/index.ts";
+  type VoteObjection,
+  type VoteReason,
+} from "../../../../trace/index.ts";
 
 // Explains how a node answers a request for its vote (§5.2, §5.4.1, end of §6).
 
@@ -29,9 +31,14 @@ type PreVoteRequest = MessageOfKind<"PreVote">;
 export function explainRequestVote(step: NodeStep, request: VoteRequest): readonly Explanation[] {
   const ignored = disregarded(step, request);
   if (ignored !== undefined) return [ignored];
+  if (termReasonOf(step, request) === "notAdopted") return [];
   const met = metBy(step, request);
-  if (request.term > met.currentTerm) return [];
-  return isGranted(step, met, request) ? grounds(met, request) : refusals(met, request);
+  const reason = voteReasonOf(met, request);
+  if (reason.kind === "granted") return grounds(reason, met, request);
+  const refusal = `${met.id} refuses to vote for ${request.from}`;
+  return reason.objections.map((each) =>
+    byRule(each.kind, `${refusal}: ${objectionText(each, met, request)}`),
+  );
 }
 
 /**
@@ -50,7 +57,7 @@ export function explainPreVote(step: NodeStep, request: PreVoteRequest): readonl
     const text = `${refusal}: ${from} is still in term ${term}, and ${id} is in term ${met.currentTerm}.`;
     return [byRule("old-terms-are-refused", text)];
   }
-  if (isBehind(request, met)) {
+  if (isAhead(votersLogFor(met, request))) {
     return [byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.`)];
   }
   const text = `${id} would vote for ${from} in term ${term + 1}: it has not heard from a leader, and ${from}'s log, which ${endOfTheirs(request)}, is at least as up to date as its own.`;
@@ -89,70 +96,54 @@ function disregarded(step: NodeStep, request: VoteRequest): Explanation | undefi
   return before.extensions.checkQuorum ? bySection("§6", `${text}.`) : undefined;
 }
 
-function isGranted(step: NodeStep, met: RaftState, { from, term }: VoteRequest): boolean {
-  const { votedFor, currentTerm } = step.after;
-  if (votedFor !== from || currentTerm !== term) return false;
-  return met.votedFor !== from || hasDrawnTimeout(step);
-}
-
-function grounds(met: RaftState, request: VoteRequest): readonly Explanation[] {
-  const { id, votedFor } = met;
+function grounds(
+  { isRepeated, despite }: Extract<VoteReason, { readonly kind: "granted" }>,
+  voter: RaftState,
+  request: VoteRequest,
+): readonly Explanation[] {
+  const { id } = voter;
   const { from, term } = request;
   const given = `${id} votes for ${from} in term ${term}`;
+  const rival = despite.find((each) => each.kind === "one-vote-per-term")?.rival;
   const first =
-    votedFor === null
-      ? `${given}: it has not voted in this term yet.`
-      : votedFor === from
+    rival !== undefined
+      ? `${given}, although it has already voted for ${selfOr(rival, id)} in this term.`
+      : isRepeated
         ? `${given} again: it only repeats its earlier vote.`
-        : `${given}, although it has already voted for ${selfOr(votedFor, id)} in this term.`;
+        : `${given}: it has not voted in this term yet.`;
   const vote = byRule("one-vote-per-term", first);
-  if (isBehind(request, met)) return [vote];
-  const [own, theirs] = [endOfOwn(met), endOfTheirs(request)];
+  const ownLog = votersLogFor(voter, request);
+  if (isAhead(ownLog)) return [vote];
+  const theirs = `${from}'s log ${endOfTheirs(request)}`;
   const text =
-    own === theirs
-      ? `${from}'s log ${theirs}, just like ${id}'s.`
-      : `${from}'s log ${theirs}, so it is more up to date than ${id}'s, which ${own}.`;
+    ownLog === "same"
+      ? `${theirs}, just like ${id}'s.`
+      : `${theirs}, so it is more up to date than ${id}'s, which ${endOfOwn(voter)}.`;
   return [vote, byRule("up-to-date-log", text)];
 }
 
-function refusals(met: RaftState, request: VoteRequest): readonly Explanation[] {
-  const { id, currentTerm, votedFor } = met;
-  const { from, term } = request;
-  const refusal = `${id} refuses to vote for ${from}`;
-  if (term < currentTerm) {
-    const text = `${refusal}: ${from} is a candidate in term ${term}, and ${id} is in term ${currentTerm}.`;
-    return [byRule("old-terms-are-refused", text)];
+function objectionText(objection: VoteObjection, voter: RaftState, request: VoteRequest): string {
+  const { id, currentTerm, votedFor } = voter;
+  switch (objection.kind) {
+    case "old-terms-are-refused":
+      return `${request.from} is a candidate in term ${request.term}, and ${id} is in term ${currentTerm}.`;
+    case "one-vote-per-term":
+      return `it has already voted for ${selfOr(objection.rival, id)} in term ${currentTerm}.`;
+    case "up-to-date-log": {
+      // The node voted for this candidate before, and has received entries from it since.
+      const since = votedFor === request.from ? " When it first voted, its log was shorter." : "";
+      return `${behindText(request, voter)}.${since}`;
+    }
+    default:
+      return unreachable(objection);
   }
-  const found: Explanation[] = [];
-  if (votedFor !== null && votedFor !== from) {
-    const text = `${refusal}: it has already voted for ${selfOr(votedFor, id)} in term ${currentTerm}.`;
-    found.push(byRule("one-vote-per-term", text));
-  }
-  if (isBehind(request, met)) {
-    // The node voted for this candidate before, and has received entries from it since.
-    const since = votedFor === from ? " When it first voted, its log was shorter." : "";
-    found.push(byRule("up-to-date-log", `${refusal}: ${behindText(request, met)}.${since}`));
-  }
-  return found;
 }
 
 function selfOr(node: NodeId, self: NodeId): string {
   return node === self ? "itself" : node;
 }
 
-/**
- * True if the candidate's log is older than the node's own (§5.4.1). The log with the higher last term is
- * newer. If the last terms are equal, the longer log is newer.
- */
-function isBehind(
-  { lastLogTerm, lastLogIndex }: VoteRequest | PreVoteRequest,
-  { log }: RaftState,
-): boolean {
-  const term = lastTerm(log);
-  return lastLogTerm === term ? lastLogIndex < lastIndex(log) : lastLogTerm < term;
-}
-
-/** Call this only if `isBehind` is true. Then the node's own log cannot be empty. */
+/** Call this only if the node's own log is ahead. Then it cannot be empty. */
 function behindText(request: VoteRequest | PreVoteRequest, own: RaftState): string {
   return `its own log ${endOfOwn(own)}, but ${request.from}'s ${endOfTheirs(request)}`;
 }

@@ -1,15 +1,20 @@
 import {
   entryAt,
-  ignores,
   lastIndex,
-  leaderOf,
   sameEntry,
   slice,
   termAt,
+  unreachable,
   type LogIndex,
-  type Message,
+  type Term,
 } from "../../../../raft/index.ts";
 import type { Say } from "../../index.ts";
+import {
+  appendReasonOf,
+  senderReasonOf,
+  type AcceptedEntries,
+  type MessageOfKind,
+} from "../../../../trace/index.ts";
 import {
   distinctRangeWords,
   entryWords,
@@ -20,7 +25,7 @@ import {
 } from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
-type AppendRequest = Extract<Message, { kind: "AppendEntries" }>;
+type AppendRequest = MessageOfKind<"AppendEntries">;
 
 /** Says what a node does with AppendEntries (§5.3). */
 export function followerRemarks(
@@ -28,11 +33,11 @@ export function followerRemarks(
   request: AppendRequest,
   say: Say,
 ): readonly Remark[] {
-  const { before, after } = step;
+  const { before } = step;
   const { term } = request;
   const [node, leader] = [nodeName(before.id), nodeName(request.from)];
-  const isOld = term < before.currentTerm;
-  if (isOld && !ignores(before, "old-terms-are-refused")) {
+  const sender = senderReasonOf(step, request);
+  if (sender.kind === "refusedAsOld") {
     const text = say(
       "{0} rejects the message: it is from term {1}, and {0} is already in term {2}.",
       node,
@@ -41,7 +46,7 @@ export function followerRemarks(
     );
     return [remark(text, "§5.1")];
   }
-  if (after.role.kind === "leader") {
+  if (sender.kind === "rival") {
     return [
       remark(
         say("{0} ignores the message: it is the leader of term {1}, too.", node, term),
@@ -49,8 +54,9 @@ export function followerRemarks(
       ),
     ];
   }
+  if (sender.kind === "termNotAdopted") return [];
   const rest = [...logRemarks(step, request, say), ...commitRemarks(step, say)];
-  if (isOld) {
+  if (sender.isOld) {
     const text = say(
       "{0} follows {1}, the leader of term {2}, although it is already in term {3}.",
       node,
@@ -60,7 +66,7 @@ export function followerRemarks(
     );
     return [neglect(text, "old-terms-are-refused", say), ...rest];
   }
-  if (before.role.kind === "candidate" && term === before.currentTerm) {
+  if (sender.was === "candidate") {
     return [
       remark(say("{0} gives up its election: {1} has won term {2}.", node, leader, term), "§5.2"),
       ...rest,
@@ -68,112 +74,131 @@ export function followerRemarks(
   }
   if (rest.length > 0) return rest;
   const text =
-    leaderOf(before) === request.from && term === before.currentTerm
+    sender.was === "sendersFollower"
       ? say("{0} acknowledges the heartbeat.", node)
       : say("{0} follows {1}, the leader of term {2}.", node, leader, term);
   return [aside(text, "§5.2")];
 }
 
 function logRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
-  const { id, log } = step.before;
-  const { prevLogIndex, prevLogTerm } = request;
-  const [node, leader] = [nodeName(id), nodeName(request.from)];
-  const own = termAt(log, prevLogIndex);
-  if (own === prevLogTerm) return changeRemarks(step, request, say);
-  if (own === undefined) {
-    return [
-      remark(say("{0} rejects the message: it has no entry {1} yet.", node, prevLogIndex), "§5.3"),
-    ];
+  const { from, prevLogIndex, prevLogTerm } = request;
+  const node = nodeName(step.before.id);
+  const reason = appendReasonOf(step, request);
+  const difference = (ownTerm: Term) =>
+    say(
+      "its entry {0} is from term {1}, and {2}'s is from term {3}",
+      prevLogIndex,
+      ownTerm,
+      nodeName(from),
+      prevLogTerm,
+    );
+  switch (reason.kind) {
+    case "lacksPrevious":
+      return [
+        remark(
+          say("{0} rejects the message: it has no entry {1} yet.", node, prevLogIndex),
+          "§5.3",
+        ),
+      ];
+    case "previousDiffers":
+      return [
+        remark(say("{0} rejects the message: {1}.", node, difference(reason.ownTerm)), "§5.3"),
+      ];
+    case "accepted": {
+      const changes = changeRemarks(reason, step, request, say);
+      if (reason.despiteTerm === undefined) return changes;
+      const text = say(
+        "{0} accepts the message, although {1}.",
+        node,
+        difference(reason.despiteTerm),
+      );
+      return [neglect(text, "previous-entry-matches", say), ...changes];
+    }
+    default:
+      return unreachable(reason);
   }
-  const difference = say(
-    "its entry {0} is from term {1}, and {2}'s is from term {3}",
-    prevLogIndex,
-    own,
-    leader,
-    prevLogTerm,
-  );
-  if (!ignores(step.before, "previous-entry-matches")) {
-    return [remark(say("{0} rejects the message: {1}.", node, difference), "§5.3")];
-  }
-  const text = say("{0} accepts the message, although {1}.", node, difference);
-  return [neglect(text, "previous-entry-matches", say), ...changeRemarks(step, request, say)];
 }
 
-function changeRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
-  const { before, after, logs } = step;
-  const { prevLogIndex, entries } = request;
-  if (entries.length === 0) return [];
-  const node = nodeName(before.id);
-  const [end, last] = [lastIndex(before.log), prevLogIndex + entries.length];
-  const firstNew =
-    prevLogIndex +
-    1 +
-    entries.findIndex(({ term }, at) => termAt(before.log, prevLogIndex + 1 + at) !== term);
-  const written = { log: after.log, others: [before.log, ...logs] };
-  const appended = (first: LogIndex): readonly Remark[] =>
-    first > last
-      ? []
-      : [
-          remark(
-            say("{0} appends {1}.", node, distinctRangeWords(written, first, last, say)),
-            "§5.3",
-          ),
-        ];
-  const mistaken = mistakenRemarks(step, request, say);
-  if (firstNew === prevLogIndex) {
-    if (lastIndex(after.log) < end) {
-      const text = say(
-        "{0} deletes {1}, although nothing conflicts.",
-        node,
-        rangeWords(last + 1, end, say),
-      );
-      return [neglect(text, "only-conflicts-truncate", say)];
-    }
-    if (mistaken.length > 0) return mistaken;
-    const held = distinctRangeWords(written, prevLogIndex + 1, last, say);
-    return last < end
-      ? [
-          remark(
-            say(
-              "{0} already has {1}. Nothing conflicts, so it keeps the rest of its log.",
-              node,
-              held,
-            ),
-            "Figure 2",
-          ),
-        ]
-      : [aside(say("{0} already has {1}.", node, held), "§5.3")];
-  }
-  if (firstNew > end) return [...mistaken, ...appended(firstNew)];
-  const [own = 0, theirs = 0] = [
-    termAt(before.log, firstNew),
-    entries[firstNew - prevLogIndex - 1]?.term,
-  ];
-  const leader = nodeName(request.from);
-  if (termAt(after.log, firstNew) === own) {
+function changeRemarks(
+  { firstNew }: AcceptedEntries,
+  step: BoardStep,
+  request: AppendRequest,
+  say: Say,
+): readonly Remark[] {
+  if (firstNew === undefined) return heldRemarks(step, request, say);
+  const { before, after } = step;
+  const { index, term, ownTerm } = firstNew;
+  const [node, leader] = [nodeName(before.id), nodeName(request.from)];
+  const appended = (first: LogIndex): readonly Remark[] => {
+    if (first > lastIndexIn(request)) return [];
+    return [remark(say("{0} appends {1}.", node, sentWords(step, request, first, say)), "§5.3")];
+  };
+  if (ownTerm === undefined) return [...mistakenRemarks(step, request, say), ...appended(index)];
+  if (termAt(after.log, index) === ownTerm) {
     const text = say(
       "{0} keeps its entry {1} from term {2}, although {3}'s is from term {4}.",
       node,
-      firstNew,
-      own,
+      index,
+      ownTerm,
       leader,
-      theirs,
+      term,
     );
-    return [neglect(text, "conflicts-are-replaced", say), ...appended(end + 1)];
+    return [neglect(text, "conflicts-are-replaced", say), ...appended(lastIndex(before.log) + 1)];
   }
+  const deleted = termedRangeWords(index, slice(before.log, index), say);
   const text = say(
     "{0} deletes {1}, because {2}'s entry {3} is from term {4}.",
     node,
-    termedRangeWords(firstNew, slice(before.log, firstNew), say),
+    deleted,
     leader,
-    firstNew,
-    theirs,
+    index,
+    term,
   );
   return [
     turningPoint(text, "§5.3"),
-    ...appended(firstNew),
-    ...inheritedCommitRemarks(step, firstNew, say),
+    ...appended(index),
+    ...inheritedCommitRemarks(step, index, say),
   ];
+}
+
+/** The log has all entries of the request already. */
+function heldRemarks(step: BoardStep, request: AppendRequest, say: Say): readonly Remark[] {
+  if (request.entries.length === 0) return [];
+  const node = nodeName(step.before.id);
+  const [end, last] = [lastIndex(step.before.log), lastIndexIn(request)];
+  if (lastIndex(step.after.log) < end) {
+    const text = say(
+      "{0} deletes {1}, although nothing conflicts.",
+      node,
+      rangeWords(last + 1, end, say),
+    );
+    return [neglect(text, "only-conflicts-truncate", say)];
+  }
+  const mistaken = mistakenRemarks(step, request, say);
+  if (mistaken.length > 0) return mistaken;
+  const held = sentWords(step, request, request.prevLogIndex + 1, say);
+  if (last === end) return [aside(say("{0} already has {1}.", node, held), "§5.3")];
+  const text = say(
+    "{0} already has {1}. Nothing conflicts, so it keeps the rest of its log.",
+    node,
+    held,
+  );
+  return [remark(text, "Figure 2")];
+}
+
+function lastIndexIn({ prevLogIndex, entries }: AppendRequest): LogIndex {
+  return prevLogIndex + entries.length;
+}
+
+/** Names the entries of the request from `first` on. */
+function sentWords(
+  { before, after, logs }: BoardStep,
+  request: AppendRequest,
+  first: LogIndex,
+  say: Say,
+): string {
+  const written = { log: after.log, others: [before.log, ...logs] };
+  return distinctRangeWords(written, first, lastIndexIn(request), say);
 }
 
 /** Only two leaders of one term can make different entries with the same index and term. */

@@ -3,16 +3,21 @@ import {
   ignores,
   lastIndex,
   majorityOf,
-  progressOf,
   slice,
   termAt,
   sameEntry,
   type Command,
   type LogIndex,
-  type Message,
   type RaftState,
 } from "../../../../raft/index.ts";
 import { joined, type Say } from "../../index.ts";
+import {
+  commitReasonOf,
+  confirmationIn,
+  copiesCounted,
+  type CountedCopies,
+  type MessageOfKind,
+} from "../../../../trace/index.ts";
 import { distinctRangeWords, nodeName, placedWords, rangeWords } from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
@@ -21,7 +26,7 @@ import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } fro
 /** The reply is from the node's own term. */
 export function appendReplyRemarks(
   step: BoardStep,
-  { from, outcome }: Extract<Message, { kind: "AppendEntriesReply" }>,
+  { from, outcome }: MessageOfKind<"AppendEntriesReply">,
   say: Say,
 ): readonly Remark[] {
   const { before, after } = step;
@@ -39,8 +44,7 @@ export function appendReplyRemarks(
   const more =
     range === undefined ? [] : [aside(say("{0} sends {1} to {2}.", node, range, peer), "§5.3")];
   if (after.commitIndex > before.commitIndex) return [...leaderCommitRemarks(step, say), ...more];
-  const isNews = outcome.matchIndex > (progressOf(before.role, from)?.matchIndex ?? 0);
-  if (isNews) return [countRemark(step, outcome.matchIndex, say), ...more];
+  if (confirmationIn(step)) return [countRemark(step, outcome.matchIndex, say), ...more];
   return more.length > 0
     ? more
     : [aside(say("{0} hears that {1} follows it.", node, peer), "§5.2")];
@@ -50,14 +54,15 @@ export function appendReplyRemarks(
 function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
   const { after: leader } = step;
   const [node, entry] = [nodeName(leader.id), ownRangeWords(step, index, index, say)];
-  const { count, all } = copiesOf(leader, index);
+  const copies = copiesCounted(step, index);
+  const { count, all } = countsOf(copies);
   if (index <= leader.commitIndex) {
     return aside(
       say("{0} counts {1} copies of {2}, which is already committed.", node, count, entry),
       "§5.3",
     );
   }
-  if (count < majorityOf(all)) {
+  if (!copies.isMajority) {
     const text = say(
       "{0} has counted {1} on {2} of {3} nodes. A majority is {4}.",
       node,
@@ -74,7 +79,7 @@ function countRemark(step: BoardStep, index: LogIndex, say: Say): Remark {
     count,
     all,
     node,
-    termAt(leader.log, index) ?? 0,
+    copies.term,
     leader.currentTerm,
   );
   return turningPoint(text, "§5.4.2");
@@ -85,13 +90,15 @@ function ownRangeWords({ after, logs }: BoardStep, first: LogIndex, last: LogInd
 }
 
 export function leaderCommitRemarks(step: BoardStep, say: Say): readonly Remark[] {
-  const { before, after, logs } = step;
-  const { id, log, commitIndex: index, currentTerm } = after;
-  if (index <= before.commitIndex) return [];
-  const [node, term] = [nodeName(id), termAt(log, index) ?? 0];
-  const range = ownRangeWords(step, before.commitIndex + 1, index, say);
-  const { count, all } = copiesOf(after, index);
-  if (count < majorityOf(all)) {
+  const reason = commitReasonOf(step);
+  if (reason?.kind !== "committed") return [];
+  const { first, copies, hasEarlierTerms } = reason;
+  const { index, term } = copies;
+  const { after, logs } = step;
+  const { id, log, currentTerm } = after;
+  const [node, range] = [nodeName(id), ownRangeWords(step, first, index, say)];
+  const { count, all } = countsOf(copies);
+  if (!copies.isMajority) {
     const text = say(
       "{0} commits {1}, although it has counted only {2} of {3} nodes.",
       node,
@@ -128,21 +135,13 @@ export function leaderCommitRemarks(step: BoardStep, say: Say): readonly Remark[
   }
   const newest = ownRangeWords(step, index, index, say);
   const text = say("{0} commits {1}: it is on {2} of {3} nodes.", node, newest, count, all);
-  if (index === before.commitIndex + 1) return [turningPoint(text, "§5.3")];
-  const isWithOlder = termAt(log, before.commitIndex + 1) !== currentTerm;
-  return [
-    turningPoint(
-      say("{0} That commits all entries before it, too.", text),
-      isWithOlder ? "§5.4.2" : "§5.3",
-    ),
-  ];
+  if (index === first) return [turningPoint(text, "§5.3")];
+  const withEarlier = say("{0} That commits all entries before it, too.", text);
+  return [turningPoint(withEarlier, hasEarlierTerms ? "§5.4.2" : "§5.3")];
 }
 
-/** The copies that the leader knows of. Its own counts when it is on disk. */
-function copiesOf({ role, savedIndex }: RaftState, index: LogIndex) {
-  const known = role.kind === "leader" ? role.progress.map(({ matchIndex }) => matchIndex) : [];
-  const all = [savedIndex, ...known];
-  return { count: all.filter((reached) => reached >= index).length, all: all.length };
+function countsOf({ holders, configuration }: CountedCopies) {
+  return { count: holders.size, all: configuration.voters.length };
 }
 
 function entriesSent({ effects }: BoardStep) {
@@ -157,14 +156,14 @@ function entriesSent({ effects }: BoardStep) {
 
 export function heartbeatRemarks(step: BoardStep, say: Say): readonly Remark[] {
   const { id, currentTerm } = step.before;
-  const told = aside(
+  const announced = aside(
     say("{0} tells the others that it leads term {1}.", nodeName(id), currentTerm),
     "§5.2",
   );
   const names = entriesSent(step).map(({ to }) => nodeName(to));
-  if (names.length === 0) return [told];
+  if (names.length === 0) return [announced];
   return [
-    told,
+    announced,
     aside(
       say("{0} also sends the entries that {1} may lack.", nodeName(id), joined(names, say)),
       "§5.3",

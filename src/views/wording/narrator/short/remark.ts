@@ -1,6 +1,7 @@
-import { rules, type Effect, type Log, type RuleId } from "../../../../raft/index.ts";
+import type { Effect, Log, RuleId } from "../../../../raft/index.ts";
 import type { Say, CitedSentence } from "../../index.ts";
 import type { NodeStep } from "../../../../trace/index.ts";
+import { sectionOfRule } from "../section-of-rule.ts";
 
 /** One step of a node in a game, and what came of it. */
 export interface BoardStep extends NodeStep {
@@ -32,10 +33,9 @@ export function turningPoint(text: string, section: string): Remark {
 
 /** Something that happened only because the nodes leave out this rule. */
 export function neglect(text: string, rule: RuleId, say: Say): Remark {
-  const section = rules.find(({ id }) => id === rule)?.section ?? "";
   return {
     text: say("{0} Raft forbids this, but the rule is left out.", text),
-    section,
+    section: sectionOfRule(rule),
     weight: 3,
     broken: rule,
   };

@@ -1,5 +1,6 @@
 import type { Message } from "../../../../raft/index.ts";
 import type { Say } from "../../index.ts";
+import { termReasonOf } from "../../../../trace/index.ts";
 import { followerRemarks } from "./entries.ts";
 import {
   appendReplyRemarks,
@@ -37,7 +38,7 @@ function inputRemarks(step: BoardStep, say: Say): readonly Remark[] {
     case "saved":
       // A candidate counts its own vote only now, so this can be the vote that elects it.
       return before.role.kind === "candidate" && after.role.kind === "leader"
-        ? tallyRemarks(step, before.role.votes.size + 1, say)
+        ? tallyRemarks(step, say)
         : leaderCommitRemarks(step, say);
     default:
       return [];
@@ -47,7 +48,8 @@ function inputRemarks(step: BoardStep, say: Say): readonly Remark[] {
 function messageRemarks(step: BoardStep, message: Message, say: Say): readonly Remark[] {
   const { id, currentTerm, role } = step.before;
   const [node, term] = [nodeName(id), message.term];
-  if (term > step.after.currentTerm) {
+  const reason = termReasonOf(step, message);
+  if (reason === "notAdopted") {
     const text = say(
       "{0} ignores the message from term {1}, and stays in term {2}.",
       node,
@@ -57,9 +59,9 @@ function messageRemarks(step: BoardStep, message: Message, say: Say): readonly R
     return [neglect(text, "newer-terms-are-adopted", say)];
   }
   const changed: Remark[] = [];
-  if (term > currentTerm && role.kind === "leader") {
+  if (reason === "adopted" && role.kind === "leader") {
     changed.push(turningPoint(say("{0} learns of term {1} and steps down.", node, term), "§5.1"));
-  } else if (term > currentTerm && role.kind === "candidate") {
+  } else if (reason === "adopted" && role.kind === "candidate") {
     changed.push(
       remark(say("{0} learns of term {1} and gives up its election.", node, term), "§5.1"),
     );
@@ -67,12 +69,12 @@ function messageRemarks(step: BoardStep, message: Message, say: Say): readonly R
   if (message.kind === "RequestVote")
     return [...changed, ...voteRequestRemarks(step, message, say)];
   if (message.kind === "AppendEntries") return [...changed, ...followerRemarks(step, message, say)];
-  if (term > currentTerm) {
+  if (reason === "adopted") {
     return changed.length > 0
       ? changed
       : [aside(say("{0} moves on to term {1}.", node, term), "§5.1")];
   }
-  if (term < currentTerm) {
+  if (reason === "older") {
     return [
       aside(
         say(

@@ -4,108 +4,95 @@ import {
   lastTerm,
   majorityOf,
   newestConfiguration,
-  type Message,
-  type NodeId,
+  unreachable,
   type RaftState,
 } from "../../../../raft/index.ts";
 import type { Say } from "../../index.ts";
+import {
+  voteReasonOf,
+  votersLogFor,
+  votesAfter,
+  type MessageOfKind,
+  type VoteObjection,
+} from "../../../../trace/index.ts";
+import { sectionOfRule } from "../section-of-rule.ts";
 import { nodeName } from "./phrases.ts";
 import { aside, neglect, remark, turningPoint, type Remark, type BoardStep } from "./remark.ts";
 
 // Says how a node answers a request for its vote, and how a candidate counts the votes (§5.2, §5.4.1).
 
-type VoteRequest = Extract<Message, { kind: "RequestVote" }>;
+type VoteRequest = MessageOfKind<"RequestVote">;
 
 export function voteRequestRemarks(
-  step: BoardStep,
+  { before }: BoardStep,
   request: VoteRequest,
   say: Say,
 ): readonly Remark[] {
-  const { before } = step;
-  const { term } = request;
   const [node, candidate] = [nodeName(before.id), nodeName(request.from)];
-  if (term < before.currentTerm) {
-    const text = say(
-      "{0} refuses: the request is from term {1}, and {0} is already in term {2}.",
-      node,
-      term,
-      before.currentTerm,
-    );
-    return [remark(text, "§5.1")];
+  const reason = voteReasonOf(before, request);
+  const wordsOf = (objection: VoteObjection) => objectionWords(objection, before, request, say);
+  if (reason.kind === "refused") {
+    const [first] = reason.objections;
+    return [remark(say("{0} refuses: {1}.", node, wordsOf(first)), sectionOfRule(first.kind))];
   }
-  const votedFor = term === before.currentTerm ? before.votedFor : null;
-  const rival = rivalOf(before, request);
-  const chosen = rival === null ? undefined : nameOrItself(rival, before.id, say);
-  const ahead = whyAhead(step, request, say);
-  if (chosen !== undefined && !ignores(before, "one-vote-per-term")) {
-    return [
-      remark(
-        say("{0} refuses: it has already voted for {1} in term {2}.", node, chosen, term),
-        "§5.2",
-      ),
-    ];
+  if (reason.despite.length > 0) {
+    return reason.despite.map((each) => {
+      const text = say("{0} votes for {1}, although {2}.", node, candidate, wordsOf(each));
+      return neglect(text, each.kind, say);
+    });
   }
-  if (ahead !== undefined && !ignores(before, "up-to-date-log")) {
-    return [remark(say("{0} refuses: {1}.", node, ahead), "§5.4.1")];
-  }
-  const neglects: Remark[] = [];
-  if (chosen !== undefined) {
-    const text = say(
-      "{0} votes for {1}, although it has already voted for {2} in term {3}.",
-      node,
-      candidate,
-      chosen,
-      term,
-    );
-    neglects.push(neglect(text, "one-vote-per-term", say));
-  }
-  if (ahead !== undefined) {
-    neglects.push(
-      neglect(
-        say("{0} votes for {1}, although {2}.", node, candidate, ahead),
-        "up-to-date-log",
-        say,
-      ),
-    );
-  }
-  if (neglects.length > 0) return neglects;
-  const text =
-    votedFor === null
-      ? say("{0} votes for {1} in term {2}.", node, candidate, term)
-      : say("{0} repeats its vote for {1} in term {2}.", node, candidate, term);
+  const text = reason.isRepeated
+    ? say("{0} repeats its vote for {1} in term {2}.", node, candidate, request.term)
+    : say("{0} votes for {1} in term {2}.", node, candidate, request.term);
   return [remark(text, "§5.2")];
 }
 
-/** The other candidate for which the voter has voted in the term of the request. */
-export function rivalOf(voter: RaftState, { term, from }: Message): NodeId | null {
-  return term === voter.currentTerm && voter.votedFor !== from ? voter.votedFor : null;
-}
-
-function nameOrItself(node: NodeId, self: NodeId, say: Say): string {
-  return node === self ? say("itself") : nodeName(node);
-}
-
-/** Why the voter's log is more up to date than the candidate's. Undefined if it is not. */
-function whyAhead(
-  { before: { log } }: BoardStep,
+function objectionWords(
+  objection: VoteObjection,
+  voter: RaftState,
   request: VoteRequest,
   say: Say,
-): string | undefined {
-  const { lastLogTerm, lastLogIndex } = request;
-  const [candidate, own] = [nodeName(request.from), lastTerm(log)];
-  if (own === lastLogTerm && lastIndex(log) > lastLogIndex) {
+): string {
+  const { id, currentTerm } = voter;
+  switch (objection.kind) {
+    case "old-terms-are-refused":
+      return say(
+        "the request is from term {0}, and {1} is already in term {2}",
+        request.term,
+        nodeName(id),
+        currentTerm,
+      );
+    case "one-vote-per-term": {
+      const rival = objection.rival === id ? say("itself") : nodeName(objection.rival);
+      return say("it has already voted for {0} in term {1}", rival, currentTerm);
+    }
+    case "up-to-date-log":
+      return aheadWords(voter, request, say);
+    default:
+      return unreachable(objection);
+  }
+}
+
+/** Why the voter's log is more up to date than the candidate's. */
+function aheadWords(voter: RaftState, request: VoteRequest, say: Say): string {
+  const [candidate, own] = [nodeName(request.from), lastTerm(voter.log)];
+  if (votersLogFor(voter, request) === "longer") {
     return say("both logs end in term {0}, and its own is longer than {1}'s", own, candidate);
   }
-  if (own <= lastLogTerm) return undefined;
-  return lastLogIndex === 0
+  return request.lastLogIndex === 0
     ? say("its log has entries, and {0}'s is empty", candidate)
-    : say("its log ends in term {0}, and {1}'s only in term {2}", own, candidate, lastLogTerm);
+    : say(
+        "its log ends in term {0}, and {1}'s only in term {2}",
+        own,
+        candidate,
+        request.lastLogTerm,
+      );
 }
 
 /** The reply is from the node's own term. */
 export function voteReplyRemarks(
   step: BoardStep,
-  { from, voteGranted }: Extract<Message, { kind: "RequestVoteReply" }>,
+  { from, voteGranted }: MessageOfKind<"RequestVoteReply">,
   say: Say,
 ): readonly Remark[] {
   const { id, role, currentTerm } = step.before;
@@ -121,11 +108,13 @@ export function voteReplyRemarks(
   if (voteGranted && role.votes.has(from)) {
     return [aside(say("Nothing changes: {0} has already counted this vote.", node), "§5.2")];
   }
-  return tallyRemarks(step, role.votes.size + (voteGranted ? 1 : 0), say);
+  return tallyRemarks(step, say);
 }
 
-/** A candidate has `count` votes after this step. */
-export function tallyRemarks({ after }: BoardStep, count: number, say: Say): readonly Remark[] {
+/** Says how many votes a candidate has after this step, or that it has won. */
+export function tallyRemarks(step: BoardStep, say: Say): readonly Remark[] {
+  const { after } = step;
+  const count = votesAfter(step).size;
   const [node, term] = [nodeName(after.id), after.currentTerm];
   const needed = majorityOf(newestConfiguration(after).voters.length);
   if (after.role.kind !== "leader") {

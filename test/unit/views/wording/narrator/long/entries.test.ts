@@ -146,6 +146,14 @@ test("§5.4.2: entries of earlier terms are held back until one of the leader's 
   ]);
 });
 
+test("an acknowledgement from an earlier term counts as no copy", () => {
+  const node = leader("1 2 2 2", 4, { members: members(5) });
+  acknowledge(node, "B", 4);
+  assert.deepEqual(toldOf(node, acknowledgement("C", 2, 4)), [
+    "§5.1 A ignores the AppendEntriesReply from C: it is from term 2, and A is in term 4.",
+  ]);
+});
+
 test("§5.3: a leader goes back to where the logs may agree, unless the refusal is late", () => {
   const node = leader("1 1 3 3", 4);
   assert.deepEqual(toldOf(node, refusal("B", 4, 4, [null, 2])), [

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { paperTiming, RaftNode, type Message } from "../../../../../../src/raft/index.ts";
+import {
+  paperTiming,
+  RaftNode,
+  type Message,
+  type RuleId,
+} from "../../../../../../src/raft/index.ts";
 import {
   append,
   candidate,
@@ -251,4 +256,15 @@ test("a deadline that has moved away says nothing", () => {
   wake(node, now + max);
   step(node, { kind: "saved", currentTerm: 3, index: 1, term: 1 });
   assert.deepEqual(told(node, { kind: "saved", currentTerm: 3, index: 1, term: 1 }), []);
+});
+
+test("a rule that the node leaves out is no reason for its refusal", () => {
+  const refusalWithout = (rule: RuleId) =>
+    toldOf(follower("1 1", 3, { votedFor: "C", ignoring: [rule] }), voteRequest("B", 3, "1"));
+  assert.deepEqual(refusalWithout("up-to-date-log"), [
+    "§5.2 A refuses to vote for B: it has already voted for C in term 3.",
+  ]);
+  assert.deepEqual(refusalWithout("one-vote-per-term"), [
+    "§5.4.1 A refuses to vote for B: its own log ends with entry 2 of term 1, but B's ends with entry 1 of term 1.",
+  ]);
 });

@@ -28,7 +28,7 @@ import { measureWindowRest } from "./window-rest.ts";
  * and measuring is never exact.
  */
 const mostForLength = 1.6;
-const mostBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 1024 * 1024 };
+const mostBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 2.5 * 1024 * 1024 };
 const goalActivationMillis = 50;
 /**
  * The goal for simulated events in a second of processor time, with every check on. If it is

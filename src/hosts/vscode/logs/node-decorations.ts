@@ -9,7 +9,6 @@ import {
   type FileDecoration,
   type FileDecorationProvider,
 } from "vscode";
-import { textOfBytes } from "../../../cluster/index.ts";
 import type { Lab } from "../../../commands/index.ts";
 import { addressOf } from "../../../sources/text/index.ts";
 import {
@@ -88,7 +87,7 @@ async function readNames(file: Uri): Promise<Names> {
   try {
     const { type, size } = await workspace.fs.stat(file);
     if ((type & FileType.File) === 0 || size > membersLengthLimit) return new Map();
-    return namesByAddress(readMembers(textOfBytes(await workspace.fs.readFile(file))));
+    return namesByAddress(readMembers(new TextDecoder().decode(await workspace.fs.readFile(file))));
   } catch {
     return new Map();
   }

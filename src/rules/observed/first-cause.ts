@@ -82,17 +82,20 @@ export function firstCause(
   }
   const effect = earliest(proved.filter(isOnlyEffect));
   const cause = earliest(proved.filter((finding) => !isOnlyEffect(finding)));
-  if (effect === undefined) {
-    const hints = likely.filter((hint) => isCause(hint) && !onlyUnsafe.includes(hint.rule));
-    const hint = highest(hints.filter((each) => !comesAfterStall(each, hints)));
-    const stopping = proved.filter(({ rule }) => !onlyUnsafe.includes(rule));
-    const isHarmless = stopping.every(({ rule }) => rule === "vote-is-saved");
-    const isStalled = hint !== undefined && stallingEntries.includes(hint.rule);
-    return isHarmless && isStalled ? hint : (earliest(stopping) ?? hint);
-  }
+  if (effect === undefined) return causeOfStall(proved, likely);
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
   const hint = highest(likely.filter((each) => leadsTo(each, effect)));
   return hint ?? cause ?? (isCause(effect) ? effect : undefined);
+}
+
+/** No finding shows two leaders or a lost entry, so only a mistake that can stop a cluster explains the test. */
+function causeOfStall(proved: readonly Finding[], likely: readonly Finding[]): Finding | undefined {
+  const hints = likely.filter((hint) => isCause(hint) && !onlyUnsafe.includes(hint.rule));
+  const hint = highest(hints.filter((each) => !comesAfterStall(each, hints)));
+  const stopping = proved.filter(({ rule }) => !onlyUnsafe.includes(rule));
+  const areOnlyUnsavedVotes = stopping.every(({ rule }) => rule === "vote-is-saved");
+  const areEntriesStalled = hint !== undefined && stallingEntries.includes(hint.rule);
+  return areOnlyUnsavedVotes && areEntriesStalled ? hint : (earliest(stopping) ?? hint);
 }
 
 /** Groups the findings of one test that show the same mistake: those of one rule at one line. */
@@ -134,7 +137,9 @@ export function isPanicOnIndex({ rule, text }: Finding): boolean {
 function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
   if (!isPanicOnIndex(ending) || !leadingToPanic.includes(rule)) return false;
   const isTooShort = shorteningLog.includes(rule) && ending.text.includes("with length");
-  return (isTooShort || (ending.node ?? node) === node) && ending.at.time - at.time <= beforePanic;
+  const mayBeSameNode = (ending.node ?? node) === node;
+  const isShortlyBefore = ending.at.time - at.time <= beforePanic;
+  return (isTooShort || mayBeSameNode) && isShortlyBefore;
 }
 
 function comesAfterStall({ rule, at }: Finding, hints: readonly Finding[]): boolean {

@@ -1,14 +1,10 @@
 import { observedElectionSafety, observedLeaderElectedByQuorum } from "./elections/leaders.ts";
-import { oldTermsAreRefused } from "./elections/terms.ts";
+import { oldTermsAreRefused, restartKeepsTerm } from "./elections/terms.ts";
 import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/votes.ts";
 import type { ObservedDetector } from "./model/detector.ts";
 import { electionsAreApart } from "./progress/split-elections.ts";
 import { majorityMakesLeader } from "./progress/stalled-elections.ts";
-import {
-  restartKeepsLog,
-  restartKeepsTerm,
-  voteRespectsAcknowledged,
-} from "./replication/acknowledged.ts";
+import { restartKeepsLog, voteRespectsAcknowledged } from "./replication/acknowledged.ts";
 import {
   observedLeaderCommitsOwnTerm,
   observedQuorumHoldsCommitted,

@@ -157,11 +157,12 @@ export class ObservedChecker {
 
   #watch() {
     return this.#rules.map((rule) => {
-      const told = new Set<string>();
+      const reported = new Set<string>();
       const found = (finding: ObservedFinding): void => {
         const at = finding.at ?? this.#at;
-        if (at === undefined || told.has(finding.about) || told.size >= mostFindings) return;
-        told.add(finding.about);
+        if (at === undefined || reported.has(finding.about) || reported.size >= mostFindings)
+          return;
+        reported.add(finding.about);
         this.#onFinding(findingOf(rule, finding, at));
       };
       return { take: rule.watch(this.#cluster), found };

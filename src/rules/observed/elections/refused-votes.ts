@@ -1,9 +1,12 @@
 import type { Term } from "../../../raft/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
-import type { ObservedDetector } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import { handlerClue } from "../model/clues.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
+import type { Call, NodeNumber } from "../model/facts.ts";
+import { Highest } from "../model/highest.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
+import { isFailedTest } from "../model/test-end.ts";
 
 /** The ways in which a candidate's log can be at least as up-to-date as a voter's, and why each must do. */
 const reasons = {
@@ -18,7 +21,7 @@ type Advantage = keyof typeof reasons;
 
 interface Refusal {
   readonly call: CallOf<"RequestVote">;
-  readonly lead: Advantage;
+  readonly advantage: Advantage;
   readonly theirs: LogEnd;
   readonly own: LogEnd;
 }
@@ -34,57 +37,81 @@ export const upToDateLogGetsVote: ObservedDetector = {
   id: "up-to-date-log-gets-vote",
   watch(cluster) {
     /** The newest term in which each node was a candidate or has voted. */
-    const used = new Map<NodeNumber, Term>();
+    const used = new Highest<NodeNumber>();
     const granted = new Set<Advantage>();
     let refusals: readonly Refusal[] = [];
-    const use = (node: NodeNumber, term: Term): void => {
-      used.set(node, Math.max(term, used.get(node) ?? 0));
+
+    function useVote(node: NodeNumber, term: Term): void {
+      used.raise(node, term);
       refusals = refusals.filter(({ call }) => call.to !== node || call.request.term !== term);
-    };
+    }
+
+    function noteAnswer(call: CallOf<"RequestVote">): void {
+      const { to, request, reply } = call;
+      const [log, theirs] = [cluster.logs.settled(to, call), cluster.logs.claimIn(call)];
+      const [own, advantage] = [log?.oldestEnd, log && theirs && advantageOf(theirs, log)];
+      if (reply?.isGranted === true) useVote(to, request.term);
+      if (theirs === undefined || advantage === undefined) return;
+      if (reply?.isGranted === true) granted.add(advantage);
+      const hasVoteLeft = used.of(to) < request.term;
+      if (own === undefined || !refusesCurrentTerm(call) || !hasVoteLeft) return;
+      refusals = [...refusals.slice(1 - mostRefusals), { call, advantage, theirs, own }];
+    }
+
     return (fact, found) => {
       const asked = callIn(fact, "called", "RequestVote");
-      if (asked !== undefined) use(asked.from, asked.request.term);
+      if (asked !== undefined) useVote(asked.from, asked.request.term);
       const led = callIn(fact, "called", "AppendEntries")?.request.term;
       if (led !== undefined && refusals.length > 0) {
         refusals = refusals.filter(({ call }) => call.request.term > led);
       }
-      const call = callIn(fact, "answered", "RequestVote");
-      if (call !== undefined) {
-        const { to, request, reply } = call;
-        const [log, theirs] = [cluster.logs.settled(to, call), cluster.logs.claimIn(call)];
-        const [own, lead] = [log?.oldestEnd, log && theirs && advantageOf(theirs, log)];
-        // A node that was killed replies with an empty message, so its term is 0.
-        const told = reply?.term ?? 0;
-        const isFree = told > 0 && told <= request.term && (used.get(to) ?? 0) < request.term;
-        if (reply?.isGranted === true) {
-          use(to, request.term);
-          if (lead !== undefined) granted.add(lead);
-        } else if (reply?.isGranted === false && isFree && lead && theirs && own) {
-          refusals = [...refusals.slice(1 - mostRefusals), { call, lead, theirs, own }];
-        }
-      }
-      if (fact.kind !== "testEnded" || !fact.hasFailed || !cluster.audit.isSound) return;
-      const [first, second] = refusals.filter(({ lead }) => !granted.has(lead));
-      if (first === undefined || second?.lead !== first.lead || granted.size === 0) return;
-      // A node that also refuses logs of a kind that has got votes has another reason, such as an old vote.
-      if (refusals.some((each) => each.call.to === first.call.to && granted.has(each.lead))) return;
-      const { from, to: node, method, request, requestEvent, replyEvent } = first.call;
-      const text = `node ${node}, whose log ends with ${loggedEntryText(first.own)}, refuses its vote in term ${request.term} to node ${from}, whose log ends with ${loggedEntryText(first.theirs)}: ${reasons[first.lead]}`;
-      const clues = [
-        { kind: "handler", method, mentions: ["LastLogIndex", "LastLogTerm"] },
-      ] as const;
-      const [at, because] = [replyEvent, [requestEvent]];
-      found({ about: "", text, call: first.call, node, clues, at, because, certainty: "likely" });
+      const answered = callIn(fact, "answered", "RequestVote");
+      if (answered !== undefined) noteAnswer(answered);
+      if (!isFailedTest(fact) || !cluster.audit.isSound) return;
+      const refusal = neverGranted(refusals, granted);
+      if (refusal !== undefined) found(refusalFinding(refusal));
     };
   },
 };
+
+/** The first refusal of a kind of log that has never got a vote, if the log seems to be its reason. */
+function neverGranted(
+  refusals: readonly Refusal[],
+  granted: ReadonlySet<Advantage>,
+): Refusal | undefined {
+  const [first, second] = refusals.filter(({ advantage }) => !granted.has(advantage));
+  if (first === undefined) return undefined;
+  const isRepeated = second?.advantage === first.advantage;
+  const otherLogsGetVotes = granted.size > 0;
+  // A node that also refuses logs of a kind that has got votes has another reason, such as an old vote.
+  const hasOtherReason = refusals.some(({ call, advantage }) => {
+    return call.to === first.call.to && granted.has(advantage);
+  });
+  return isRepeated && otherLogsGetVotes && !hasOtherReason ? first : undefined;
+}
+
+function refusalFinding({ call, advantage, theirs, own }: Refusal): ObservedFinding {
+  const { from, to: node, request, requestEvent, replyEvent: at } = call;
+  const text = `node ${node}, whose log ends with ${loggedEntryText(own)}, refuses its vote in term ${request.term} to node ${from}, whose log ends with ${loggedEntryText(theirs)}: ${reasons[advantage]}`;
+  const clues = [handlerClue(call, ["LastLogIndex", "LastLogTerm"])];
+  return { about: "", text, call, node, clues, at, because: [requestEvent], certainty: "likely" };
+}
+
+/** Whether the node refuses, and its reply names no newer term as the reason. */
+function refusesCurrentTerm({ request, reply }: Call): boolean {
+  const term = reply?.term ?? 0;
+  // A node that was killed replies with an empty message, so its term is 0.
+  return reply?.isGranted === false && term > 0 && term <= request.term;
+}
 
 /** Undefined if the voter's log may be the newer one, or is not known well enough. */
 function advantageOf(theirs: LogEnd, log: RebuiltLog): Advantage | undefined {
   const { ownTerm, most, least } = log;
   const term = ownTerm ?? log.termAt(most);
   if (term === undefined || most === Infinity) return undefined;
-  if (isNewer({ index: ownTerm === undefined ? most : Infinity, term }, theirs)) return undefined;
+  // A node that has led may have any number of entries that it has never sent.
+  const newestEnd = { index: ownTerm === undefined ? most : Infinity, term };
+  if (isNewer(newestEnd, theirs)) return undefined;
   if (theirs.term === term) return theirs.index > most ? "longer" : log.end && "equal";
   if (theirs.index < least) return "newerButShorter";
   return theirs.index >= most ? "newer" : undefined;

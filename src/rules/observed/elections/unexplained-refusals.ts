@@ -1,9 +1,11 @@
-import type { LogIndex, Term } from "../../../raft/index.ts";
+import type { Term } from "../../../raft/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
+import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { lastIndexOf, lastTermOf } from "../model/placed-log.ts";
+import { savedEndOf } from "../model/placed-log.ts";
+import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import { complains } from "../model/test-end.ts";
 
 /**
@@ -52,17 +54,9 @@ export const refusalHasReason: ObservedDetector = {
       const { call, advice, mentions } = last;
       const { from, to, request } = call;
       const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer${advice}`;
-      const { requestEvent, replyEvent } = call;
-      found({
-        about: "",
-        text,
-        call,
-        at: replyEvent,
-        because: [requestEvent],
-        certainty: "likely",
-        node: to,
-        clues: [{ kind: "handler", method: call.method, mentions }],
-      });
+      const [at, because] = [call.replyEvent, [call.requestEvent]];
+      const clues = [handlerClue(call, mentions)];
+      found({ about: "", text, call, at, because, certainty: "likely", node: to, clues });
     };
   },
 };
@@ -75,10 +69,9 @@ function reasonFor(
 ) {
   const [logWords, voteWords] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
   const { lastLogIndex = 0, lastLogTerm = 0 } = request;
-  const log = cluster.logOf(to);
-  const index = log?.lastIndex ?? 0;
-  const term = log?.entryAt(index)?.term ?? 0;
-  if (index > lastLogIndex && term < lastLogTerm) {
+  const { index, term } = knownEndOf(to, cluster);
+  const isLongerButOlder = index > lastLogIndex && term < lastLogTerm;
+  if (isLongerButOlder) {
     const ends = `it ends with entry ${index} of term ${term}, and the candidate's with entry ${lastLogIndex} of term ${lastLogTerm}`;
     const advice = `: ${ends}. The last term decides first, and the length only if the terms are equal`;
     return { advice, mentions: logWords };
@@ -95,18 +88,16 @@ function isFreeToVote(call: CallOf<"RequestVote">, cluster: ObservedCluster): bo
   const { term, lastLogIndex, lastLogTerm } = request;
   // A node that was killed replies with an empty message, so its term is 0.
   if (reply?.isGranted !== false || reply.term === undefined || reply.term === 0) return false;
-  if (reply.term > term || cluster.termBefore(call) > term) return false;
-  if (lastLogIndex === undefined || lastLogTerm === undefined) return false;
-  const isCovered = (index: LogIndex, ofTerm: Term): boolean => {
-    return lastLogTerm > ofTerm || (lastLogTerm === ofTerm && lastLogIndex >= index);
-  };
-  const states = cluster.statesDuring(call);
-  if (states.length > 0) {
-    return states.every(({ placed }) => {
-      return placed !== undefined && isCovered(lastIndexOf(placed), lastTermOf(placed));
-    });
-  }
-  const log = cluster.logOf(to);
-  const last = log?.lastIndex ?? 0;
-  return isCovered(last, log?.entryAt(last)?.term ?? 0);
+  const isInNewerTerm = reply.term > term || cluster.termBefore(call) > term;
+  if (isInNewerTerm || lastLogIndex === undefined || lastLogTerm === undefined) return false;
+  const theirs = { index: lastLogIndex, term: lastLogTerm };
+  const saved = cluster.statesDuring(call).map(({ placed }) => placed && savedEndOf(placed));
+  const ends = saved.length > 0 ? saved : [knownEndOf(to, cluster)];
+  return ends.every((own) => own !== undefined && !isNewer(own, theirs));
+}
+
+function knownEndOf(node: NodeNumber, cluster: ObservedCluster): LogEnd {
+  const log = cluster.logOf(node);
+  const index = log?.lastIndex ?? 0;
+  return { index, term: log?.entryAt(index)?.term ?? 0 };
 }

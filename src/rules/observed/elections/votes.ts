@@ -1,12 +1,12 @@
 import type { Term } from "../../../raft/index.ts";
 import { TermVotes } from "../../checks/index.ts";
-import type { Clue } from "../../finding.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
+import { callerClue, handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { lastIndexOf, lastTermOf } from "../model/placed-log.ts";
+import { savedEndOf } from "../model/placed-log.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 
 const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
@@ -34,19 +34,18 @@ export const observedOneVotePerTerm: ObservedDetector = {
       if (fact.kind === "crashed") restarted.add(fact.node);
       const call = voteIn(fact, cluster);
       if (call === undefined) return;
-      const { from, to, method, request } = call;
+      const { from, to, request } = call;
       const hasRestarted = restarted.delete(to);
       const before = votes.otherVoteOf(to, request.term, from, call);
       if (before === undefined) return;
       const about = `${to} ${request.term}`;
       const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}${hasRestarted ? ": it has forgotten its vote at a restart" : ""}`;
       const mentions = ["votedFor"];
-      const clues: readonly Clue[] = hasRestarted
-        ? [
-            { kind: "restart", mentions },
-            { kind: "save", mentions },
-          ]
-        : [clearsVote, { kind: "handler", method, mentions }];
+      const atRestart = [
+        { kind: "restart", mentions },
+        { kind: "save", mentions },
+      ] as const;
+      const clues = hasRestarted ? atRestart : [clearsVote, handlerClue(call, mentions)];
       const because = [before.requestEvent, before.replyEvent];
       found({ about, text, call, because, node: to, clues });
     };
@@ -81,12 +80,11 @@ export const candidateVotesForItself: ObservedDetector = {
       if (vote === undefined || candidacy === undefined) return;
       const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
-      const { method } = call;
       const clues = [
         clearsVote,
-        { kind: "caller", method, mentions: ["votedFor", "currentTerm"] },
-        { kind: "handler", method, mentions: ["votedFor"] },
-      ] as const;
+        callerClue(call, ["votedFor", "currentTerm"]),
+        handlerClue(call, ["votedFor"]),
+      ];
       found({ about, text, call, because: [other], certainty: "likely", node, clues });
     };
   },
@@ -101,6 +99,7 @@ export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
   watch(cluster) {
     let places: readonly string[] | undefined;
+    /** The candidates whose votes these places explain. */
     const explained = new Set<NodeNumber>();
     return (fact, found) => {
       const call = voteIn(fact, cluster);
@@ -108,7 +107,8 @@ export const voteIsSaved: ObservedDetector = {
       const { from, to, request } = call;
       const states = cluster.statesDuring(call);
       // With fewer than two numbers, the vote is saved in another form, which we cannot recognize.
-      if (states.some(({ numbers }) => numbers.length < 2)) return;
+      const isUnreadable = states.some(({ numbers }) => numbers.length < 2);
+      if (isUnreadable) return;
       const here = new Set(states.flatMap((state) => placesOfVote(state, request.term, from)));
       const left = places?.filter((place) => here.has(place)) ?? [...here];
       if (left.length > 0) {
@@ -122,7 +122,8 @@ export const voteIsSaved: ObservedDetector = {
       // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
       // hold the vote in another form, so the finding is then only a hint.
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
-      const certainty = explained.size > 1 || isClear ? "proved" : "likely";
+      const arePlacesConfirmed = explained.size > 1;
+      const certainty = arePlacesConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
       const clues = [
         { kind: "handler", method: call.method, mentions: ["votedFor", "CandidateId"] },
@@ -147,6 +148,7 @@ function placesOfVote(
   });
 }
 
+/** Figure 2: a node grants its vote only if the candidate's log is at least as up-to-date as its own. */
 export const voteForUpToDateLog: ObservedDetector = {
   id: "vote-for-up-to-date-log",
   watch(cluster) {
@@ -158,9 +160,11 @@ export const voteForUpToDateLog: ObservedDetector = {
       const ends = voterEnds(call, cluster);
       const own = ends.at(-1);
       if (theirs === undefined || own === undefined) return;
-      if (!ends.every((end) => end !== undefined && isNewer(end, theirs))) return;
+      const wasNewerThroughout = ends.every((end) => end !== undefined && isNewer(end, theirs));
+      if (!wasNewerThroughout) return;
       // The voter cannot know that a candidate with an empty log has named a wrong term.
-      if ((request.lastLogTerm ?? 0) > own.term) return;
+      const claimsNewerTerm = (request.lastLogTerm ?? 0) > own.term;
+      if (claimsNewerTerm) return;
       const isShorter = own.term === theirs.term;
       const field = isShorter ? "LastLogIndex" : "LastLogTerm";
       const reason = isShorter
@@ -169,7 +173,7 @@ export const voteForUpToDateLog: ObservedDetector = {
       const isNamed = cluster.logs.claimIn(call) !== undefined;
       const advice = isNamed ? reason : `${method} must carry LastLogIndex and LastLogTerm`;
       const text = `node ${to} votes for ${from}, whose log ends with ${loggedEntryText(theirs)}, but its own log is newer: it ends with ${loggedEntryText(own)}; ${advice}`;
-      const clues = [{ kind: "handler", method, mentions: [field, "VoteGranted"] }] as const;
+      const clues = [handlerClue(call, [field, "VoteGranted"])];
       const because = [call.requestEvent];
       found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
     };
@@ -178,15 +182,15 @@ export const voteForUpToDateLog: ObservedDetector = {
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
 function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | undefined)[] {
-  const saved = cluster.statesDuring(call).map(({ placed }) => {
-    return placed && { index: lastIndexOf(placed), term: lastTermOf(placed) };
-  });
+  const saved = cluster.statesDuring(call).map(({ placed }) => placed && savedEndOf(placed));
   if (saved.some((end) => end !== undefined)) return saved;
   // A voter that has lost or kept the wrong entries may compare the logs rightly. Other rules name that.
   const { hasRestarted, short, replaced } = cluster.logs.historyOf(call.to);
   const log = cluster.logs.settled(call.to, call);
   if (log === undefined || hasRestarted || !cluster.audit.isSound) return [];
-  if (replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least) return [];
+  const mayKeepOldTail =
+    replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least;
+  if (mayKeepOldTail) return [];
   const index = Math.min(log.least, short?.index ?? Infinity);
   const term = log.termAt(index);
   return term === undefined ? [] : [{ index, term }, log.oldestEnd];

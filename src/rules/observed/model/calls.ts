@@ -31,7 +31,7 @@ export function placedAppendIn(
   happened: "called" | "arrived" | "answered" | "returned",
 ): PlacedAppend | undefined {
   const call = callIn(fact, happened, "AppendEntries");
-  return call !== undefined && isPlaced(call) ? call : undefined;
+  return call !== undefined && isPlacedAppend(call) ? call : undefined;
 }
 
 /** The requests of this kind to which the reply of the call says yes, or may say yes. */
@@ -42,9 +42,15 @@ export function grantedBy<K extends Request["kind"]>(call: Call, kind: K): reado
 
 /** The requests whose entries the node may have accepted, if the fact is its reply. */
 export function acceptedIn(fact: ClusterFact): readonly PlacedAppend[] {
-  return fact.kind === "answered" ? grantedBy(fact.call, "AppendEntries").filter(isPlaced) : [];
+  return fact.kind === "answered"
+    ? grantedBy(fact.call, "AppendEntries").filter(isPlacedAppend)
+    : [];
 }
 
-function isPlaced(call: CallOf<"AppendEntries">): call is PlacedAppend {
-  return call.request.prevLogIndex !== undefined;
+export function isPlacedAppend(call: Call): call is PlacedAppend {
+  return call.request.kind === "AppendEntries" && call.request.prevLogIndex !== undefined;
+}
+
+export function isHeartbeat({ request }: Call): boolean {
+  return request.kind === "AppendEntries" && request.entries.length === 0;
 }

@@ -1,6 +1,6 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { Call } from "./facts.ts";
-import { misplacedEntry, type ShownMistake } from "./log-mistakes.ts";
+import { hasCommand, misplacedEntry, type ShownMistake } from "./log-mistakes.ts";
 import type { LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 interface Started {
@@ -41,8 +41,8 @@ export class FirstEntries {
     const started = this.#started;
     if (started?.term !== term) return;
     this.#started = undefined;
-    const isIt = first.kind === "command" && first.command === started.command;
-    if (!isIt || prevLogIndex !== started.index) return;
+    const isOneTooLate = hasCommand(first, started.command) && prevLogIndex === started.index;
+    if (!isOneTooLate) return;
     const mistake = misplacedEntry(call.from, call, prevLogIndex + 1, started.index);
     this.#misplaced ??= { started, mistake: { ...mistake, at: call.requestEvent } };
   }

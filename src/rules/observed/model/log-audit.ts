@@ -1,6 +1,7 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { AppliedCommands } from "./applied-commands.ts";
+import { isHeartbeat } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { FirstEntries } from "./first-entries.ts";
 import {
@@ -21,8 +22,9 @@ import {
   type Suspect,
 } from "./log-mistakes.ts";
 import type { Panic } from "./program-faults.ts";
-import { endOf, isNewer, type LogEnd, type LogStretch } from "./rebuilt-log.ts";
+import { endOf, isNewer, type LogEnd, type LogStretch, type RebuiltLog } from "./rebuilt-log.ts";
 import { stretchIn, type RebuiltLogs } from "./rebuilt-logs.ts";
+import { faultsIn } from "./test-end.ts";
 
 /** A reply that contradicts the log, but may have a harmless reason. */
 interface OddReply {
@@ -103,15 +105,14 @@ export class LogAudit {
     if (fact.kind === "applied") this.#lastApplied.set(fact.node, fact.index);
     if (fact.kind === "crashed") this.#checkCrash(fact.node);
     if (fact.kind === "snapshotTaken" || fact.kind === "restored") this.#hasSnapshots = true;
-    if (fact.kind === "started" && fact.isLeader)
+    if (fact.kind === "started" && fact.isLeader) {
       this.#firstEntries.start(fact, this.#logs.of(fact.node));
+    }
     if (fact.kind === "applied" && fact.isSummary !== true) {
       this.#unchecked = [...this.#unchecked.slice(-mostUnchecked), fact];
     }
     if (this.#unchecked.length > 0) this.#checkUnchecked(fact.kind === "testEnded");
-    for (const fault of fact.kind === "testEnded" ? (fact.faults ?? []) : []) {
-      if (fault.kind === "panic") this.#checkPanic(fault);
-    }
+    for (const panic of faultsIn(fact, "panic")) this.#checkPanic(panic);
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const { call } = fact;
     const stretch = stretchIn(call);
@@ -129,12 +130,11 @@ export class LogAudit {
     // After a snapshot, the indexes of a saved log are only a guess.
     if (saved?.placed?.start !== 0 || this.#hasSnapshots || this.#logs.isChanging(node)) return;
     const { length } = saved.placed.entries;
-    const isOwn = log.ownTerm !== undefined && log.termAt(length + 1) === log.ownTerm;
-    if (length >= log.promised || !isOwn) return;
-    this.#mistake ??= {
-      ...unsavedByLeader(node, length, log.promised),
-      at: this.#lastSent.get(node),
-    };
+    const lacksPromised = length < log.promised;
+    const lacksOwnEntry = log.ownTerm !== undefined && log.termAt(length + 1) === log.ownTerm;
+    if (!lacksPromised || !lacksOwnEntry) return;
+    const at = this.#lastSent.get(node);
+    this.#mistake ??= { ...unsavedByLeader(node, length, log.promised), at };
   }
 
   /** A follower that has dropped entries panics when it applies them, before any message can show the loss. */
@@ -150,13 +150,15 @@ export class LogAudit {
   #checkCandidate(call: Call): void {
     const claim = this.#logs.claimIn(call);
     if (claim === undefined) return;
-    if (this.#logs.settled(call.from, call)?.mayEndWith(claim) !== false) {
+    const contradictsLog = this.#logs.settled(call.from, call)?.mayEndWith(claim) === false;
+    if (!contradictsLog) {
       this.#checkRestarted(call, claim);
       return;
     }
     const mistake = wrongLastEntry(this.#suspect(call.from), call, claim);
     this.#mistake ??= { ...mistake, at: call.requestEvent };
-    if (claim.index >= this.#logs.of(call.from).least) return;
+    const seemsToLackEntries = claim.index < this.#logs.of(call.from).least;
+    if (!seemsToLackEntries) return;
     const otherwise = wrongLastIndex(this.#suspect(call.from), call);
     this.#otherwise = { index: claim.index, mistake: { ...otherwise, at: call.requestEvent } };
   }
@@ -164,7 +166,8 @@ export class LogAudit {
   /** If we cannot read a node's replies, only what it has applied shows which entries it had. */
   #checkRestarted({ from, requestEvent }: Call, claim: LogEnd): void {
     const applied = this.#appliedAtCrash.get(from) ?? 0;
-    if (claim.index >= applied || this.#hasSnapshots || this.#hasAccepted) return;
+    const lacksApplied = claim.index < applied;
+    if (!lacksApplied || this.#hasSnapshots || this.#hasAccepted) return;
     this.#mistake ??= { ...appliedButLost(from, claim.index, applied), at: requestEvent };
   }
 
@@ -194,40 +197,44 @@ export class LogAudit {
     if (log?.ownTerm !== term) return;
     this.#firstEntries.send(call, stretch);
     const lacked = log.firstLacked(stretch);
-    if (lacked !== undefined) {
-      // A leader cannot name the term of an entry that its snapshot has replaced.
-      if (entries.length === 0 && lacked.term === 0 && lacked.index <= log.promised) return;
-      const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, stretch, lacked), at };
-      const isFirst = log.most === 0 && lacked.index === prevLogIndex;
-      if (entries.length === 0 || isFirst) this.#careless.set(call, mistake);
-      else this.#mistake ??= mistake;
+    if (lacked === undefined) {
+      this.#checkCommands(call, stretch, log);
       return;
     }
+    // A leader cannot name the term of an entry that its snapshot has replaced.
+    const mayBeInSnapshot = lacked.term === 0 && lacked.index <= log.promised;
+    if (isHeartbeat(call) && mayBeInSnapshot) return;
+    const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, stretch, lacked), at };
+    const namesEntryOfEmptyLog = log.most === 0 && lacked.index === prevLogIndex;
+    if (isHeartbeat(call) || namesEntryOfEmptyLog) this.#careless.set(call, mistake);
+    else this.#mistake ??= mistake;
+  }
+
+  /** The terms of the entries fit the leader's log. Their commands may still be those of other indexes. */
+  #checkCommands(call: Call, { prevLogIndex, entries }: LogStretch, log: RebuiltLog): void {
     const place = entries.findIndex((entry, each) => {
       return !isSameCommand(entry, log.entryAt(prevLogIndex + 1 + each) ?? entry);
     });
     const entry = entries[place];
     const moved =
       entry && movedEntry(this.#suspect(call.from), call, prevLogIndex + 1 + place, entry);
-    if (moved !== undefined) this.#mistake ??= { ...moved, at };
+    if (moved !== undefined) this.#mistake ??= { ...moved, at: call.requestEvent };
   }
 
   #checkFollower(call: Call, stretch: LogStretch): void {
     const { to, request, reply } = call;
-    const { term, prevLogIndex, prevLogTerm, entries } = stretch;
+    const { term, prevLogIndex, prevLogTerm } = stretch;
     const committed = this.#committed.get(to) ?? 0;
     const heard = request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0;
     this.#committed.set(to, Math.max(committed, heard));
-    // A node that was killed replies with an empty message.
-    const isRefused = reply?.isGranted === false && reply.term === term;
     const isAccepted = reply?.isGranted === true;
+    const isRefusedForLog = reply?.isGranted === false && reply.term === term;
     this.#hasAccepted ||= isAccepted;
-    const isEmpty = reply?.isGranted === false && reply.term === 0 && !this.#hasAccepted;
     const careless = this.#careless.get(call);
     if (careless !== undefined) {
-      if (isRefused) this.#mistake ??= careless;
+      if (isRefusedForLog) this.#mistake ??= careless;
       // Leader and follower agree on an index for the empty log that is not 0.
-      else this.#isForeign = isAccepted && entries.length > 0;
+      else this.#isForeign = isAccepted && !isHeartbeat(call);
       return;
     }
     if (isAccepted) {
@@ -237,24 +244,31 @@ export class LogAudit {
     const log = this.#logs.settled(to, call);
     if (log === undefined || prevLogTerm === undefined) return;
     const previous = { index: prevLogIndex, term: prevLogTerm };
-    const shown = (mistake: LogMistake) => ({ ...mistake, at: call.replyEvent });
+    // Figure 2: reply false if the log has no entry at prevLogIndex whose term matches prevLogTerm.
     if (isAccepted && log.lacks(prevLogIndex, prevLogTerm)) {
-      const mistake = shown(wrongSuccess(this.#suspect(to), call, previous));
-      if (entries.length > 0) this.#mistake ??= mistake;
-      else this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
-    } else if (isEmpty && entries.length > 0 && log.holds(prevLogIndex, prevLogTerm)) {
-      const mistake = shown(wrongRefusal(this.#suspect(to), call, previous));
-      this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: false, count: 1 });
-    } else if (isRefused && log.holds(prevLogIndex, prevLogTerm)) {
-      // Some followers never say success to a heartbeat.
-      if (entries.length === 0 && !this.#acceptsHeartbeats) return;
-      // Many followers refuse a request that begins before their commitIndex or their snapshot.
-      const isEarly = prevLogIndex < Math.min(committed, log.least);
-      const loss = isEarly ? undefined : missedEntry(this.#suspect(to), previous);
-      if (isEarly && this.#hasSnapshots) return;
-      const mistake = shown(loss ?? wrongRefusal(this.#suspect(to), call, previous));
-      this.#noteOddReply(to, { mistake, prevLogIndex, isLoss: loss !== undefined, count: 1 });
+      const mistake = wrongSuccess(this.#suspect(to), call, previous);
+      if (isHeartbeat(call)) this.#noteOddReply(call, previous, mistake);
+      else this.#mistake ??= { ...mistake, at: call.replyEvent };
     }
+    if (isAccepted || !log.holds(prevLogIndex, prevLogTerm)) return;
+    // A node that was killed replies with an empty message, too. But its program has said success before.
+    const isNeverFilledIn = reply?.isGranted === false && reply.term === 0 && !this.#hasAccepted;
+    if (isNeverFilledIn && !isHeartbeat(call)) {
+      this.#noteOddReply(call, previous, wrongRefusal(this.#suspect(to), call, previous));
+    } else if (isRefusedForLog) this.#checkRefusal(call, previous, Math.min(committed, log.least));
+  }
+
+  /** The follower refuses, although it holds the previous entry. Its log is committed up to `committed`. */
+  #checkRefusal(call: Call, previous: LogEnd, committed: LogIndex): void {
+    // Some followers never say success to a heartbeat.
+    if (isHeartbeat(call) && !this.#acceptsHeartbeats) return;
+    // Many followers refuse a request that begins before their commitIndex or their snapshot.
+    const isEarly = previous.index < committed;
+    if (isEarly && this.#hasSnapshots) return;
+    const suspect = this.#suspect(call.to);
+    const loss = isEarly ? undefined : missedEntry(suspect, previous);
+    const mistake = loss ?? wrongRefusal(suspect, call, previous);
+    this.#noteOddReply(call, previous, mistake, { isLoss: loss !== undefined });
   }
 
   /** A leader may hold a command twice. So a saved copy counts only beyond all that the leader has sent. */
@@ -264,19 +278,29 @@ export class LogAudit {
     const [first] = entries;
     if (saved?.start !== 0 || this.#hasSnapshots || first?.kind !== "command") return;
     const { length } = saved.entries;
-    if (term !== this.#reach.term || saved.entries.at(-1)?.term !== term) return;
+    const endsInNewestTerm = term === this.#reach.term && saved.entries.at(-1)?.term === term;
+    const isLongerThanSent = length > this.#reach.index;
+    if (!endsInNewestTerm || !isLongerThanSent) return;
     const [index, copy] = [prevLogIndex + 1, length - entries.length + 1];
-    if (length <= this.#reach.index || copy <= index) return;
-    if (![index, copy].every((each) => isSameCommand(first, saved.entries[each - 1]))) return;
+    const isAt = (place: LogIndex): boolean => isSameCommand(first, saved.entries[place - 1]);
+    const isSavedTwice = copy > index && isAt(index) && isAt(copy);
+    if (!isSavedTwice) return;
     const mistake = appendedAgain({ call, index }, `it has saved a copy as entry ${copy}`);
     this.#mistake ??= { ...mistake, at: call.replyEvent };
   }
 
-  #noteOddReply(node: NodeNumber, oddReply: OddReply): void {
-    const before = this.#oddReplies.get(node);
-    if (before === undefined || (oddReply.isLoss && !before.isLoss))
-      this.#oddReplies.set(node, oddReply);
-    else before.count++;
+  #noteOddReply(call: Call, previous: LogEnd, mistake: LogMistake, { isLoss = false } = {}): void {
+    const before = this.#oddReplies.get(call.to);
+    const isFirstLoss = isLoss && before?.isLoss !== true;
+    if (before === undefined || isFirstLoss) {
+      const shown = { ...mistake, at: call.replyEvent };
+      this.#oddReplies.set(call.to, {
+        mistake: shown,
+        prevLogIndex: previous.index,
+        isLoss,
+        count: 1,
+      });
+    } else before.count++;
   }
 
   /** The node accepts a request, which shows whether its odd reply has done any harm. */
@@ -288,11 +312,12 @@ export class LogAudit {
     const oddReply = this.#oddReplies.get(node);
     if (oddReply === undefined) return;
     const hasEntry = isMatch && prevLogIndex >= oddReply.prevLogIndex;
-    if (hasEntry || (!oddReply.isLoss && entries.length > 0)) this.#oddReplies.delete(node);
-    // The leader had to send the entry again.
-    else if (oddReply.isLoss && entries.length > 0 && endOf(stretch) >= oddReply.prevLogIndex) {
-      this.#mistake ??= oddReply.mistake;
-    }
+    const takesEntries = entries.length > 0;
+    const wasHarmless = hasEntry || (!oddReply.isLoss && takesEntries);
+    const neededEntryAgain =
+      oddReply.isLoss && takesEntries && endOf(stretch) >= oddReply.prevLogIndex;
+    if (wasHarmless) this.#oddReplies.delete(node);
+    else if (neededEntryAgain) this.#mistake ??= oddReply.mistake;
   }
 
   #checkUnchecked(isEnd: boolean): void {
@@ -312,12 +337,12 @@ export class LogAudit {
     const wanted = entry?.kind === "command" ? entry.command : undefined;
     const { repeated, withPlaceholder } = this.#logs.historyOf(node);
     const { since = index } = repeated ?? {};
-    this.#survivesPlaceholder ||= wanted === command && withPlaceholder !== undefined;
-    this.#survivesRepeats ||= wanted === command && index > since;
+    const isRight = wanted === command;
+    this.#survivesPlaceholder ||= isRight && withPlaceholder !== undefined;
+    this.#survivesRepeats ||= isRight && index > since;
     const oddReply = this.#oddReplies.get(node);
-    const hasEntry = wanted === command && !this.#logs.isChanging(node);
-    if (hasEntry && oddReply?.prevLogIndex === index && oddReply.isLoss)
-      this.#oddReplies.delete(node);
+    const seemedLost = oddReply?.isLoss === true && oddReply.prevLogIndex === index;
+    if (seemedLost && isRight && !this.#logs.isChanging(node)) this.#oddReplies.delete(node);
     const mistake = this.#applied.take(this.#suspect(node), index, command, wanted);
     if (mistake !== undefined) this.#mistake ??= shownByReply(mistake);
   }

@@ -2,7 +2,10 @@ import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
 import type { AppendHistory, Handled } from "./append-history.ts";
+import { isHeartbeat } from "./calls.ts";
+import { callerClue, handlerClue } from "./clues.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
+import { lastIndexOf } from "./placed-log.ts";
 import type { LogEnd, LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 /** Why a node's messages contradict its rebuilt log. */
@@ -42,18 +45,20 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   const shown = `it asks for votes in term ${term} with a log that ends with ${loggedEntryText(claim)}`;
   const wrongTerm = wrongCandidacy(node, log, call, `LastLogTerm ${claim.term}`);
   const wrongIndex = wrongLastIndex(suspect, call);
+  // No entry of the candidate's term exists before its election.
   if (claim.term >= term) return wrongTerm;
   if (claim.index >= log.least) {
     const otherwise = claim.index > log.most ? wrongIndex : wrongTerm;
     return extraEntry(suspect, claim, shown) ?? otherwise;
   }
+  const endsWithLateRequest = history.short?.index === claim.index;
   // An entry that another message has shown since is still there.
-  const isThere = history.shown > claim.index && history.short?.index !== claim.index;
+  const isThere = history.shown > claim.index && !endsWithLateRequest;
   if (isThere || log.lacks(claim.index, claim.term)) return wrongIndex;
   const lost = lostEntry(suspect, claim.index + 1, shown);
-  if (lost === undefined || lost.rule === "log-survives-restart") return lost ?? wrongIndex;
-  const text =
-    history.short?.index === claim.index ? lost.text : `${lost.text}, or its LastLogIndex is wrong`;
+  if (lost === undefined) return wrongIndex;
+  if (lost.rule === "log-survives-restart") return lost;
+  const text = endsWithLateRequest ? lost.text : `${lost.text}, or its LastLogIndex is wrong`;
   return { ...lost, text, clues: [...lost.clues, ...wrongIndex.clues] };
 }
 
@@ -83,21 +88,14 @@ export function wrongEntrySent(
   const sends = `node ${node} sends ${call.method} in term ${term}`;
   const shown = `it sends ${loggedEntryText(lacked)} as the leader of term ${term}`;
   const entry = entries[index - prevLogIndex - 1];
-  if (entry === undefined) {
-    const own =
-      index > log.most ? `its log ends with entry ${log.most}` : `that entry is of term ${held}`;
-    const text = `${sends} with PrevLogIndex ${index} and PrevLogTerm ${lacked.term}, but ${own}`;
-    const fields = index > log.most ? ["PrevLogIndex", "nextIndex"] : ["PrevLogTerm"];
-    const wrong = wrongRequest(node, call, text, fields);
-    if (lacked.term === term) return wrong;
-    const named = `it names ${loggedEntryText(lacked)} as the leader of term ${term}`;
-    return extraEntry(suspect, lacked, named) ?? wrong;
-  }
-  if (entry.kind === "noOp" && entry.term === 0) {
+  if (entry === undefined) return wrongPreviousEntry(suspect, call, lacked);
+  const isPlaceholder = entry.kind === "noOp" && entry.term === 0;
+  if (isPlaceholder) {
     const text = `${sends} with an empty entry of term 0 as entry ${index}: the Entries must begin after PrevLogIndex ${prevLogIndex}, and leave out the placeholder`;
     return wrongRequest(node, call, text, ["Entries", "nextIndex"]);
   }
-  if (lacked.term === term && isSameCommand(entry, log.entryAt(index))) {
+  const isStampedAnew = lacked.term === term && isSameCommand(entry, log.entryAt(index));
+  if (isStampedAnew) {
     const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}: an entry keeps the term in which it was created`;
     return wrongRequest(node, call, text, ["Entries", "Term", "currentTerm"]);
   }
@@ -110,6 +108,22 @@ export function wrongEntrySent(
   }
   const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}: PrevLogIndex ${prevLogIndex} does not fit the entries, or the log has changed`;
   return wrongRequest(node, call, text, ["PrevLogIndex", "Entries"]);
+}
+
+/** A leader names a previous entry that its log cannot have. */
+function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
+  const { node, log } = suspect;
+  const { term } = call.request;
+  const isBeyondLog = previous.index > log.most;
+  const own = isBeyondLog
+    ? `its log ends with entry ${log.most}`
+    : `that entry is of term ${log.termAt(previous.index)}`;
+  const text = `node ${node} sends ${call.method} in term ${term} with ${previousText(previous)}, but ${own}`;
+  const fields = isBeyondLog ? ["PrevLogIndex", "nextIndex"] : ["PrevLogTerm"];
+  const wrong = wrongRequest(node, call, text, fields);
+  if (previous.term === term) return wrong;
+  const shown = `it names ${loggedEntryText(previous)} as the leader of term ${term}`;
+  return extraEntry(suspect, previous, shown) ?? wrong;
 }
 
 /** How far from its place we look for an entry that is sent or applied at a wrong index. */
@@ -144,7 +158,7 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
   const { node, log } = suspect;
   const { index } = previous;
   const isShort = index > log.most;
-  const isEmpty = call.request.kind === "AppendEntries" && call.request.entries.length === 0;
+  const isEmpty = isHeartbeat(call);
   const own = isShort
     ? `its log ends with entry ${log.most}`
     : `its entry ${index} is of term ${log.termAt(index)}`;
@@ -171,35 +185,41 @@ export function missedEntry(suspect: Suspect, previous: LogEnd): LogMistake | un
   const { log, history } = suspect;
   const { index } = previous;
   const shown = `it refuses ${previousText(previous)}`;
-  const { replaced, extended, short, hasRestarted } = history;
-  if (hasRestarted || index > (short?.index ?? index)) return lostEntry(suspect, index, shown);
-  if (extended === undefined || index < extended.first || index > extended.index) return undefined;
+  const { replaced, repeated, extended, short, hasRestarted } = history;
+  const mayBeCutOff = short !== undefined && index > short.index;
+  if (hasRestarted || mayBeCutOff) return lostEntry(suspect, index, shown);
+  const cameWithLastEntries =
+    extended !== undefined && extended.first <= index && index <= extended.index;
+  if (!cameWithLastEntries) return undefined;
   const { call } = extended;
-  const repeated =
-    suspect.survivesRepeats || replaced?.call === call ? undefined : history.repeated;
-  if (repeated !== undefined && log.termAt(index - repeated.count) !== previous.term) {
+  const hadConflict = replaced?.call === call;
+  const mayAppendRepeats = repeated !== undefined && !suspect.survivesRepeats && !hadConflict;
+  // The copies would have moved an earlier entry to this index. Its term must explain the refusal.
+  if (mayAppendRepeats && log.termAt(index - repeated.count) !== previous.term) {
     return appendedAgain(repeated, shown);
   }
   const lost = lostEntry(suspect, index, shown);
   if (lost === undefined) return undefined;
-  if (replaced?.call === call) {
+  if (hadConflict) {
     const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it has not replaced its entries with the new ones`;
     return { ...lost, text };
   }
-  if (history.shown === 0 && call.request.term === previous.term) {
-    // The node has never accepted a previous entry, so its check may be wrong instead.
-    const clues = [...lost.clues, handlerClue(call, ["PrevLogIndex", "PrevLogTerm"])];
-    return { ...lost, text: `${lost.text}, or it checks the previous entry wrongly`, clues };
-  }
-  if (call.request.term === previous.term) return lost;
-  return { ...lost, text: `${lost.text}, or has stored it with another term` };
+  const mayBeStampedAnew = call.request.term !== previous.term;
+  if (mayBeStampedAnew)
+    return { ...lost, text: `${lost.text}, or has stored it with another term` };
+  const hasAcceptedPreviousEntry = history.shown !== 0;
+  if (hasAcceptedPreviousEntry) return lost;
+  const clues = [...lost.clues, handlerClue(call, ["PrevLogIndex", "PrevLogTerm"])];
+  return { ...lost, text: `${lost.text}, or it checks the previous entry wrongly`, clues };
 }
 
 /** Why a node has panicked at the end of a list of this length; undefined if the list need not be its log. */
 export function shortList(suspect: Suspect, length: number): LogMistake | undefined {
   const { log, history } = suspect;
   // The list may begin with a placeholder. Even if it does not, it lacks the entry `length` + 1.
-  if (length >= log.least || length < (history.extended?.first ?? Infinity) - 1) return undefined;
+  const isTooShort = length < log.least;
+  const reachesLastRequest = length >= (history.extended?.first ?? Infinity) - 1;
+  if (!isTooShort || !reachesLastRequest) return undefined;
   const shown = `it panics at the end of a list of length ${length}`;
   return lostEntry(suspect, length + 1, shown);
 }
@@ -208,15 +228,15 @@ export function shortList(suspect: Suspect, length: number): LogMistake | undefi
 export function wrongCommand(suspect: Suspect, index: LogIndex, command: string): LogMistake {
   const { node, log, history } = suspect;
   const { replaced, repeated, extended } = history;
-  const isIt = (entry: Entry | undefined) => entry?.kind === "command" && entry.command === command;
   const shown = `it applies ${command} as entry ${index}`;
-  if (replaced !== undefined && isIt(replaced.removed[index - replaced.index])) {
+  if (replaced !== undefined && hasCommand(replaced.removed[index - replaced.index], command)) {
     return conflictKept(replaced, `${shown}, which is its old entry`);
   }
   const placeholder = command === "<nil>" ? placeholderStored(suspect, shown) : undefined;
   if (placeholder !== undefined) return placeholder;
-  const place = placeNear(index, (each) => isIt(log.entryAt(each)));
-  if (repeated !== undefined && place !== undefined && place < index) {
+  const place = placeNear(index, (each) => hasCommand(log.entryAt(each), command));
+  const isAppliedTooLate = place !== undefined && place < index;
+  if (repeated !== undefined && isAppliedTooLate) {
     return appendedAgain(repeated, `${shown}, which is entry ${place}`);
   }
   const own = log.entryAt(index);
@@ -235,28 +255,26 @@ function extraEntry(
 ): LogMistake | undefined {
   const { log, history, survivesRepeats } = suspect;
   const { replaced, repeated, extended, refused } = history;
-  if (replaced?.removed[index - replaced.index]?.term === term) {
-    return conflictKept(replaced, shown);
-  }
-  const placeholder =
-    index > log.most || term === 0 ? placeholderStored(suspect, shown) : undefined;
+  const isBeyondLog = index > log.most;
+  const wasToBeRemoved = replaced?.removed[index - replaced.index]?.term === term;
+  if (wasToBeRemoved) return conflictKept(replaced, shown);
+  const placeholder = isBeyondLog || term === 0 ? placeholderStored(suspect, shown) : undefined;
   if (placeholder !== undefined) return placeholder;
   const held = log.termAt(Math.min(index, log.most)) ?? term;
-  if (extended?.call.request.term === term && index <= log.most && held < term) {
+  const hasTermOfSender = extended?.call.request.term === term;
+  if (hasTermOfSender && !isBeyondLog && held < term) {
     const { call } = extended;
     const text = `node ${call.to} takes entry ${index} of term ${held} from the leader of term ${term}, but later ${shown}: an entry must keep its own term`;
     return wrongStore(call, text, ["Term", "Entries", "append("]);
   }
-  const isShifted = term > 0 && term <= held && index - log.most <= (repeated?.count ?? 0);
-  if (
-    repeated !== undefined &&
-    !survivesRepeats &&
-    isShifted &&
-    (index > log.most || term < held)
-  ) {
+  // Copies move the later entries up, so an index then has an earlier entry than it should.
+  const isEarlierEntry = term > 0 && (isBeyondLog ? term <= held : term < held);
+  const copiesReachIndex = repeated !== undefined && index - log.most <= repeated.count;
+  if (isEarlierEntry && copiesReachIndex && !survivesRepeats) {
     return appendedAgain(repeated, `${shown}, although it has accepted only ${log.most} entries`);
   }
-  if (refused?.index !== index || index <= log.most) return undefined;
+  const wasRefused = refused?.index === index;
+  if (!wasRefused || !isBeyondLog) return undefined;
   const { call } = refused;
   const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}: it stores the entries and does not say success`;
   return wrongStore(call, text, ["Success"]);
@@ -280,7 +298,7 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
 
 function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
   const placed = saved?.placed;
-  const last = placed && placed.start + placed.entries.length;
+  const last = placed && lastIndexOf(placed);
   const lost = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
   const mistake = { rule: "log-survives-restart", node, call: null } as const;
   const save = { kind: "save", mentions: ["Encode", "log"] } as const;
@@ -369,12 +387,8 @@ function wrongRequest(
   text: string,
   mentions: readonly string[],
 ): LogMistake {
-  const clues = [{ kind: "caller", method: call.method, mentions }] as const;
+  const clues = [callerClue(call, mentions)];
   return { rule: "request-describes-own-log", node, text, call, clues };
-}
-
-function handlerClue({ method }: Call, mentions: readonly string[]): Clue {
-  return { kind: "handler", method, mentions };
 }
 
 /** The nearest other index that fits. */
@@ -384,6 +398,10 @@ function placeNear(index: LogIndex, fits: (index: LogIndex) => boolean): LogInde
     if (place !== undefined) return place;
   }
   return undefined;
+}
+
+export function hasCommand(entry: Entry | undefined, command: string): boolean {
+  return entry?.kind === "command" && entry.command === command;
 }
 
 export function isSameCommand(one: Entry, other: Entry | undefined): boolean {

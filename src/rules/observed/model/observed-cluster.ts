@@ -1,6 +1,7 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import { callIn } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
+import { Highest } from "./highest.ts";
 import { LogAudit } from "./log-audit.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
@@ -20,7 +21,7 @@ export class ObservedCluster {
   /** Whether any node has saved its state. Students add this only in a later part of the lab. */
   hasSaved = false;
   readonly #saved = new Map<NodeNumber, PersistedState>();
-  readonly #terms = new Map<NodeNumber, Term>();
+  readonly #terms = new Highest<NodeNumber>();
   /** For each node: the last term and leader from which it has got entries or a heartbeat. */
   readonly #leaders = new Map<NodeNumber, { readonly term: Term; readonly leader: NodeNumber }>();
   /** The first election is in term 0 if a program begins with the term -1. */
@@ -40,7 +41,7 @@ export class ObservedCluster {
 
   /** The newest term that the node has named in a request or a reply. */
   termOf(node: NodeNumber): Term {
-    return this.#terms.get(node) ?? 0;
+    return this.#terms.of(node);
   }
 
   /** Whether the request has Go's zero in place of its sender's term. */
@@ -110,16 +111,12 @@ export class ObservedCluster {
       this.#leaders.set(led.to, { term: led.request.term, leader: led.from });
     }
     if (fact.kind === "called" && fact.call.request.kind !== "PreVote") {
-      this.#tell(fact.call.from, fact.call.request.term);
+      this.#terms.raise(fact.call.from, fact.call.request.term);
     }
     if (fact.kind === "answered" && fact.call.request.kind !== "PreVote") {
-      this.#tell(fact.call.to, fact.call.reply?.term ?? 0);
+      this.#terms.raise(fact.call.to, fact.call.reply?.term ?? 0);
     }
     if (fact.kind === "answered" || fact.kind === "returned") this.#open.delete(fact.call);
-  }
-
-  #tell(node: NodeNumber, term: Term): void {
-    if (term > this.termOf(node)) this.#terms.set(node, term);
   }
 }
 

@@ -213,7 +213,10 @@ export class RebuiltLog {
 }
 
 /** The index of the last entry; of the previous entry if there are none. */
-export function endOf({ prevLogIndex, entries }: LogStretch): LogIndex {
+export function endOf({
+  prevLogIndex,
+  entries,
+}: Pick<LogStretch, "prevLogIndex" | "entries">): LogIndex {
   return prevLogIndex + entries.length;
 }
 

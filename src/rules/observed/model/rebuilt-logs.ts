@@ -30,6 +30,9 @@ interface Step {
   run(): void;
 }
 
+/** In a term, these steps come before the accepted requests, whose place is their prevLogIndex. */
+const places = { candidacy: -3, victory: -2, sentOrRefused: -1 };
+
 /** A handler that hangs never replies. We give up the log when this many changes wait for it. */
 const mostSteps = 200;
 
@@ -114,9 +117,10 @@ export class RebuiltLogs {
     const end = claim === undefined ? log?.newestEnd : undefined;
     if (end !== undefined) this.#candidacies.set(call, end);
     if (claim === undefined || !isFirst) return;
-    this.#queue(replica, request.term, -3, () => {
+    this.#queue(replica, request.term, places.candidacy, () => {
       if (replica.term >= request.term || replica.snapshot !== undefined) return;
-      if (claim.term < request.term && replica.log.mayEndWith(claim)) replica.log.endWith(claim);
+      const isCredible = claim.term < request.term && replica.log.mayEndWith(claim);
+      if (isCredible) replica.log.endWith(claim);
       else replica.log.forget();
       replica.history.confirm();
     });
@@ -133,7 +137,7 @@ export class RebuiltLogs {
   #lead(replica: Replica, term: Term): void {
     if (term <= replica.led) return;
     replica.led = term;
-    this.#queue(replica, term, -2, () => {
+    this.#queue(replica, term, places.victory, () => {
       if (replica.term > term) return;
       replica.term = term;
       replica.log.lead(term);
@@ -146,7 +150,7 @@ export class RebuiltLogs {
     this.#lead(replica, request.term);
     const stretch = stretchIn(call);
     if (stretch === undefined || request.kind !== "AppendEntries") return;
-    this.#queue(replica, request.term, -1, () => {
+    this.#queue(replica, request.term, places.sentOrRefused, () => {
       const { log, term, snapshot } = replica;
       if (term > request.term || snapshot !== undefined) return;
       log.commit(request.leaderCommit ?? 0);
@@ -172,7 +176,7 @@ export class RebuiltLogs {
     const { request } = call;
     const reply = isAnswered ? call.reply : undefined;
     const isAccepted = reply?.isGranted;
-    const place = isAccepted === true ? (stretchIn(call)?.prevLogIndex ?? 0) : -1;
+    const place = isAccepted === true ? (stretchIn(call)?.prevLogIndex ?? 0) : places.sentOrRefused;
     this.#queue(replica, request.term, place, () => {
       const isOld = request.term < Math.max(replica.term, reply?.term ?? 0);
       if (isOld && isAccepted !== true) return;

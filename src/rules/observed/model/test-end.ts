@@ -15,3 +15,7 @@ export function complains(
 ): boolean {
   return fact.kind === "testEnded" && fact.complaints.some(({ kind }) => kinds.includes(kind));
 }
+
+export function isFailedTest(fact: ClusterFact): boolean {
+  return fact.kind === "testEnded" && fact.hasFailed;
+}

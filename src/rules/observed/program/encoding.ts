@@ -1,7 +1,8 @@
 import type { TraceEvent } from "../../../trace/index.ts";
+import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call } from "../model/facts.ts";
-import { faultsIn } from "../model/test-end.ts";
+import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import { blameOnLines } from "./blamed-lines.ts";
 
 // These rules are about how Go passes values through the lab's network and to the persister.
@@ -16,11 +17,7 @@ export const callFitsHandler: ObservedDetector = {
         if (types === undefined) {
           const text =
             "a node passes its reply to Call by value, so Call cannot fill it in and ends the program: pass a pointer, as in &reply";
-          const method = answered?.method;
-          const clues =
-            method === undefined
-              ? []
-              : ([{ kind: "caller", method, mentions: ["Call("] }] as const);
+          const clues = answered === undefined ? [] : [callerClue(answered, ["Call("])];
           found({ about: "", text, call: null, clues });
           continue;
         }
@@ -51,7 +48,7 @@ export const fieldsAreExported: ObservedDetector = {
     return (fact, found, at) => {
       first ??= at;
       hasEntries ||= fact.kind === "started" && fact.isLeader;
-      if (fact.kind !== "testEnded" || !fact.hasFailed) return;
+      if (!isFailedTest(fact)) return;
       const isNeeded = (name: string) =>
         ofElections.test(name) || (hasEntries && ofLogs.test(name));
       for (const { type, fields, hasPanicked } of faultsIn(fact, "hiddenFields")) {

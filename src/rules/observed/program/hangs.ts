@@ -1,7 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Blockage, LockLeak, ProgramLine, Wait } from "../model/program-faults.ts";
-import { faultsIn } from "../model/test-end.ts";
+import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import {
   blameOnLines,
   faultyNodeText,
@@ -18,7 +18,7 @@ export const noDeadlock: ObservedDetector = {
     return (fact, found) => {
       past.take(fact);
       for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
-        if (!isCertain && fact.kind === "testEnded" && !fact.hasFailed) continue;
+        if (!isCertain && !isFailedTest(fact)) continue;
         const { text, lines } = explained(blockage, past.lastAnswerOf(node));
         found({
           about: "hang",

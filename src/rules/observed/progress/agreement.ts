@@ -2,6 +2,7 @@ import { majorityOf, type LogIndex } from "../../../raft/index.ts";
 import { callIn } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import { hasCommand } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { remembered } from "../model/remembered.ts";
 import { observedNodesText } from "./stall.ts";
@@ -68,7 +69,7 @@ function widestPlaceOf(command: string, cluster: ObservedCluster) {
     for (let index = log?.lastIndex ?? 0; index > 0; index--) {
       const entry = log?.entryAt(index);
       if (entry === undefined) break;
-      if (entry.kind !== "command" || entry.command !== command) continue;
+      if (!hasCommand(entry, command)) continue;
       places.set(index, [...(places.get(index) ?? []), node]);
     }
   }

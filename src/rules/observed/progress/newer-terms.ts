@@ -10,7 +10,7 @@ interface SeenTerm {
   readonly time: Millis;
 }
 
-type Office = CallsInTerm<"RequestVote" | "AppendEntries">;
+type TermOfNode = CallsInTerm<"RequestVote" | "AppendEntries">;
 
 /** The request of an election that had already begun may leave this much later. */
 const longestDelay: Millis = 60;
@@ -20,22 +20,24 @@ export const newerTermIsAdopted = stallDetector(
   "newer-term-is-adopted",
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
-    const offices = callsByTerm(cluster.past.exchanges, "RequestVote", "AppendEntries");
+    const terms = callsByTerm(cluster.past.exchanges, "RequestVote", "AppendEntries");
     const seenTerms = new Map(calm.nodes.map((node) => [node, termsSeenBy(node, calm)]));
-    const missed = offices.flatMap((office) => {
+    const missed = terms.flatMap((current) => {
       // Some programs repeat a call until it gets through, even after their term has moved on.
-      const isRetry = offices.some(({ node, term, first }) => {
-        return node === office.node && term > office.term && first.sent < endOf(office);
+      const isRetry = terms.some(({ node, term, first }) => {
+        return node === current.node && term > current.term && first.sent < lastSentIn(current);
       });
-      const seen = isRetry ? [] : (seenTerms.get(office.node) ?? []);
-      const stood = seen.find((each) => isBeforeElection(each, office));
-      const seenTerm = stood ?? seen.find((each) => isIgnoredByLeader(each, office));
-      return seenTerm === undefined ? [] : [{ office, seenTerm, isLeader: stood === undefined }];
+      const seen = isRetry ? [] : (seenTerms.get(current.node) ?? []);
+      const stood = seen.find((each) => isBeforeElection(each, current));
+      const seenTerm = stood ?? seen.find((each) => isIgnoredByLeader(each, current));
+      return seenTerm === undefined ? [] : [{ current, seenTerm, isLeader: stood === undefined }];
     });
     const [first] = missed;
-    if (first === undefined || (missed.length < 2 && !first.isLeader)) return undefined;
-    const { office, seenTerm, isLeader } = first;
-    const { node, term } = office;
+    if (first === undefined) return undefined;
+    const isSingleElection = missed.length === 1 && !first.isLeader;
+    if (isSingleElection) return undefined;
+    const { current, seenTerm, isLeader } = first;
+    const { node, term } = current;
     const { call } = seenTerm;
     const { from, method } = call;
     const [kind, source, advice] =
@@ -66,20 +68,23 @@ function termsSeenBy(node: NodeNumber, { exchanges }: CalmPeriod): readonly Seen
 }
 
 /** Only requests count, because a node may ignore a late reply. */
-function isBeforeElection({ call, term, time }: SeenTerm, office: Office): boolean {
-  const { first, node } = office;
+function isBeforeElection({ call, term, time }: SeenTerm, current: TermOfNode): boolean {
+  const { first, node } = current;
   const isElection = first.call.request.kind === "RequestVote";
-  return isElection && call.to === node && term >= office.term && time < first.sent - longestDelay;
+  const isInRequest = call.to === node;
+  const isWellBefore = time < first.sent - longestDelay;
+  return isElection && isInRequest && term >= current.term && isWellBefore;
 }
 
 /** A leader may ignore a candidate while a majority still follows it. So requests for votes do not count. */
-function isIgnoredByLeader({ call, term, time }: SeenTerm, office: Office): boolean {
+function isIgnoredByLeader({ call, term, time }: SeenTerm, current: TermOfNode): boolean {
   const { kind, term: own } = call.request;
-  const isLeading = office.exchanges.at(-1)?.call.request.kind === "AppendEntries";
-  const isCurrent = kind === "AppendEntries" && (call.to === office.node || own === office.term);
-  return isLeading && isCurrent && term > office.term && time < endOf(office) - patience;
+  const isLeading = current.exchanges.at(-1)?.call.request.kind === "AppendEntries";
+  const isCurrent = kind === "AppendEntries" && (call.to === current.node || own === current.term);
+  const goesOnForLong = time < lastSentIn(current) - patience;
+  return isLeading && isCurrent && term > current.term && goesOnForLong;
 }
 
-function endOf({ first, exchanges }: Office): Millis {
+function lastSentIn({ first, exchanges }: TermOfNode): Millis {
   return (exchanges.at(-1) ?? first).sent;
 }

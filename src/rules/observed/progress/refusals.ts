@@ -1,4 +1,5 @@
 import type { LogIndex } from "../../../raft/index.ts";
+import { isHeartbeat } from "../model/calls.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type ExchangeOf } from "../model/recent-past.ts";
 
@@ -26,10 +27,10 @@ export function refusalsIn(
     if (!isRefused || each.heard === undefined || request.prevLogIndex === undefined) return [];
     return [{ ...each, index: request.prevLogIndex }];
   });
-  const isTelling = exchangesOf(past.exchanges, "AppendEntries").some(({ call }) => {
-    return call.reply?.isGranted === true && call.request.entries.length === 0;
+  const acceptsHeartbeats = exchangesOf(past.exchanges, "AppendEntries").some(({ call }) => {
+    return call.reply?.isGranted === true && isHeartbeat(call);
   });
-  const last = all.findLast(({ call }) => isTelling || call.request.entries.length > 0);
+  const last = all.findLast(({ call }) => acceptsHeartbeats || !isHeartbeat(call));
   if (last === undefined) return [];
   const taken = appends.filter(hasTakenEntries).map(({ sent }) => sent);
   const from = taken.findLast((time) => time < last.sent) ?? Number.NEGATIVE_INFINITY;

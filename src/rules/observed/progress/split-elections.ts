@@ -1,5 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import { callIn } from "../model/calls.ts";
+import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { complains } from "../model/test-end.ts";
@@ -33,11 +34,10 @@ export const electionsAreApart: ObservedDetector = {
       }
       if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
-      if (split < leastSplit || split <= candidates.size / 2) return;
+      const areMostSplit = split > candidates.size / 2;
+      if (split < leastSplit || !areMostSplit) return;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
-      const clues = [
-        { kind: "caller", method: last.method, mentions: ["rand", "timeout"] },
-      ] as const;
+      const clues = [callerClue(last, ["rand", "timeout"])];
       const at = last.requestEvent;
       found({ about: "", text, call: last, at, certainty: "likely", node: last.from, clues });
     };

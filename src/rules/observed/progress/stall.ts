@@ -65,14 +65,14 @@ export function callsByTerm<K extends Request["kind"]>(
   exchanges: readonly ObservedExchange[],
   ...kinds: readonly K[]
 ): readonly CallsInTerm<K>[] {
-  const tenures = new Map<string, CallsInTerm<K> & { exchanges: ExchangeOf<K>[] }>();
+  const groups = new Map<string, CallsInTerm<K> & { exchanges: ExchangeOf<K>[] }>();
   for (const first of exchangesOf(exchanges, ...kinds)) {
     const [node, { term }] = [first.call.from, first.call.request];
-    const tenure = tenures.get(`${node} ${term}`) ?? { node, term, first, exchanges: [] };
-    tenures.set(`${node} ${term}`, tenure);
-    tenure.exchanges.push(first);
+    const group = groups.get(`${node} ${term}`) ?? { node, term, first, exchanges: [] };
+    groups.set(`${node} ${term}`, group);
+    group.exchanges.push(first);
   }
-  return [...tenures.values()];
+  return [...groups.values()];
 }
 
 /** When the node began a newer term, or was told of one; infinity if neither happened. */

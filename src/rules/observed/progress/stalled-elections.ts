@@ -1,4 +1,5 @@
 import { majorityOf, type Millis } from "../../../raft/index.ts";
+import { callerClue, handlerClue } from "../model/clues.ts";
 import { countedText } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -35,11 +36,12 @@ export const majorityMakesLeader = stallDetector(
     });
     // If a candidate did not lead although all its calls had returned, it does not wait for any node.
     const win = wins.find(({ awaited }) => awaited.length === 0) ?? wins[0];
-    if (win === undefined || (wins.length < 2 && win.idle < patience)) return undefined;
+    if (win === undefined || mayBeChance(wins.length, win.idle)) return undefined;
     if (win.awaited.length === 0 && hasLeader(calm)) return undefined;
     const { node, term, votes, awaited, idle, last } = win;
     const { call } = last;
     const has = `node ${node} has ${votes} of ${cluster.members} votes in term ${term}, its own included`;
+    // The tester has found a leader, and this node's Start has accepted a command.
     const isLeader =
       !complaints.some(({ kind }) => kind === "noLeader") &&
       cluster.services.lastStarts.some((start) => start.node === node && start.time >= calm.from);
@@ -47,16 +49,21 @@ export const majorityMakesLeader = stallDetector(
     if (isLeader) {
       const text = `${has}, but sends no AppendEntries for ${durationText(idle)}: a new leader must send heartbeats at once`;
       const mentions = ["heartbeat", "leader"];
-      return { ...blame, text, clues: [{ kind: "caller", method: call.method, mentions }] };
+      return { ...blame, text, clues: [callerClue(call, mentions)] };
     }
     const text =
       awaited.length > 0
         ? `${has}, but does not lead: a majority has answered, but the candidate still waits for ${observedNodesText(awaited)}, which the tester has cut off. It must count each vote when it arrives`
         : `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
     const mentions = [...(awaited.length > 0 ? ["Wait(", "<-"] : []), "/2", "granted"];
-    return { ...blame, text, clues: [{ kind: "caller", method: call.method, mentions }] };
+    return { ...blame, text, clues: [callerClue(call, mentions)] };
   },
 );
+
+/** On a busy machine, a correct node may be late once, for a short time. */
+function mayBeChance(times: number, delay: Millis): boolean {
+  return times === 1 && delay < patience;
+}
 
 function unusedWin(
   { node, term, exchanges }: CallsInTerm<"RequestVote">,
@@ -69,11 +76,12 @@ function unusedWin(
     .toSorted((one, other) => (one.heard ?? 0) - (other.heard ?? 0));
   const voters = [...new Set(granted.map(({ call }) => call.to))];
   const last = granted.find(({ call }) => call.to === voters[majorityOf(cluster.members) - 2]);
-  if (last?.heard === undefined || end - last.heard < longestTick) return undefined;
+  if (last?.heard === undefined) return undefined;
+  const hadTimeToLead = end - last.heard >= longestTick;
   const hasLed = exchangesOf(calm.exchanges, "AppendEntries", "InstallSnapshot").some(
     ({ call }) => call.from === node && call.request.term === term,
   );
-  if (hasLed) return undefined;
+  if (hasLed || !hadTimeToLead) return undefined;
   const awaited = awaitedIn(exchanges, end - longestTick);
   return { node, term, last, awaited, votes: voters.length + 1, idle: end - last.heard };
 }
@@ -100,7 +108,7 @@ export const votesAreAskedAtOnce = stallDetector(
       },
     );
     const [first] = blocked;
-    if (first === undefined || (blocked.length < 2 && first.waited < patience)) return undefined;
+    if (first === undefined || mayBeChance(blocked.length, first.waited)) return undefined;
     const { call, left, waited } = first;
     const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile: each call of ${call.method} needs a goroutine of its own`;
     const clues = [{ kind: "caller", method: call.method }] as const;
@@ -133,7 +141,7 @@ export const refusalKeepsTimer = stallDetector(
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}: it refuses ${countedText(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
-    const clues = [{ kind: "handler", method: call.method, mentions }] as const;
+    const clues = [handlerClue(call, mentions)];
     return { text, call, node, at: call.replyEvent, clues };
   },
 );
@@ -143,9 +151,11 @@ function longestRefusing(node: NodeNumber, calm: CalmPeriod): readonly ExchangeO
   let [longest, series]: [ObservedExchange[], ObservedExchange[]] = [[], []];
   for (const exchange of calm.exchanges) {
     const { from, to, request, reply } = exchange.call;
-    if (from !== node && (to !== node || reply === undefined)) continue;
-    if (from !== node && request.kind === "PreVote") continue;
-    if (from !== node && request.kind === "RequestVote" && reply?.isGranted === false) {
+    const isOwn = from === node;
+    const hasAnswered = to === node && reply !== undefined && request.kind !== "PreVote";
+    if (!isOwn && !hasAnswered) continue;
+    const isRefusedVote = !isOwn && request.kind === "RequestVote" && reply?.isGranted === false;
+    if (isRefusedVote) {
       series.push(exchange);
       if (series.length > longest.length) longest = series;
     } else series = [];
@@ -165,7 +175,8 @@ export const timeoutStartsElection = stallDetector(
   (calm, cluster) => {
     const last = calm.exchanges.at(-1);
     const silence = calm.until - (last?.sent ?? calm.from);
-    if (silence < Math.max(1.5 * patience, (calm.until - calm.from) / 3)) return undefined;
+    const isLong = silence >= Math.max(1.5 * patience, (calm.until - calm.from) / 3);
+    if (!isLong) return undefined;
     const asked = exchangesOf(cluster.past.exchanges, "RequestVote").at(-1)?.call;
     const clues = [
       { kind: "caller", method: asked?.method ?? "RequestVote", mentions: timer },
@@ -192,21 +203,20 @@ export const leaderSaysSo = stallDetector(
     if (leadership === undefined || last === undefined) return undefined;
     const { node, term, first } = leadership;
     const duration = last.sent - first.sent;
-    if (duration < 1.5 * patience || calm.until - last.sent > patience / 2) return undefined;
+    const hasLedForLong = duration >= 1.5 * patience;
+    const leadsToTheEnd = calm.until - last.sent <= patience / 2;
+    if (!hasLedForLong || !leadsToTheEnd) return undefined;
     const leads = `node ${node} has sent ${last.call.method} in term ${term} for ${durationText(duration)}`;
     const blame = { call: null, node, at: last.call.requestEvent };
     if (complaints.some(({ kind }) => kind === "noLeader")) {
       const text = `${leads}, but its GetState does not say that it is the leader`;
-      return {
-        ...blame,
-        text,
-        clues: [{ kind: "handler", method: "GetState", mentions: ["leader"] }],
-      };
+      return { ...blame, text, clues: [handlerClue({ method: "GetState" }, ["leader"])] };
     }
     const { refused = 0 } = services.of(node);
     const hasAccepted = services.lastStarts.some(({ time }) => time > first.sent);
-    if (hasAccepted || refused < first.sent + patience || refused > last.sent + patience / 2)
-      return undefined;
+    const refusesWhileLeading =
+      first.sent + patience <= refused && refused <= last.sent + patience / 2;
+    if (hasAccepted || !refusesWhileLeading) return undefined;
     const text = `${leads}, but its Start says that it is not the leader`;
     return { ...blame, text, clues: [{ kind: "start", mentions: ["leader"] }] };
   },

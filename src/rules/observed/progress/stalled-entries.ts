@@ -1,4 +1,6 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
+import { isHeartbeat } from "../model/calls.ts";
+import { handlerClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import {
@@ -53,8 +55,9 @@ function unsent(
     return each.sent >= time && each.call.reply !== undefined;
   });
   const last = answered.at(-1);
-  if (last?.call.reply?.isGranted !== true || sent.some((each) => mayCarry(each, index)))
-    return undefined;
+  const followerAccepts = last?.call.reply?.isGranted === true;
+  const mayBeSent = sent.some((each) => mayCarry(each, index));
+  if (!followerAccepts || mayBeSent) return undefined;
   const { call } = last;
   const duration = last.sent - Math.max(time, calm.from);
   // The follower may have got the entry before the calm time.
@@ -130,9 +133,8 @@ function uncommittedIn(
   const accepted = exchanges.filter((each) => {
     const { request, reply } = each.call;
     const isOwn = request.entries.at(-1)?.term === term && lastIndexIn(each) > commit;
-    return (
-      isOwn && reply?.isGranted === true && (each.heard ?? Infinity) <= last.sent - longestStep
-    );
+    const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - longestStep;
+    return isOwn && reply?.isGranted === true && isHeardLongAgo;
   });
   const index = Math.min(...accepted.map(lastIndexIn));
   const holders = [...new Set([node, ...accepted.map(({ call }) => call.to)])];
@@ -149,8 +151,7 @@ function hasOnlyCommittedWithAll(
   { commit, holders }: { readonly commit: LogIndex; readonly holders: readonly NodeNumber[] },
 ): boolean {
   const carriers = exchangesOf(cluster.past.exchanges, "AppendEntries").filter((each) => {
-    const isAccepted = each.call.reply?.isGranted === true;
-    return isAccepted && each.call.request.entries.length > 0 && lastIndexIn(each) >= commit;
+    return hasTakenEntries(each) && lastIndexIn(each) >= commit;
   });
   const nodes = new Set(carriers.flatMap(({ call }) => [call.from, call.to]));
   return commit === 0 || nodes.size > holders.length;
@@ -167,15 +168,15 @@ export const committedIsApplied = stallDetector(
     const idle = lacking(calm, cluster).flatMap((node) => {
       const { lastApplied } = services.of(node);
       const least = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
-      const told = appends.filter((each) => commitKnownTo(node, each) >= least);
-      const [first] = told;
+      const committing = appends.filter((each) => commitKnownTo(node, each) >= least);
+      const [first] = committing;
       if (first === undefined || calm.until - first.sent < longestStep) return [];
-      return [{ node, lastApplied, first, told }];
+      return [{ node, lastApplied, first, committing }];
     });
     // If the leader does not apply either, the cause is not in the follower's handler.
     const stuck = idle.find(({ node, first }) => first.call.from === node) ?? idle[0];
     if (stuck === undefined) return undefined;
-    const { node, lastApplied, first, told } = stuck;
+    const { node, lastApplied, first, committing } = stuck;
     const { call } = first;
     const index = commitKnownTo(node, first);
     const nothing =
@@ -189,14 +190,10 @@ export const committedIsApplied = stallDetector(
       const text = `node ${node} leads, and sends LeaderCommit ${index}, ${but}`;
       return { text, call: null, node, at: call.requestEvent, clues: [applies] };
     }
-    const isHeartbeat = told.every((each) => each.call.request.entries.length === 0);
-    const advice = isHeartbeat ? ": a request without entries must raise commitIndex, too" : "";
+    const areHeartbeats = committing.every((each) => isHeartbeat(each.call));
+    const advice = areHeartbeats ? ": a request without entries must raise commitIndex, too" : "";
     const text = `node ${node} holds entry ${index}, and accepts ${call.method} with LeaderCommit ${call.request.leaderCommit}, ${but}${advice}`;
-    const handles = {
-      kind: "handler",
-      method: call.method,
-      mentions: ["commitIndex", "LeaderCommit"],
-    } as const;
+    const handles = handlerClue(call, ["commitIndex", "LeaderCommit"]);
     return { text, call, node, at: call.replyEvent, clues: [handles, applies] };
   },
 );

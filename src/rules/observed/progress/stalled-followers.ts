@@ -14,7 +14,7 @@ interface Lag {
   readonly refusals: readonly RefusedAppend[];
   /** The prevLogIndex of the request that the follower accepted in the end, if it did. */
   readonly match: LogIndex | undefined;
-  /** Whether the leader was still in office at the end, so that the logs are still as they were. */
+  /** Whether the leader still led at the end, so that the logs are still as they were. */
   readonly isLast: boolean;
 }
 
@@ -60,7 +60,9 @@ export const nextIndexFindsMatch = stallDetector(
     const refuses = `node ${follower} refuses ${method} of node ${leader} ${countedText(refusals.length, "time")}`;
     const blame = { call, at: first.call.replyEvent, because: [call.replyEvent] };
     const late = indexes.slice(-leastTries);
-    if (lag.match === undefined && late.every((index) => index <= (match ?? 0))) {
+    const hasNeverAccepted = lag.match === undefined;
+    const refusesWhatMatches = late.every((index) => index <= (match ?? 0));
+    if (hasNeverAccepted && refusesWhatMatches) {
       const why = whyItMatches(last.index, follower, cluster);
       const text = `${refuses}, in the end with PrevLogIndex ${last.index}, although ${why}`;
       const clues = [
@@ -104,7 +106,9 @@ function courseOf(indexes: readonly LogIndex[], goal: string): string {
     return `went up from ${first} to ${last}${goal}. A refusal must lower nextIndex, and only a success may raise it`;
   }
   // Goroutines send out of order, so a falling index may rise now and then.
-  if (last >= first || ups.length > downs.length / 3 || new Set(late).has(first)) {
+  const risesOften = ups.length > downs.length / 3;
+  const returnsToStart = last >= first || late.includes(first);
+  if (risesOften || returnsToStart) {
     return `goes back and forth between ${Math.max(...indexes)} and ${Math.min(...indexes)}${goal}. Something raises nextIndex again before the logs match`;
   }
   const step = Math.max(1, Math.round((first - last) / downs.length));

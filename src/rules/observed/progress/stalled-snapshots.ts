@@ -34,13 +34,15 @@ function repeated(
   const since = first.heard + patience / 10;
   const later = exchangesOf(received, "AppendEntries").filter(({ sent }) => sent > since);
   const duration = last.sent - first.sent;
-  if (same.length < leastRepeats || duration < patience || later.some(hasTakenEntries))
-    return undefined;
+  const isRepeatedForLong = same.length >= leastRepeats && duration >= patience;
+  const getsPastSnapshot = later.some(hasTakenEntries);
+  if (!isRepeatedForLong || getsPastSnapshot) return undefined;
   const { call } = first;
   const { from, method } = call;
   const again = `node ${follower} gets the snapshot up to entry ${index} ${same.length} times in ${durationText(duration)}`;
   const claim = exchangesOf(exchanges, "RequestVote").find(({ call: asked, sent }) => {
-    return asked.from === follower && sent > since && (asked.request.lastLogIndex ?? index) < index;
+    const endsBeforeSnapshot = (asked.request.lastLogIndex ?? index) < index;
+    return asked.from === follower && sent > since && endsBeforeSnapshot;
   })?.call.request.lastLogIndex;
   const isRefused = refusalsIn(later, cluster).some((refusal) => refusal.index === index);
   const blame = { call, at: call.replyEvent };
@@ -66,24 +68,23 @@ function neverSent(
     ({ call }) => call.from !== follower,
   );
   const [first, last] = [led[0], led.at(-1)];
-  if (first === undefined || last === undefined || last.sent - first.sent < patience)
-    return undefined;
+  if (first === undefined || last === undefined) return undefined;
+  const isLedForLong = last.sent - first.sent >= patience;
   const received = calm.exchanges.filter(({ call }) => call.to === follower);
   const appends = exchangesOf(received, "AppendEntries");
-  if (exchangesOf(received, "InstallSnapshot").length > 0 || appends.some(hasTakenEntries))
-    return undefined;
+  const getsSnapshot = exchangesOf(received, "InstallSnapshot").length > 0;
+  if (!isLedForLong || getsSnapshot || appends.some(hasTakenEntries)) return undefined;
   const refusals = refusalsIn(appends, cluster);
   const { call } = refusals.at(-1) ?? last;
   const { from: leader, method } = call;
-  const [{ snapshotIndex }, { lastApplied }] = [
-    cluster.services.of(leader),
-    cluster.services.of(follower),
-  ];
-  if (lastApplied >= snapshotIndex) return undefined;
+  const { snapshotIndex } = cluster.services.of(leader);
+  const { lastApplied } = cluster.services.of(follower);
+  const mayNeedSnapshot = lastApplied < snapshotIndex;
+  if (!mayNeedSnapshot) return undefined;
   // The leader has gone back as far as its log reaches. It is then refused there, or it sends nothing more.
   const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= leastRepeats;
-  const silence = last.sent - (appends.at(-1) ?? first).sent;
-  if (!isAtStart && silence < patience) return undefined;
+  const isSilent = last.sent - (appends.at(-1) ?? first).sent >= patience;
+  if (!isAtStart && !isSilent) return undefined;
   const text = `node ${follower} has applied only up to entry ${lastApplied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;
   const clues = [
     { kind: "caller", method, mentions: ["snapshot", "lastIncluded", "nextIndex"] },

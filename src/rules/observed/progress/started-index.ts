@@ -2,6 +2,7 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
+import { hasCommand } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Start } from "../model/services.ts";
 import { complains } from "../model/test-end.ts";
@@ -25,35 +26,41 @@ const starts = { kind: "start", mentions: ["index", "return"] } as const;
 export const startReturnsIndex: ObservedDetector = {
   id: "start-returns-index",
   watch(cluster) {
-    const fates = new Map<string, StartedCommand>();
+    const commands = new Map<string, StartedCommand>();
     /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
     const early = new Map<NodeNumber, readonly Pick<Start, "command" | "index">[]>();
+    function noteStart(start: Start, at: TraceEvent): void {
+      const started: StartedCommand = commands.get(start.command) ?? {
+        starts: [],
+        applied: new Map(),
+      };
+      commands.set(start.command, started);
+      started.starts.push({ ...start, at });
+      for (const { command, index } of early.get(start.node) ?? []) {
+        if (command === start.command) started.applied.set(index, start.node);
+      }
+      early.delete(start.node);
+      const [oldest = ""] = commands.keys();
+      if (commands.size > mostCommands) commands.delete(oldest);
+    }
+
+    function noteApplied(node: NodeNumber, index: LogIndex, command: string): void {
+      const started = commands.get(command);
+      if (started === undefined) {
+        early.set(node, [...(early.get(node) ?? []).slice(1 - mostEarly), { command, index }]);
+      } else if (started.starts.some((start) => start.node === node))
+        started.applied.set(index, node);
+    }
+
     return (fact, found, at) => {
-      if (fact.kind === "started" && fact.isLeader) {
-        const fate: StartedCommand = fates.get(fact.command) ?? { starts: [], applied: new Map() };
-        fates.set(fact.command, fate);
-        fate.starts.push({ ...fact, at });
-        for (const { command, index } of early.get(fact.node) ?? []) {
-          if (command === fact.command) fate.applied.set(index, fact.node);
-        }
-        early.delete(fact.node);
-        const [oldest = ""] = fates.keys();
-        if (fates.size > mostCommands) fates.delete(oldest);
-      }
-      if (fact.kind === "applied") {
-        const fate = fates.get(fact.command);
-        const isOwn = fate?.starts.some(({ node }) => node === fact.node) === true;
-        if (isOwn) fate.applied.set(fact.index, fact.node);
-        if (fate === undefined) {
-          early.set(fact.node, [...(early.get(fact.node) ?? []).slice(1 - mostEarly), fact]);
-        }
-      }
+      if (fact.kind === "started" && fact.isLeader) noteStart(fact, at);
+      if (fact.kind === "applied") noteApplied(fact.node, fact.index, fact.command);
       if (fact.kind !== "testEnded" || !complains(fact, "wrongIndex", "noAgreement")) return;
-      const all = [...fates.values()];
+      const all = [...commands.values()];
       const named = fact.complaints.find((each) => each.kind === "noAgreement")?.command ?? null;
       const suspects = named === null ? all : all.slice(-1);
       const finding =
-        suspects.map((fate) => misplaced(fate, all, cluster)).find(Boolean) ??
+        suspects.map((started) => misplaced(started, all, cluster)).find(Boolean) ??
         unexpected(fact.complaints, all, cluster);
       if (finding !== undefined) found(finding);
     };
@@ -62,34 +69,35 @@ export const startReturnsIndex: ObservedDetector = {
 
 /** The node has applied the command at an index that no call of `Start` has returned for it. */
 function misplaced(
-  fate: StartedCommand,
+  started: StartedCommand,
   all: readonly StartedCommand[],
   cluster: ObservedCluster,
 ): ObservedFinding | undefined {
   const [applied, node] =
-    [...fate.applied].find(([index]) => fate.starts.every((each) => each.index !== index)) ?? [];
-  const start = fate.starts
+    [...started.applied].find(([index]) => started.starts.every((each) => each.index !== index)) ??
+    [];
+  const start = started.starts
     .filter((each) => each.node === node)
     .toSorted((one, other) => distance(one, applied) - distance(other, applied))[0];
   if (start === undefined || applied === undefined) return undefined;
   const { command, index, term, at } = start;
-  const holds = (place: LogIndex): boolean => {
-    const entry = cluster.logOf(start.node)?.entryAt(place);
-    return entry?.kind === "command" && entry.command === command;
-  };
+  const log = cluster.logOf(start.node);
+  const holds = (place: LogIndex): boolean => hasCommand(log?.entryAt(place), command);
   const blame = { about: "", call: null, node: start.node, at, certainty: "likely" } as const;
   const returns = `Start on node ${node} returns index ${index} for the command ${command}`;
   // Some programs leave their empty entries out of the indexes that the tester sees.
-  const isHidden = (_: unknown, before: number) =>
-    cluster.logOf(start.node)?.entryAt(before + 1)?.kind === "noOp";
-  if (holds(index) && !holds(applied) && !Array.from({ length: index }).some(isHidden)) {
+  const mayHideEntries = Array.from({ length: index }).some(
+    (_, each) => log?.entryAt(each + 1)?.kind === "noOp",
+  );
+  const isStoredAtStartIndex = holds(index) && !holds(applied);
+  if (isStoredAtStartIndex && !mayHideEntries) {
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
     return { ...blame, text, clues: [{ kind: "apply", mentions: ["CommandIndex"] }] };
   }
   // If the command is at both indexes, `Start` was right, and the second entry is a copy.
-  if (fate.starts.length === 1 && fate.applied.has(index)) return undefined;
+  if (started.starts.length === 1 && started.applied.has(index)) return undefined;
   const twin = all
-    .flatMap((each) => (each === fate ? [] : each.starts))
+    .flatMap((each) => (each === started ? [] : each.starts))
     .find((each) => each.node === node && each.term === term && each.index === index);
   const why =
     twin === undefined

@@ -1,7 +1,10 @@
-import type { LogIndex, Millis } from "../../../raft/index.ts";
-import { placedAppendIn } from "../model/calls.ts";
+import type { Millis } from "../../../raft/index.ts";
+import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
+import { callerClue } from "../model/clues.ts";
 import { countedText, type ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import { Highest } from "../model/highest.ts";
+import { endOf } from "../model/rebuilt-log.ts";
 import { complains } from "../model/test-end.ts";
 
 /** The calls of one method that one node has made. */
@@ -20,7 +23,7 @@ export const messagesAreFew: ObservedDetector = {
   watch() {
     const sent = new Map<string, Traffic>();
     /** For each leader, follower and term: the last index for which the leader has got a success. */
-    const matched = new Map<string, LogIndex>();
+    const matched = new Highest<string>();
     const entries = { sent: 0, needless: 0 };
     return (fact, found) => {
       if (fact.kind === "called") note(sent, fact.call, fact.time);
@@ -28,12 +31,12 @@ export const messagesAreFew: ObservedDetector = {
       if (append !== undefined) {
         const { from, to, request, reply, returned } = append;
         const link = `${from} ${to} ${request.term}`;
-        const [match, { length }] = [matched.get(link) ?? 0, request.entries];
+        const [match, { length }] = [matched.of(link), request.entries];
         if (fact.kind === "called") {
           entries.sent += length;
           entries.needless += Math.min(length, Math.max(match - request.prevLogIndex, 0));
         } else if (returned?.isOk === true && reply?.isGranted === true) {
-          matched.set(link, Math.max(match, request.prevLogIndex + length));
+          matched.raise(link, endOf(request));
         }
       }
       if (!complains(fact, "tooManyMessages", "tooManyBytes")) return;
@@ -46,9 +49,7 @@ export const messagesAreFew: ObservedDetector = {
       if (complains(fact, "tooManyBytes") && !explainsBytes) return;
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${countedText(count, "call")} of ${call.method}${empty}${advice}`;
-      const clues = [
-        { kind: "caller", method: call.method, mentions: ["Sleep", "heartbeat"] },
-      ] as const;
+      const clues = [callerClue(call, ["Sleep", "heartbeat"])];
       found({ about: "", text, call, certainty: "likely", node: call.from, clues });
     };
   },
@@ -64,9 +65,7 @@ function note(sent: Map<string, Traffic>, call: Call, time: Millis): void {
   traffic.receivers.add(call.to);
   traffic.until = time;
   traffic.count++;
-  if (call.request.kind === "AppendEntries" && call.request.entries.length === 0) {
-    traffic.heartbeats++;
-  }
+  if (isHeartbeat(call)) traffic.heartbeats++;
 }
 
 /** Fewer heartbeats may be a short burst, and are too small to exceed the tester's limits. */

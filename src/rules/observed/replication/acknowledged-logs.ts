@@ -1,5 +1,5 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { grantedBy, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { grantedBy, isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 
@@ -39,6 +39,12 @@ export class AcknowledgedLogs {
 
   of(node: NodeNumber): Readonly<Bounds> {
     return this.#of(node);
+  }
+
+  /** The node's log must reach this index. */
+  leastIndexOf(node: NodeNumber): LogIndex {
+    const { committed, acknowledged } = this.#of(node);
+    return Math.max(committed, acknowledged?.end.index ?? 0);
   }
 
   /** The log of the sender of this RequestVote is at most as up-to-date as this. */
@@ -101,11 +107,14 @@ export class AcknowledgedLogs {
   }
 
   #acknowledge(call: PlacedAppend): void {
-    const { term, entries, leaderCommit = 0 } = call.request;
+    const { term, leaderCommit = 0 } = call.request;
     const own = this.#of(call.to);
     const end = lastEntryIn(call);
     // Many followers say success to a heartbeat without looking at their log.
-    if (entries.length === 0 || term < own.leaderTerm || !this.#ledTerms.has(end.term)) return;
+    if (isHeartbeat(call)) return;
+    const mayBeReplaced = term < own.leaderTerm;
+    const isOfEarlierRun = !this.#ledTerms.has(end.term);
+    if (mayBeReplaced || isOfEarlierRun) return;
     own.hasRestarted = false;
     own.committed = Math.max(own.committed, Math.min(leaderCommit, end.index));
     if (end.index >= (own.acknowledged?.end.index ?? 0)) own.acknowledged = { end, call };

@@ -1,43 +1,13 @@
-import type { Term } from "../../../raft/index.ts";
-import type { Clue } from "../../finding.ts";
 import { callIn, placedAppendIn } from "../model/calls.ts";
+import { mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 
-// These rules hold a node to what it has said in its messages. They need no saved state.
-
-const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
-
-const mustSave =
-  "Raft works only if a node saves its term, its vote and its log, and reads them when it starts";
-
-export const restartKeepsTerm: ObservedDetector = {
-  id: "terms-never-go-back",
-  watch(cluster) {
-    const terms = new Map<NodeNumber, Term>();
-    return (fact, found) => {
-      if (fact.kind === "appeared") terms.set(fact.node, cluster.termOf(fact.node));
-      if (fact.kind !== "called" && fact.kind !== "answered") return;
-      const { call } = fact;
-      const { request, reply } = call;
-      const node = fact.kind === "called" ? call.from : call.to;
-      const term = terms.get(node) ?? 0;
-      if (term === 0 || request.kind === "PreVote") return;
-      const hasForgotten =
-        fact.kind === "called"
-          ? request.kind === "RequestVote" && request.term <= term
-          : reply?.isGranted === true && Math.max(request.term, reply.term ?? 0) < term;
-      if (!hasForgotten) return;
-      const act = fact.kind === "called" ? "asks for votes in" : `accepts ${call.method} of`;
-      const text = `node ${node} was in term ${term}, and after its restart it ${act} term ${request.term}: it has forgotten its term. ${mustSave}`;
-      found({ about: `${node}`, text, call, node, clues: restartClues });
-    };
-  },
-};
+// These detectors hold a node to what it has said in its messages. They need no saved state.
 
 /** A hint, because a node may have another reason to refuse, or may compare logs wrongly. */
 export const restartKeepsLog: ObservedDetector = {
@@ -62,19 +32,20 @@ export const restartKeepsLog: ObservedDetector = {
 function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
   const asked = callIn(fact, "called", "RequestVote");
   if (asked !== undefined) {
-    const { acknowledged, committed } = logs.of(asked.from);
-    const index = Math.max(committed, acknowledged?.end.index ?? 0);
-    // Some candidates name one entry too few, so only an empty log counts.
-    if (index < 2 || asked.request.lastLogIndex !== 0) return undefined;
+    const index = logs.leastIndexOf(asked.from);
+    // Some candidates name one entry too few, so only an empty log in place of two entries or more counts.
+    const claimsEmptyLog = asked.request.lastLogIndex === 0;
+    if (!claimsEmptyLog || index < 2) return undefined;
     const act = "it asks for votes with an empty log";
     return { node: asked.from, call: asked, held: { index }, act };
   }
   const call = placedAppendIn(fact, "answered");
-  if (call?.reply?.isGranted !== false || call.reply.term !== call.request.term) return undefined;
+  if (call === undefined) return undefined;
   const { prevLogIndex: index, term } = call.request;
-  const { acknowledged, committed, leaderTerm } = logs.of(call.to);
-  const least = Math.max(committed, acknowledged?.end.index ?? 0);
-  if (index === 0 || index > least || term < leaderTerm) return undefined;
+  const isRefusedForLog = call.reply?.isGranted === false && call.reply.term === term;
+  const hasHeldPrevious = index !== 0 && index <= logs.leastIndexOf(call.to);
+  const isOfNewestLeader = term >= logs.of(call.to).leaderTerm;
+  if (!isRefusedForLog || !hasHeldPrevious || !isOfNewestLeader) return undefined;
   return { node: call.to, call, held: { index }, act: "it refuses what follows that entry" };
 }
 

@@ -1,7 +1,9 @@
 import type { LogIndex } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { Recent } from "../../checks/index.ts";
 import { callIn } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** What a node has done since it started. */
@@ -13,6 +15,8 @@ interface SinceStart {
   /** The last snapshot that InstallSnapshot has brought. */
   received?: { readonly index: LogIndex; readonly method: string };
 }
+
+type Applied = Extract<ClusterFact, { readonly kind: "applied" }>;
 
 type Break = Pick<ObservedFinding, "text" | "clues">;
 
@@ -27,54 +31,57 @@ const mostBreaks = 200;
 export const observedAppliedInOrder: ObservedDetector = {
   id: "applied-in-order",
   watch(cluster) {
-    const sinceStarts = new Map<NodeNumber, SinceStart>();
-    const breaks = new Map<string, { finding: ObservedFinding; isInSnapshot: boolean }>();
+    const nodes = new Map<NodeNumber, SinceStart>();
+    const breaks = new Recent<string, { finding: ObservedFinding; isInSnapshot: boolean }>(
+      mostBreaks,
+    );
     let skipped: ObservedFinding | undefined;
+
+    function noteApplied({ node, index, isSummary }: Applied, at: TraceEvent): void {
+      const sinceStart = nodes.get(node);
+      if (sinceStart === undefined) return;
+      const { lastApplied } = cluster.services.of(node);
+      if (index !== lastApplied + 1) {
+        const about = `${node} ${index}`;
+        const finding = {
+          about,
+          call: null,
+          node,
+          at,
+          ...breakOf(node, index, sinceStart, cluster),
+        };
+        if (isSummary === true && skipsCommand(node, index, sinceStart, cluster)) {
+          skipped ??= { ...finding, certainty: "likely" };
+        }
+        const isInSnapshot = sinceStart.last !== "entry" && index <= lastApplied;
+        breaks.set(about, { finding, isInSnapshot });
+      }
+      sinceStart.last = "entry";
+    }
+
+    function causeOf(complaint: TesterComplaint): ObservedFinding | undefined {
+      if (complaint.kind !== "applyOrder" && complaint.kind !== "otherCommand") return undefined;
+      const { finding, isInSnapshot } = breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
+      // A node that applies an index from inside its snapshot takes the command from another place.
+      return complaint.kind === "applyOrder" || isInSnapshot === true ? finding : undefined;
+    }
+
     return (fact, found, at) => {
       if (fact.kind === "appeared") {
         const oldSnapshot = cluster.services.of(fact.node).snapshotIndex;
-        sinceStarts.set(fact.node, { last: "nothing", oldSnapshot });
+        nodes.set(fact.node, { last: "nothing", oldSnapshot });
       }
       const call = callIn(fact, "arrived", "InstallSnapshot");
-      const receiver = call && sinceStarts.get(call.to);
+      const receiver = call && nodes.get(call.to);
       if (receiver !== undefined && call?.request.lastIncludedIndex !== undefined) {
         receiver.received = { index: call.request.lastIncludedIndex, method: call.method };
       }
-      if (fact.kind === "applied" || fact.kind === "restored") {
-        const { node, index } = fact;
-        const sinceStart = sinceStarts.get(node);
-        if (sinceStart === undefined) return;
-        const { lastApplied } = cluster.services.of(node);
-        if (fact.kind === "applied" && index !== lastApplied + 1) {
-          const about = `${node} ${index}`;
-          const finding = {
-            about,
-            call: null,
-            node,
-            at,
-            ...breakOf(node, index, sinceStart, cluster),
-          };
-          if (fact.isSummary === true && skipsCommand(node, index, sinceStart, cluster)) {
-            skipped ??= { ...finding, certainty: "likely" };
-          }
-          breaks.set(about, {
-            finding,
-            isInSnapshot: sinceStart.last !== "entry" && index <= lastApplied,
-          });
-          const [oldest = ""] = breaks.keys();
-          if (breaks.size > mostBreaks) breaks.delete(oldest);
-        }
-        sinceStart.last = fact.kind === "applied" ? "entry" : "snapshot";
-      }
+      if (fact.kind === "applied") noteApplied(fact, at);
+      const restored = fact.kind === "restored" ? nodes.get(fact.node) : undefined;
+      if (restored !== undefined) restored.last = "snapshot";
       if (fact.kind !== "testEnded") return;
       if (fact.hasFailed && skipped !== undefined) found(skipped);
-      for (const complaint of fact.complaints) {
-        if (complaint.kind !== "applyOrder" && complaint.kind !== "otherCommand") continue;
-        const { finding, isInSnapshot } = breaks.get(`${complaint.node} ${complaint.index}`) ?? {};
-        // A node that applies an index from inside its snapshot takes the command from another place.
-        const isCause = complaint.kind === "applyOrder" || isInSnapshot === true;
-        if (finding !== undefined && isCause) found(finding);
-      }
+      for (const cause of fact.complaints.flatMap((each) => causeOf(each) ?? [])) found(cause);
     };
   },
 };
@@ -87,8 +94,9 @@ function skipsCommand(
   cluster: ObservedCluster,
 ): boolean {
   const next = cluster.services.of(node).lastApplied + 1;
-  if (sinceStart.last !== "entry" || index <= next || (sinceStart.received?.index ?? 0) >= next)
-    return false;
+  const leavesGap = sinceStart.last === "entry" && index > next;
+  const snapshotMayFillGap = (sinceStart.received?.index ?? 0) >= next;
+  if (!leavesGap || snapshotMayFillGap) return false;
   return cluster.logOf(node)?.entryAt(next)?.kind === "command";
 }
 
@@ -108,7 +116,8 @@ function breakOf(
 ): Break {
   const { lastApplied } = cluster.services.of(node);
   const { last, received } = sinceStart;
-  if (received !== undefined && received.index > lastApplied && received.index === index - 1) {
+  const isSnapshotPending = received !== undefined && received.index > lastApplied;
+  if (isSnapshotPending && index === received.index + 1) {
     const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received: the snapshot must go to applyCh first, with SnapshotValid set`;
     const mentions = ["SnapshotValid", "lastApplied"];
     return { text, clues: [{ kind: "handler", method: received.method, mentions }, applies] };
@@ -139,7 +148,8 @@ function firstBreakOf(
   saved: LogIndex,
   sinceStart: SinceStart,
 ): Break {
-  if (sinceStart.oldSnapshot > saved && index > saved) {
+  const hasLostSnapshot = sinceStart.oldSnapshot > saved;
+  if (hasLostSnapshot && index > saved) {
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
     const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}: the snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
     return { text, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };

@@ -1,6 +1,6 @@
 import type { Entry, LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { callIn } from "../model/calls.ts";
+import { callIn, isPlacedAppend } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
@@ -29,16 +29,15 @@ export const observedCommittedStays: ObservedDetector = {
       const call = callIn(fact, "called", "AppendEntries");
       if (call === undefined) return;
       const { from, method } = call;
-      const { term, prevLogIndex, entries, leaderCommit = 0 } = call.request;
+      const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = call.request;
       let sent = leaders.get(from);
       if (sent?.term !== term) leaders.set(from, (sent = { term, entries: new Map(), commit: 0 }));
-      for (const [at, entry] of prevLogIndex === undefined ? [] : entries.entries()) {
-        const index = (prevLogIndex ?? 0) + 1 + at;
+      for (const [at, entry] of isPlacedAppend(call) ? entries.entries() : []) {
+        const index = prevLogIndex + 1 + at;
         const before = committed.get(index);
         if (before === undefined) sent.entries.set(index, entry);
-        if (before === undefined || before.commit.term >= term) continue;
-        // Some leaders give their own term to the entries that they send again. The command then stays.
-        if (before.entry.term === entry.term || isSameCommand(before.entry, entry)) continue;
+        const isLaterLeader = before !== undefined && term > before.commit.term;
+        if (!isLaterLeader || !replaces(entry, before.entry)) continue;
         const { leader, term: old, event } = before.commit;
         const text = `node ${leader} has said in term ${old} that entry ${index} of term ${before.entry.term} is committed, but node ${from} leads term ${term} and replaces it with an entry of term ${entry.term}`;
         const clues = [{ kind: "commit" }, { kind: "handler", method }] as const;
@@ -55,3 +54,8 @@ export const observedCommittedStays: ObservedDetector = {
     };
   },
 };
+
+/** Some leaders give their own term to the entries that they send again. The command then stays. */
+function replaces(entry: Entry, committed: Entry): boolean {
+  return entry.term !== committed.term && !isSameCommand(committed, entry);
+}

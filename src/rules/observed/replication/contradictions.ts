@@ -1,5 +1,6 @@
 import type { ObservedDetector } from "../model/detector.ts";
 import type { LogMistake } from "../model/log-mistakes.ts";
+import { isFailedTest } from "../model/test-end.ts";
 
 export const logIsWhatWasAccepted = audited("log-is-what-was-accepted");
 export const logSurvivesRestart = audited("log-survives-restart");
@@ -14,7 +15,7 @@ function audited(id: LogMistake["rule"]): ObservedDetector {
   return {
     id,
     watch: (cluster) => (fact, found) => {
-      if (fact.kind !== "testEnded" || !fact.hasFailed) return;
+      if (!isFailedTest(fact)) return;
       const { mistake } = cluster.audit;
       if (mistake?.rule !== id) return;
       const { node, text, call, clues, at } = mistake;

@@ -1,7 +1,9 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { acceptedIn, callIn, placedAppendIn } from "../model/calls.ts";
-import { countedText, type ObservedDetector } from "../model/detector.ts";
+import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { callerClue } from "../model/clues.ts";
+import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { stretchIn } from "../model/rebuilt-logs.ts";
 
@@ -23,61 +25,86 @@ export const onlySuccessIsCounted: ObservedDetector = {
   id: "only-success-is-counted",
   watch(cluster) {
     const leaders = new Map<NodeNumber, { term: Term; answers: Map<NodeNumber, Answers> }>();
-    const answersTo = ({ from, to, request: { term } }: Call): Answers | undefined => {
+
+    function answersTo({ from, to, request: { term } }: Call): Answers | undefined {
       let leader = leaders.get(from);
       if (term > (leader?.term ?? 0)) leaders.set(from, (leader = { term, answers: new Map() }));
       if (leader?.term !== term) return undefined;
       const answers = leader.answers.get(to) ?? { accepted: 0, refused: 0 };
       leader.answers.set(to, answers);
       return answers;
-    };
+    }
+
+    function noteSuccess(call: Call): void {
+      const answers = answersTo(call);
+      if (answers !== undefined) answers.accepted = Math.max(answers.accepted, reachOf(call));
+    }
+
+    function noteReturn(call: Call): void {
+      const answers = answersTo(call);
+      if (answers === undefined) return;
+      answers.returned = call;
+      if (call.reply?.isGranted === false)
+        answers.refused = Math.max(answers.refused, reachOf(call));
+    }
+
     return (fact, found) => {
       const answered =
         callIn(fact, "answered", "AppendEntries") ?? callIn(fact, "answered", "InstallSnapshot");
-      const own = answered === undefined || answered.reply?.isGranted === false ? [] : [answered];
-      for (const taken of [...own, ...acceptedIn(fact)]) {
-        const answers = answersTo(taken);
-        if (answers !== undefined) answers.accepted = Math.max(answers.accepted, reachOf(taken));
-      }
+      // A reply that we cannot read may be a success.
+      if (answered !== undefined && answered.reply?.isGranted !== false) noteSuccess(answered);
+      for (const accepted of acceptedIn(fact)) noteSuccess(accepted);
       const returned = placedAppendIn(fact, "returned");
-      const heard = returned?.returned?.isOk === true ? answersTo(returned) : undefined;
-      if (returned !== undefined && heard !== undefined) {
-        heard.returned = returned;
-        if (returned.reply?.isGranted === false)
-          heard.refused = Math.max(heard.refused, reachOf(returned));
-      }
+      if (returned?.returned?.isOk === true) noteReturn(returned);
       const call = placedAppendIn(fact, "called");
       const leader = call && leaders.get(call.from);
       if (call === undefined || leader?.term !== call.request.term) return;
-      const index = call.request.leaderCommit ?? 0;
-      const holders = [...leader.answers.values()].filter(({ accepted }) => accepted >= index);
-      const lacking = majorityOf(cluster.members) - 1 - holders.length;
-      if (lacking <= 0 || !cluster.audit.isSound) return;
-      if (cluster.logs.of(call.from).termAt(index) !== leader.term) return;
-      const others = [...leader.answers].filter(([, answers]) => {
-        return answers.accepted < index && answers.returned !== undefined;
-      });
-      const [node, answers] = others.find(([, { refused }]) => refused >= index) ?? others[0] ?? [];
-      if (answers === undefined || others.length < lacking) return;
-      const isRefused = answers.refused >= index;
-      // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
-      const isOpen = !isRefused && answers.returned?.reply?.mayGrant !== undefined;
-      const demand = isOpen
-        ? "a leader must wait until a majority has the entry"
-        : "matchIndex must not go beyond PrevLogIndex + len(Entries) of the request";
-      const reason = isRefused
-        ? `node ${node} has refused it, and a refusal must not raise matchIndex`
-        : `node ${node} has said success only up to entry ${answers.accepted}, and ${demand}`;
-      const text = `node ${call.from} says that entry ${index} is committed, but only ${countedText(holders.length + 1, "node")} of ${cluster.members} had it by then: ${reason}`;
-      const mentions = isRefused ? ["Success"] : ["matchIndex"];
-      const caller = { kind: "caller", method: call.method, mentions } as const;
-      const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;
-      const clues = isOpen ? [commit, caller] : [caller, commit];
-      const because = [answers.returned?.replyEvent];
-      found({ about: `${call.from} ${leader.term}`, text, call, node: call.from, clues, because });
+      const finding = miscounted(call, leader.answers, cluster);
+      if (finding !== undefined) found(finding);
     };
   },
 };
+
+/** The request commits an entry of its own term, and only replies that do not confirm it make the majority. */
+function miscounted(
+  call: PlacedAppend,
+  followers: ReadonlyMap<NodeNumber, Answers>,
+  cluster: ObservedCluster,
+): ObservedFinding | undefined {
+  const { term, leaderCommit: index = 0 } = call.request;
+  const holders = 1 + [...followers.values()].filter(({ accepted }) => accepted >= index).length;
+  const hasMajority = holders >= majorityOf(cluster.members);
+  if (hasMajority || !cluster.audit.isSound) return undefined;
+  const isOfOwnTerm = cluster.logs.of(call.from).termAt(index) === term;
+  const others = [...followers].filter(
+    ([, each]) => each.accepted < index && each.returned !== undefined,
+  );
+  const othersMakeMajority = holders + others.length >= majorityOf(cluster.members);
+  const other = others.find(([, { refused }]) => refused >= index) ?? others[0];
+  if (!isOfOwnTerm || !othersMakeMajority || other === undefined) return undefined;
+  const [node, answers] = other;
+  const { reason, clues } = whatWasCounted(call, index, node, answers);
+  const text = `node ${call.from} says that entry ${index} is committed, but only ${countedText(holders, "node")} of ${cluster.members} had it by then: ${reason}`;
+  const because = [answers.returned?.replyEvent];
+  return { about: `${call.from} ${term}`, text, call, node: call.from, clues, because };
+}
+
+function whatWasCounted(call: Call, index: LogIndex, node: NodeNumber, answers: Answers) {
+  const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;
+  if (answers.refused >= index) {
+    const reason = `node ${node} has refused it, and a refusal must not raise matchIndex`;
+    return { reason, clues: [callerClue(call, ["Success"]), commit] };
+  }
+  const success = `node ${node} has said success only up to entry ${answers.accepted}`;
+  const caller = callerClue(call, ["matchIndex"]);
+  // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
+  if (answers.returned?.reply?.mayGrant !== undefined) {
+    const reason = `${success}, and a leader must wait until a majority has the entry`;
+    return { reason, clues: [commit, caller] };
+  }
+  const reason = `${success}, and matchIndex must not go beyond PrevLogIndex + len(Entries) of the request`;
+  return { reason, clues: [caller, commit] };
+}
 
 /** The last index that a request gives to its receiver; Infinity if that is not known. */
 function reachOf(call: Call): LogIndex {

@@ -1,9 +1,11 @@
-import type { LogIndex, Term } from "../../../raft/index.ts";
-import { placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import type { LogIndex } from "../../../raft/index.ts";
+import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { loggedEntryText } from "../model/log-mistakes.ts";
+import { hasCommand, loggedEntryText } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { endOf, type LogEnd } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
 
 /** A follower applies an entry within this many requests after the one that has committed it. */
@@ -18,6 +20,20 @@ export const followerCommitsWhatMatches: ObservedDetector = {
   watch(cluster) {
     const requests = new Map<NodeNumber, readonly PlacedAppend[]>();
     const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();
+
+    function staleCommitOf(
+      node: NodeNumber,
+      index: LogIndex,
+      command: string,
+    ): ObservedFinding | undefined {
+      const entry = cluster.logs.of(node).entryAt(index);
+      if (entry === undefined || !hasCommand(entry, command) || !cluster.audit.isSound)
+        return undefined;
+      const own = { index, term: entry.term };
+      const call = committingRequest(requests.get(node) ?? [], own, cluster);
+      return call && staleCommit(call, own, cluster);
+    }
+
     return (fact, found) => {
       const call = placedAppendIn(fact, "arrived");
       if (call !== undefined) {
@@ -27,58 +43,66 @@ export const followerCommitsWhatMatches: ObservedDetector = {
       if (fact.kind === "crashed") requests.delete(fact.node);
       if (fact.kind !== "applied") return;
       const { node, index, command } = fact;
-      const entry = cluster.logs.of(node).entryAt(index);
-      const isOwn = entry?.kind === "command" && entry.command === command;
-      const heard = isOwn && cluster.audit.isSound ? (requests.get(node) ?? []) : [];
-      const stale = entry && staleCommit(heard, index, entry.term, cluster);
-      const before = applied.get(index);
-      if (before === undefined) applied.set(index, { command, stale });
-      const finding = before?.command === command ? undefined : before && (before.stale ?? stale);
+      const stale = staleCommitOf(node, index, command);
+      const first = applied.get(index);
+      if (first === undefined) applied.set(index, { command, stale });
+      if (first === undefined || first.command === command) return;
+      const finding = first.stale ?? stale;
       if (finding !== undefined) found(finding);
     };
   },
 };
 
 /** The request that has made its receiver commit an entry that the leader lacks. */
-function staleCommit(
+function committingRequest(
   heard: readonly PlacedAppend[],
-  index: LogIndex,
-  term: Term,
+  { index, term }: LogEnd,
   { logs }: ObservedCluster,
-): ObservedFinding | undefined {
+): PlacedAppend | undefined {
   const committing = heard.filter(({ from, request }) => {
-    const isLacked = logs.of(from).ownTerm === request.term && logs.of(from).lacks(index, term);
-    // An entry of a newer term came into the log only after the request.
-    return isLacked && term <= request.term && (request.leaderCommit ?? 0) >= index;
+    const commitsIndex = (request.leaderCommit ?? 0) >= index;
+    const leaderLacksEntry =
+      logs.of(from).ownTerm === request.term && logs.of(from).lacks(index, term);
+    const isEntryNewerThanRequest = term > request.term;
+    return commitsIndex && leaderLacksEntry && !isEntryNewerThanRequest;
   });
   const accepted = committing.filter(({ reply }) => reply?.isGranted !== false);
-  const call = accepted.at(-1) ?? committing.at(-1);
   // A follower that keeps its entry although a request replaces it has made another mistake.
-  if (call === undefined || accepted.some((each) => carries(each, index))) return undefined;
+  if (accepted.some((each) => carries(each, index))) return undefined;
+  return accepted.at(-1) ?? committing.at(-1);
+}
+
+/** Says which step of AppendEntries in Figure 2 forbids the commit; undefined if none does. */
+function staleCommit(
+  call: PlacedAppend,
+  { index, term }: LogEnd,
+  { logs }: ObservedCluster,
+): ObservedFinding | undefined {
   const { from, to: node, method, request, reply } = call;
-  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
-  const end = prevLogIndex + entries.length;
-  const name = entries.length === 0 ? "a heartbeat" : method;
+  const { prevLogIndex, prevLogTerm, leaderCommit } = request;
+  const end = endOf(request);
+  const name = isHeartbeat(call) ? "a heartbeat" : method;
   const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with LeaderCommit ${leaderCommit}`;
   const finding = (text: string, mentions: readonly string[]): ObservedFinding => {
-    const clues = [{ kind: "handler", method, mentions }] as const;
+    const [at, because] = [call.replyEvent, [call.requestEvent]];
     return {
       about: `${node}`,
       text,
       call,
       node,
-      clues,
-      at: call.replyEvent,
-      because: [call.requestEvent],
+      clues: [handlerClue(call, mentions)],
+      at,
+      because,
     };
   };
   if (reply?.isGranted === false) {
     const text = `${applies}: it has refused this request, so it must not change its commitIndex`;
     return finding(text, ["commitIndex", "LeaderCommit"]);
   }
-  if (prevLogTerm !== undefined && logs.of(node).lacks(prevLogIndex, prevLogTerm)) {
+  const lacksPrevious = prevLogTerm !== undefined && logs.of(node).lacks(prevLogIndex, prevLogTerm);
+  if (lacksPrevious) {
     const text = `${applies}: its log does not match PrevLogIndex ${prevLogIndex} and PrevLogTerm ${prevLogTerm}, so it must refuse this request and keep its commitIndex`;
-    if (entries.length > 0) return finding(text, ["PrevLogTerm"]);
+    if (!isHeartbeat(call)) return finding(text, ["PrevLogTerm"]);
     const { clues = [], ...rest } = finding(text, ["LeaderCommit", "commitIndex"]);
     return { ...rest, clues: [{ kind: "shape", shape: "heartbeatBeforeCheck" }, ...clues] };
   }
@@ -88,5 +112,5 @@ function staleCommit(
 }
 
 function carries({ request }: PlacedAppend, index: LogIndex): boolean {
-  return request.prevLogIndex < index && index <= request.prevLogIndex + request.entries.length;
+  return request.prevLogIndex < index && index <= endOf(request);
 }

@@ -1,8 +1,10 @@
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
-import { callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import type { Panic } from "../model/program-faults.ts";
+import { endOf } from "../model/rebuilt-log.ts";
 import { faultsIn } from "../model/test-end.ts";
 
 /** A success that has reached a leader, for a request of an earlier term in which it led, too. */
@@ -13,24 +15,24 @@ interface OldSuccess {
 }
 
 /** What has passed between a leader and one follower in the leader's present term. */
-interface Dealings {
+interface Follower {
   /** The last request with entries. Some programs send heartbeats from another index than nextIndex. */
-  last?: PlacedAppend;
+  lastRequest?: PlacedAppend;
   /** The prevLogIndex of the first requests. A program may send any of them again. */
   readonly tried: Set<LogIndex>;
   /** How many other replies than old successes the leader has got. Each may change nextIndex. */
-  heard: number;
+  otherReplies: number;
   /** Whether the first of them has moved nextIndex back, and so cannot move it again. */
-  isSpent: boolean;
-  hasFailed: boolean;
+  hasSteppedBack: boolean;
+  hasFailedCall: boolean;
   /** The last index that the follower has accepted, whether or not the leader got the reply. */
   accepted: LogIndex;
-  old: readonly OldSuccess[];
+  oldSuccesses: readonly OldSuccess[];
 }
 
-interface Office {
+interface Leadership {
   readonly term: Term;
-  readonly followers: Map<NodeNumber, Dealings>;
+  readonly followers: Map<NodeNumber, Follower>;
 }
 
 const mostOld = 50;
@@ -48,173 +50,219 @@ const beforePanic: Millis = 500;
 export const oldRepliesAreDropped: ObservedDetector = {
   id: "old-replies-are-dropped",
   watch(cluster) {
-    const offices = new Offices();
+    const leaderships = new Leaderships();
     /** The last old success of each leader for entries beyond its log. */
-    const beyond = new Map<NodeNumber, Overreach>();
+    const beyondLog = new Map<NodeNumber, SuccessBeyondLog>();
     let hasSnapshots = false;
+
+    function noteOldSuccess(old: OldSuccess, time: Millis): void {
+      const { from } = old.call;
+      const last = cluster.logOf(from)?.lastIndex;
+      if (last === undefined || old.index <= last) return;
+      beyondLog.set(from, { old, last, term: cluster.termOf(from), time });
+    }
+
     return (fact, found) => {
       hasSnapshots ||= fact.kind === "snapshotTaken" || fact.kind === "snapshotSaved";
-      const old = offices.take(fact);
-      const last = old && cluster.logOf(old.call.from)?.lastIndex;
-      if (old !== undefined && last !== undefined && old.index > last) {
-        const { from } = old.call;
-        beyond.set(from, { old, last, term: cluster.termOf(from), time: fact.time });
-      }
-      for (const { node, message } of faultsIn(fact, "panic")) {
-        const suspect = [...beyond.values()].find((each) => {
-          const isNode = (node ?? each.old.call.from) === each.old.call.from;
-          return (
-            isNode && fact.time - each.time <= beforePanic && namesIndex(message, each, cluster)
-          );
-        });
-        if (suspect !== undefined) found(overreached(suspect));
+      const old = leaderships.take(fact);
+      if (old !== undefined) noteOldSuccess(old, fact.time);
+      for (const panic of faultsIn(fact, "panic")) {
+        const cause = [...beyondLog.values()].find((each) =>
+          explainsPanic(each, panic, fact.time, cluster),
+        );
+        if (cause !== undefined) found(panickedByOld(cause));
       }
       const call = placedAppendIn(fact, "called");
-      const office = call && offices.of(call);
-      if (call === undefined || office === undefined) return;
-      const dealings = dealingsWith(call.to, office);
-      const finding =
-        (offices.isSteady ? movedByOld(call, dealings, hasSnapshots) : undefined) ??
-        committedByOld(call, office, cluster);
+      const leadership = call && leaderships.of(call);
+      if (call === undefined || leadership === undefined) return;
+      const follower = followerIn(leadership, call.to);
+      const moved = leaderships.isSteady ? movedByOld(call, follower, hasSnapshots) : undefined;
+      const finding = moved ?? committedByOld(call, leadership, cluster);
       if (finding !== undefined) found(finding);
-      offices.noteRequest(call, dealings);
+      leaderships.noteRequest(call, follower);
     };
   },
 };
 
 /** Follows the present term of each leader. */
-class Offices {
-  readonly #offices = new Map<NodeNumber, Office>();
-  #steady = 0;
-  #wanders = false;
+class Leaderships {
+  readonly #leaderships = new Map<NodeNumber, Leadership>();
+  #steadyRequests = 0;
+  #movesWithoutReply = false;
 
   /** Whether only replies move nextIndex. Some programs move it when they send, or when a call fails. */
   get isSteady(): boolean {
-    return !this.#wanders && this.#steady >= leastSteady;
+    return !this.#movesWithoutReply && this.#steadyRequests >= leastSteady;
   }
 
-  /** The office in which the request is sent; undefined if its sender has led a later term since. */
-  of({ from, request: { term } }: Call): Office | undefined {
-    const office = this.#offices.get(from);
-    return office?.term === term ? office : undefined;
+  /** The leadership in which the request is sent; undefined if its sender has led a later term since. */
+  of({ from, request: { term } }: Call): Leadership | undefined {
+    const leadership = this.#leaderships.get(from);
+    return leadership?.term === term ? leadership : undefined;
   }
 
   /** Gets every fact. Answers if it is an old success. */
   take(fact: ClusterFact): OldSuccess | undefined {
-    if (fact.kind === "crashed") this.#offices.delete(fact.node);
-    const sent = callIn(fact, "called", "AppendEntries");
-    if (sent !== undefined && sent.request.term > (this.#offices.get(sent.from)?.term ?? 0)) {
-      this.#offices.set(sent.from, { term: sent.request.term, followers: new Map() });
+    if (fact.kind === "crashed") this.#leaderships.delete(fact.node);
+    if (!("call" in fact)) return undefined;
+    const { from, to, request } = fact.call;
+    if (request.kind === "RequestVote" || request.kind === "PreVote") return undefined;
+    const leadership = this.#leaderships.get(from);
+    const isSent = fact.kind === "called" && request.kind === "AppendEntries";
+    if (isSent && request.term > (leadership?.term ?? 0)) {
+      this.#leaderships.set(from, { term: request.term, followers: new Map() });
     }
-    if (fact.kind !== "answered" && fact.kind !== "returned") return undefined;
-    const { from, to, request, reply, returned } = fact.call;
-    const office = this.#offices.get(from);
-    if (office === undefined || request.kind === "RequestVote" || request.kind === "PreVote") {
-      return undefined;
-    }
-    const dealings = dealingsWith(to, office);
-    const placed = placedAppendIn(fact, fact.kind);
-    if (fact.kind === "answered") {
-      const isAccepted = request.term === office.term && reply?.isGranted !== false;
-      const reach = placed === undefined ? Infinity : lastIn(placed);
-      if (isAccepted) dealings.accepted = Math.max(dealings.accepted, reach);
-      return undefined;
-    }
-    if (returned?.isOk !== true) {
-      dealings.hasFailed ||= request.term === office.term;
-      return undefined;
-    }
-    if (placed === undefined || request.term >= office.term || reply?.isGranted !== true) {
-      dealings.heard++;
-      return undefined;
-    }
-    const old = { call: placed, index: lastIn(placed) };
-    dealings.old = [...dealings.old.slice(1 - mostOld), old];
-    return old;
+    if (leadership === undefined) return undefined;
+    if (fact.kind === "answered")
+      noteAnswer(fact.call, followerIn(leadership, to), leadership.term);
+    if (fact.kind !== "returned") return undefined;
+    return noteReturn(fact.call, followerIn(leadership, to), leadership.term);
   }
 
-  noteRequest(call: PlacedAppend, dealings: Dealings): void {
-    if (dealings.heard <= 1) dealings.tried.add(call.request.prevLogIndex);
-    if (call.request.entries.length === 0) return;
-    const { last, heard, hasFailed, old } = dealings;
-    dealings.last = call;
-    if (last === undefined || old.length > 0) return;
-    const step = call.request.prevLogIndex - last.request.prevLogIndex;
-    dealings.isSpent ||= heard === 1 && step < 0;
-    if (heard > 0) return;
-    if (step !== 0) this.#wanders = true;
-    else if (hasFailed) this.#steady++;
+  noteRequest(call: PlacedAppend, follower: Follower): void {
+    const { lastRequest, otherReplies, hasFailedCall, oldSuccesses } = follower;
+    if (otherReplies <= 1) follower.tried.add(call.request.prevLogIndex);
+    if (isHeartbeat(call)) return;
+    follower.lastRequest = call;
+    if (lastRequest === undefined || oldSuccesses.length > 0) return;
+    const step = call.request.prevLogIndex - lastRequest.request.prevLogIndex;
+    follower.hasSteppedBack ||= otherReplies === 1 && step < 0;
+    if (otherReplies > 0) return;
+    if (step !== 0) this.#movesWithoutReply = true;
+    else if (hasFailedCall) this.#steadyRequests++;
   }
 }
 
-function dealingsWith(follower: NodeNumber, { followers }: Office): Dealings {
-  const fresh = { heard: 0, isSpent: false, hasFailed: false, accepted: 0, old: [] };
-  const dealings = followers.get(follower) ?? { ...fresh, tried: new Set() };
-  followers.set(follower, dealings);
-  return dealings;
+function followerIn({ followers }: Leadership, node: NodeNumber): Follower {
+  const follower = followers.get(node) ?? {
+    tried: new Set(),
+    otherReplies: 0,
+    hasSteppedBack: false,
+    hasFailedCall: false,
+    accepted: 0,
+    oldSuccesses: [],
+  };
+  followers.set(node, follower);
+  return follower;
 }
 
-function lastIn({ request }: PlacedAppend): LogIndex {
-  return request.prevLogIndex + request.entries.length;
+/** A reply that we cannot read may be a success, and a request that we cannot place may reach any index. */
+function noteAnswer(call: Call, follower: Follower, term: Term): void {
+  if (call.request.term !== term || call.reply?.isGranted === false) return;
+  const reach = isPlacedAppend(call) ? endOf(call.request) : Infinity;
+  follower.accepted = Math.max(follower.accepted, reach);
+}
+
+/** The call returns to the leader of `term`. Answers if it is an old success. */
+function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | undefined {
+  if (call.returned?.isOk !== true) {
+    follower.hasFailedCall ||= call.request.term === term;
+    return undefined;
+  }
+  const isOldSuccess = call.request.term < term && call.reply?.isGranted === true;
+  if (!isOldSuccess || !isPlacedAppend(call)) {
+    follower.otherReplies++;
+    return undefined;
+  }
+  const old = { call, index: endOf(call.request) };
+  follower.oldSuccesses = [...follower.oldSuccesses.slice(1 - mostOld), old];
+  return old;
 }
 
 /** The leader's nextIndex jumps to the end of an old success. */
 function movedByOld(
-  { request }: PlacedAppend,
-  { last, tried, heard, isSpent, old }: Dealings,
+  call: PlacedAppend,
+  follower: Follower,
   hasSnapshots: boolean,
 ): ObservedFinding | undefined {
-  const { prevLogIndex: index, entries, leaderCommit = 0, term } = request;
-  const success = old.find((each) => each.index === index);
-  if (last === undefined || success === undefined || entries.length === 0) return undefined;
-  if (tried.has(index) || index === lastIn(last)) return undefined;
-  const before = last.request.prevLogIndex;
-  // A snapshot moves nextIndex up to a committed entry. A leader may also take a reply that it does not
-  // believe for a refusal, and go back by one entry or to the beginning.
-  const isJump =
+  const { prevLogIndex: index, leaderCommit = 0, term } = call.request;
+  const { lastRequest, tried, oldSuccesses } = follower;
+  const success = oldSuccesses.find((each) => each.index === index);
+  if (lastRequest === undefined || success === undefined || isHeartbeat(call)) return undefined;
+  const isSentAgain = tried.has(index);
+  const continuesLastRequest = index === endOf(lastRequest.request);
+  if (isSentAgain || continuesLastRequest) return undefined;
+  const before = lastRequest.request.prevLogIndex;
+  // A snapshot moves nextIndex up to a committed entry.
+  const mayFollowSnapshot = hasSnapshots && index <= leaderCommit;
+  const hasOtherReason =
     index > before
-      ? (heard === 0 || (heard === 1 && isSpent)) && !(hasSnapshots && index <= leaderCommit)
-      : heard === 0 && index > 0 && before - index > old.length;
-  const harm = `its nextIndex for this node jumps from ${before + 1} to ${index + 1}`;
-  return isJump ? blamed(success, term, harm) : undefined;
+      ? mayFollowSnapshot || replyMayRaise(follower)
+      : replyMayLower(follower, before, index);
+  if (hasOtherReason) return undefined;
+  return blamed(
+    success,
+    term,
+    `its nextIndex for this node jumps from ${before + 1} to ${index + 1}`,
+  );
+}
+
+/** Any other reply may raise nextIndex, unless it is the only one and has lowered nextIndex already. */
+function replyMayRaise({ otherReplies, hasSteppedBack }: Follower): boolean {
+  const isOnlyReplyUsedUp = otherReplies === 1 && hasSteppedBack;
+  return otherReplies > 0 && !isOnlyReplyUsedUp;
+}
+
+/** Any other reply may lower nextIndex. A leader may also take an old success for a refusal. */
+function replyMayLower(
+  { otherReplies, oldSuccesses }: Follower,
+  from: LogIndex,
+  to: LogIndex,
+): boolean {
+  const goesBackToBeginning = to <= 0;
+  const goesBackOneForEach = from - to <= oldSuccesses.length;
+  return otherReplies > 0 || goesBackToBeginning || goesBackOneForEach;
 }
 
 /** The leader commits an entry of its term, and only old successes can have made the majority. */
 function committedByOld(
   { from, request }: PlacedAppend,
-  { followers }: Office,
+  { followers }: Leadership,
   cluster: ObservedCluster,
 ): ObservedFinding | undefined {
   const index = request.leaderCommit ?? 0;
-  const others = [...followers.values()].filter(({ accepted }) => accepted < index);
-  const holders = 1 + followers.size - others.length;
-  const olds = others.flatMap(({ old }) => old.find((each) => each.index >= index) ?? []);
+  const lacking = [...followers.values()].filter(({ accepted }) => accepted < index);
+  const olds = lacking.flatMap(
+    ({ oldSuccesses }) => oldSuccesses.find((each) => each.index >= index) ?? [],
+  );
   const [old] = olds;
-  const needed = majorityOf(cluster.members);
-  if (old === undefined || holders >= needed || holders + olds.length < needed) return undefined;
-  if (!cluster.audit.isSound || cluster.logs.of(from).termAt(index) !== request.term) {
-    return undefined;
-  }
+  if (old === undefined) return undefined;
+  const holders = 1 + followers.size - lacking.length;
+  const hasMajority = holders >= majorityOf(cluster.members);
+  const oldsMakeMajority = holders + olds.length >= majorityOf(cluster.members);
+  if (hasMajority || !oldsMakeMajority) return undefined;
+  // An entry of an earlier term may have been committed before this leader was elected.
+  const isOfOwnTerm = cluster.logs.of(from).termAt(index) === request.term;
+  if (!cluster.audit.isSound || !isOfOwnTerm) return undefined;
   const harm = `it commits entry ${index}, which only ${countedText(holders, "node")} of ${cluster.members} had by then`;
   return blamed(old, request.term, harm);
 }
 
 /** An old success for more entries than the `last` one that the leader of `term` has. */
-interface Overreach {
+interface SuccessBeyondLog {
   readonly old: OldSuccess;
   readonly last: LogIndex;
   readonly term: Term;
   readonly time: Millis;
 }
 
-/** Whether a panic has the position of the old success in the leader's list of entries, or one next to it. */
-function namesIndex(message: string, { old }: Overreach, cluster: ObservedCluster): boolean {
-  const position = old.index - (cluster.savedBy(old.call.from)?.placed?.start ?? 0);
-  const numbers = message.match(/\d{1,9}/g) ?? [];
-  return numbers.some((number) => Math.abs(Number(number) - position) <= 1);
+/** Whether the leader has panicked at the position of the old success in its list of entries, or next to it. */
+function explainsPanic(
+  { old, time }: SuccessBeyondLog,
+  panic: Panic,
+  now: Millis,
+  cluster: ObservedCluster,
+): boolean {
+  const leader = old.call.from;
+  const mayBeLeader = (panic.node ?? leader) === leader;
+  const isSoonAfter = now - time <= beforePanic;
+  const position = old.index - (cluster.savedBy(leader)?.placed?.start ?? 0);
+  const numbers = panic.message.match(/\d{1,9}/g) ?? [];
+  const namesPosition = numbers.some((number) => Math.abs(Number(number) - position) <= 1);
+  return mayBeLeader && isSoonAfter && namesPosition;
 }
 
-function overreached({ old, last, term }: Overreach): ObservedFinding {
+function panickedByOld({ old, last, term }: SuccessBeyondLog): ObservedFinding {
   const harm = `that reply confirms entry ${old.index}, but its log now ends with entry ${last}, and it panics`;
   return { ...blamed(old, term, harm), certainty: "likely" };
 }

@@ -1,5 +1,6 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import { placedAppendIn } from "../model/calls.ts";
+import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
+import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 
@@ -29,16 +30,16 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (fact.kind === "arrived") hold(fact.call.to, fact.call);
       const call = placedAppendIn(fact, "answered");
       // Many followers say success to a heartbeat without looking at their log.
-      if (call?.reply?.isGranted !== true || call.request.entries.length === 0) return;
+      if (call?.reply?.isGranted !== true || isHeartbeat(call)) return;
       const { from, to, method, request } = call;
       const { prevLogIndex: index, prevLogTerm: term } = request;
       // An entry that nobody has sent may be from an earlier run, and any node may have it on its disk.
       const nodes = term === undefined ? undefined : holders.get(term)?.get(index);
-      if (nodes === undefined || (nodes & (1 << to)) !== 0 || unknown.has(to)) return;
+      if (nodes === undefined) return;
+      const hasGotEntry = (nodes & (1 << to)) !== 0;
+      if (hasGotEntry || unknown.has(to)) return;
       const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry: it must check prevLogIndex and prevLogTerm, and refuse`;
-      const clues = [
-        { kind: "handler", method, mentions: ["PrevLogTerm", "PrevLogIndex"] },
-      ] as const;
+      const clues = [handlerClue(call, ["PrevLogTerm", "PrevLogIndex"])];
       const because = [call.requestEvent];
       found({ about: `${to} ${term}`, text, call, because, node: to, certainty: "likely", clues });
     };

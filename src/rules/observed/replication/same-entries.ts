@@ -1,10 +1,12 @@
 import type { Entry } from "../../../raft/index.ts";
 import { placedAppendIn } from "../model/calls.ts";
+import { callerClue, handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
 import { remembered } from "../model/remembered.ts";
 
+/** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
   watch() {
@@ -34,9 +36,9 @@ export const observedLogMatching: ObservedDetector = {
         } else if (!isSameCommand(before.entry, entry)) {
           const text = `entry ${index} of term ${entry.term} is ${commandOf(before.entry)} on node ${before.from}, but ${commandOf(entry)} on node ${call.from}`;
           const clues = [
-            { kind: "caller", method: call.method, mentions: ["PrevLogIndex", "Entries"] },
-            { kind: "handler", method: call.method, mentions: ["append(", "Entries"] },
-          ] as const;
+            callerClue(call, ["PrevLogIndex", "Entries"]),
+            handlerClue(call, ["append(", "Entries"]),
+          ];
           found({ about, text, call, because: [before.requestEvent], node: call.from, clues });
         }
       }
@@ -44,6 +46,7 @@ export const observedLogMatching: ObservedDetector = {
   },
 };
 
+/** §5.4.3: no two nodes apply different commands at one index. */
 export const observedStateMachineSafety: ObservedDetector = {
   id: "state-machine-safety",
   watch() {

@@ -1,11 +1,12 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
+import { Recent } from "../../checks/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, patience } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
-import { complains } from "../model/test-end.ts";
+import { complains, isFailedTest } from "../model/test-end.ts";
 
 /**
  * A save without the snapshot erases it. That is reported if the test fails after the node has missed the
@@ -34,7 +35,7 @@ export const saveKeepsSnapshot: ObservedDetector = {
       if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
       const sent = callIn(fact, "called", "InstallSnapshot");
       if (sent?.request.size === 0) miss(sent.from, `the node later sends an empty ${sent.method}`);
-      if (fact.kind === "testEnded" && fact.hasFailed && missed !== undefined) found(missed);
+      if (isFailedTest(fact) && missed !== undefined) found(missed);
     };
   },
 };
@@ -51,8 +52,8 @@ export const snapshotMatchesIndex: ObservedDetector = {
       if (fact.kind === "restored" && fact.snapshot !== undefined) {
         const indexes = cluster.services.indexesOf(fact.snapshot);
         const isEmptied = fact.snapshot.size === 0 && sizes.get(fact.index) !== undefined;
-        const isKnown = indexes.length > 0 || isEmptied;
-        if (isKnown && !indexes.includes(fact.index)) {
+        const isOfOtherIndex = indexes.length > 0 && !indexes.includes(fact.index);
+        if (isEmptied || isOfOtherIndex) {
           first ??= { ...mismatch(fact, indexes.at(-1), sizes.get(fact.index), cluster), at };
         }
       }
@@ -78,7 +79,8 @@ function mismatch(
   }
   const { from, method, request, requestEvent } = call;
   const blame = { about: "", call, because: [requestEvent] };
-  if (request.size === snapshot?.size && request.size !== rightSize) {
+  const wasSentWrong = request.size === snapshot?.size && request.size !== rightSize;
+  if (wasSentWrong) {
     const text = `node ${from} sends ${method} with LastIncludedIndex ${index}, but with ${data}, and node ${node} applies it: the index and the data must be of the same snapshot, also after a restart`;
     const clues = [
       { kind: "caller", method, mentions: ["Data", "Snapshot"] },
@@ -113,7 +115,9 @@ export const snapshotIsNewer: ObservedDetector = {
   id: "snapshot-is-newer",
   watch({ services }) {
     /** The last request to each node for each index, and whether the node had applied that index by then. */
-    const requests = new Map<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>();
+    const requests = new Recent<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>(
+      mostRequests,
+    );
     const setbacks = new Map<NodeNumber, Setback>();
     return (fact, found, at) => {
       const call = callIn(fact, "arrived", "InstallSnapshot");
@@ -121,8 +125,6 @@ export const snapshotIsNewer: ObservedDetector = {
       if (call !== undefined && brought !== undefined) {
         const isOld = brought <= services.of(call.to).lastApplied;
         requests.set(`${call.to} ${brought}`, { call, isOld });
-        const [oldest = ""] = requests.keys();
-        if (requests.size > mostRequests) requests.delete(oldest);
       }
       if (fact.kind === "restored") {
         const { node, index, time } = fact;
@@ -135,8 +137,10 @@ export const snapshotIsNewer: ObservedDetector = {
         }
       }
       if (fact.kind === "snapshotDeclined" || fact.kind === "appeared") setbacks.delete(fact.node);
-      if (fact.kind === "applied" && fact.index === setbacks.get(fact.node)?.lastApplied) {
-        if (fact.index === services.of(fact.node).lastApplied + 1) setbacks.delete(fact.node);
+      if (fact.kind === "applied") {
+        const isInOrder = fact.index === services.of(fact.node).lastApplied + 1;
+        const hasCaughtUp = fact.index === setbacks.get(fact.node)?.lastApplied;
+        if (isInOrder && hasCaughtUp) setbacks.delete(fact.node);
       }
       if (fact.kind !== "testEnded") return;
       const order = fact.complaints.find((each) => each.kind === "applyOrder");
@@ -189,7 +193,8 @@ export const snapshotTrimsLog: ObservedDetector = {
       if (!complains(fact, "logTooLarge")) return;
       for (const [node, [before = 0, index]] of taken) {
         const log = cluster.savedBy(node)?.placed;
-        if (index === undefined || log === undefined || log.start + 1 >= before) continue;
+        const keepsReplacedEntries = log !== undefined && log.start + 1 < before;
+        if (index === undefined || !keepsReplacedEntries) continue;
         const text = `node ${node} was told to take a snapshot up to entry ${index}, but its saved log still begins with entry ${log.start + 1}: Snapshot must keep only the entries after the index, and save the log`;
         const clues = [{ kind: "snapshot", mentions: [":]", "[:", "log"] }] as const;
         found({ about: "", text, call: null, node, clues, certainty: "likely" });

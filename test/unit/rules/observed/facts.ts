@@ -1,6 +1,7 @@
 import type { Finding } from "../../../../src/rules/index.ts";
 import {
   ObservedChecker,
+  observedDetectors,
   type Call,
   type UntimedFact,
   type NodeNumber,
@@ -16,9 +17,10 @@ export function findingsIn(
   facts: readonly UntimedFact[],
   complaint = noLeader,
   logOf: LogOf = () => undefined,
+  detectors = observedDetectors,
 ): readonly Finding[] {
   const findings: Finding[] = [];
-  const rules = new ObservedChecker((finding) => findings.push(finding), logOf);
+  const rules = new ObservedChecker((finding) => findings.push(finding), logOf, detectors);
   const all: readonly UntimedFact[] = [
     { kind: "testBegan", name: "TestReElection3A" },
     ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
@@ -38,7 +40,7 @@ export function findingsIn(
   return findings;
 }
 
-function answer(
+export function answer(
   from: NodeNumber,
   to: NodeNumber,
   request: Request,

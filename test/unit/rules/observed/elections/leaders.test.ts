@@ -5,9 +5,11 @@ import {
   ObservedChecker,
   type Call,
   type UntimedFact,
+  type Reply,
   type Request,
 } from "../../../../../src/rules/observed/index.ts";
 import { findingsIn, heartbeat, vote } from "../facts.ts";
+import { requestVote } from "../story.ts";
 
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
 
@@ -157,3 +159,74 @@ test("a command that the nodes hold at different indexes is not said to be on a 
   );
   assert.match(texts.join(), /the command 7 is entry 2 on node 2 only/);
 });
+
+/** Node 0 asks for a vote. `asked` ends with the answer, and `heard` hands it to node 0 unless it is lost. */
+function ballot(
+  to: number,
+  term: number,
+  reply: Partial<Reply>,
+  { isOk = true, isMessage = false } = {},
+) {
+  const call: Call = { from: 0, to, method: "RequestVote", request: requestVote(term) };
+  call.reply = { term, isGranted: undefined, ...reply, ...(isMessage && { mayGrant: [call] }) };
+  call.returned = { time: 0, isOk };
+  const asked = (["called", "arrived", "answered"] as const).map((kind) => ({ kind, call }));
+  const heard = [{ kind: "returned", call }] as const;
+  return { asked, heard, all: [...asked, ...heard] };
+}
+
+const granted = { isGranted: true };
+const fiveNodes = [{ kind: "appeared", node: 4, members: 5 }] as const;
+const unanswered = ballot(2, 2, {}).asked.slice(0, 1);
+const waiting = ballot(1, 1, {}, { isMessage: true }).all;
+const late = ballot(3, 1, granted);
+const tooFew = /a majority of \d nodes is \d$/;
+
+/** In each case node 0 then sends a heartbeat in term 2. */
+const elections = [
+  ["one vote and its own are a majority of three", [ballot(1, 2, granted).all], /^$/],
+  [
+    "a vote whose reply is lost does not count",
+    [ballot(1, 2, granted, { isOk: false }).all],
+    tooFew,
+  ],
+  ["a reply that we cannot read may be a vote", [ballot(1, 2, {}).all], /^$/],
+  ["a vote of the present term is no late vote", [fiveNodes, ballot(1, 2, granted).all], tooFew],
+  [
+    "a late refusal is no late vote",
+    [late.asked, unanswered, ballot(1, 1, { isGranted: false }).heard],
+    tooFew,
+  ],
+  [
+    "a late vote that completes an old majority brings that whole count",
+    [fiveNodes, ballot(1, 1, granted).all, late.asked, unanswered, late.heard],
+    /2 late votes/,
+  ],
+  [
+    "a vote that came as a message may have waited until the next election",
+    [waiting, unanswered],
+    /1 late vote/,
+  ],
+  [
+    "a vote that has made its candidate lead has not waited",
+    [waiting, heartbeat(0, 1, 1), unanswered],
+    tooFew,
+  ],
+  [
+    "a vote that came as the result of a call has not waited",
+    [ballot(1, 1, granted).all, unanswered],
+    tooFew,
+  ],
+  [
+    "a reply without a readable term may have raised the candidate's term",
+    [ballot(1, 1, { ...granted, term: undefined }).all],
+    /has not asked for votes in this term$/,
+  ],
+] as const;
+
+for (const [name, facts, expected] of elections) {
+  test(name, () => {
+    const findings = found("leader-elected-by-quorum", ...facts, heartbeat(0, 1, 2));
+    assert.match(findings.map(({ text }) => text).join(), expected);
+  });
+}

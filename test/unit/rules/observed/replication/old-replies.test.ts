@@ -8,7 +8,7 @@ import {
   type UntimedFact,
   type Panic,
 } from "../../../../../src/rules/observed/index.ts";
-import { append, digest } from "../story.ts";
+import { append, digest, exchange, requestVote } from "../story.ts";
 
 type Steps = readonly UntimedFact[];
 
@@ -117,3 +117,114 @@ test("a panic on the index of an old success is explained by that success", () =
   assert.equal(causeOf("index out of range [5] with length 4"), "old-replies-are-dropped likely");
   assert.equal(causeOf("index out of range [-1]"), "no-panic proved");
 });
+
+const short = call(append(1, 0, 3), true);
+const emptySuccess = call(append(1, 0, 0), true);
+const upToFive = call(append(3, 2, 3), null);
+const unreturned = call(append(3, 10, 10), null).sent;
+const commitOfFour = call(append(3, 0, 20, 4), null).sent;
+const oldEntries = (commit: number) => call({ ...append(1, 0, 5, commit), term: 3 }, null).sent;
+
+/** Node 2 names a last entry that it cannot have. */
+const contradiction = [requestVote(1), requestVote(2, 7, 1)].flatMap((request) =>
+  exchange(0, [2, 1], request, null),
+);
+
+const excused: readonly (readonly [string, readonly Steps[]])[] = [
+  [
+    "a heartbeat does not show nextIndex",
+    [steady, success.returned, call(append(3, 5, 0), null).sent],
+  ],
+  [
+    "a request may go on where the last one ended",
+    [lost(2, 2, 2, 2), upToFive.sent, success.returned, lost(5)],
+  ],
+  [
+    "a reply that has not lowered nextIndex may raise it",
+    [lost(2, 2, 2, 2), refusal.returned, success.returned, lost(5)],
+  ],
+  [
+    "a second reply may raise nextIndex after the first has lowered it",
+    [steady, refusal.returned, lost(2), refusal.returned, success.returned, lost(5)],
+  ],
+  [
+    "a leader may go back to the beginning after a reply that it does not believe",
+    [steady, emptySuccess.returned, lost(0)],
+  ],
+  [
+    "requests that have not failed do not show that only replies move nextIndex",
+    [unreturned, unreturned, unreturned, unreturned, success.returned, lost(5)],
+  ],
+  [
+    "a success of the present term is not old",
+    [steady, call(append(3, 0, 5), true).returned, lost(5)],
+  ],
+  ["an old refusal is no success", [steady, call(append(1, 0, 5), false).returned, lost(5)]],
+  [
+    "an old success that makes no majority does not explain a commit",
+    [[{ kind: "appeared", node: 4, members: 5 }], lost(0), success.returned, commitOfFour],
+  ],
+  [
+    "an old success for fewer entries does not explain a commit",
+    [lost(0), short.returned, commitOfFour],
+  ],
+  [
+    "another follower's success makes the majority without the old one",
+    [
+      lost(0),
+      exchange(0, [0, 2], append(3, 0, 20), { isGranted: true }),
+      success.returned,
+      commitOfFour,
+    ],
+  ],
+  [
+    "an entry of an earlier term may have been committed before",
+    [oldEntries(0), success.returned, oldEntries(4)],
+  ],
+  [
+    "a commit is not judged once a node has contradicted its log",
+    [contradiction, lost(0), success.returned, commitOfFour],
+  ],
+];
+
+for (const [name, steps] of excused) test(name, () => assert.equal(said(...steps), ""));
+
+test("a snapshot does not explain a jump to an entry that is not committed", () => {
+  const snapshot = { kind: "snapshotTaken", node: 0, index: 2, snapshot: digest(2) } as const;
+  assert.match(said(lost(2, 2, 2, 2), [snapshot], success.returned, lost(5)), /from 3 to 6/);
+});
+
+/** Each fact takes a millisecond. */
+const halfASecond: Steps = Array.from({ length: 500 }, () => ({
+  kind: "clientRefused",
+  node: 2,
+  id: 0,
+}));
+
+const panics = [
+  ["a panic of an unknown node may be the leader's", undefined, 5, [success.returned], true],
+  ["a panic of another node is not the leader's", 1, 5, [success.returned], false],
+  [
+    "a panic long after an old success has another cause",
+    0,
+    5,
+    [success.returned, halfASecond],
+    false,
+  ],
+  ["an old success within the leader's log explains no panic", 0, 3, [short.returned], false],
+] as const;
+
+for (const [name, node, index, steps, isBlamed] of panics) {
+  test(name, () => {
+    const at = { name: "send", file: "raft.go", line: 9 };
+    const place = { at, callers: [], snapshot: 0, isBeforeLog: false, missed: undefined };
+    const panic = {
+      kind: "panic",
+      node,
+      message: `index out of range [${index}]`,
+      ...place,
+    } as const;
+    const rules = allFound([lost(3), ...steps], [panic]).map(({ rule }) => rule);
+    assert.equal(rules.includes("old-replies-are-dropped"), isBlamed);
+  });
+}

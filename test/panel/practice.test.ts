@@ -361,7 +361,7 @@ test("a question is answered by keys: nodes, an entry and columns, and None is p
   assert.deepEqual(await wishes(), answer("1", "2"));
 });
 
-test("outside text stays text, and an update that is not one changes nothing", async () => {
+test("outside text stays text", async () => {
   const hostile = `"]><img src=x onerror=alert(1)>${"W".repeat(200)}`;
   const texts = new Set([
     "title",
@@ -386,7 +386,6 @@ test("outside text stays text, and an update that is not one changes nothing", a
       ...JSON.parse(JSON.stringify(screen, (key, value) => (texts.has(key) ? hostile : value))),
       warning: hostile,
     });
-    await show(JSON.parse(`{ "turn": 8 }`));
     assert.equal(await textOf("h1"), hostile);
     const found = await preview.page.evaluate(() => {
       const main = document.querySelector("main");

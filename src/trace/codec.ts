@@ -231,11 +231,11 @@ export class TraceDecoder {
   /** The event in the line, if it has one, or a text that says what is wrong. */
   #decoded(json: unknown): TraceEvent | string | undefined {
     if (this.#version === 1) return decodeEvent(json);
-    const said = this.#records.take(json);
-    if (said.kind === "part") return undefined;
-    if (said.kind === "bad") return said.reason;
-    if (!isRecord(said.record)) return decodeEvent(said.record);
-    const read = v.safeParse(recordSchema, said.record, { abortEarly: true });
+    const content = this.#records.take(json);
+    if (content.kind === "part") return undefined;
+    if (content.kind === "bad") return content.reason;
+    if (!isRecord(content.record)) return decodeEvent(content.record);
+    const read = v.safeParse(recordSchema, content.record, { abortEarly: true });
     return read.success ? this.#takeRecord(read.output) : issueText(read.issues[0]);
   }
 

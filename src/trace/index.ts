@@ -106,7 +106,7 @@ export {
 export {
   recogniseVariables,
   variablesAfter,
-  type Recognised,
+  type RecognisedVariable,
   type RecognisedVariables,
   type Variables,
 } from "./variables.ts";

@@ -87,15 +87,15 @@ function disturbedBy(
   return isNeeded ? [...left, disturbance] : left;
 }
 
-type Ends = Pick<Disturbance, "from" | "to">;
+type LinkEnds = Pick<Disturbance, "from" | "to">;
 
 /** True if this disturbance includes every link of the other one. */
-function covers({ from, to }: Ends, other: Ends): boolean {
+function covers({ from, to }: LinkEnds, other: LinkEnds): boolean {
   return (from === null || from === other.from) && (to === null || to === other.to);
 }
 
 /** Whether the two have a link in common. */
-function touches(one: Ends, other: Ends): boolean {
+function touches(one: LinkEnds, other: LinkEnds): boolean {
   const isFrom = one.from === null || other.from === null || one.from === other.from;
   return isFrom && (one.to === null || other.to === null || one.to === other.to);
 }

@@ -24,7 +24,7 @@ const rememberedTexts = 4;
 
 /** The place in a record where a part belongs. */
 type Path = readonly (string | number)[];
-type Place = readonly [Path, number];
+type PartPlace = readonly [Path, number];
 
 /**
  * Writes records as lines of JSON. A record takes one line, unless it is long. Then its long texts and
@@ -46,13 +46,13 @@ export class RecordWriter {
       yield JSON.stringify(record);
       return;
     }
-    const parts: Place[] = [];
+    const parts: PartPlace[] = [];
     const light = yield* this.#lightened(record, [], parts);
     yield JSON.stringify({ whole: light, parts });
   }
 
   /** Writes the long texts and lists of the value first, and then answers the value without them. */
-  *#lightened(value: unknown, path: Path, parts: Place[]): Generator<string, unknown> {
+  *#lightened(value: unknown, path: Path, parts: PartPlace[]): Generator<string, unknown> {
     if (typeof value === "string" && value.length > partLength) {
       parts.push([path, yield* this.#text(value)]);
       return "";
@@ -90,7 +90,7 @@ export class RecordWriter {
     let isFirst = true;
     for (let at = 0; at < list.length;) {
       const items: unknown[] = [];
-      const parts: Place[] = [];
+      const parts: PartPlace[] = [];
       let weight = 0;
       for (; at < list.length && weight < partLength; at++) {
         const item = yield* this.#lightened(list[at], [items.length], parts);
@@ -109,7 +109,7 @@ export class RecordWriter {
 }
 
 /** What one line has: a whole record, a part of a later record, or an error. */
-export type Said =
+export type LineContent =
   | { readonly kind: "record"; readonly record: unknown }
   | { readonly kind: "part" }
   | { readonly kind: "bad"; readonly reason: string };
@@ -119,7 +119,7 @@ export class RecordReader {
   readonly #parts = new Map<number, string | unknown[]>();
 
   /** Takes the next line, after it was read as JSON. */
-  take(line: unknown): Said {
+  take(line: unknown): LineContent {
     if (typeof line !== "object" || line === null) return { kind: "record", record: line };
     if ("part" in line) return this.#takePart(line);
     if (!("parts" in line)) return { kind: "record", record: line };
@@ -129,7 +129,7 @@ export class RecordReader {
     return this.#isFilled(record, parts) ? { kind: "record", record } : missing;
   }
 
-  #takePart(line: object): Said {
+  #takePart(line: object): LineContent {
     const read = v.safeParse(partSchema, line);
     if (!read.success) return broken;
     const { part, first, next, parts = [] } = read.output;
@@ -154,7 +154,7 @@ export class RecordReader {
   }
 
   /** Puts the parts into the record. False if a part is missing, or if the record has no place for it. */
-  #isFilled(record: unknown, places: readonly Place[]): boolean {
+  #isFilled(record: unknown, places: readonly PartPlace[]): boolean {
     return places.every(([path, part]) => {
       const value = this.#parts.get(part);
       const key = path.at(-1);
@@ -171,8 +171,8 @@ export class RecordReader {
   }
 }
 
-const broken: Said = { kind: "bad", reason: "no part of a record" };
-const missing: Said = { kind: "bad", reason: "a part of this record is missing" };
+const broken: LineContent = { kind: "bad", reason: "no part of a record" };
+const missing: LineContent = { kind: "bad", reason: "a part of this record is missing" };
 
 const placesSchema = v.array(
   v.strictTuple([v.array(v.union([v.string(), countSchema])), countSchema]),

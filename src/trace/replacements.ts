@@ -18,7 +18,7 @@ import type { ClusterView } from "./view.ts";
 /** Commands of clients that a node has deleted from its log, and what became of them. */
 export interface Replacement {
   readonly node: NodeId;
-  readonly fate: Fate;
+  readonly fate: CommandFate;
   /** In the order of the log. There is at least one. */
   readonly commands: readonly DeletedCommand[];
 }
@@ -28,7 +28,7 @@ export interface DeletedCommand {
   readonly entry: Extract<Entry, { readonly kind: "command" }>;
 }
 
-export type Fate =
+export type CommandFate =
   /** A conflicting entry is committed, so no node can ever commit this one. */
   | "neverCommitted"
   /** The same, but the client has sent the command to a newer leader, whose log has it. */
@@ -47,14 +47,14 @@ interface CommittedLog {
   readonly index: LogIndex;
 }
 
-interface Deleted extends DeletedCommand {
+interface DeletedAtNode extends DeletedCommand {
   readonly node: NodeId;
   /** The node's log before the deletion. */
   readonly log: Log;
 }
 
 /** The commands that the most up-to-date log has, after the part that it shares with another log. */
-interface Rivals {
+interface NewerCommands {
   /** The term of each command, by its session. */
   readonly terms: ReadonlyMap<string, Term>;
   /** False if a snapshot has replaced some of them. */
@@ -75,7 +75,7 @@ export class Replacements {
   #keepsRules: boolean | undefined;
   /** Everything that was ever committed. There is more than one only if commits contradict each other. */
   #committed: readonly CommittedLog[] = [];
-  #undecided: readonly Deleted[] = [];
+  #undecided: readonly DeletedAtNode[] = [];
 
   /** `from` is the moment before the first event. */
   constructor(from?: Pick<Moment, "view" | "states">) {
@@ -119,9 +119,9 @@ export class Replacements {
   }
 
   #decide(view: ClusterView): readonly Replacement[] {
-    const undecided: Deleted[] = [];
+    const undecided: DeletedAtNode[] = [];
     const found = new Map<string, Replacement & { readonly commands: DeletedCommand[] }>();
-    const rivalsByLog = new Map<Log, Rivals>();
+    const rivalsByLog = new Map<Log, NewerCommands>();
     for (const deleted of this.#undecided) {
       const { node, index, entry, log } = deleted;
       let fate = this.#fateOf(deleted, view);
@@ -142,7 +142,7 @@ export class Replacements {
   }
 
   /** Null if nothing is to be said about the entry, now or later. */
-  #fateOf(deleted: Deleted, view: ClusterView): Fate | "undecided" | null {
+  #fateOf(deleted: DeletedAtNode, view: ClusterView): CommandFate | "undecided" | null {
     const own = view.nodes.get(deleted.node)?.log;
     if (own === undefined || holds(own, deleted)) return null;
     const [committed, rival] = this.#committed;
@@ -177,7 +177,7 @@ function firstDeleted(event: NodeEvent, log: Log, commitIndex: LogIndex): LogInd
   return conflicts ? commitIndex + 1 : undefined;
 }
 
-function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly Deleted[] {
+function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly DeletedAtNode[] {
   const first = Math.max(from, log.start + 1);
   return slice(log, first).flatMap((entry, at) =>
     entry.kind === "command" ? [{ node, index: first + at, entry, log }] : [],
@@ -185,7 +185,10 @@ function commandsIn(log: Log, from: LogIndex, node: NodeId): readonly Deleted[] 
 }
 
 /** Index and term identify an entry (§5.3), and terms never decrease along a log. */
-function fateBy(committed: CommittedLog, { index, entry }: Deleted): Fate | "undecided" | null {
+function fateBy(
+  committed: CommittedLog,
+  { index, entry }: DeletedAtNode,
+): CommandFate | "undecided" | null {
   const { log } = committed;
   // The term at this index is no longer known. It is at most the first term that is.
   if (index < log.start) return log.startTerm < entry.term ? "neverCommitted" : null;
@@ -206,7 +209,7 @@ function agree(one: CommittedLog, other: CommittedLog): boolean {
 }
 
 /** No log holds a command twice, so a second entry for a command of `log` lies after the shared part. */
-function rivalsOf(log: Log, view: ClusterView): Rivals {
+function rivalsOf(log: Log, view: ClusterView): NewerCommands {
   const [newest = log] = [...view.nodes.values()]
     .map((node) => node.log)
     .toSorted((one, other) => lastTerm(other) - lastTerm(one) || lastIndex(other) - lastIndex(one));
@@ -225,7 +228,7 @@ function rivalsOf(log: Log, view: ClusterView): Rivals {
  * The entry can never be committed, but its command may have another entry. Null if that one is older: then
  * only the repetition is gone, and the first attempt has survived (Figure 8).
  */
-function fateOfCommand(entry: Entry, { terms, isComplete }: Rivals): Fate | null {
+function fateOfCommand(entry: Entry, { terms, isComplete }: NewerCommands): CommandFate | null {
   const session = sessionOf(entry);
   if (session === undefined) return "neverCommitted";
   const term = terms.get(session);

@@ -250,13 +250,13 @@ export const recordSchema = v.variant("record", [
 /** A record after it was read. */
 export type StoredRecord = v.InferOutput<typeof recordSchema>;
 /** A record before it is written. */
-export type RecordToStore = Unchanged<v.InferInput<typeof recordSchema>>;
+export type RecordToStore = DeepReadonly<v.InferInput<typeof recordSchema>>;
 export type RecordOf<Kind extends StoredRecord["record"]> = Extract<
   StoredRecord,
   { readonly record: Kind }
 >;
 
 /** The same type with everything in it readonly. */
-type Unchanged<Value> = Value extends object
-  ? { readonly [Key in keyof Value]: Unchanged<Value[Key]> }
+type DeepReadonly<Value> = Value extends object
+  ? { readonly [Key in keyof Value]: DeepReadonly<Value[Key]> }
   : Value;

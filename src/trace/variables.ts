@@ -9,15 +9,15 @@ export type Variables = ReadonlyMap<string, string>;
  * `indexShift` in the event `variablesChanged`. The lists have one index for each member, in their order.
  */
 export interface RecognisedVariables {
-  readonly role: Recognised<Role["kind"]> | undefined;
-  readonly currentTerm: Recognised<number> | undefined;
-  readonly commitIndex: Recognised<number> | undefined;
-  readonly lastApplied: Recognised<number> | undefined;
-  readonly nextIndex: Recognised<readonly number[]> | undefined;
-  readonly matchIndex: Recognised<readonly number[]> | undefined;
+  readonly role: RecognisedVariable<Role["kind"]> | undefined;
+  readonly currentTerm: RecognisedVariable<number> | undefined;
+  readonly commitIndex: RecognisedVariable<number> | undefined;
+  readonly lastApplied: RecognisedVariable<number> | undefined;
+  readonly nextIndex: RecognisedVariable<readonly number[]> | undefined;
+  readonly matchIndex: RecognisedVariable<readonly number[]> | undefined;
 }
 
-export interface Recognised<Value> {
+export interface RecognisedVariable<Value> {
   /** The student's name, such as `volatile.commitIdx`. */
   readonly name: string;
   readonly value: Value;

@@ -52,11 +52,11 @@ async function begin(screen: PracticeScreen, size = small): Promise<void> {
   await preview.page.setViewportSize(size);
   await show(sampleScreen(samplePuzzle(sampleBoard(1, 0), { title: "Another one" })));
   await show(screen);
-  await wishes();
+  await actions();
 }
 
 /** The requests since the last call, as the host reads them. */
-async function wishes(): Promise<readonly unknown[]> {
+async function actions(): Promise<readonly unknown[]> {
   const raw: unknown[] = await preview.page.evaluate(() =>
     Reflect.get(globalThis, "raftLabRequests").splice(0),
   );
@@ -171,7 +171,7 @@ test("a puzzle is played by keys alone, and a second Enter makes no second move"
     // Tab stops at Undo, Start Over and Hint, and then once for the nodes and once for the messages.
     // Among the nodes it stops at Time Out, although Crash stands first.
     await press("Tab", "Tab", "Tab", "Tab", "ArrowDown", "Enter", "Tab", "ArrowDown", "Enter");
-    assert.deepEqual(await wishes(), [move("wake n2"), move("deliver m1")]);
+    assert.deepEqual(await actions(), [move("wake n2"), move("deliver m1")]);
   }
   const messages = board.messages.map((each) =>
     each.key === "m1" ? { ...each, key: "reply" } : each,
@@ -184,12 +184,12 @@ test("a puzzle is played by keys alone, and a second Enter makes no second move"
   assert.equal(await focused(), "letter 4");
   assert(await preview.page.locator(".keys").isVisible());
   await press("Enter");
-  assert.deepEqual([await focused(), await wishes()], ["deliver deliver reply", []]);
+  assert.deepEqual([await focused(), await actions()], ["deliver deliver reply", []]);
   await press("ArrowRight", "Enter", "Control+z");
-  assert.deepEqual(await wishes(), [move("lose reply"), { kind: "undo", turn: 7 }]);
+  assert.deepEqual(await actions(), [move("lose reply"), { kind: "undo", turn: 7 }]);
   await show(sampleScreen(samplePuzzle(board, { made: ["one", "two", "three"], win: sampleWin })));
   await press("Enter");
-  assert.deepEqual([await focused(), await wishes()], ["win", []]);
+  assert.deepEqual([await focused(), await actions()], ["win", []]);
   assert.match(await textOf("[role=status]"), /Goal reached node1 and node2 are both leaders/);
   assert.match(await textOf(".ending"), /Your moves: 3\. Our shortest: 6\./);
 });
@@ -230,7 +230,7 @@ test("a dead end is shown and spoken, with Undo beside it", async () => {
     .locator(".dead-end", { hasText: "No way on." })
     .getByRole("button")
     .press("Enter");
-  assert.deepEqual(await wishes(), [{ kind: "undo", turn: 7 }]);
+  assert.deepEqual(await actions(), [{ kind: "undo", turn: 7 }]);
 });
 
 test("the buttons stay put when messages, a client and a longer caption come", async () => {
@@ -266,12 +266,12 @@ test("each of 20 messages is delivered by one click in the picture, and a double
   for (const { x, y, width, height } of boxes)
     await preview.page.mouse.click(x + width / 2, y + height / 2);
   assert.deepEqual(
-    await wishes(),
+    await actions(),
     board.messages.map(({ key }) => move(`deliver ${key}`)),
   );
   assert.equal(await textOf(".letter[data-pointed] .number"), "20");
   await preview.page.locator(".letter[data-pointed] .is-lose").dblclick();
-  assert.deepEqual(await wishes(), [move("lose m19")]);
+  assert.deepEqual(await actions(), [move("lose m19")]);
 });
 
 test("a film plays by itself, can be stepped, stops at its conclusion, and Escape leaves it", async (context) => {
@@ -294,7 +294,7 @@ test("a film plays by itself, can be stepped, stops at its conclusion, and Escap
   await press("Escape");
   await show(won);
   assert.deepEqual(
-    [await focused(), await wishes()],
+    [await focused(), await actions()],
     [
       "ruleBack",
       [
@@ -329,7 +329,7 @@ test("a question is answered by keys: nodes, an entry and columns, and None is p
   await press("Tab", "Space", "Tab", "Space");
   assert.equal(await textOf("[aria-pressed=true]"), "None");
   await press("Shift+Tab", "ArrowDown", "Space", "ArrowUp", "Space", "Tab", "Tab", "Enter");
-  assert.deepEqual(await wishes(), answer("n1", "n2"));
+  assert.deepEqual(await actions(), answer("n1", "n2"));
   await show(sampleScreen(sampleQuestion(mistake)));
   assert.equal(await focused(), "verdict");
   assert.equal(
@@ -348,17 +348,17 @@ test("a question is answered by keys: nodes, an entry and columns, and None is p
     /^Part 1 was not right\. .* You picked: node1, node2\. Right answer: node1, node4\.$/,
   );
   await preview.page.locator("[data-name=check]").press("Enter");
-  assert.deepEqual(await wishes(), [], "an empty answer is not sent");
+  assert.deepEqual(await actions(), [], "an empty answer is not sent");
   await preview.page.locator("[data-name='option n1:1']").press("Space");
   await press("ArrowRight", "Space");
   await preview.page.locator("[data-name=check]").press("Enter");
-  assert.deepEqual(await wishes(), answer("n1:2"));
+  assert.deepEqual(await actions(), answer("n1:2"));
   await show(sampleScreen(sampleQuestion(mistake, { picked: ["n1:2"], right: ["n1:2"] })));
   await press("Tab", "Enter");
   await preview.page.locator(".in-column").nth(1).click();
   await preview.page.locator("[data-name='option 1']").press("Space");
   await preview.page.locator("[data-name=check]").press("Enter");
-  assert.deepEqual(await wishes(), answer("1", "2"));
+  assert.deepEqual(await actions(), answer("1", "2"));
 });
 
 test("outside text stays text", async () => {

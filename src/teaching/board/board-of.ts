@@ -55,7 +55,7 @@ function noteOf({ state, disk, isWriting }: GameNode, say: Say): string {
 function clientRequestOf(request: GameRequest, say: Say): BoardRequest {
   const { errand } = request;
   const node = nodeName(request.node);
-  const told = toldOf(request, say);
+  const told = answerWords(request, say);
   if (errand.kind === "read") return { asked: say("Read {0} from {1}", errand.name, node), told };
   const command = commandWords(errand.command);
   const asked =
@@ -65,7 +65,7 @@ function clientRequestOf(request: GameRequest, say: Say): BoardRequest {
   return { asked, told };
 }
 
-function toldOf({ errand, answer }: GameRequest, say: Say): string | null {
+function answerWords({ errand, answer }: GameRequest, say: Say): string | null {
   if (answer === null) return null;
   switch (answer.kind) {
     case "committed":

@@ -11,7 +11,7 @@ import type { Remark } from "../../views/wording/narrator/index.ts";
  * The lines of one frame. A line is a move, or a step such as `elect n1 by n2`, `talk n1 n2` or
  * `lose all to all`. A single move needs no caption.
  */
-export type Shot =
+export type FrameScript =
   | string
   | {
       readonly lines: readonly string[];
@@ -23,26 +23,26 @@ export type Shot =
     };
 
 export interface FilmScript extends BoardOptions, Omit<Film, "frames"> {
-  readonly shots: readonly Shot[];
+  readonly frames: readonly FrameScript[];
 }
 
-/** Plays the shots in the game. The first frame shows the game as it was before them. */
+/** Plays the frames in the game. The first frame shows the game as it was before them. */
 export function filmOf(game: Game, script: FilmScript, say: Say): Film {
   const first = { ...boardFrameOf(game, say, script), move: "", effects: [], marked: [] };
-  const frames = script.shots.map((shot) => frameOfShot(game, shot, say, script));
+  const frames = script.frames.map((frame) => playFrame(game, frame, say, script));
   return { title: script.title, frames: [first, ...frames], conclusion: script.conclusion };
 }
 
-/** Plays the shot in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
-export function frameOfShot(
+/** Plays one frame in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
+export function playFrame(
   game: Game,
-  shot: Shot,
+  frame: FrameScript,
   say: Say,
   options: BoardOptions = {},
 ): BoardFrame {
   const turns: GameTurn[] = [];
   const remarks: Remark[] = [];
-  for (const line of typeof shot === "string" ? [shot] : shot.lines) {
+  for (const line of typeof frame === "string" ? [frame] : frame.lines) {
     const obstacle = game.play(line) && game.direct(line);
     invariant(
       obstacle === undefined && game.last !== null,
@@ -52,8 +52,8 @@ export function frameOfShot(
     remarks.push(...remarksOf(game, say));
   }
   const board = boardOf(game, say, options);
-  const told = { board, effects: effectsOf(remarks), marked: markedOf(turns, board) };
-  if (typeof shot === "string") return { ...told, move: lastMoveText(game, say) };
-  const { caption, effects = told.effects, marked = told.marked } = shot;
+  const played = { board, effects: effectsOf(remarks), marked: markedOf(turns, board) };
+  if (typeof frame === "string") return { ...played, move: lastMoveText(game, say) };
+  const { caption, effects = played.effects, marked = played.marked } = frame;
   return { board, move: caption, effects, marked };
 }

@@ -1,8 +1,8 @@
 export { boardOf, type BoardOptions } from "./board-of.ts";
 export { isRuleBroken } from "./effects-of.ts";
-export { filmOf, frameOfShot, type FilmScript, type Shot } from "./film-of.ts";
+export { filmOf, playFrame, type FilmScript, type FrameScript } from "./film-of.ts";
 export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";
-export { stakeOf, stakesOf, type Stake } from "./stake-of.ts";
+export { stakeOf, stakesOf, type EntryAtStake } from "./stake-of.ts";
 export { winOf } from "./win-of.ts";

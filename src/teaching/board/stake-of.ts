@@ -3,16 +3,16 @@ import { logHolds, type Feat, type Game, type PlacedEntry } from "../../sources/
 import type { Spot } from "../../views/practice/index.ts";
 
 /** The entry that a win is about, and the node that lacks it, has deleted it or has committed it. */
-export interface Stake extends PlacedEntry {
+export interface EntryAtStake extends PlacedEntry {
   readonly node: NodeId;
 }
 
 /** Empty if the game is not won, or its goal is about no single entry. */
-export function stakesOf(game: Game): readonly Stake[] {
+export function stakesOf(game: Game): readonly EntryAtStake[] {
   return (game.feats ?? []).flatMap((feat) => stakeOf(feat, game) ?? []);
 }
 
-export function stakeOf(feat: Feat, game: Game): Stake | undefined {
+export function stakeOf(feat: Feat, game: Game): EntryAtStake | undefined {
   switch (feat.kind) {
     case "confirmedLost":
       return { index: feat.index, entry: feat.entry, node: feat.leader.id };
@@ -28,7 +28,7 @@ export function stakeOf(feat: Feat, game: Game): Stake | undefined {
   }
 }
 
-function lackedByLeader({ nodes, committed }: Game): Stake | undefined {
+function lackedByLeader({ nodes, committed }: Game): EntryAtStake | undefined {
   for (const { id: node, state } of nodes) {
     if (state?.role.kind !== "leader") continue;
     const lacked = committed.find(
@@ -43,7 +43,7 @@ function lackedByLeader({ nodes, committed }: Game): Stake | undefined {
 function onlyApplied(
   { expectation, nodes: [node, ...others] }: Extract<Feat, { kind: "holds" }>,
   { nodes, committed }: Game,
-): Stake | undefined {
+): EntryAtStake | undefined {
   if (expectation.kind !== "applied" || expectation.commands.length !== 1) return undefined;
   const log = nodes.find(({ id }) => id === node)?.state?.log;
   if (node === undefined || log === undefined || others.length > 0) return undefined;
@@ -55,7 +55,7 @@ function onlyApplied(
 }
 
 /** The stake's node, and the copies of its entry. If none is left, the entry that has taken its place. */
-export function stakeSpots(stake: Stake, { nodes }: Game): readonly Spot[] {
+export function stakeSpots(stake: EntryAtStake, { nodes }: Game): readonly Spot[] {
   const { index } = stake;
   const logs = nodes.map(({ id, state, disk }) => ({ id, log: (state ?? disk).log }));
   const holders = logs.filter(({ log }) => logHolds(log, stake));

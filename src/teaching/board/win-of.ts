@@ -9,7 +9,7 @@ import {
   placedWords,
   readWords,
 } from "../../views/wording/narrator/index.ts";
-import { stakeOf, type Stake } from "./stake-of.ts";
+import { stakeOf, type EntryAtStake } from "./stake-of.ts";
 
 /** What is true now that the game is won, one sentence for each condition. Null if it is not won. */
 export function winOf(game: Game, say: Say): readonly CitedSentence[] | null {
@@ -113,7 +113,7 @@ function featSentence(feat: Feat, game: Game, say: Say): CitedSentence {
   }
 }
 
-function appliedText(stake: Stake, { committed }: Game, say: Say): string {
+function appliedText(stake: EntryAtStake, { committed }: Game, say: Say): string {
   const [node, own] = [nodeName(stake.node), placedWords(stake, say)];
   const rival = committed.find(
     ({ index, entry }) => index === stake.index && !sameEntry(entry, stake.entry),

@@ -39,7 +39,7 @@ export function courseOutlineOf(standing: CourseStanding, say: Say): readonly Ou
     return {
       ...groupRow(id, title(say), done === items.length, children),
       description: say("{0} of {1}", done, items.length),
-      ...told(say("{0}: {1} of {2} done", title(say), done, items.length)),
+      ...tooltipOf(say("{0}: {1} of {2} done", title(say), done, items.length)),
       isOpen,
     };
   });
@@ -79,7 +79,7 @@ function mistakeRows({ setting: { mistake } }: CourseStanding, say: Say): readon
       key: "mistake",
       label: say("The task has a mistake"),
       description: mistake,
-      ...told(mistake),
+      ...tooltipOf(mistake),
       icon: { id: "warning", colour: "list.warningForeground" },
       argument: { showsMistake: true },
     },
@@ -103,7 +103,7 @@ function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
     {
       ...groupRow(taskKey, title, isDone, children),
       description,
-      ...told(`${title}: ${description}`),
+      ...tooltipOf(`${title}: ${description}`),
       isOpen: true,
     },
   ];
@@ -115,7 +115,7 @@ function nameRow(name: string, say: Say): OutlineRow {
     key: "name",
     label: name,
     description: say("Change…"),
-    ...told(say("Your questions are made from the name {0}. Click to correct it.", name)),
+    ...tooltipOf(say("Your questions are made from the name {0}. Click to correct it.", name)),
     icon: { id: "account", colour: null },
     argument: { changesName: true },
   };
@@ -176,7 +176,7 @@ function pointsText(item: CourseItem, standing: CourseStanding, say: Say): strin
   return most === 1 ? say("1 point") : say("{0} points", most);
 }
 
-function told(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {
+function tooltipOf(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {
   return { tooltip: text, accessibleLabel: text };
 }
 

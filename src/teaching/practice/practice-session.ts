@@ -1,6 +1,6 @@
 import { paced } from "../../platform/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
-import type { Film, PracticeScreen, Wish } from "../../views/practice/index.ts";
+import type { Film, PracticeScreen, PracticeAction } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { noAnswers, withSolution } from "../answers/index.ts";
 import { Attempt, isPuzzleId, puzzleIds, type Level } from "../puzzles/index.ts";
@@ -30,28 +30,28 @@ export interface PracticePlace {
   readonly moves: readonly string[];
 }
 
-interface Play {
+interface OpenPuzzle {
   readonly level: Level;
   readonly attempt: Attempt;
 }
 
-type Shown =
-  | ({ readonly kind: "puzzle"; readonly id: string } & Play)
+type OpenExercise =
+  | ({ readonly kind: "puzzle"; readonly id: string } & OpenPuzzle)
   /** A puzzle that no task names, such as one that a teacher is writing. Its wins are not stored. */
-  | ({ readonly kind: "file"; readonly name: string } & Play)
+  | ({ readonly kind: "file"; readonly name: string } & OpenPuzzle)
   | { readonly kind: "questions"; readonly asked: QuestionAtHand };
 
-/** Takes the wishes of the practice page, stores what they achieve, and makes its screens. One step runs at a time. */
+/** Takes the actions of the practice page, stores what they achieve, and makes its screens. One step runs at a time. */
 export class PracticeSession {
   readonly #options: PracticeOptions;
   readonly #examiner = new Examiner();
   /** The attempts in progress, by the id of the puzzle. */
-  readonly #plays = new Map<string, Play>();
+  readonly #plays = new Map<string, OpenPuzzle>();
   /** The question that was last shown of each kind. It stays until the user asks for another one. */
   readonly #asked = new Map<QuestionKind, QuestionAtHand>();
   #keeper: AnswerKeeper;
   #latest: CourseStanding | undefined;
-  #shown: Shown | undefined;
+  #shown: OpenExercise | undefined;
   /** The exercise that the user has left for its lesson. */
   #left: CourseExercise | undefined;
   #film: Film | null = null;
@@ -127,24 +127,24 @@ export class PracticeSession {
     });
   }
 
-  /** Does what the user wishes on the screen of this turn. Answers the item to which they want to go, if any. */
-  grant(wish: Wish, turn: number): Promise<CourseItem | undefined> {
+  /** Does what the user asks for on the screen of this turn. Answers the item to which they want to go, if any. */
+  perform(action: PracticeAction, turn: number): Promise<CourseItem | undefined> {
     return this.#inTurn(async () => {
       const shown = this.#shown;
       if (shown === undefined || turn !== this.#turn) return undefined;
-      const onward = this.#onward(wish, shown);
+      const onward = this.#onward(action, shown);
       this.#left = onward?.kind === "lesson" ? this.place?.exercise : undefined;
-      if (wish.kind === "another" && onward?.kind === "questions") this.#asked.delete(onward.id);
+      if (action.kind === "another" && onward?.kind === "questions") this.#asked.delete(onward.id);
       if (onward !== undefined) return onward;
-      if (wish.kind === "closeFilm") this.#film = null;
-      else if (shown.kind === "questions") await this.#answer(wish, shown.asked);
-      else await this.#move(wish, shown);
+      if (action.kind === "closeFilm") this.#film = null;
+      else if (shown.kind === "questions") await this.#answer(action, shown.asked);
+      else await this.#move(action, shown);
       await this.#tell();
       return undefined;
     });
   }
 
-  /** Settles when all that was wished so far is stored. */
+  /** Settles when every action so far is stored. */
   async settled(): Promise<void> {
     await this.#steps;
   }
@@ -186,7 +186,7 @@ export class PracticeSession {
     );
   }
 
-  #shownFor(exercise: CourseExercise): Shown | undefined {
+  #shownFor(exercise: CourseExercise): OpenExercise | undefined {
     if (exercise.kind === "questions") {
       const { answers } = this.#keeper;
       const last = this.#asked.get(exercise.id);
@@ -205,18 +205,18 @@ export class PracticeSession {
     return { kind: "puzzle", id, ...play };
   }
 
-  #newPlay(level: Level): Play {
+  #newPlay(level: Level): OpenPuzzle {
     return { level, attempt: new Attempt(level, this.#options.say) };
   }
 
-  async #show(shown: Shown): Promise<void> {
+  async #show(shown: OpenExercise): Promise<void> {
     this.#shown = shown;
     this.#left = undefined;
     this.#film = null;
     await this.#tell();
   }
 
-  #onward({ kind }: Wish, shown: Shown): CourseItem | undefined {
+  #onward({ kind }: PracticeAction, shown: OpenExercise): CourseItem | undefined {
     if (shown.kind === "file") return undefined;
     const exercise = exerciseOf(shown);
     if (kind === "next") return this.#standing.after(exercise);
@@ -225,20 +225,23 @@ export class PracticeSession {
     return kind === "lesson" && id !== undefined ? { kind, id } : undefined;
   }
 
-  async #answer(wish: Wish, asked: QuestionAtHand): Promise<void> {
+  async #answer(action: PracticeAction, asked: QuestionAtHand): Promise<void> {
     const shown = this.#standing.answers;
-    if (wish.kind === "answer") {
-      await this.#keeper.change((answers) => asked.withPicked(answers, shown, wish.picked));
-    } else if (wish.kind === "play" && wish.film === "proof" && asked.isAnsweredIn(shown)) {
+    if (action.kind === "answer") {
+      await this.#keeper.change((answers) => asked.withPicked(answers, shown, action.picked));
+    } else if (action.kind === "play" && action.film === "proof" && asked.isAnsweredIn(shown)) {
       this.#film = await paced(asked.question.proof());
     }
   }
 
-  async #move(wish: Wish, shown: Exclude<Shown, { kind: "questions" }>): Promise<void> {
+  async #move(
+    action: PracticeAction,
+    shown: Exclude<OpenExercise, { kind: "questions" }>,
+  ): Promise<void> {
     const { attempt } = shown;
-    switch (wish.kind) {
+    switch (action.kind) {
       case "move":
-        if (attempt.move(wish.line) && attempt.isWon && shown.kind === "puzzle") {
+        if (attempt.move(action.line) && attempt.isWon && shown.kind === "puzzle") {
           await this.#storeWin(shown.id, attempt.lines);
         }
         return;
@@ -249,8 +252,8 @@ export class PracticeSession {
       case "hint":
         return attempt.hint();
       case "play":
-        if (wish.film === "ruleBack") this.#film = await attempt.ruleBackFilm();
-        if (wish.film === "solution" && attempt.isWon) this.#film = await attempt.solutionFilm();
+        if (action.film === "ruleBack") this.#film = await attempt.ruleBackFilm();
+        if (action.film === "solution" && attempt.isWon) this.#film = await attempt.solutionFilm();
         return;
       case "answer":
       case "another":
@@ -259,7 +262,7 @@ export class PracticeSession {
       case "lesson":
         return;
       default:
-        return unreachable(wish);
+        return unreachable(action);
     }
   }
 
@@ -305,7 +308,7 @@ export class PracticeSession {
     this.#film = null;
   }
 
-  #screenOf(shown: Shown): PracticeScreen {
+  #screenOf(shown: OpenExercise): PracticeScreen {
     const { say } = this.#options;
     const standing = this.#standing;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
@@ -324,7 +327,7 @@ export class PracticeSession {
   }
 }
 
-function exerciseOf(shown: Exclude<Shown, { kind: "file" }>): CourseExercise {
+function exerciseOf(shown: Exclude<OpenExercise, { kind: "file" }>): CourseExercise {
   return shown.kind === "puzzle"
     ? { kind: "puzzle", id: shown.id }
     : { kind: "questions", id: shown.asked.kind };

@@ -6,7 +6,7 @@ import { nodeName } from "../../views/wording/narrator/index.ts";
 import { endingOf } from "./ending-of.ts";
 import { quotedRules } from "./left-out.ts";
 import type { Level } from "./level.ts";
-import { decisivePartingOf, rulesActingAt } from "./parting-of.ts";
+import { decisiveDivergenceOf, rulesActingAt } from "./divergence-of.ts";
 import { isLeaderIn, repeatTurn, wasLeader } from "./same-moves.ts";
 
 /**
@@ -43,12 +43,12 @@ export function* ruleBackFilm(
   const ending = [endingOf({ won, kept }, boards, say), missedText(skipped, say)]
     .filter((text) => text !== "")
     .map(plain);
-  const parting = yield* decisivePartingOf(level, won, turns, say);
-  if (parting === undefined) {
+  const divergence = yield* decisiveDivergenceOf(level, won, turns, say);
+  if (divergence === undefined) {
     const same = say("The rule changes nothing that the picture shows.");
     return { title, frames, conclusion: [plain(same), rule, ...ending] };
   }
-  const { moves, differences } = parting;
+  const { moves, differences } = divergence;
   const marked = distinct(differences.flatMap(({ spots }) => spots));
   const shown = frames.map((frame, at) => (at === moves ? { ...frame, marked } : frame));
   const instead =

@@ -7,7 +7,7 @@ import { isSamePick } from "./outcome.ts";
 import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { isAsUpToDate, oneOf, reachableStates, shuffled, type DrawnNode } from "./reachable.ts";
-import { Rehearsal } from "./rehearsal.ts";
+import { QuestionGame } from "./question-game.ts";
 import { whyVotes } from "./why-vote.ts";
 
 /**
@@ -22,7 +22,7 @@ export function electionQuestion(seed: number, say: Say): Question {
   const candidate = drawCandidate(chance, cluster);
   return {
     situation: situationOf(cluster, say),
-    board: rehearsalOf(cluster, say).board,
+    board: gameOf(cluster, say).board,
     parts: [winnersPart(cluster, say), votersPart(cluster, candidate, say)],
     proof: () => proofOf(cluster, candidate, say),
   };
@@ -221,10 +221,10 @@ function votersPart(cluster: Cluster, candidate: DrawnNode, say: Say): AskedPart
   };
 }
 
-function rehearsalOf(cluster: Cluster, say: Say): Rehearsal {
-  const rehearsal = new Rehearsal(cluster.disks, say);
-  rehearsal.play(...stoppedIn(cluster).map(({ id }) => `crash ${id}`));
-  return rehearsal;
+function gameOf(cluster: Cluster, say: Say): QuestionGame {
+  const game = new QuestionGame(cluster.disks, say);
+  game.play(...stoppedIn(cluster).map(({ id }) => `crash ${id}`));
+  return game;
 }
 
 /**
@@ -239,12 +239,12 @@ function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void,
   const candidates = winners.includes(asked)
     ? [ranked.findLast((disk) => !winners.includes(disk)), asked]
     : [asked, ranked.find((disk) => winners.includes(disk))];
-  const rehearsal = rehearsalOf(cluster, say);
-  const frames = [rehearsal.firstFrame()];
+  const game = gameOf(cluster, say);
+  const frames = [game.firstFrame()];
   const newest = Math.max(...cluster.disks.map(({ currentTerm }) => currentTerm));
   for (const [at, candidate] of candidates.filter((disk) => disk !== undefined).entries()) {
     yield;
-    frames.push(...electionFrames(rehearsal, { cluster, candidate, term: newest + 1 + at }, say));
+    frames.push(...electionFrames(game, { cluster, candidate, term: newest + 1 + at }, say));
   }
   const text = say("With the logs of the question, only {0} could win.", nodeNamesOf(winners, say));
   return {
@@ -255,13 +255,13 @@ function* proofOf(cluster: Cluster, asked: DrawnNode, say: Say): Generator<void,
 }
 
 function electionFrames(
-  rehearsal: Rehearsal,
+  game: QuestionGame,
   { cluster, candidate, term }: { cluster: Cluster; candidate: DrawnNode; term: Term },
   say: Say,
 ): readonly BoardFrame[] {
   const { id } = candidate;
   const name = nodeName(id);
-  const isBehind = () => rehearsal.diskOf(id).currentTerm < term - 1;
+  const isBehind = () => game.diskOf(id).currentTerm < term - 1;
   const timeOut = isBehind()
     ? say("{0} times out again and again, until it is in term {1}", name, term)
     : say("{0} times out", name);
@@ -275,16 +275,16 @@ function electionFrames(
           needed,
           votes,
         );
-  while (isBehind()) rehearsal.play(`wake ${id}`);
-  rehearsal.clearNetwork();
+  while (isBehind()) game.play(`wake ${id}`);
+  game.clearNetwork();
   return [
-    rehearsal.frameAfter({ lines: [`wake ${id}`], caption: timeOut }),
-    rehearsal.frameAfter({
+    game.frameAfter({ lines: [`wake ${id}`], caption: timeOut }),
+    game.frameAfter({
       lines: [`deliver ${id} to up`, `lose ${id} to down`],
       caption: say("The requests of {0} arrive", name),
       effects: whyVotes(candidate, othersOf(cluster, candidate), say),
     }),
-    rehearsal.frameAfter({
+    game.frameAfter({
       lines: [`deliver up to ${id}`],
       caption: say("The replies arrive at {0}", name),
       effects: [{ text: result, section: "§5.2" }],

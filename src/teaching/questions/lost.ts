@@ -7,7 +7,7 @@ import { mistakesBeside, nodeNamesOf, nodeOption, noneOption, orNone } from "./p
 import type { AskedPart, Question } from "./question.ts";
 import { canWin, isAsUpToDate, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships } from "./leaderships.ts";
-import { Retelling } from "./retelling.ts";
+import { FilmRecorder } from "./film-recorder.ts";
 import {
   copiesOf,
   entryNameOf,
@@ -41,29 +41,29 @@ export function lostQuestion(seed: number, say: Say): Question {
   };
 }
 
-interface Case {
+interface EntryAndLogs {
   readonly nodes: readonly DrawnLog[];
   readonly entry: LogPrefix;
 }
 
 /** Figure 8 (c). */
-function isLosableOnMajority({ entry, nodes }: Case): boolean {
+function isLosableOnMajority({ entry, nodes }: EntryAndLogs): boolean {
   return isOnMajority(entry, nodes) && rivalsOf(entry, nodes).length > 0;
 }
 
 /** The entry is on a minority, but not every node that lacks it can win. */
-function isLosableBySome(asked: Case): boolean {
+function isLosableBySome(asked: EntryAndLogs): boolean {
   const { entry, nodes } = asked;
   return !isOnMajority(entry, nodes) && rivalsOf(entry, nodes).length < lackersOf(asked).length;
 }
 
 /** Figure 8 (e): only a newer entry keeps a node out that would beat this entry. */
-function isGuardedFromBehind(asked: Case): boolean {
+function isGuardedFromBehind(asked: EntryAndLogs): boolean {
   return newerLackersOf(asked).length > 0 && guardOf(asked.entry, asked.nodes) !== undefined;
 }
 
 /** A node has another entry at this index, and still cannot win. */
-function isGuardedInConflict(asked: Case): boolean {
+function isGuardedInConflict(asked: EntryAndLogs): boolean {
   const { entry, nodes } = asked;
   const isContested = lackersOf(asked).some(({ log }) => log.length >= entry.length);
   return isContested && guardOf(entry, nodes) !== undefined;
@@ -80,7 +80,7 @@ const lessons = [
   isGuardedInConflict,
 ];
 
-function drawCase(chance: Chance): Case {
+function drawCase(chance: Chance): EntryAndLogs {
   const size = oneOf(chance, [3, 5, 5]);
   const teaches = oneOf(chance, lessons);
   for (;;) {
@@ -93,12 +93,12 @@ function drawCase(chance: Chance): Case {
   }
 }
 
-function lackersOf({ entry, nodes }: Case): readonly DrawnLog[] {
+function lackersOf({ entry, nodes }: EntryAndLogs): readonly DrawnLog[] {
   return nodes.filter((node) => !holdsEntry(node, entry));
 }
 
 /** The nodes that lack the entry, and whose logs end in a later term. */
-function newerLackersOf(asked: Case): readonly DrawnLog[] {
+function newerLackersOf(asked: EntryAndLogs): readonly DrawnLog[] {
   return lackersOf(asked).filter(({ log }) => isAsUpToDate(log, asked.entry));
 }
 
@@ -106,7 +106,7 @@ function pickOf(nodes: readonly DrawnLog[]): readonly string[] {
   return orNone(nodes.map(({ id }) => id));
 }
 
-function rivalsPart(asked: Case, say: Say): AskedPart {
+function rivalsPart(asked: EntryAndLogs, say: Say): AskedPart {
   const { entry, nodes } = asked;
   const right = pickOf(rivalsOf(entry, nodes));
   return {
@@ -123,7 +123,7 @@ function rivalsPart(asked: Case, say: Say): AskedPart {
   };
 }
 
-function whyOf(asked: Case, say: Say): readonly CitedSentence[] {
+function whyOf(asked: EntryAndLogs, say: Say): readonly CitedSentence[] {
   const { entry, nodes } = asked;
   const guard = guardOf(entry, nodes);
   if (guard !== undefined) {
@@ -142,7 +142,7 @@ function whyOf(asked: Case, say: Say): readonly CitedSentence[] {
   ];
 }
 
-function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
+function mistakesOf(asked: EntryAndLogs, say: Say): AskedPart["mistakes"] {
   const { entry, nodes } = asked;
   const lackers = lackersOf(asked);
   const isLongEnough = ({ log }: DrawnLog): boolean =>
@@ -171,29 +171,29 @@ function mistakesOf(asked: Case, say: Say): AskedPart["mistakes"] {
   ];
 }
 
-function* proofOf(asked: Case, say: Say): Generator<void, Film> {
+function* proofOf(asked: EntryAndLogs, say: Say): Generator<void, Film> {
   const { entry, nodes } = asked;
   // The board shows no current terms. With equal ones, no election fails because of its term.
   const currentTerm = Math.max(...nodes.map((node) => node.currentTerm));
-  const retelling = new Retelling(
+  const recorder = new FilmRecorder(
     nodes.map(({ id, log }) => ({ id, log, currentTerm })),
     say,
   );
   const name = entryNameOf(entry, say);
-  retelling.showStart(
+  recorder.showStart(
     say("These are the logs of the question. Watch {0}.", name),
     copiesOf(entry, nodes),
   );
   yield;
   const [rival] = rivalsOf(entry, nodes);
   if (rival === undefined) {
-    retelling.showBestRefused(entry);
-    return retelling.film(say("The best rival is refused"), whyOf(asked, say));
+    recorder.showBestRefused(entry);
+    return recorder.film(say("The best rival is refused"), whyOf(asked, say));
   }
-  yield* retelling.showLoss(rival.id, entry);
+  yield* recorder.showLoss(rival.id, entry);
   const text = say(
     "No log has {0} any more. It was never committed, so no leader has confirmed it to a client.",
     name,
   );
-  return retelling.film(say("The entry is lost"), [{ text, section: "§5.4.2" }]);
+  return recorder.film(say("The entry is lost"), [{ text, section: "§5.4.2" }]);
 }

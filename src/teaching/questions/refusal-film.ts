@@ -4,7 +4,7 @@ import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
 import { whyLogRule, type Flaw } from "./flaws.ts";
 import { agreedLength, type DrawnLog } from "./reachable.ts";
-import { Retelling } from "./retelling.ts";
+import { FilmRecorder } from "./film-recorder.ts";
 
 /**
  * Starts from three logs that can occur, in which the node has all entries before the flaw. The leader of
@@ -31,58 +31,58 @@ export function* refusalFilm(
     const shared = base.slice(0, Math.min(agreedLength(base, log), agreedLength(base, kept)));
     return { id, log: id === leader.id ? base : shared, currentTerm: term - 1 };
   });
-  const retelling = new Retelling(start, say);
+  const recorder = new FilmRecorder(start, say);
   yield;
-  const cast = { retelling, flaw, leader: leader.id, voter: voter.id };
-  if (flaw.rule === "falling") showStaleLeader(cast, Math.max(...kept), say);
-  else showMismatch(cast, say);
+  const scene = { recorder, flaw, leader: leader.id, voter: voter.id };
+  if (flaw.rule === "falling") showStaleLeader(scene, Math.max(...kept), say);
+  else showMismatch(scene, say);
   const text = say("{0} cannot get the log of the question in this way.", nodeName(node.id));
-  return retelling.film(say("A node refuses the step that these logs need"), [
+  return recorder.film(say("A node refuses the step that these logs need"), [
     { text, section: "" },
     whyLogRule(flaw.rule, say),
   ]);
 }
 
-interface Cast {
-  readonly retelling: Retelling;
+interface RefusalScene {
+  readonly recorder: FilmRecorder;
   readonly flaw: Flaw;
   readonly leader: NodeId;
   readonly voter: NodeId;
 }
 
-function showStaleLeader(cast: Cast, newerTerm: Term, say: Say): void {
-  const { retelling, flaw, leader, voter } = cast;
-  retelling.elect(leader, flaw.term, [voter]);
-  retelling.fill(leader, flaw.index);
+function showStaleLeader(scene: RefusalScene, newerTerm: Term, say: Say): void {
+  const { recorder, flaw, leader, voter } = scene;
+  recorder.elect(leader, flaw.term, [voter]);
+  recorder.fill(leader, flaw.index);
   // The node has entries of a newer term, so the voter has helped to elect that term's leader. It times
   // out once more, because a vote for itself in that very term would contradict this.
-  retelling.raiseTerm(voter, newerTerm + 1);
-  retelling.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
-  showStart(cast, say);
+  recorder.raiseTerm(voter, newerTerm + 1);
+  recorder.play(`crash ${voter}`, `restart ${voter}`, "lose all to all");
+  showStart(scene, say);
   const text = say(
     "{0} is in term {1}, so it rejects a request from term {2}.",
     nodeName(flaw.node.id),
     newerTerm,
     flaw.term,
   );
-  showRefusal(cast, { text, section: "§5.1" }, say);
+  showRefusal(scene, { text, section: "§5.1" }, say);
 }
 
-function showMismatch(cast: Cast, say: Say): void {
-  const { retelling, flaw, leader, voter } = cast;
+function showMismatch(scene: RefusalScene, say: Say): void {
+  const { recorder, flaw, leader, voter } = scene;
   const { node, term, witness } = flaw;
   const first = witness.log.indexOf(term) + 1;
-  showStart(cast, say);
-  retelling.showElection(leader, term, [voter]);
+  showStart(scene, say);
+  recorder.showElection(leader, term, [voter]);
   const text = say(
     "The request needs an entry of term {0} at index {1}, just before the new one. {2} has no such entry.",
     witness.log[first - 2] ?? 0,
     first - 1,
     nodeName(node.id),
   );
-  showRefusal(cast, { text, section: "§5.3" }, say);
-  retelling.play(`talk ${leader} ${node.id}`, "lose all to all");
-  retelling.show(
+  showRefusal(scene, { text, section: "§5.3" }, say);
+  recorder.play(`talk ${leader} ${node.id}`, "lose all to all");
+  recorder.show(
     say(
       "{0} goes back, and sends earlier entries too. {1} now has an entry of term {2}, but only after the same entries as the leader.",
       nodeName(leader),
@@ -94,22 +94,26 @@ function showMismatch(cast: Cast, say: Say): void {
   );
 }
 
-function showStart({ retelling, flaw: { node, index, term } }: Cast, say: Say): void {
+function showStart({ recorder, flaw: { node, index, term } }: RefusalScene, say: Say): void {
   const text = say(
     "This run begins earlier, with logs that can occur. To get its log of the question, {0} needs an entry of term {1} at index {2}.",
     nodeName(node.id),
     term,
     index,
   );
-  retelling.showStart(text, [{ kind: "node", node: node.id }]);
+  recorder.showStart(text, [{ kind: "node", node: node.id }]);
 }
 
-function showRefusal({ retelling, flaw, leader, voter }: Cast, why: CitedSentence, say: Say): void {
+function showRefusal(
+  { recorder, flaw, leader, voter }: RefusalScene,
+  why: CitedSentence,
+  say: Say,
+): void {
   const { id } = flaw.node;
   const underWay = (): readonly Spot[] =>
-    retelling.board.messages.map(({ key }) => ({ kind: "message", key }));
-  retelling.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
-  retelling.show(
+    recorder.board.messages.map(({ key }) => ({ kind: "message", key }));
+  recorder.play(`wake ${leader}`, `lose ${leader} to ${voter}`);
+  recorder.show(
     say(
       "{0}, the leader of term {1}, sends AppendEntries to {2}.",
       nodeName(leader),
@@ -119,6 +123,6 @@ function showRefusal({ retelling, flaw, leader, voter }: Cast, why: CitedSentenc
     [],
     underWay(),
   );
-  retelling.play(`deliver ${leader} to ${id}`);
-  retelling.show(say("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
+  recorder.play(`deliver ${leader} to ${id}`);
+  recorder.show(say("{0} refuses, and its log stays as it is.", nodeName(id)), [why], underWay());
 }

@@ -3,11 +3,17 @@ import { Chance } from "../../sources/simulator/index.ts";
 import type { BoardFrame, Film } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { nodeName } from "../../views/wording/narrator/index.ts";
-import { canSenderLead, drawTrio, electSender, longestLog, type Trio } from "./trio.ts";
+import {
+  canSenderLead,
+  drawRequestNodes,
+  electSender,
+  longestLog,
+  type RequestNodes,
+} from "./request-nodes.ts";
 import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnNode } from "./reachable.ts";
-import { Rehearsal } from "./rehearsal.ts";
+import { QuestionGame } from "./question-game.ts";
 
 /**
  * How does a new leader repair the log of a follower (§5.3, Figure 7)? The board shows only these two nodes.
@@ -17,15 +23,15 @@ import { Rehearsal } from "./rehearsal.ts";
  * 2. The entries that the marked follower deletes. Ids: `n2:4` …, and `none`.
  */
 export function repairQuestion(seed: number, say: Say): Question {
-  const trio = drawLogs(new Chance(seed));
-  const rehearsal = staged(trio, say);
-  const { board } = rehearsal;
-  const [leader, follower] = [rehearsal.diskOf(trio.sender.id), rehearsal.diskOf(trio.receiver.id)];
-  rehearsal.play(`wake ${leader.id}`, `talk ${leader.id} ${follower.id}`);
+  const nodes = drawLogs(new Chance(seed));
+  const game = staged(nodes, say);
+  const { board } = game;
+  const [leader, follower] = [game.diskOf(nodes.sender.id), game.diskOf(nodes.receiver.id)];
+  game.play(`wake ${leader.id}`, `talk ${leader.id} ${follower.id}`);
   const repair = {
     leader,
     follower,
-    kept: agreedLength(follower.log, rehearsal.diskOf(follower.id).log),
+    kept: agreedLength(follower.log, game.diskOf(follower.id).log),
   };
   return {
     situation: say(
@@ -36,7 +42,7 @@ export function repairQuestion(seed: number, say: Say): Question {
     ),
     board,
     parts: [agreementPart(repair, say), deletionPart(repair, say)],
-    proof: () => proofOf(staged(trio, say), repair, say),
+    proof: () => proofOf(staged(nodes, say), repair, say),
   };
 }
 
@@ -48,30 +54,30 @@ interface Repair {
 }
 
 /** The answer is drawn first, and then logs that have it. So no answer is much more frequent than others. */
-function drawLogs(chance: Chance): Trio {
+function drawLogs(chance: Chance): RequestNodes {
   const agreed = oneOf(chance, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
   const deleted = oneOf(
     chance,
     [0, 1, 2, 2, 3, 3, 4].filter((count) => agreed + count > 0 && agreed + count <= longestLog),
   );
-  return drawTrio(chance, { longest: longestLog, mayMissFirst: agreed === 0 }, (trio) => {
-    const { sender, receiver } = trio;
+  return drawRequestNodes(chance, { longest: longestLog, mayMissFirst: agreed === 0 }, (nodes) => {
+    const { sender, receiver } = nodes;
     return (
       sender.log.length < longestLog &&
       receiver.log.length === agreed + deleted &&
       agreedLength(sender.log, receiver.log) === agreed &&
-      canSenderLead(trio)
+      canSenderLead(nodes)
     );
   });
 }
 
-function staged(trio: Trio, say: Say): Rehearsal {
-  const rehearsal = new Rehearsal([trio.sender, trio.receiver, trio.third], say, {
-    hidden: trio.third.id,
+function staged(nodes: RequestNodes, say: Say): QuestionGame {
+  const game = new QuestionGame([nodes.sender, nodes.receiver, nodes.third], say, {
+    hidden: nodes.third.id,
   });
-  electSender(rehearsal, trio, false);
-  rehearsal.clearNetwork();
-  return rehearsal;
+  electSender(game, nodes, false);
+  game.clearNetwork();
+  return game;
 }
 
 function agreementPart({ leader, follower, kept }: Repair, say: Say): AskedPart {
@@ -191,18 +197,18 @@ function termOf({ log }: DrawnNode, index: LogIndex): Term {
 }
 
 /** Each request takes two frames: the leader sends it, and the follower compares one entry. */
-function* proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Generator<void, Film> {
+function* proofOf(game: QuestionGame, repair: Repair, say: Say): Generator<void, Film> {
   const { leader, follower, kept } = repair;
   const [from, to] = [nodeName(leader.id), nodeName(follower.id)];
-  const frames = [rehearsal.firstFrame()];
+  const frames = [game.firstFrame()];
   let step = {
     line: `wake ${leader.id}`,
     caption: say("{0} sends AppendEntries", from),
     why: say("A new leader first assumes that the follower lacks only the no-op."),
   };
   for (;;) {
-    rehearsal.play(step.line);
-    const request = rehearsal.newest(leader.id, follower.id).message;
+    game.play(step.line);
+    const request = game.newest(leader.id, follower.id).message;
     invariant(request.kind === "AppendEntries", "the leader sends its entries");
     const { prevLogIndex: index, prevLogTerm } = request;
     const condition =
@@ -210,7 +216,7 @@ function* proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Generator<voi
         ? say("The request begins at index 1, so no earlier entry has to match.")
         : say("The request fits only if {0} has term {1} at index {2}.", to, prevLogTerm, index);
     const sent: BoardFrame = {
-      board: rehearsal.board,
+      board: game.board,
       move: step.caption,
       effects: [
         { text: step.why, section: "§5.3" },
@@ -219,11 +225,8 @@ function* proofOf(rehearsal: Rehearsal, repair: Repair, say: Say): Generator<voi
       marked: index === 0 ? [] : [{ kind: "index", index }],
     };
     const lines = [`deliver ${leader.id} to ${follower.id}`];
-    frames.push(
-      sent,
-      rehearsal.frameAfter({ lines, caption: say("The request arrives at {0}", to) }),
-    );
-    const reply = rehearsal.newest(follower.id, leader.id).message;
+    frames.push(sent, game.frameAfter({ lines, caption: say("The request arrives at {0}", to) }));
+    const reply = game.newest(follower.id, leader.id).message;
     invariant(reply.kind === "AppendEntriesReply", "the follower replies");
     if (reply.outcome.success) break;
     step = {

@@ -8,8 +8,8 @@ import { receiverConditions, type WaitingRequest, type EntriesRequest } from "./
 import { indexOptions, mistakesBeside } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, shuffled } from "./reachable.ts";
-import { drawPlot, type Plot } from "./plots.ts";
-import { deliveryOf, Rehearsal } from "./rehearsal.ts";
+import { drawScript, type RequestScript } from "./request-scripts.ts";
+import { deliveryOf, QuestionGame } from "./question-game.ts";
 
 /**
  * What does a node reply to the one message on the board (Figure 2)? The message is marked in every part.
@@ -22,16 +22,16 @@ import { deliveryOf, Rehearsal } from "./rehearsal.ts";
  */
 export function replyQuestion(seed: number, say: Say): Question {
   const chance = new Chance(seed);
-  const plot = drawPlot(chance, say);
-  const { rehearsal, letter } = staged(plot, say);
-  const { board } = rehearsal;
-  const exchange = exchangeOf(rehearsal, letter);
-  const parts = [replyPart(exchange, plot, chance, say), ...laterParts(exchange, chance, say)];
+  const script = drawScript(chance, say);
+  const { game, letter } = staged(script, say);
+  const { board } = game;
+  const exchange = exchangeOf(game, letter);
+  const parts = [replyPart(exchange, script, chance, say), ...laterParts(exchange, chance, say)];
   return {
     situation: situationOf(exchange, say),
     board,
     parts,
-    proof: () => proofOf(plot, exchange, say),
+    proof: () => proofOf(script, exchange, say),
   };
 }
 
@@ -43,23 +43,26 @@ interface Exchange extends WaitingRequest {
   readonly logAfter: readonly Term[];
 }
 
-function staged({ kind, trio, play }: Plot, say: Say): { rehearsal: Rehearsal; letter: Letter } {
-  const { sender, receiver, third } = trio;
-  const rehearsal = new Rehearsal([sender, receiver, third], say, {
+function staged(
+  { kind, nodes, play }: RequestScript,
+  say: Say,
+): { game: QuestionGame; letter: Letter } {
+  const { sender, receiver, third } = nodes;
+  const game = new QuestionGame([sender, receiver, third], say, {
     hidden: kind === "RequestVote" ? null : third.id,
   });
-  const letter = play(rehearsal);
-  rehearsal.clearNetwork(letter);
-  return { rehearsal, letter };
+  const letter = play(game);
+  game.clearNetwork(letter);
+  return { game, letter };
 }
 
-function exchangeOf(rehearsal: Rehearsal, letter: Letter): Exchange {
+function exchangeOf(game: QuestionGame, letter: Letter): Exchange {
   const request = letter.message;
   invariant(request.kind === "RequestVote" || request.kind === "AppendEntries", "a request waits");
-  const [sender, receiver] = [rehearsal.diskOf(request.from), rehearsal.diskOf(request.to)];
-  const marked = rehearsal.board.messages.map(({ key }): Spot => ({ kind: "message", key }));
-  rehearsal.play(deliveryOf(letter));
-  const reply = rehearsal.newest(receiver.id, sender.id).message;
+  const [sender, receiver] = [game.diskOf(request.from), game.diskOf(request.to)];
+  const marked = game.board.messages.map(({ key }): Spot => ({ kind: "message", key }));
+  game.play(deliveryOf(letter));
+  const reply = game.newest(receiver.id, sender.id).message;
   return {
     request,
     marked,
@@ -69,7 +72,7 @@ function exchangeOf(rehearsal: Rehearsal, letter: Letter): Exchange {
       (reply.kind === "RequestVoteReply" && reply.voteGranted) ||
       (reply.kind === "AppendEntriesReply" && reply.outcome.success),
     replyTerm: reply.term,
-    logAfter: rehearsal.diskOf(receiver.id).log,
+    logAfter: game.diskOf(receiver.id).log,
   };
 }
 
@@ -95,7 +98,12 @@ function situationOf({ request, sender, receiver }: Exchange, say: Say): string 
   return `${vote} ${say("Now a RequestVote from {0} arrives.", from)}`;
 }
 
-function replyPart(exchange: Exchange, { correction }: Plot, chance: Chance, say: Say): AskedPart {
+function replyPart(
+  exchange: Exchange,
+  { correction }: RequestScript,
+  chance: Chance,
+  say: Say,
+): AskedPart {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
   const isSameTerm = request.term === receiver.currentTerm;
   const wrongTerm = isSameTerm ? replyTerm + 1 : Math.min(request.term, receiver.currentTerm);
@@ -237,9 +245,9 @@ function logChangeText({ receiver: { id, log }, logAfter }: Exchange, say: Say):
       );
 }
 
-function* proofOf(plot: Plot, exchange: Exchange, say: Say): Generator<void, Film> {
+function* proofOf(script: RequestScript, exchange: Exchange, say: Say): Generator<void, Film> {
   const { request, receiver, isYes, replyTerm, marked } = exchange;
-  const { rehearsal, letter } = staged(plot, say);
+  const { game, letter } = staged(script, say);
   yield;
   const name = nodeName(receiver.id);
   const arrival = { lines: [deliveryOf(letter)], caption: say("The request arrives at {0}", name) };
@@ -248,7 +256,7 @@ function* proofOf(plot: Plot, exchange: Exchange, say: Say): Generator<void, Fil
   const why = receiverConditions(exchange, say).flatMap((each) => (each.holds ? [] : each.why));
   return {
     title: say("The reply of {0}", name),
-    frames: [rehearsal.firstFrame(marked), rehearsal.frameAfter(arrival)],
+    frames: [game.firstFrame(marked), game.frameAfter(arrival)],
     conclusion: [{ text: reply, section: "" }, ...why],
   };
 }

@@ -8,7 +8,7 @@ import { mistakesBeside, noneOption, orNone } from "./parts.ts";
 import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, type DrawnLog } from "./reachable.ts";
 import { drawLeaderships, reachedIn, type DrawnLeadership } from "./leaderships.ts";
-import { Retelling } from "./retelling.ts";
+import { FilmRecorder } from "./film-recorder.ts";
 import {
   entryNameOf,
   guardOf,
@@ -46,7 +46,7 @@ export function safeQuestion(seed: number, say: Say): Question {
 }
 
 /** A leader, and up to which index its entries have each property. */
-interface Case {
+interface LeaderProgress {
   readonly leadership: DrawnLeadership;
   /** The followers whose last reply was lost. */
   readonly unheard: readonly DrawnLog[];
@@ -60,27 +60,27 @@ interface Case {
 }
 
 /** An entry of the leader's term commits older ones, although some node lacks it. */
-function isCommittedAlong({ onAll, committed, safe }: Case): boolean {
+function isCommittedAlong({ onAll, committed, safe }: LeaderProgress): boolean {
   return committed > onAll && committed === safe;
 }
 
 /** The last entry is not committed, although it has the leader's term. */
-function hasLoneEnd(asked: Case): boolean {
+function hasLoneEnd(asked: LeaderProgress): boolean {
   return isCommittedAlong(asked) && asked.safe < asked.leadership.log.length;
 }
 
 /** One more entry is on a majority than the leader knows of. */
-function isSafeUnheard({ committed, safe }: Case): boolean {
+function isSafeUnheard({ committed, safe }: LeaderProgress): boolean {
   return committed > 0 && safe > committed;
 }
 
 /** Figure 8 (c). */
-function isUnsafeOnMajority({ onMajority, safe }: Case): boolean {
+function isUnsafeOnMajority({ onMajority, safe }: LeaderProgress): boolean {
   return safe < onMajority;
 }
 
 /** Figure 2 is more careful than it has to be: no rival exists, but the leader does not count on that. */
-function isSafeUncommitted({ onAll, committed, safe }: Case): boolean {
+function isSafeUncommitted({ onAll, committed, safe }: LeaderProgress): boolean {
   return committed === 0 && safe > onAll;
 }
 
@@ -97,7 +97,7 @@ const lessons = [
   isSafeUncommitted,
 ];
 
-function drawCase(chance: Chance): Case {
+function drawCase(chance: Chance): LeaderProgress {
   const size = oneOf(chance, [3, 5, 5]);
   const teaches = oneOf(chance, lessons);
   for (;;) {
@@ -118,7 +118,10 @@ function drawUnheard(chance: Chance, leadership: DrawnLeadership): readonly Draw
 }
 
 /** Undefined for a board that teaches nothing, or whose answer is debatable or has no proof. */
-function caseOf(leadership: DrawnLeadership, unheard: readonly DrawnLog[]): Case | undefined {
+function caseOf(
+  leadership: DrawnLeadership,
+  unheard: readonly DrawnLog[],
+): LeaderProgress | undefined {
   const { leader, log, term, after } = leadership;
   const reached = reachedIn(leadership);
   const matchIndexOf = (id: NodeId): LogIndex => {
@@ -155,7 +158,7 @@ function upTo({ leader, log }: DrawnLeadership, last: LogIndex, skipped = 0): re
 
 /** The mistakes that both parts have in common. The right answer ends at `last`. */
 function countingMistakes(
-  { leadership, onAll }: Case,
+  { leadership, onAll }: LeaderProgress,
   last: LogIndex,
   say: Say,
 ): AskedPart["mistakes"] {
@@ -178,7 +181,7 @@ function countingMistakes(
   ];
 }
 
-function committedPart(asked: Case, say: Say): AskedPart {
+function committedPart(asked: LeaderProgress, say: Say): AskedPart {
   const { leadership, onAll, onMajority, acknowledged, committed } = asked;
   const right = upTo(leadership, committed);
   const onEveryNode = {
@@ -213,7 +216,7 @@ function committedPart(asked: Case, say: Say): AskedPart {
 }
 
 function whyCommitted(
-  { leadership, acknowledged, committed }: Case,
+  { leadership, acknowledged, committed }: LeaderProgress,
   say: Say,
 ): readonly CitedSentence[] {
   const [name, last] = [
@@ -237,7 +240,7 @@ function whyCommitted(
   return [{ text, section: "§5.4.2" }];
 }
 
-function safePart(asked: Case, say: Say): AskedPart {
+function safePart(asked: LeaderProgress, say: Say): AskedPart {
   const { leadership, onMajority, committed, safe } = asked;
   const right = upTo(leadership, safe);
   return {
@@ -262,13 +265,16 @@ function safePart(asked: Case, say: Say): AskedPart {
 }
 
 /** The first entry that can be lost, and a node that would overwrite it. Undefined if all are safe. */
-function firstLoss({ leadership, safe }: Case): { entry: LogPrefix; rival: DrawnLog } | undefined {
+function firstLoss({
+  leadership,
+  safe,
+}: LeaderProgress): { entry: LogPrefix; rival: DrawnLog } | undefined {
   const entry = leadership.log.slice(0, safe + 1);
   const [rival] = rivalsOf(entry, leadership.after);
   return rival && { entry, rival };
 }
 
-function whySafe(asked: Case, say: Say): readonly CitedSentence[] {
+function whySafe(asked: LeaderProgress, say: Say): readonly CitedSentence[] {
   const { log, after: nodes } = asked.leadership;
   const guard = guardOf(log.slice(0, asked.safe), nodes);
   invariant(guard !== undefined, "only proven cases are asked");
@@ -285,29 +291,29 @@ function claimWith(claim: string, { text, section }: CitedSentence): CitedSenten
   return { text: `${claim} ${text}`, section };
 }
 
-function* proofOf(asked: Case, say: Say): Generator<void, Film> {
+function* proofOf(asked: LeaderProgress, say: Say): Generator<void, Film> {
   const { leadership, unheard, safe } = asked;
   const title = say("How these logs came about, and what can follow");
-  const retelling = new Retelling(leadership.before, say, { isStepwise: true });
-  retelling.showStart(
+  const recorder = new FilmRecorder(leadership.before, say, { isStepwise: true });
+  recorder.showStart(
     say(
       "This run begins earlier than the question, before {0} is elected.",
       nodeName(leadership.leader),
     ),
   );
-  yield* retelling.showLeadership(leadership, unheard);
-  retelling.showCommit(
+  yield* recorder.showLeadership(leadership, unheard);
+  recorder.showCommit(
     leadership.leader,
     say("This is the moment of the question."),
     whyCommitted(asked, say),
   );
   yield;
-  retelling.showBestRefused(leadership.log.slice(0, safe));
+  recorder.showBestRefused(leadership.log.slice(0, safe));
   yield;
   const loss = firstLoss(asked);
-  if (loss === undefined) return retelling.film(title, whySafe(asked, say));
-  yield* retelling.showLoss(loss.rival.id, loss.entry);
-  return retelling.film(title, [
+  if (loss === undefined) return recorder.film(title, whySafe(asked, say));
+  yield* recorder.showLoss(loss.rival.id, loss.entry);
+  return recorder.film(title, [
     { text: say("No log has {0} any more.", entryNameOf(loss.entry, say)), section: "" },
     {
       text: say(

@@ -9,7 +9,7 @@ import type { AskedPart, Question } from "./question.ts";
 import { agreedLength, oneOf, shuffled, type DrawnLog } from "./reachable.ts";
 import { refusalFilm } from "./refusal-film.ts";
 import { drawLeaderships, type DrawnLeadership } from "./leaderships.ts";
-import { Retelling } from "./retelling.ts";
+import { FilmRecorder } from "./film-recorder.ts";
 
 /**
  * Can these three logs occur at the same moment (§5.3)? Logs that can are the end of a history. Logs that
@@ -214,9 +214,9 @@ function whyPossible(leaderships: readonly DrawnLeadership[], say: Say): readonl
 }
 
 function* historyFilm(leaderships: readonly DrawnLeadership[], say: Say): Generator<void, Film> {
-  const retelling = new Retelling(leaderships[0]?.before ?? [], say, { isStepwise: true });
-  retelling.showStart(say("This run begins with empty logs, and ends with those of the question."));
-  for (const leadership of leaderships) yield* retelling.showLeadership(leadership);
+  const recorder = new FilmRecorder(leaderships[0]?.before ?? [], say, { isStepwise: true });
+  recorder.showStart(say("This run begins with empty logs, and ends with those of the question."));
+  for (const leadership of leaderships) yield* recorder.showLeadership(leadership);
   const text = say("These are the logs of the question, and every node has followed every rule.");
-  return retelling.film(say("How these logs come about"), [{ text, section: "" }]);
+  return recorder.film(say("How these logs come about"), [{ text, section: "" }]);
 }

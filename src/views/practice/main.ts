@@ -12,7 +12,12 @@ import {
   readingMillis,
   type PageState,
 } from "./page-state.ts";
-import type { PracticeRequest, PracticeUpdate, PracticeScreen, Wish } from "./protocol.ts";
+import type {
+  PracticeRequest,
+  PracticeUpdate,
+  PracticeScreen,
+  PracticeAction,
+} from "./protocol.ts";
 import { keepingFocus } from "./view/focus.ts";
 import { listenToInput } from "./view/input.ts";
 import { hiddenMessages, showNewMessages } from "./view/message-list.ts";
@@ -69,10 +74,10 @@ class Page {
     return isWon(screen) && !isWon(before) ? "win" : undefined;
   }
 
-  #send(wish: Wish): void {
+  #send(action: PracticeAction): void {
     if (this.#update === undefined) return;
-    if (wish.kind === "play") this.#opener = wish.film;
-    this.#host.send({ ...wish, turn: this.#update.screen.turn });
+    if (action.kind === "play") this.#opener = action.film;
+    this.#host.send({ ...action, turn: this.#update.screen.turn });
   }
 
   #change(change: Partial<PageState>, focus?: string): void {
@@ -143,7 +148,7 @@ class Page {
       ring: this.#ring,
       hidden: this.#hidden,
       say: sayIn(this.#update.strings),
-      send: (wish) => this.#send(wish),
+      send: (action) => this.#send(action),
       change: (change, focus) => this.#change(change, focus),
     });
     render(view, this.#main);

@@ -115,9 +115,11 @@ export interface PartOutcome {
   readonly why: readonly CitedSentence[];
 }
 
-export type PracticeRequest = { readonly kind: "ready" } | (Wish & { readonly turn: number });
+export type PracticeRequest =
+  | { readonly kind: "ready" }
+  | (PracticeAction & { readonly turn: number });
 
-export type Wish =
+export type PracticeAction =
   | { readonly kind: "move"; readonly line: string }
   | { readonly kind: "undo" | "startOver" | "hint" }
   | { readonly kind: "answer"; readonly picked: readonly string[] }

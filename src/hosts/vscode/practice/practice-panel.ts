@@ -3,7 +3,7 @@ import {
   decodePracticeRequest,
   type PracticeUpdate,
   type PracticeScreen,
-  type Wish,
+  type PracticeAction,
 } from "../../../views/practice/index.ts";
 import { practiceView } from "../ui/manifest.ts";
 import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
@@ -12,11 +12,11 @@ import type { Parts } from "../window/parts.ts";
 /** The webview with the page of puzzles and questions. */
 export class PracticePanel implements Disposable {
   readonly #parts: Parts;
-  readonly #hear: (wish: Wish, turn: number) => void;
+  readonly #hear: (action: PracticeAction, turn: number) => void;
   #panel: WebviewPanel | undefined;
   #screen: PracticeScreen | null = null;
 
-  constructor(parts: Parts, hear: (wish: Wish, turn: number) => void) {
+  constructor(parts: Parts, hear: (action: PracticeAction, turn: number) => void) {
     this.#parts = parts;
     this.#hear = hear;
   }

@@ -23,7 +23,7 @@ import {
   type CourseStanding,
 } from "../../../teaching/practice/index.ts";
 import type { Level } from "../../../teaching/puzzles/index.ts";
-import type { PracticeScreen, Wish } from "../../../views/practice/index.ts";
+import type { PracticeScreen, PracticeAction } from "../../../views/practice/index.ts";
 import type { Practised } from "../ui/api.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { refuse, refuseFailed, type Refused } from "../ui/notifications.ts";
@@ -58,7 +58,9 @@ export class Practice implements Disposable {
     const { extension, panel } = parts;
     this.#parts = parts;
     this.#tree = tree;
-    this.#page = new PracticePanel(parts, (wish, turn) => this.#guarded(this.#grant(wish, turn)));
+    this.#page = new PracticePanel(parts, (action, turn) =>
+      this.#guarded(this.#perform(action, turn)),
+    );
     this.#session = new PracticeSession({
       say,
       ownKeeper: keeperInEditor(extension),
@@ -128,8 +130,8 @@ export class Practice implements Disposable {
     work.catch((error: unknown) => refuseFailed(error, this.#parts.channel));
   }
 
-  async #grant(wish: Wish, turn: number): Promise<void> {
-    const onward = await this.#session.grant(wish, turn);
+  async #perform(action: PracticeAction, turn: number): Promise<void> {
+    const onward = await this.#session.perform(action, turn);
     if (onward !== undefined) await this.#go(onward, await this.#session.refresh());
   }
 

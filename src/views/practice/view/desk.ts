@@ -1,6 +1,6 @@
 import type { Say } from "../../wording/index.ts";
 import type { PageState } from "../page-state.ts";
-import type { Wish } from "../protocol.ts";
+import type { PracticeAction } from "../protocol.ts";
 
 /** What every part of the page is drawn with. */
 export interface Desk {
@@ -11,7 +11,7 @@ export interface Desk {
   /** How many messages are scrolled out of sight. */
   readonly hidden: { readonly above: number; readonly below: number };
   readonly say: Say;
-  readonly send: (wish: Wish) => void;
+  readonly send: (action: PracticeAction) => void;
   /** Changes the page's own state. `focus` names the element that gets the focus. */
   readonly change: (change: Partial<PageState>, focus?: string) => void;
 }

@@ -248,8 +248,12 @@ test("a frame says why timers have stopped when the network is full", () => {
 
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
   const game = new Game(scenarioIn(text("by hand\nlose all to all")));
-  const shots = ["wake n1", { lines: ["talk n1 n2", "lose all to all"], caption: "An election" }];
-  const { frames } = filmOf(game, { title: "", shots, conclusion: [], isTermsOnly: true }, say);
+  const shown = ["wake n1", { lines: ["talk n1 n2", "lose all to all"], caption: "An election" }];
+  const { frames } = filmOf(
+    game,
+    { title: "", frames: shown, conclusion: [], isTermsOnly: true },
+    say,
+  );
   assert.deepEqual(
     frames.map(({ move }) => move),
     ["", "Let node1's election timer run out", "An election"],
@@ -266,7 +270,7 @@ test("a film groups steps into one frame, and can show entries by their terms al
   assert.deepEqual([last.board.nodes[1]?.log, last.board.messages], [[{ term: 1, text: "" }], []]);
   assert.deepEqual(last.marked.at(-1), { kind: "entry", node: "n2", index: 1 });
   assert.throws(
-    () => filmOf(game, { title: "", shots: ["restart n1"], conclusion: [] }, say),
+    () => filmOf(game, { title: "", frames: ["restart n1"], conclusion: [] }, say),
     /restart n1/,
   );
 });

@@ -16,7 +16,7 @@ import {
 } from "../../../../src/teaching/practice/index.ts";
 import { readLevel } from "../../../../src/teaching/puzzles/index.ts";
 import { questionOf } from "../../../../src/teaching/questions/index.ts";
-import type { PracticeScreen, Wish } from "../../../../src/views/practice/index.ts";
+import type { PracticeScreen, PracticeAction } from "../../../../src/views/practice/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { Shelf } from "./shelf.ts";
 
@@ -91,18 +91,18 @@ class Student {
     return new Student(this.task, this.own, this.file);
   }
 
-  wish(wish: Wish) {
-    return this.session.grant(wish, this.screen.turn);
+  action(action: PracticeAction) {
+    return this.session.perform(action, this.screen.turn);
   }
 
   async play(exercise: CourseExercise, lines: readonly string[]): Promise<void> {
     assert(await this.session.open(exercise));
-    await this.wish({ kind: "startOver" });
-    for (const line of lines) await this.wish({ kind: "move", line });
+    await this.action({ kind: "startOver" });
+    for (const line of lines) await this.action({ kind: "move", line });
   }
 
   async another(): Promise<void> {
-    assert.deepEqual(await this.wish({ kind: "another" }), elections);
+    assert.deepEqual(await this.action({ kind: "another" }), elections);
     await this.session.open(elections);
   }
 
@@ -112,7 +112,7 @@ class Student {
     const from = this.question.parts.length - 1;
     for (const { right, options } of parts.slice(from, from + count)) {
       const wrong = options.filter(({ id }) => !right.includes(id)).map(({ id }) => id);
-      await this.wish({ kind: "answer", picked: how === "right" ? right : wrong.slice(0, 1) });
+      await this.action({ kind: "answer", picked: how === "right" ? right : wrong.slice(0, 1) });
     }
   }
 
@@ -138,11 +138,11 @@ test("a win is stored, ticks its row, and leads to the film with the rule back i
   assert.equal(student.file.text, null);
   const rows = await student.rows("Elections");
   assert.deepEqual([rows[0], rows[3]], ["Elections: 1 of 8", `✓ ${student.puzzle.title}: puzzle`]);
-  await student.wish({ kind: "play", film: "ruleBack" });
+  await student.action({ kind: "play", film: "ruleBack" });
   assert.notEqual(student.screen.film, null);
-  await student.wish({ kind: "closeFilm" });
+  await student.action({ kind: "closeFilm" });
   assert.equal(student.screen.film, null);
-  assert.equal((await student.wish({ kind: "next" }))?.id, second.id);
+  assert.equal((await student.action({ kind: "next" }))?.id, second.id);
 });
 
 test("a shorter win replaces a longer one, and a longer one replaces only moves that do not win", async () => {
@@ -166,11 +166,11 @@ test("moves that go on after the win count as in marking", async () => {
 test("an attempt outlasts another exercise, a lesson and a reload", async () => {
   const student = new Student();
   await student.play(second, ["wake n1"]);
-  await student.wish({ kind: "hint" });
+  await student.action({ kind: "hint" });
   await student.session.open(first);
   await student.session.open(second);
   assert.deepEqual([student.puzzle.made.length, student.puzzle.hints.length], [1, 1]);
-  const lesson = await student.wish({ kind: "lesson" });
+  const lesson = await student.action({ kind: "lesson" });
   assert.deepEqual(lesson, { kind: "lesson", id: "leader-election" });
   assert.deepEqual(student.session.upNext, second);
   const [later, { place }] = [student.reloaded(), student.session];
@@ -183,7 +183,7 @@ test("a double click moves once, and a look at unchanged files makes no new scre
   const student = new Student();
   await student.session.open(second);
   const wake = { kind: "move", line: "wake n1" } as const;
-  await Promise.all([student.wish(wake), student.wish(wake)]);
+  await Promise.all([student.action(wake), student.action(wake)]);
   const { screen } = student;
   assert.equal(student.puzzle.made.length, 1);
   await student.session.refresh();
@@ -193,11 +193,11 @@ test("a double click moves once, and a look at unchanged files makes no new scre
 test("before a win or an answer, no film and no field of the screen gives the solution away", async () => {
   const student = new Student();
   await student.session.open(first);
-  await student.wish({ kind: "play", film: "solution" });
+  await student.action({ kind: "play", film: "solution" });
   assert.equal(student.screen.film, null);
   await student.session.open(elections);
-  await student.wish({ kind: "play", film: "proof" });
-  await student.wish({ kind: "answer", picked: ["no such option"] });
+  await student.action({ kind: "play", film: "proof" });
+  await student.action({ kind: "answer", picked: ["no such option"] });
   assert.equal(student.screen.film, null);
   assert.equal(student.question.parts.length, 1);
   assert.doesNotMatch(JSON.stringify(student.screen), /"(right|why|mistakes)"/);
@@ -216,9 +216,9 @@ test("a part is stored before it is explained, so a reload gives no second try",
     [later.question.isRight, later.question.progress],
     [false, { earned: 0, needed: 2 }],
   );
-  await later.wish({ kind: "play", film: "proof" });
+  await later.action({ kind: "play", film: "proof" });
   assert.notEqual(later.screen.film, null);
-  assert.deepEqual(await later.wish({ kind: "another" }), elections);
+  assert.deepEqual(await later.action({ kind: "another" }), elections);
   await later.session.open(elections);
   await later.answer("", 2, "right");
   assert.deepEqual(
@@ -288,7 +288,7 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
 test("Next finishes the task before the rest of the course, also what was skipped", async () => {
   const student = new Student(taskWith());
   await student.session.open(elections);
-  assert.deepEqual(await student.wish({ kind: "next" }), { kind: "puzzle", id: "./own.raft" });
+  assert.deepEqual(await student.action({ kind: "next" }), { kind: "puzzle", id: "./own.raft" });
 });
 
 test("wins and lessons from before a course begin its file, but enter no file that exists", async () => {
@@ -321,7 +321,7 @@ test("a win in a file counts only if the task asks for exactly that text", async
     const read = readLevel(text);
     assert(read.kind === "level");
     await student.session.openFile("own.raft", text, read.level);
-    for (const line of ownWin) await student.wish({ kind: "move", line });
+    for (const line of ownWin) await student.action({ kind: "move", line });
     assert.notEqual(student.puzzle.win, null);
     stored.push(student.file.text !== null);
   }

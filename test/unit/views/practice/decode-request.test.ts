@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodePracticeRequest } from "../../../../src/views/practice/index.ts";
 
-test("a request is read only if it is whole, and a wish only with its turn", () => {
+test("a request is read only if it is whole, and an action only with its turn", () => {
   const move = { kind: "move", line: "wake n1", turn: 3 };
   assert.deepEqual(decodePracticeRequest({ ...move, more: true }), move);
   for (const raw of [

@@ -5,7 +5,7 @@ import { nodeName } from "../../views/wording/narrator/index.ts";
 import { withMatchIndexes } from "./board-of-logs.ts";
 import { nodeNamesOf } from "./parts.ts";
 import { agreedLength, isAsUpToDate, votersFor, type DrawnLog } from "./reachable.ts";
-import { Rehearsal } from "./rehearsal.ts";
+import { QuestionGame } from "./question-game.ts";
 import { reachedIn, type DrawnLeadership } from "./leaderships.ts";
 import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts";
 import { whyVotes } from "./why-vote.ts";
@@ -17,7 +17,7 @@ const mostMessages = 30;
  * Makes a film that spans several terms. Real nodes play every message, but a frame may show a whole
  * election or a whole repair.
  */
-export class Retelling extends Rehearsal {
+export class FilmRecorder extends QuestionGame {
   readonly #frames: BoardFrame[] = [];
   #commands = 0;
 

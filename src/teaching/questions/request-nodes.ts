@@ -8,24 +8,24 @@ import {
   type HistoryShape,
   type ReachedState,
 } from "./reachable.ts";
-import type { Rehearsal } from "./rehearsal.ts";
+import type { QuestionGame } from "./question-game.ts";
 
 /** With longer logs, a student would need more than a minute for a question. */
 export const longestLog = 7;
 
 /** The three nodes of a question about requests. The sender and the third node are in the newest term. */
-export interface Trio {
+export interface RequestNodes {
   readonly sender: DrawnNode;
   readonly receiver: DrawnNode;
   readonly third: DrawnNode;
 }
 
 /** Draws states that can occur until one fits, with its nodes in any order. */
-export function drawTrio(
+export function drawRequestNodes(
   chance: Chance,
   history: Omit<HistoryShape, "size" | "terms">,
-  fits: (trio: Trio) => boolean,
-): Trio {
+  fits: (nodes: RequestNodes) => boolean,
+): RequestNodes {
   for (;;) {
     const states = reachableStates(chance, { ...history, size: 3, terms: 6 });
     const trios = states.slice(2).flatMap(triosIn).filter(fits);
@@ -33,11 +33,11 @@ export function drawTrio(
   }
 }
 
-function triosIn({ disks, term }: ReachedState): readonly Trio[] {
-  const trios: Trio[] = [];
+function triosIn({ disks, term }: ReachedState): readonly RequestNodes[] {
+  const trios: RequestNodes[] = [];
   for (const sender of disks) {
     const [one, other] = disks.filter((disk) => disk !== sender);
-    invariant(one !== undefined && other !== undefined, "a trio has three nodes");
+    invariant(one !== undefined && other !== undefined, "there are three nodes");
     const inTerm = (disk: DrawnNode) => ({ ...disk, currentTerm: term });
     trios.push(
       { sender: inTerm(sender), receiver: one, third: inTerm(other) },
@@ -47,18 +47,18 @@ function triosIn({ disks, term }: ReachedState): readonly Trio[] {
   return trios;
 }
 
-export function canSenderLead({ sender, third }: Trio): boolean {
+export function canSenderLead({ sender, third }: RequestNodes): boolean {
   return isAsUpToDate(sender.log, third.log);
 }
 
 /** The third node elects the sender. The receiver learns the new term only if it `isAsked` for its vote. */
 export function electSender(
-  rehearsal: Rehearsal,
-  { sender, receiver, third }: Trio,
+  game: QuestionGame,
+  { sender, receiver, third }: RequestNodes,
   isAsked: boolean,
 ): void {
-  rehearsal.play(`wake ${sender.id}`);
-  if (isAsked) rehearsal.deliver(sender.id, receiver.id);
-  rehearsal.deliver(sender.id, third.id);
-  rehearsal.deliver(third.id, sender.id);
+  game.play(`wake ${sender.id}`);
+  if (isAsked) game.deliver(sender.id, receiver.id);
+  game.deliver(sender.id, third.id);
+  game.deliver(third.id, sender.id);
 }

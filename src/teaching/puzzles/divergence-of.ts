@@ -2,13 +2,13 @@ import type { RuleId } from "../../raft/index.ts";
 import { Game, logHolds, type GameTurn } from "../../sources/scenario/index.ts";
 import type { Board } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { boardOf, isRuleBroken, stakesOf, type Stake } from "../board/index.ts";
+import { boardOf, isRuleBroken, stakesOf, type EntryAtStake } from "../board/index.ts";
 import { differencesOf, type RuleDifference } from "./differences.ts";
 import type { Level } from "./level.ts";
 import { repeatTurn } from "./same-moves.ts";
 
 /** A move that ends differently with the rule. 0 moves means that the scenes differ. */
-interface Parting {
+interface Divergence {
   readonly moves: number;
   readonly differences: readonly RuleDifference[];
   /** Whether a node has broken the rule in the player's game, and that may have mattered for the win. */
@@ -19,21 +19,26 @@ interface Parting {
 const mostTrials = 10;
 
 /** The first move at which a node has broken the rule, and which the win needs. Else the first difference. */
-export function* decisivePartingOf(
+export function* decisiveDivergenceOf(
   level: Level,
   won: Game,
   turns: readonly GameTurn[],
   say: Say,
-): Generator<void, Parting | undefined> {
-  const partings = yield* partingsOf(level, turns, { ignoring: [], stakes: stakesOf(won) }, say);
-  if (partings[0]?.moves === 0) return partings[0];
+): Generator<void, Divergence | undefined> {
+  const divergences = yield* divergencesOf(
+    level,
+    turns,
+    { ignoring: [], stakes: stakesOf(won) },
+    say,
+  );
+  if (divergences[0]?.moves === 0) return divergences[0];
   let needed = turns;
-  for (const parting of partings.filter(({ isSuspect }) => isSuspect).slice(0, mostTrials)) {
-    const fewer = needed.filter((turn) => turn !== turns[parting.moves - 1]);
-    if (!(yield* winsBy(level, fewer))) return parting;
+  for (const divergence of divergences.filter(({ isSuspect }) => isSuspect).slice(0, mostTrials)) {
+    const fewer = needed.filter((turn) => turn !== turns[divergence.moves - 1]);
+    if (!(yield* winsBy(level, fewer))) return divergence;
     needed = fewer;
   }
-  return partings[0];
+  return divergences[0];
 }
 
 /** Of several rules that are left out, those that change this move by themselves; all if none does. */
@@ -47,27 +52,35 @@ export function* rulesActingAt(
   const acting: RuleId[] = [];
   for (const rule of level.ignoring) {
     const ignoring = level.ignoring.filter((each) => each !== rule);
-    const partings = yield* partingsOf(level, turns.slice(0, moves), { ignoring, stakes: [] }, say);
-    if (partings.at(-1)?.moves === moves) acting.push(rule);
+    const divergences = yield* divergencesOf(
+      level,
+      turns.slice(0, moves),
+      { ignoring, stakes: [] },
+      say,
+    );
+    if (divergences.at(-1)?.moves === moves) acting.push(rule);
   }
   return acting.length > 0 ? acting : level.ignoring;
 }
 
 /** Plays the puzzle as it is, beside one that leaves out only the rules in `ignoring`. */
-function* partingsOf(
+function* divergencesOf(
   level: Level,
   turns: readonly GameTurn[],
-  { ignoring, stakes }: { readonly ignoring: readonly RuleId[]; readonly stakes: readonly Stake[] },
+  {
+    ignoring,
+    stakes,
+  }: { readonly ignoring: readonly RuleId[]; readonly stakes: readonly EntryAtStake[] },
   say: Say,
-): Generator<void, readonly Parting[]> {
+): Generator<void, readonly Divergence[]> {
   yield;
   const without = new Game(level, { isQuick: true });
   yield;
   const kept = new Game(level, { ignoring, isQuick: true });
-  const partings: Parting[] = [];
+  const divergences: Divergence[] = [];
   let last = { without: boardOf(without, say), kept: boardOf(kept, say) };
   const ofScene = differencesOf({ ...last, before: last.without }, say);
-  if (ofScene.length > 0) partings.push({ moves: 0, differences: ofScene, isSuspect: true });
+  if (ofScene.length > 0) divergences.push({ moves: 0, differences: ofScene, isSuspect: true });
   for (const [at, turn] of turns.entries()) {
     yield;
     repeatTurn(turn, without);
@@ -77,9 +90,9 @@ function* partingsOf(
     last = now;
     if (differences.length === 0) continue;
     const isSuspect = isRuleBroken(without, say) && !isOtherCommit(differences, without, stakes);
-    partings.push({ moves: at + 1, differences, isSuspect });
+    divergences.push({ moves: at + 1, differences, isSuspect });
   }
-  return partings;
+  return divergences;
 }
 
 type TwoBoards = Record<"without" | "kept", Board>;
@@ -106,7 +119,7 @@ function changesOf(last: TwoBoards, now: TwoBoards) {
 function isOtherCommit(
   differences: readonly RuleDifference[],
   { nodes }: Game,
-  stakes: readonly Stake[],
+  stakes: readonly EntryAtStake[],
 ): boolean {
   const early = differences[0]?.uncommitted;
   const log = nodes.find(({ id }) => id === early?.node)?.state?.log;

@@ -2,10 +2,10 @@ import { invariant, progressOf, slice, type LogIndex, type NodeId } from "../../
 import { Game, parseScenario, type Letter } from "../../sources/scenario/index.ts";
 import type { Board, BoardMessage, BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { boardMessageOf, boardOf, frameOfShot, type Shot } from "../board/index.ts";
+import { boardMessageOf, boardOf, playFrame, type FrameScript } from "../board/index.ts";
 import type { DrawnLog, DrawnNode } from "./reachable.ts";
 
-interface Staging {
+interface QuestionGameOptions {
   /** A node that only helps to elect a leader. The board shows neither that node nor any vote. */
   readonly hidden?: NodeId | null;
   /** If true, a request carries one entry, so that a follower can get just a part of a log. */
@@ -16,7 +16,7 @@ interface Staging {
  * Real nodes that start from drawn terms and logs, and the board that a question shows of them. A question and
  * its proof play the same lines, so the film begins with the question's board.
  */
-export class Rehearsal {
+export class QuestionGame {
   readonly #game: Game;
   protected readonly say: Say;
   readonly #hidden: NodeId | null;
@@ -25,7 +25,7 @@ export class Rehearsal {
   constructor(
     start: readonly DrawnLog[],
     say: Say,
-    { hidden = null, isStepwise = false }: Staging = {},
+    { hidden = null, isStepwise = false }: QuestionGameOptions = {},
   ) {
     this.#game = gameFrom(start, isStepwise ? ["messages of 1 entry"] : []);
     this.say = say;
@@ -74,7 +74,7 @@ export class Rehearsal {
 
   diskOf(id: NodeId): DrawnNode {
     const disk = this.disks.find((each) => each.id === id);
-    invariant(disk !== undefined, `${id} is in the rehearsal`);
+    invariant(disk !== undefined, `${id} is in the game`);
     return disk;
   }
 
@@ -90,9 +90,9 @@ export class Rehearsal {
     return { board: this.board, move: "", effects: [], marked };
   }
 
-  frameAfter(shot: Shot): BoardFrame {
+  frameAfter(script: FrameScript): BoardFrame {
     this.#held = null;
-    const frame = frameOfShot(this.#game, shot, this.say, { isTermsOnly: true });
+    const frame = playFrame(this.#game, script, this.say, { isTermsOnly: true });
     return { ...frame, board: this.#shown(frame.board) };
   }
 

@@ -1,0 +1,277 @@
+import type { Letter } from "../../sources/scenario/index.ts";
+import type { Chance } from "../../sources/simulator/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import {
+  canSenderLead,
+  drawRequestNodes,
+  electSender,
+  longestLog,
+  type RequestNodes,
+} from "./request-nodes.ts";
+import { agreedLength, isAsUpToDate, oneOf } from "./reachable.ts";
+import type { QuestionGame } from "./question-game.ts";
+
+/** How real nodes come to a request that waits for its receiver. */
+export interface RequestScript {
+  readonly kind: "RequestVote" | "AppendEntries";
+  readonly nodes: RequestNodes;
+  /** Plays the nodes, and returns the request. It draws no chance, so the proof can play it again. */
+  readonly play: (game: QuestionGame) => Letter;
+  /** Corrects a student who expects the opposite reply. */
+  readonly correction: string;
+}
+
+/** Half of the requests are refused, each by exactly one rule of Figure 2. */
+export function drawScript(chance: Chance, say: Say): RequestScript {
+  const votes = [
+    staleVote,
+    spentVote,
+    candidateBehind,
+    voteOfOlderTerm,
+    repeatedVote,
+    shortCandidate,
+  ];
+  const entries = [
+    staleLeader,
+    missingEntry,
+    conflictingEntry,
+    newEntries,
+    replacedEntries,
+    delayedEntries,
+  ];
+  return oneOf(chance, [...votes, ...entries])(chance, say);
+}
+
+/** All three nodes begin in the same term, so that every vote of the receiver is given in the game. */
+function drawVoters(chance: Chance, fits: (nodes: RequestNodes) => boolean): RequestNodes {
+  const nodes = drawRequestNodes(
+    chance,
+    { longest: 6 },
+    (each) => hasLaterTerms(each) && fits(each),
+  );
+  return { ...nodes, receiver: { ...nodes.receiver, currentTerm: nodes.sender.currentTerm } };
+}
+
+const hasLaterTerms = ({ sender, receiver }: RequestNodes) =>
+  [...sender.log, ...receiver.log].some((term) => term > 1);
+const isSenderFit = ({ sender, receiver }: RequestNodes) => isAsUpToDate(sender.log, receiver.log);
+const isThirdFit = ({ third, receiver }: RequestNodes) => isAsUpToDate(third.log, receiver.log);
+const leadOfSender = ({ sender, receiver }: RequestNodes) =>
+  sender.log.length - receiver.log.length;
+
+/** The third node and the sender each start some elections. The receiver hears the third node first. */
+function rivals(
+  nodes: RequestNodes,
+  elections: { readonly third: number; readonly sender: number },
+) {
+  const { sender, receiver, third } = nodes;
+  const play = (game: QuestionGame): Letter => {
+    for (let i = 0; i < elections.third; i++) game.play(`wake ${third.id}`);
+    game.deliver(third.id, receiver.id);
+    for (let i = 0; i < elections.sender; i++) game.play(`wake ${sender.id}`);
+    return game.newest(sender.id, receiver.id);
+  };
+  return { kind: "RequestVote", nodes, play } as const;
+}
+
+function staleVote(chance: Chance, say: Say): RequestScript {
+  const nodes = drawVoters(chance, (each) => isSenderFit(each) && !isThirdFit(each));
+  return {
+    ...rivals(nodes, { third: 2, sender: 1 }),
+    correction: say(
+      "The terms are compared first. In an old term, even an up-to-date log wins no vote.",
+    ),
+  };
+}
+
+function spentVote(chance: Chance, say: Say): RequestScript {
+  const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
+  return {
+    ...rivals(nodes, { third: 1, sender: 1 }),
+    correction: say(
+      "An up-to-date log is not enough. A node never takes back its vote within a term.",
+    ),
+  };
+}
+
+function candidateBehind(chance: Chance, say: Say): RequestScript {
+  const isLonger = chance.happens(0.5);
+  const isNewerTerm = chance.happens(0.6);
+  const nodes = drawVoters(
+    chance,
+    (each) =>
+      !isSenderFit(each) &&
+      (!isLonger || leadOfSender(each) > 0) &&
+      (isNewerTerm || !isThirdFit(each)),
+  );
+  return {
+    ...rivals(nodes, { third: 1, sender: isNewerTerm ? 2 : 1 }),
+    correction: say(
+      "A high term or a long log is not enough. The voter compares the last entries of the two logs.",
+    ),
+  };
+}
+
+function voteOfOlderTerm(chance: Chance, say: Say): RequestScript {
+  const nodes = drawVoters(chance, (each) => isSenderFit(each) && isThirdFit(each));
+  return {
+    ...rivals(nodes, { third: 1, sender: 2 }),
+    correction: say("A vote counts only in its term. In a newer term the node can vote again."),
+  };
+}
+
+function repeatedVote(chance: Chance, say: Say): RequestScript {
+  const nodes = drawVoters(chance, isSenderFit);
+  const { sender, receiver } = nodes;
+  return {
+    kind: "RequestVote",
+    nodes,
+    play: (game) => {
+      game.play(`wake ${sender.id}`);
+      return game.deliver(sender.id, receiver.id);
+    },
+    correction: say(
+      "The node has voted, but for this very candidate. Its first reply may have been lost.",
+    ),
+  };
+}
+
+function shortCandidate(chance: Chance, say: Say): RequestScript {
+  const isShorter = chance.happens(0.6);
+  const nodes = drawVoters(
+    chance,
+    (each) => isSenderFit(each) && !isThirdFit(each) && leadOfSender(each) <= (isShorter ? -1 : 0),
+  );
+  return {
+    ...rivals(nodes, { third: 1, sender: 1 }),
+    correction: say(
+      "The candidate's log need not be longer than the voter's, only at least as up-to-date.",
+    ),
+  };
+}
+
+/** The leader's log leaves room for its no-op and for this many commands. */
+function drawLeader(
+  chance: Chance,
+  fits: (nodes: RequestNodes) => boolean,
+  commands = 0,
+): RequestNodes {
+  return drawRequestNodes(chance, { longest: longestLog }, (nodes) => {
+    const hasRoom = nodes.sender.log.length + 1 + commands <= longestLog;
+    return hasRoom && hasLaterTerms(nodes) && canSenderLead(nodes) && fits(nodes);
+  });
+}
+
+function submit(game: QuestionGame, { sender }: RequestNodes, commands: number): void {
+  for (let i = 0; i < commands; i++) game.play(`submit 1 command to ${sender.id}`);
+}
+
+const agreedIn = ({ sender, receiver }: RequestNodes) => agreedLength(sender.log, receiver.log);
+
+/** The first request of a new leader. */
+function firstRequest(chance: Chance, nodes: RequestNodes) {
+  const isAsked = chance.happens(0.5);
+  const play = (game: QuestionGame): Letter => {
+    electSender(game, nodes, isAsked);
+    return game.newest(nodes.sender.id, nodes.receiver.id);
+  };
+  return { kind: "AppendEntries", nodes, play } as const;
+}
+
+function staleLeader(chance: Chance, say: Say): RequestScript {
+  const nodes = drawLeader(chance, (each) => agreedIn(each) === each.sender.log.length);
+  const first = firstRequest(chance, nodes);
+  return {
+    ...first,
+    play: (game) => {
+      const request = first.play(game);
+      game.play(`wake ${nodes.third.id}`);
+      game.deliver(nodes.third.id, nodes.receiver.id);
+      return request;
+    },
+    correction: say("It is not enough that the logs match. The terms are compared first."),
+  };
+}
+
+function missingEntry(chance: Chance, say: Say): RequestScript {
+  const nodes = drawLeader(chance, (each) => leadOfSender(each) > 0);
+  return {
+    ...firstRequest(chance, nodes),
+    correction: say(
+      "A log never has a hole. The follower must have the entry before the new ones.",
+    ),
+  };
+}
+
+function conflictingEntry(chance: Chance, say: Say): RequestScript {
+  const nodes = drawLeader(
+    chance,
+    (each) => leadOfSender(each) <= 0 && agreedIn(each) < each.sender.log.length,
+  );
+  return {
+    ...firstRequest(chance, nodes),
+    correction: say(
+      "It is not enough to have an entry at prevLogIndex. Its term must be prevLogTerm.",
+    ),
+  };
+}
+
+/** The leader goes back until its request fits the receiver's log. Then it gets commands that the request lacks. */
+function fittingRequest(chance: Chance, fits: (nodes: RequestNodes) => boolean) {
+  const commands = chance.below(3);
+  const nodes = drawLeader(chance, fits, commands);
+  const first = firstRequest(chance, nodes);
+  const { sender, receiver } = nodes;
+  const play = (game: QuestionGame): Letter => {
+    let request = first.play(game);
+    while (
+      request.message.kind === "AppendEntries" &&
+      request.message.prevLogIndex > agreedIn(nodes)
+    ) {
+      game.deliver(sender.id, receiver.id);
+      game.deliver(receiver.id, sender.id);
+      request = game.newest(sender.id, receiver.id);
+    }
+    submit(game, nodes, commands);
+    return request;
+  };
+  return { ...first, play };
+}
+
+function newEntries(chance: Chance, say: Say): RequestScript {
+  return {
+    ...fittingRequest(chance, (each) => agreedIn(each) === each.receiver.log.length),
+    correction: say(
+      "The follower's log may lag behind the leader's. Only the entry at prevLogIndex must match.",
+    ),
+  };
+}
+
+function replacedEntries(chance: Chance, say: Say): RequestScript {
+  return {
+    ...fittingRequest(chance, (each) => agreedIn(each) < each.receiver.log.length),
+    correction: say(
+      "A conflict after prevLogIndex is no reason to refuse. The follower deletes such entries.",
+    ),
+  };
+}
+
+function delayedEntries(chance: Chance, say: Say): RequestScript {
+  const [replicated, unsent] = [1 + chance.below(2), chance.below(3)];
+  const nodes = drawLeader(chance, () => true, replicated + unsent);
+  const { sender, receiver } = nodes;
+  const first = firstRequest(chance, nodes);
+  return {
+    ...first,
+    play: (game) => {
+      const request = first.play(game);
+      submit(game, nodes, replicated);
+      game.play(`talk ${sender.id} ${receiver.id}`);
+      submit(game, nodes, unsent);
+      return request;
+    },
+    correction: say(
+      "A follower does not refuse entries that it has already. Only the entry at prevLogIndex must match.",
+    ),
+  };
+}

@@ -4,3 +4,12 @@ export { joined } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unseenText } from "./unseen-text.ts";
 export type { CitedSentence, Outlook } from "./cited-sentence.ts";
+export {
+  causeHeading,
+  causeLabel,
+  causeText,
+  diagnosisText,
+  endingText,
+  placeText,
+  repeatsText,
+} from "./diagnosis-words.ts";

@@ -9,6 +9,14 @@ import { repeatsIn } from "../../../rules/observed/index.ts";
 import { counted } from "../counted.ts";
 import { visible } from "../../../sources/files/node/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
+import {
+  causeHeading,
+  diagnosisText,
+  endingText,
+  placeText,
+  repeatsText,
+} from "../../../views/wording/index.ts";
+import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 /** A test in a recording, and when it began. */
 export interface Chapter {
@@ -18,9 +26,6 @@ export interface Chapter {
 
 /** A finding that stands for all its repeats. */
 type Listed = Omit<Cause, "node"> & { readonly test: string };
-
-/** The lines below a finding begin where its sentence begins. */
-const indent = "       ";
 
 /**
  * The text that follows the output of the tests: the findings that are no first cause, the diagnosis of each
@@ -75,20 +80,21 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 }
 
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
-function diagnosisLines(
-  { test, cause, complaint, lastEvents }: Diagnosis,
-  isOnlyRule: boolean,
-): readonly string[] {
-  const [words = ""] = complaint.split("\n", 1);
-  const ending = words === "" ? [] : [`${indent}The test ended with: ${visible(words.trim())}`];
+function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
+  const { test, cause, lastEvents } = diagnosis;
+  const complaint = endingText(diagnosis, inEnglish);
+  const ending = complaint === undefined ? [] : [indented(complaint)];
   if (cause === null) {
     const events = lastEvents.length === 0 ? "" : " The last events:";
-    const lines = lastEvents.map((sentence) => `${indent}${visible(sentence)}`);
-    return [`${visible(test)} failed, and the cause is not known.${events}`, ...lines, ...ending];
+    return [
+      visible(diagnosisText(diagnosis, inEnglish)) + events,
+      ...lastEvents.map(indented),
+      ...ending,
+    ];
   }
-  const label = cause.isHint ? "The likely cause" : "The first cause";
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
-  return [`${visible(test)} ${what}. ${label}:`, ...listedLines({ ...cause, test }), ...ending];
+  const head = `${visible(test)} ${what}. ${causeHeading(cause, inEnglish)}`;
+  return [head, ...listedLines({ ...cause, test }), ...ending];
 }
 
 export function listedLines(finding: Listed): readonly string[] {
@@ -100,19 +106,22 @@ export function listedLines(finding: Listed): readonly string[] {
   const notes = [
     ...(about.length === 0 ? [] : [about.join(", ")]),
     `${test} at ${seconds.toFixed(2)} s`.trimStart(),
-    ...(repeats === 0 ? [] : [`and at least ${counted(repeats, "more time")}`]),
+    ...(repeats === 0 ? [] : [repeatsText(repeats, inEnglish)]),
   ];
   return [
     `${isHint ? "hint " : "error"}  ${visible(text)} (${visible(notes.join("; "))})`,
-    ...places.map((place) => `${indent}${visible(placeText(place))}`),
+    ...places.map((place) => indented(placeWithCode(place))),
   ];
 }
 
-function placeText({ file, line, precision, function: name, code }: SourcePlace): string {
-  if (precision === "function") return `look in ${name}, which begins at ${file}:${line}`;
-  const where = `${precision === "probable" ? "probably " : ""}at ${file}:${line}`;
-  const quoted = code === "" ? "" : `: ${code.replaceAll("\t", " ")}`;
-  return name === "" ? where + quoted : `${where}, in ${name}${quoted}`;
+function placeWithCode(place: SourcePlace): string {
+  const isQuoted = place.code !== "" && place.precision !== "function";
+  return placeText(place, inEnglish) + (isQuoted ? `: ${place.code.replaceAll("\t", " ")}` : "");
+}
+
+/** The lines below a finding begin where its sentence begins. */
+function indented(text: string): string {
+  return `       ${visible(text)}`;
 }
 
 function summaryOf(recorded: RecordedTests): string {

@@ -5,6 +5,8 @@ import { counted } from "../counted.ts";
 import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
+import { causeHeading } from "../../../views/wording/index.ts";
+import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 export function isBroken({ findings }: EndedNodes): boolean {
   return findings.some(({ certainty }) => certainty === "proved");
@@ -106,10 +108,7 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
   if (cause === null) return [others];
   return [
     others.length === 0 ? [] : ["Other findings:", ...others],
-    [
-      cause.isHint ? "The likely cause:" : "The first cause:",
-      ...listedLines({ ...cause, test: "" }),
-    ],
+    [causeHeading(cause, inEnglish), ...listedLines({ ...cause, test: "" })],
   ];
 }
 

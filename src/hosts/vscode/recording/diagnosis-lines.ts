@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../../../rules/index.ts";
-import { causeLabel, causeText, endingText, placeText } from "../../../views/panel/index.ts";
+import { causeLabel, causeText, endingText, placeText } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 
 /** A diagnosis without its test: the cause, its places or the last events, and the tester's complaint. */

@@ -14,7 +14,7 @@ import {
 } from "vscode";
 import type { Diagnosis, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
-import { placeText } from "../../../views/panel/index.ts";
+import { placeText } from "../../../views/wording/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { say } from "../ui/say.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";

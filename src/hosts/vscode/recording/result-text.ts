@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { causeText, diagnosisText, placeText } from "../../../views/panel/index.ts";
+import { causeText, diagnosisText, placeText } from "../../../views/wording/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";

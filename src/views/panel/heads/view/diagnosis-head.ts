@@ -1,7 +1,6 @@
 import { html, type TemplateResult } from "lit";
 import type { Diagnosis, SourcePlace } from "../../../../rules/index.ts";
-import type { Say } from "../../../wording/index.ts";
-import { causeLabel, causeText, endingText, placeText } from "../diagnosis-words.ts";
+import { causeLabel, causeText, endingText, placeText, type Say } from "../../../wording/index.ts";
 import type { Surroundings } from "../../drawing/view/view.ts";
 
 /**

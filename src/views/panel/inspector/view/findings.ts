@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { placeText } from "../../heads/diagnosis-words.ts";
+import { placeText } from "../../../wording/index.ts";
 import { isOfOwnNodes, type FindingLine } from "../../protocol/protocol.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import { actionButtons, hint, toCode, type InspectorScene } from "./parts.ts";

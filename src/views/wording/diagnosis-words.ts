@@ -1,13 +1,16 @@
-import { unreachable } from "../../../raft/index.ts";
-import type { Cause, Diagnosis, SourcePlace } from "../../../rules/index.ts";
-import type { Say } from "../../wording/index.ts";
+import { unreachable } from "../../raft/index.ts";
+import type { Cause, Diagnosis, SourcePlace } from "../../rules/index.ts";
+import type { Say } from "./say.ts";
 
 /** Says in one line which test has failed, and why. */
 export function diagnosisText({ test, cause }: Diagnosis, say: Say): string {
   if (cause === null) return say("{0} failed, and the cause is not known.", test);
-  return cause.isHint
-    ? say("{0} failed. The likely cause: {1}", test, causeText(cause, say))
-    : say("{0} failed. The first cause: {1}", test, causeText(cause, say));
+  return say("{0} failed. {1} {2}", test, causeHeading(cause, say), causeText(cause, say));
+}
+
+/** What stands before the cause, after a sentence about its test. */
+export function causeHeading({ isHint }: Cause, say: Say): string {
+  return isHint ? say("The likely cause:") : say("The first cause:");
 }
 
 /** What stands before the cause in a view that names the test already. */
@@ -17,10 +20,13 @@ export function causeLabel({ cause }: Diagnosis, say: Say): string {
 }
 
 export function causeText({ text, repeats }: Cause, say: Say): string {
-  if (repeats === 0) return text;
+  return repeats === 0 ? text : `${text} (${repeatsText(repeats, say)})`;
+}
+
+export function repeatsText(repeats: number, say: Say): string {
   return repeats === 1
-    ? say("{0} (and at least 1 more time)", text)
-    : say("{0} (and at least {1} more times)", text, repeats);
+    ? say("and at least 1 more time")
+    : say("and at least {0} more times", repeats);
 }
 
 /** Names a place, and says how sure we are of it. */
@@ -31,7 +37,7 @@ export function placeText(place: SourcePlace, say: Say): string {
     case "exact":
       return name === "" ? say("at {0}", at) : say("at {0}, in {1}", at, name);
     case "probable":
-      return say("probably at {0}, in {1}", at, name);
+      return name === "" ? say("probably at {0}", at) : say("probably at {0}, in {1}", at, name);
     case "function":
       return say("look in {0}, which begins at {1}", name, at);
     default:
@@ -42,5 +48,5 @@ export function placeText(place: SourcePlace, say: Say): string {
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
 export function endingText({ complaint }: Diagnosis, say: Say): string | undefined {
   const [words = ""] = complaint.split("\n", 1);
-  return words === "" ? undefined : say("The test ended with: {0}", words);
+  return words === "" ? undefined : say("The test ended with: {0}", words.trim());
 }

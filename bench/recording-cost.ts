@@ -9,7 +9,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findLab, goFor, type Lab } from "../src/sources/go-tests/index.ts";
+import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { runProcess } from "../src/sources/go-tests/lab/run-process.ts";
 import { goTest } from "../src/sources/go-tests/running/run-tests.ts";
@@ -70,7 +70,7 @@ try {
   await rm(scratch, { recursive: true, force: true });
 }
 
-async function labIn(folder: string): Promise<Lab> {
+async function labIn(folder: string): Promise<GoLab> {
   const named = (await findLab(resolve(folder))) ?? refuse(`${folder} holds no tests of the lab`);
   // For such a lab, the recorder needs Go's flag -exec itself.
   if (named.shape === "processes") refuse("a lab with a process for each server is not measured");

@@ -11,12 +11,16 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { findLab, goFor, type Lab } from "../src/sources/go-tests/index.ts";
+import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
 import { searchJob } from "../src/sources/go-tests/search/search-job.ts";
 import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
-import { buildVirtual, runSeed, testsIn } from "../src/sources/go-tests/running/virtual-program.ts";
+import {
+  buildVirtual,
+  runSeed,
+  testsMatching,
+} from "../src/sources/go-tests/running/virtual-program.ts";
 import { median } from "./median.ts";
 
 /** Seconds. Of a real run, the processor's are known only for the whole suite. */
@@ -81,7 +85,8 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
 }
 
 async function built(named: string, number: number) {
-  const lab: Lab = (await findLab(resolve(named))) ?? refuse(`${named} holds no tests of the lab`);
+  const lab: GoLab =
+    (await findLab(resolve(named))) ?? refuse(`${named} holds no tests of the lab`);
   const found = await goFor(lab);
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
   const folder = join(scratch, String(number));
@@ -90,7 +95,8 @@ async function built(named: string, number: number) {
   const build = await buildVirtual(lab, folder, options);
   if (build.kind !== "ready") refuse(`${named}: ${"why" in build ? build.why : "not built"}`);
   const { program } = build;
-  const tests = (await testsIn(program, options)) ?? refuse(`${named}: the tests do not start`);
+  const tests =
+    (await testsMatching(program, options)) ?? refuse(`${named}: the tests do not start`);
   return { number, lab, folder, options, program, tests };
 }
 

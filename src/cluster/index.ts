@@ -30,3 +30,4 @@ export { isStartEntry, startEntry } from "./start-entry.ts";
 export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
 export { encodingOf, textOfBytes, textOfUserFile, type Encoding } from "./text-of-bytes.ts";
+export { counted } from "./counted.ts";

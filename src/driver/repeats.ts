@@ -24,7 +24,7 @@ export function askedBy(id: ActionId, action: Extract<Action, { kind: "submit" }
 }
 
 /** The state of the node that has got the command. */
-export interface Standing {
+export interface ReceiverState {
   readonly isLeading: boolean;
   readonly isReady: boolean;
   /** True if the node does not check for repeated commands. */
@@ -33,7 +33,7 @@ export interface Standing {
 }
 
 /** What happens to a command. It is proposed, unless the request is marked as `withheld`. */
-export interface Judged {
+export interface RepeatDecision {
   readonly request: ClientRequest;
   /** The answer, if the client can get it at once. */
   readonly answer?: Answer;
@@ -96,8 +96,8 @@ export class Repeats {
    */
   judge(
     { id, command, session }: Asked,
-    { isLeading, isReady, isForgetful, now }: Standing,
-  ): Judged {
+    { isLeading, isReady, isForgetful, now }: ReceiverState,
+  ): RepeatDecision {
     if (session === undefined) return { request: { id, command } };
     if (isLeading && !isReady) {
       return { request: { id, command, withheld: "busy" }, answer: { kind: "busy" } };

@@ -1,1 +1,2 @@
 export { Pace, paced } from "./pace.ts";
+export { grouped } from "./grouped.ts";

@@ -1,4 +1,4 @@
-export { Outcomes, type Outcome } from "./outcomes.ts";
+export { Outcomes, type ActionOutcome } from "./outcomes.ts";
 export type { Caption } from "./caption.ts";
 export type { Prediction } from "./prediction.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";

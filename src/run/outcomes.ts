@@ -7,7 +7,7 @@ import {
 import type { ActionId, Answer, Failure, Refusal, TraceEvent } from "../trace/index.ts";
 
 /** How an action ended, as the events tell it. */
-export type Outcome =
+export type ActionOutcome =
   /** It is done: for example, the node is up or down, or the clock stands or runs. */
   | { readonly kind: "done" }
   | { readonly kind: "answered"; readonly node: NodeId; readonly answer: Answer }
@@ -26,7 +26,7 @@ export type Outcome =
 
 /** Waits until actions end. It must get every event of the stream, in order. */
 export class Outcomes {
-  readonly #waiting = new Map<ActionId, (outcome: Outcome) => void>();
+  readonly #waiting = new Map<ActionId, (outcome: ActionOutcome) => void>();
   #ended = false;
 
   take(event: TraceEvent): void {
@@ -39,11 +39,11 @@ export class Outcomes {
    * How the action ends; `nothingYet` if `signal` aborts first. Call this before you ask for the
    * action, because it may end at once. Never rejects.
    */
-  of(action: ActionId, signal: AbortSignal): Promise<Outcome> {
+  of(action: ActionId, signal: AbortSignal): Promise<ActionOutcome> {
     if (this.#ended) return Promise.resolve({ kind: "stopped" });
     if (signal.aborted) return Promise.resolve({ kind: "nothingYet" });
     return new Promise((resolve) => {
-      const end = (outcome: Outcome) => {
+      const end = (outcome: ActionOutcome) => {
         this.#waiting.delete(action);
         signal.removeEventListener("abort", giveUp);
         resolve(outcome);
@@ -61,13 +61,13 @@ export class Outcomes {
   }
 }
 
-interface ActionOutcome {
+interface EndedAction {
   readonly action: ActionId;
-  readonly outcome: Outcome;
+  readonly outcome: ActionOutcome;
 }
 
 /** The action that this event ends, and how. */
-function outcomeIn(event: TraceEvent): ActionOutcome | undefined {
+function outcomeIn(event: TraceEvent): EndedAction | undefined {
   switch (event.kind) {
     case "started":
     case "crashed":
@@ -150,6 +150,6 @@ function outcomeIn(event: TraceEvent): ActionOutcome | undefined {
   }
 }
 
-function done(action: ActionId): ActionOutcome {
+function done(action: ActionId): EndedAction {
   return { action, outcome: { kind: "done" } };
 }

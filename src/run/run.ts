@@ -4,7 +4,7 @@ import { invariant } from "../raft/index.ts";
 import type { Finding } from "../rules/index.ts";
 import type { ActionId, TraceEvent } from "../trace/index.ts";
 import { History, type HistoryOptions } from "./history/index.ts";
-import type { Outcome } from "./outcomes.ts";
+import type { ActionOutcome } from "./outcomes.ts";
 import type { Beginning, Control, Description, RunInput, RunSource } from "./source.ts";
 import { Watch } from "./watch.ts";
 
@@ -91,7 +91,7 @@ export class Run<Result = unknown> {
   }
 
   /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
-  perform(action: Action, signal: AbortSignal): Promise<Outcome> {
+  perform(action: Action, signal: AbortSignal): Promise<ActionOutcome> {
     invariant(this.control !== undefined, "only a run with a control takes actions");
     const id: ActionId = `action ${this.#firstEvent}.${++this.#actions}`;
     const outcome = this.#watch.outcomes.of(id, signal);

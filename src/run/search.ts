@@ -1,12 +1,12 @@
 import { Pace } from "../platform/index.ts";
-import { Awaited, type Condition, type History } from "./history/index.ts";
+import { Awaited, type WaitCondition, type History } from "./history/index.ts";
 
 /** This many events are searched at a time. That takes a millisecond or two. */
 const sliceLength = 8192;
 
 /** The first moment after `seq` at which the condition holds; undefined if the run has none so far. */
 export async function search(
-  condition: Condition,
+  condition: WaitCondition,
   seq: number,
   history: History,
   signal: AbortSignal,

@@ -13,7 +13,7 @@ import {
   type Term,
 } from "../raft/index.ts";
 import { leaderIn, type Refusal } from "../trace/index.ts";
-import type { Outcome } from "./outcomes.ts";
+import type { ActionOutcome } from "./outcomes.ts";
 import type { Watch } from "./watch.ts";
 
 /** The part of a running cluster that a submission needs. */
@@ -22,7 +22,7 @@ export interface SubmitTarget {
   readonly sessions: ClientSessions;
   /** The nodes of an observed run know no sessions. They would store a repeated command twice. */
   readonly history?: { readonly isObserved: boolean };
-  perform(action: Action, signal: AbortSignal): Promise<Outcome>;
+  perform(action: Action, signal: AbortSignal): Promise<ActionOutcome>;
 }
 
 export interface Submission {
@@ -129,7 +129,7 @@ class Client {
   }
 
   /** Submits the command once. Stops waiting for a silent leader when another node leads. */
-  async #ask(): Promise<Outcome> {
+  async #ask(): Promise<ActionOutcome> {
     const { watch } = this.#target;
     const { command, signal } = this.#submission;
     const node = this.#node;
@@ -148,7 +148,7 @@ class Client {
   }
 
   /** The outcome of the submission; undefined if the command must be submitted again. */
-  async #after(outcome: Outcome): Promise<Submitted | undefined> {
+  async #after(outcome: ActionOutcome): Promise<Submitted | undefined> {
     switch (outcome.kind) {
       case "unanswered":
       case "nothingYet":

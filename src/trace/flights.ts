@@ -99,3 +99,6 @@ export class Flights {
 
 /** The network can copy a message until this many other messages have ended after it. */
 export const rememberedLandings = 1024;
+
+/** The panel shows a lost message for this long after its loss, in the cluster's time. */
+export const lostShownMillis = 700;

@@ -39,6 +39,7 @@ export type {
 export { causeOfLoss, clockOf } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
 export {
+  lostShownMillis,
   Flights,
   rememberedLandings,
   type Flight,
@@ -115,6 +116,6 @@ export {
   leaderIn,
   viewAfter,
   type ClusterView,
-  type Life,
+  type NodeLiveness,
   type NodeView,
 } from "./view.ts";

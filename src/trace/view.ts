@@ -34,7 +34,7 @@ export interface ClusterView extends Links {
 /** What the events tell about one node. If the node is down, these are its last values. */
 export interface NodeView {
   readonly id: NodeId;
-  readonly life: Life;
+  readonly life: NodeLiveness;
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
   readonly role: Role["kind"];
@@ -63,7 +63,7 @@ export interface NodeView {
   readonly indexShift?: number;
 }
 
-export type Life =
+export type NodeLiveness =
   /** With `crashPlanned`, it will crash in the middle of its next write to the disk. */
   | { readonly kind: "running"; readonly crashPlanned?: true }
   | { readonly kind: "crashed" }

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { requirementIds, type MarksUpdate } from "../../src/views/marks/index.ts";
+import { marksColumnIds, type MarksUpdate } from "../../src/views/marks/index.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -94,13 +94,13 @@ test("one filters by what failed, and goes to the file that shows it, by keys al
 
 test("the signs and points of a row stay on one line with all requirements", async () => {
   const { page, tell } = await server.open({ theme: "dark", width: 1280, height: 640 });
-  const requirements = requirementIds.map((id) => ({ id, most: 2 }));
+  const requirements = marksColumnIds.map((id) => ({ id, most: 2 }));
   await tell({ ...sample, marks: { ...sample.marks, requirements } });
   await page.locator(".submission").first().waitFor();
   const tops = await page
     .locator(".head > *")
     .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().top));
-  assert.deepEqual([tops.length, new Set(tops).size], [requirementIds.length + 3, 1]);
+  assert.deepEqual([tops.length, new Set(tops).size], [marksColumnIds.length + 3, 1]);
   await page.close();
 });
 

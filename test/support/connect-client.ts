@@ -8,7 +8,7 @@ import {
   type AnswerFrame,
   type ClientFrame,
 } from "../../src/sources/live/sockets/frames.ts";
-import { dial, send } from "../../src/sources/live/sockets/sockets.ts";
+import { dial, sendText } from "../../src/sources/live/sockets/sockets.ts";
 
 export interface ClientOptions {
   readonly port: number;
@@ -82,7 +82,7 @@ class SocketClient implements Client {
     const answered = new Promise<Told>((answer, fail) => {
       this.#waiting.set(id, { answer, fail });
     });
-    send(socket, encodeFrame(frame));
+    sendText(socket, encodeFrame(frame));
     return await answered;
   }
 

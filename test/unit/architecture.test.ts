@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
+import { grouped } from "../../src/platform/index.ts";
 
 interface Layer {
   /** The layers that it may import. A name includes the layers inside its folder. */
@@ -193,6 +194,37 @@ test("a feature of the VS Code host imports only window and ui, and window only 
     for (const target of importedBy(file).filter((path) => layerOf(path) === "hosts/vscode")) {
       assert(allowed.includes(featureOf(target)), `${file.path} imports ${target}`);
     }
+  }
+});
+
+/** The names that several files export, each with these files. A `.d.ts` only repeats another file. */
+function exportedTwice(all: readonly Pick<SourceFile, "path" | "text">[]): readonly string[] {
+  const declaration =
+    /^export (?:abstract |async )?(?:function\*?|const|let|class|type|interface) (\w+)/gm;
+  const renamed = /\bas (\w+)(?=[^{};]*\}(?: from "[^"]+")?;)/g;
+  const names = all
+    .filter(({ path }) => !path.endsWith(".d.ts"))
+    .flatMap(({ path, text }) => {
+      const lists = text.match(/^export (?:type )?\{[^;]*;/gm)?.join("\n") ?? "";
+      const found = [...text.matchAll(declaration), ...lists.matchAll(renamed)];
+      return [...new Set(found.map(([, name = ""]) => name))].map((name) => ({ name, path }));
+    });
+  return [...grouped(names, ({ name }) => name)]
+    .filter(([, places]) => places.length > 1)
+    .map(([name, places]) => `${name}: ${places.map(({ path }) => path).join(", ")}`);
+}
+
+test("no name is exported by two files", () => {
+  assert.deepEqual(exportedTwice(files), []);
+});
+
+test("a planted second export of a name is found, also under `as`", () => {
+  for (const text of [
+    "export interface Run {}",
+    'export type { Term as Run } from "./units.ts";',
+  ]) {
+    const found = exportedTwice([{ path: "raft/planted.ts", text }, ...files]);
+    assert.deepEqual(found, ["Run: raft/planted.ts, run/run.ts"]);
   }
 });
 

@@ -7,7 +7,7 @@ import {
 } from "../../src/raft/index.ts";
 import {
   Chance,
-  type Range,
+  type TimeRange,
   type SimulatorOptions,
   type Weather,
 } from "../../src/sources/simulator/index.ts";
@@ -23,7 +23,7 @@ export interface Storm {
   /** How long the storm lasts. */
   readonly millis: number;
   /** The time from one turn to the next. */
-  readonly turn: Range;
+  readonly turn: TimeRange;
   readonly submit: number;
   readonly crash: number;
   /** The part of the crashes that is aimed at a leader. */
@@ -32,7 +32,7 @@ export interface Storm {
   /** All nodes crash, and start again in any order. */
   readonly blackout: number;
   readonly partition: number;
-  readonly partitionMillis: Range;
+  readonly partitionMillis: TimeRange;
   /** A leader is asked to hand over. */
   readonly transfer: number;
   /** The election timeout of a node ends early. */
@@ -43,9 +43,9 @@ export interface Storm {
   readonly read: number;
   /** A node freezes: it does nothing for a while. */
   readonly freeze: number;
-  readonly freezeMillis: Range;
+  readonly freezeMillis: TimeRange;
   /** How fast the clocks may go, in thousandths of the true speed. */
-  readonly clockRates: Range;
+  readonly clockRates: TimeRange;
   /** A clock is put forward or back. */
   readonly clockJump: number;
   /** The saved data on a disk is damaged, so its node is lost. A majority always stays whole. */
@@ -189,7 +189,7 @@ function drawTimeOut(seed: number): number {
   return chance.happens(0.25) ? 0.1 * chance.next() : 0;
 }
 
-function drawClockRates(hasLease: boolean, chance: Chance): Range {
+function drawClockRates(hasLease: boolean, chance: Chance): TimeRange {
   if (chance.happens(0.25)) return { min: 1000, max: 1000 };
   // With a lease, the fastest clock may be ahead of the slowest by the lease's drift, and no more.
   if (hasLease) return { min: 1000, max: 1000 * (1 + leaseDrift) };

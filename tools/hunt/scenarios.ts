@@ -8,7 +8,11 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { parseScenario, runScenario, type Outcome } from "../../src/sources/scenario/index.ts";
+import {
+  parseScenario,
+  runScenario,
+  type ScenarioOutcome,
+} from "../../src/sources/scenario/index.ts";
 import { figuresLine, type Figures } from "./figures.ts";
 
 const folder = join(import.meta.dirname, "../../scenarios");
@@ -63,7 +67,11 @@ function reportOf(path: string, text: string): Report {
   return { name, shows, passed: problems.length === 0, problems, events: count, millis };
 }
 
-function problemsOf(path: string, lines: readonly string[], outcome: Outcome): readonly string[] {
+function problemsOf(
+  path: string,
+  lines: readonly string[],
+  outcome: ScenarioOutcome,
+): readonly string[] {
   return [
     ...outcome.failures.map(({ line, text }) => {
       return `${path}:${line}: ${lines[line - 1]?.trim() ?? ""}\n    ${text}`;

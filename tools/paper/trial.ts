@@ -11,7 +11,7 @@ import {
   Chance,
   fairWeather,
   Simulator,
-  type Range,
+  type TimeRange,
   type Slowness,
   type Weather,
 } from "../../src/sources/simulator/index.ts";
@@ -22,9 +22,9 @@ export type Timeouts = Timing["electionTimeoutMillis"];
 /** Conditions that the paper does not tell, or does not vary. */
 export interface Conditions {
   /** How long a message is under way, in milliseconds. */
-  readonly delay: Range;
+  readonly delay: TimeRange;
   /** How long a write to the disk takes, in milliseconds. */
-  readonly write: Range;
+  readonly write: TimeRange;
   /** With logs of different lengths, two of the four remaining servers cannot become leader. */
   readonly logs: "different" | "same";
 }
@@ -138,6 +138,6 @@ function inUnits(millis: Millis): number {
   return Math.round(millis * unitsPerMilli);
 }
 
-function rangeInUnits({ min, max }: Range): Range {
+function rangeInUnits({ min, max }: TimeRange): TimeRange {
   return { min: inUnits(min), max: inUnits(max) };
 }

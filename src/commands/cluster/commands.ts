@@ -25,7 +25,7 @@ import {
   restartNode,
   takeSnapshot,
   timeOutNode,
-  transferLeadership,
+  transferLeadershipCommand,
 } from "./node-commands.ts";
 import { isPlayed, setPlaybackSpeed } from "./playback-speed.ts";
 import { readValue } from "./read-command.ts";
@@ -36,7 +36,7 @@ export const clusterCommands = {
   "raftLab.setSpeed": setSpeedOfShown,
   "raftLab.crashNode": onCluster(crashNode),
   "raftLab.restartNode": onCluster(restartNode),
-  "raftLab.transferLeadership": onOurNodes(transferLeadership),
+  "raftLab.transferLeadership": onOurNodes(transferLeadershipCommand),
   "raftLab.takeSnapshot": onOurNodes(takeSnapshot),
   "raftLab.submitEntry": asClient("submit", submitEntry),
   "raftLab.submitEntryToNode": asClient("submit", submitEntryToNode),

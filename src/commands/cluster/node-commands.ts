@@ -83,7 +83,7 @@ export async function timeOutNode(
 }
 
 /** Makes the leader hand the leadership over to another node. */
-export async function transferLeadership(
+export async function transferLeadershipCommand(
   raw: unknown,
   running: RunningCluster,
   host: Host,

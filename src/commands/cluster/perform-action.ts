@@ -7,7 +7,7 @@ import {
   refusalText,
   transferText,
 } from "../../views/wording/sentences/index.ts";
-import type { Outcome } from "../../run/index.ts";
+import type { ActionOutcome } from "../../run/index.ts";
 import type { Refused } from "../host/answers.ts";
 import { outputOffer, type Host } from "../host/host.ts";
 import type { RunningCluster } from "../lab/running-cluster.ts";
@@ -45,7 +45,7 @@ export async function performAll(
 
 /** If an action has failed, tells the user why and answers the reason. */
 export function refusedBy(
-  outcome: Outcome,
+  outcome: ActionOutcome,
   { words, history }: RunningCluster,
   host: Host,
 ): Refused | undefined {

@@ -4,7 +4,7 @@ import { runningRetention, type History } from "../../run/history/index.ts";
 import {
   Run,
   type Control,
-  type Outcome,
+  type ActionOutcome,
   type RunListener,
   type RunOptions,
   type RunSource,
@@ -49,7 +49,7 @@ export interface RunningCluster {
   /** The sessions of clients. With them, an entry that is submitted twice is stored only once. */
   readonly sessions: ClientSessions;
   /** Asks the cluster to carry out an action, and waits for the outcome. Never rejects. */
-  perform(action: Action, signal: AbortSignal): Promise<Outcome>;
+  perform(action: Action, signal: AbortSignal): Promise<ActionOutcome>;
   /** Begins to take the cluster's events. The lab calls this once it knows the cluster. */
   start(listener: RunListener): void;
   /** Ends the run, and closes the cluster. Rejects if it could not be closed in order. */

@@ -7,7 +7,7 @@ import {
   pastOf,
   recipeFrom,
   recipeUntil,
-  Told,
+  NodesSoFar,
   type Recipe,
   type Weather,
 } from "../../sources/simulator/index.ts";
@@ -105,7 +105,7 @@ async function recipeAt({ running, run }: ShownRun, seq: number, seed: number): 
   const recipe = running?.cluster.recipe;
   if (recipe !== undefined) return recipeUntil(recipe, seq);
   const { history, members } = run;
-  const told = new Told();
+  const told = new NodesSoFar();
   for (let at = history.start.seq; at < seq; at += atOnce) {
     told.take(history.events(at, Math.min(at + atOnce, seq)));
     await new Promise((goOn) => setTimeout(goOn, 0));

@@ -1,5 +1,5 @@
 import type { Member } from "../../cluster/index.ts";
-import type { Condition } from "../../run/history/index.ts";
+import type { WaitCondition } from "../../run/history/index.ts";
 import { unreachable, type NodeId, type Term } from "../../raft/index.ts";
 import { isCalled } from "../cluster/node-choice.ts";
 import type { ConditionArgument } from "../host/arguments.ts";
@@ -15,14 +15,14 @@ const conditionKinds = [
   "finding",
   "term",
   "role",
-] as const satisfies readonly Condition["kind"][];
+] as const satisfies readonly WaitCondition["kind"][];
 
 /** Reads the condition that a program wants to wait for. Answers a text if something is wrong with it. */
 export function conditionNamed(
   { until, term, index, node }: ConditionArgument,
   members: readonly Member[],
   { say }: Host,
-): Condition | string {
+): WaitCondition | string {
   const kind = conditionKinds.find((each) => each === until);
   switch (kind) {
     case undefined:
@@ -44,7 +44,7 @@ export function conditionNamed(
 
 /** The condition as a part of a sentence. */
 export function conditionText(
-  condition: Condition,
+  condition: WaitCondition,
   members: readonly Member[],
   { say }: Host,
 ): string {
@@ -83,8 +83,8 @@ export async function chosenCondition(
   members: readonly Member[],
   term: Term,
   host: Host,
-): Promise<Condition | undefined> {
-  const simple: readonly Condition[] = [
+): Promise<WaitCondition | undefined> {
+  const simple: readonly WaitCondition[] = [
     { kind: "election" },
     { kind: "leader" },
     { kind: "commit", index: null },
@@ -92,7 +92,7 @@ export async function chosenCondition(
     { kind: "restart" },
     { kind: "finding" },
   ];
-  const itemOf = (condition: Condition) => ({
+  const itemOf = (condition: WaitCondition) => ({
     label: capital(conditionText(condition, members, host)),
     condition,
     asks: null,
@@ -116,7 +116,7 @@ export async function chosenCondition(
   return choice.asks === "term" ? askTerm(term + 1, host) : askNode(members, host);
 }
 
-async function askTerm(next: Term, host: Host): Promise<Condition | undefined> {
+async function askTerm(next: Term, host: Host): Promise<WaitCondition | undefined> {
   const isTerm = (text: string) => /^\d{1,15}$/.test(text.trim()) && Number(text) >= next;
   const answer = await host.askText({
     title: host.say("Run Until"),
@@ -129,7 +129,7 @@ async function askTerm(next: Term, host: Host): Promise<Condition | undefined> {
   return answer && { kind: "term", term: Number(answer.text) };
 }
 
-async function askNode(members: readonly Member[], host: Host): Promise<Condition | undefined> {
+async function askNode(members: readonly Member[], host: Host): Promise<WaitCondition | undefined> {
   const items = members.map(({ id, name, address }) => ({ label: name, description: address, id }));
   const title = host.say("Run Until");
   const choice = await host.pickOne({

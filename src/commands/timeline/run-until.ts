@@ -1,4 +1,4 @@
-import { Awaited, holdsAlready, newestTerm, type Condition } from "../../run/history/index.ts";
+import { Awaited, holdsAlready, newestTerm, type WaitCondition } from "../../run/history/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
 import { search } from "../../run/index.ts";
@@ -87,7 +87,7 @@ function travel(to: number, session: PanelSession, isByHand: boolean): void {
 }
 
 interface Waiting {
-  readonly condition: Condition;
+  readonly condition: WaitCondition;
   readonly text: string;
   readonly running: RunningCluster;
   readonly lab: Lab;

@@ -1,4 +1,4 @@
-import { visible } from "../../sources/files/node/index.ts";
+import { oneLine } from "../../sources/files/node/index.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** The exit code of every subcommand if the command is wrong, or a file cannot be read or written. */
@@ -16,7 +16,7 @@ export class UsageError extends Error {
 
 /** Prints why the command fails, and returns the exit code. */
 export function fail({ err }: Terminal, ...sentences: readonly string[]): number {
-  for (const sentence of sentences) err(`raft-lab: ${visible(sentence)}\n`);
+  for (const sentence of sentences) err(`raft-lab: ${oneLine(sentence)}\n`);
   return wrongExitCode;
 }
 

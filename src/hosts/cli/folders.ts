@@ -4,7 +4,7 @@ import { errorName } from "../../cluster/index.ts";
 import { isNamedAsLog, isPassedOver, nodeOf } from "../../sources/text/index.ts";
 
 /** A folder that could not be read, and the system's name for the error, such as `EACCES`. */
-export interface Unreadable {
+export interface UnreadableFolder {
   readonly folder: string;
   readonly error: string;
 }
@@ -19,9 +19,12 @@ const mostDepth = 64;
 export async function foldersFrom(
   root: string,
   most = Number.POSITIVE_INFINITY,
-): Promise<{ readonly folders: readonly string[]; readonly unreadable: readonly Unreadable[] }> {
+): Promise<{
+  readonly folders: readonly string[];
+  readonly unreadable: readonly UnreadableFolder[];
+}> {
   const folders: string[] = [];
-  const unreadable: Unreadable[] = [];
+  const unreadable: UnreadableFolder[] = [];
   const visit = async (folder: string, depth: number): Promise<void> => {
     if (folders.length >= most) return;
     folders.push(folder);

@@ -1,6 +1,6 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
-import { visible } from "../../sources/files/node/index.ts";
+import { oneLine } from "../../sources/files/node/index.ts";
 import {
   classroom50Text,
   csvText,
@@ -115,7 +115,7 @@ async function taskFor(
   if (found === undefined) return { task: usualTask, folder: undefined };
   if (found.problem !== null) throw new UsageError(found.problem);
   const task = await taskOfText(found.path, found.text);
-  err(`The task is ${visible(found.path)}.\n`);
+  err(`The task is ${oneLine(found.path)}.\n`);
   return { task, folder: dirname(found.path) };
 }
 
@@ -141,7 +141,7 @@ async function markAll(
     const hint =
       "A submission is a folder, a zip or a report in it. For one submission, add --single.";
     const lines = [`${path} has no submissions. ${hint}`, ...notes];
-    terminal.err(`raft-lab: ${lines.map((line) => visible(line)).join("\n")}\n`);
+    terminal.err(`raft-lab: ${lines.map((line) => oneLine(line)).join("\n")}\n`);
     return nothingToMark;
   }
   terminal.out(tableText(marked));
@@ -203,7 +203,7 @@ async function write(
     if (result.kind === "notWritten") failures.push(`${file} cannot be written: ${result.why}`);
     else if (result.kept !== null) {
       const old = result.wasLink ? `${file} was a link. It` : `The old ${file} was different. It`;
-      err(`${visible(`${old} is kept as ${result.kept}.`)}\n`);
+      err(`${oneLine(`${old} is kept as ${result.kept}.`)}\n`);
     }
   }
   if (failures.length > 0) throw new UsageError(...failures);

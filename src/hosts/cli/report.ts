@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { visible } from "../../sources/files/node/index.ts";
+import { oneLine } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
 import { fail, unreadText, UsageError } from "./failure.ts";
@@ -99,7 +99,7 @@ function writtenText(
   if (keptAs !== null) {
     lines.push(`The old file may contain work that the new one lacks, so it is kept as ${keptAs}.`);
   }
-  return lines.map((line) => `${visible(line)}\n`).join("");
+  return lines.map((line) => `${oneLine(line)}\n`).join("");
 }
 
 function problemOf(

@@ -2,7 +2,7 @@ import { lstat, rename, rm } from "node:fs/promises";
 import { errorName } from "../../cluster/index.ts";
 import { keepOld, temporaryBeside } from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
-import { visible } from "../../sources/files/node/index.ts";
+import { oneLine } from "../../sources/files/node/index.ts";
 import { aboutOf, saveRun } from "../../sources/saved/index.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -19,13 +19,13 @@ export async function saveOut(
     // No two runs are the same, and the old one may show a failure that is rare.
     const old = await lstat(path).catch(() => undefined);
     if (old !== undefined && !old.isDirectory()) {
-      err(`The old ${visible(path)} is kept as ${visible(await keepOld(path))}.\n`);
+      err(`The old ${oneLine(path)} is kept as ${oneLine(await keepOld(path))}.\n`);
     }
     await rename(temporary, path);
     return true;
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => {});
-    err(`raft-lab: ${visible(path)} cannot be written (${visible(errorName(error))})\n`);
+    err(`raft-lab: ${oneLine(path)} cannot be written (${oneLine(errorName(error))})\n`);
     return false;
   }
 }

@@ -1,5 +1,5 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
-import { visible } from "../../sources/files/node/index.ts";
+import { oneLine } from "../../sources/files/node/index.ts";
 import { UsageError, wrongExitCode } from "./failure.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -37,7 +37,7 @@ export function subcommand<const O extends Options>(definition: Definition<O>): 
       return 0;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      const lines = error.lines.map((line) => visible(line));
+      const lines = error.lines.map((line) => oneLine(line));
       const command = `raft-lab ${name}`.trim();
       terminal.err(`raft-lab: ${lines.join("\n")}\nSee ${command} --help.\n`);
       return wrongExitCode;

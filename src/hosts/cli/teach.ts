@@ -1,6 +1,6 @@
 import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
+import { counted, encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
 import {
   learnedLines,
   resultWith,
@@ -17,10 +17,9 @@ import {
   newLinesFile,
   sampledLogs,
   taughtLines,
-  visible,
+  oneLine,
   type FoundLines,
 } from "../../sources/files/node/index.ts";
-import { counted } from "./counted.ts";
 import { fail, unreadText, UsageError, wrongExitCode } from "./failure.ts";
 import { subcommand, type ParsedWords } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
@@ -90,7 +89,7 @@ async function teach(
   );
   if (added.length === 0) terminal.out(after.leaderships > 0 ? nothingToAdd : nothingFound);
   else if (!asked.yes && ask === undefined) {
-    terminal.out(`\nNothing was written. To add these lines to ${visible(path)}, use --yes.\n`);
+    terminal.out(`\nNothing was written. To add these lines to ${oneLine(path)}, use --yes.\n`);
   } else {
     try {
       const obstacle = await write(path, existing, added);
@@ -154,8 +153,8 @@ async function confirmedAmong(
       ),
     );
     out(`
-${visible(each.origin)}: ${visible(each.example, 200)}
-  ${each.isSure ? "seems to mean:" : "may mean:     "} ${visible(each.becomes)}
+${oneLine(each.origin)}: ${oneLine(each.example, 200)}
+  ${each.isSure ? "seems to mean:" : "may mean:     "} ${oneLine(each.becomes)}
   because:       ${each.why.join(`\n${" ".repeat(17)}`)}
   with this:     ${result.text}
 `);
@@ -227,7 +226,7 @@ function writtenText(
   const sure = lines.filter(({ isSure }) => isSure).length;
   const isUsed = basename(path) === linesFileName && isWithin(folder, dirname(path));
   const sentences = [
-    `Added ${sure === 0 ? "only comments" : counted(sure, "line")} to ${visible(path)}. With this file, Raft Lab finds ${result}.`,
+    `Added ${sure === 0 ? "only comments" : counted(sure, "line")} to ${oneLine(path)}. With this file, Raft Lab finds ${result}.`,
     sure < lines.length &&
       "The guesses that the logs do not confirm are comments there. Uncomment those that are right.",
     !isUsed &&

@@ -9,7 +9,7 @@ import {
   readPieces,
   smallPieceBytes,
   withFile,
-  type Notice,
+  type FileNotice,
   type ReadSoFar,
 } from "../../sources/files/node/index.ts";
 
@@ -19,14 +19,14 @@ export type ClosedLog =
       readonly kind: "log";
       readonly document: LabLog;
       readonly bytes: number;
-      readonly notice: Notice | null;
+      readonly notice: FileNotice | null;
     }
   /** The file is about Raft, but the editor cannot read it whole. */
   | { readonly kind: "tooLong"; readonly bytes: number }
   /** The beginning of the file says nothing of Raft, so the rest was not read. */
   | { readonly kind: "notOfRaft"; readonly bytes: number }
   /** The file has lines about Raft, or is damaged, and too little of it is understood. */
-  | { readonly kind: "notUnderstood"; readonly bytes: number; readonly notice: Notice | null }
+  | { readonly kind: "notUnderstood"; readonly bytes: number; readonly notice: FileNotice | null }
   /** A program is just writing the last line of the file. */
   | { readonly kind: "unfinished" }
   /** The file is gone, or it cannot be read. */

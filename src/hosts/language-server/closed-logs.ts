@@ -10,7 +10,7 @@ import {
   isOtherLog,
   mostFiles,
   otherLogsIn,
-  type Notice,
+  type FileNotice,
 } from "../../sources/files/node/index.ts";
 
 // The folder may be /var/log, with thousands of files that grow all the time. So the editor reads only a part
@@ -42,7 +42,7 @@ interface Look {
   readonly kind: "log" | "tooLong" | "notOfRaft";
   readonly bytes: number;
   readonly statements: number;
-  readonly notice?: Notice | null;
+  readonly notice?: FileNotice | null;
   /** True if the file seems to be a log, but too little of it is understood. */
   readonly isSkipped?: boolean;
 }
@@ -122,7 +122,7 @@ export class ClosedLogs {
   }
 
   /** Names the logs that are not compared; null if all are, or if the folder has no other log about Raft. */
-  get notice(): Notice | null {
+  get notice(): FileNotice | null {
     const looks = [...this.#looks].filter(([file]) => !this.#host.isOpen(file));
     if (looks.every(([, { kind }]) => kind === "notOfRaft")) return null;
     const logs = looks.flatMap(([file, { kind }]) => (kind === "tooLong" ? file : [])).toSorted();
@@ -131,7 +131,7 @@ export class ClosedLogs {
   }
 
   /** The logs that were read only in part, or were left out. Mere remarks come only if the user has asked. */
-  get notices(): readonly (readonly [file: string, notice: Notice])[] {
+  get notices(): readonly (readonly [file: string, notice: FileNotice])[] {
     return [...this.#looks].flatMap(([file, { notice }]) => {
       if (notice == null || this.#host.isOpen(file)) return [];
       const isHarmless = notice.kind === "utf16" || notice.kind === "earlierRun";
@@ -283,7 +283,7 @@ export class ClosedLogs {
       !mayBeOfEarlierRun(document) ||
       !ofEarlierRuns([...others(), ...justRead, document]).has(document);
     const statements = isOfRun ? document.statements.length : 0;
-    const notice: Notice | null = isOfRun ? found.notice : { kind: "earlierRun" };
+    const notice: FileNotice | null = isOfRun ? found.notice : { kind: "earlierRun" };
     this.#looks.set(file, { kind: isOfRun ? "log" : "notOfRaft", bytes, statements, notice });
     return isOfRun ? document : null;
   }

@@ -15,7 +15,7 @@ import {
   labFilesIn,
   mostFiles,
   readLabFile,
-  type Notice,
+  type FileNotice,
   inSlices,
   Slices,
 } from "../../sources/files/node/index.ts";
@@ -23,7 +23,7 @@ import { Settling, type Text } from "./settling.ts";
 import { shownProblems } from "./shown-problems.ts";
 
 /** All times are in milliseconds. */
-export interface Timing {
+export interface LabTiming {
   /** Files are judged again when nothing has changed for this long. */
   readonly quiet: number;
   /** If changes never stop, files are judged after this time anyway. */
@@ -32,7 +32,7 @@ export interface Timing {
   readonly patience: number;
 }
 
-export const usualTiming: Timing = { quiet: 150, most: 600, patience: 1_000 };
+export const usualTiming: LabTiming = { quiet: 150, most: 600, patience: 1_000 };
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
 export type FindLines = (path: string) => Promise<FoundLines | null>;
@@ -41,7 +41,7 @@ export interface LabListener {
   /** The folder's `raft-lines.json` was read. */
   learned(lines: FoundLines): void;
   /** Reports the problems of one file, and the notice about it. A deleted file has neither. */
-  judged(file: string, problems: readonly Problem[], notice: Notice | null): void;
+  judged(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
   /** All files were judged. A change in one file can also change the highlighting in the others. */
   judgedAll(): void;
   failed(error: unknown): void;
@@ -63,14 +63,14 @@ export class FollowedLab {
   readonly folder = new LabFolder();
   /** The folder's path on disk; null for unsaved documents. */
   readonly #path: string | null;
-  readonly #timing: Timing;
+  readonly #timing: LabTiming;
   readonly #findLines: FindLines;
   /** The text of `raft-lines.json` when it was last read; empty if there is no such file. */
   #taught = "";
   readonly #listener: LabListener;
   readonly #documents = new Map<string, OpenDocument>();
   readonly #onDisk = new Map<string, Settling>();
-  readonly #notices = new Map<string, Notice>();
+  readonly #notices = new Map<string, FileNotice>();
   /** The logs of other programs; null for unsaved documents, which have no folder. */
   readonly #closedLogs: ClosedLogs | null;
   /** True if the user asked to check the folder. Then the problems of all files are shown. */
@@ -92,7 +92,7 @@ export class FollowedLab {
   #work: Promise<void> | undefined;
   #isClosed = false;
 
-  constructor(path: string | null, timing: Timing, findLines: FindLines, listener: LabListener) {
+  constructor(path: string | null, timing: LabTiming, findLines: FindLines, listener: LabListener) {
     this.#path = path;
     this.#timing = timing;
     this.#findLines = findLines;

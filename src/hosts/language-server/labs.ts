@@ -2,7 +2,7 @@ import type { Diagnostic } from "vscode-languageserver";
 import type { FileKind } from "../../sources/text/index.ts";
 import type { FolderChecked } from "../../sources/files/index.ts";
 import { addressOfDocument, folderUri, pathOf, uriIn } from "./addresses.ts";
-import { FollowedLab, type Timing } from "./followed-lab.ts";
+import { FollowedLab, type LabTiming } from "./followed-lab.ts";
 import {
   findLines,
   isWithin,
@@ -26,7 +26,7 @@ export interface Editor {
 }
 
 /** An open document, with the lab of its folder. */
-export interface Found {
+export interface DocumentInLab {
   readonly lab: FollowedLab;
   readonly uri: string;
   readonly file: string;
@@ -47,12 +47,12 @@ const mostChecked = 8;
 /** Follows the folders of open documents, and the folders that the user last checked with the command. */
 export class Labs {
   readonly #editor: Editor;
-  readonly #timing: Timing;
+  readonly #timing: LabTiming;
   readonly #held = new Map<string, Held>();
   /** The folders that the user checked with the command, the latest last. */
   #checked: readonly string[] = [];
 
-  constructor(editor: Editor, timing: Timing) {
+  constructor(editor: Editor, timing: LabTiming) {
     this.#editor = editor;
     this.#timing = timing;
   }
@@ -87,7 +87,7 @@ export class Labs {
   }
 
   /** Finds an open document; undefined if the editor has not opened it. */
-  find(uri: string): Found | undefined {
+  find(uri: string): DocumentInLab | undefined {
     const { folder, file } = addressOfDocument(uri);
     const held = this.#held.get(folder);
     if (held?.uris.has(file) !== true) return undefined;

@@ -2,9 +2,9 @@ import { DiagnosticSeverity, type Diagnostic } from "vscode-languageserver";
 import {
   linesFileName,
   linesProblemCode,
-  readLines,
+  readLineForms,
   type LinesProblem,
-  visible,
+  oneLine,
 } from "../../sources/files/node/index.ts";
 
 /** Reports mistakes in `raft-lines.json` files. Open files are checked while the user types. */
@@ -19,7 +19,7 @@ export class LinesDiagnostics {
   look(uri: string, text: string): void {
     this.#open.add(uri);
     // A new file is empty for a moment. That is no mistake.
-    this.#tell(uri, text === "" ? [] : readLines(text).problems);
+    this.#tell(uri, text === "" ? [] : readLineForms(text).problems);
   }
 
   close(uri: string): void {
@@ -38,7 +38,7 @@ export class LinesDiagnostics {
       severity: DiagnosticSeverity.Error,
       source: "Raft Lab",
       code: linesProblemCode,
-      message: visible(message),
+      message: oneLine(message),
     }));
     this.#publish(uri, diagnostics);
   }

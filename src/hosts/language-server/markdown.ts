@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { HoverPart } from "../../sources/text/index.ts";
-import { sectionText, visible } from "../../sources/files/node/index.ts";
+import { sectionText, oneLine } from "../../sources/files/node/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 
 // Text from files may contain links, HTML or commands. Show them as plain characters: they must have no
@@ -24,7 +24,7 @@ function markdownPart(part: HoverPart, uriOf: (file: string) => string): string 
     case "text":
       return escaped(part.text);
     case "code":
-      return codeSpan(visible(part.text));
+      return codeSpan(oneLine(part.text));
     case "section":
       return `*${escaped(sectionText(part.section))}*`;
     case "place": {
@@ -39,7 +39,7 @@ function markdownPart(part: HoverPart, uriOf: (file: string) => string): string 
 }
 
 function escaped(text: string): string {
-  return escapeMarkdown(visible(text), "rendered");
+  return escapeMarkdown(oneLine(text), "rendered");
 }
 
 function percentEncoded(character: string): string {
@@ -57,9 +57,9 @@ function plainPart(part: HoverPart): string {
     case "text":
     case "code":
     case "place":
-      return visible(part.text);
+      return oneLine(part.text);
     case "section":
-      return sectionText(visible(part.section));
+      return sectionText(oneLine(part.section));
     default:
       return unreachable(part);
   }

@@ -4,10 +4,10 @@ import {
   parseInSteps,
   runScenario,
   type Parsed,
-  type Problem,
+  type ScenarioProblem,
 } from "../../sources/scenario/index.ts";
 import { problemLimit } from "../../sources/text/index.ts";
-import { Slices, visible } from "../../sources/files/node/index.ts";
+import { Slices, oneLine } from "../../sources/files/node/index.ts";
 
 /**
  * Reports the mistakes in scenarios while the user types. A long text is read in slices. If it changes
@@ -47,7 +47,7 @@ export class ScenarioDiagnostics {
  * A puzzle is also played, because the editor has no other way to try its solution. That is quick: its scene
  * and its solution are short.
  */
-function problemsOf(parsed: Parsed, lines: readonly string[]): readonly Problem[] {
+function problemsOf(parsed: Parsed, lines: readonly string[]): readonly ScenarioProblem[] {
   if (parsed.kind === "problems") return parsed.problems;
   if (parsed.scenario.puzzle === undefined) return [];
   return runScenario(parsed.scenario).failures.map(({ line, text }) => {
@@ -67,7 +67,7 @@ function diagnosticsOf(parsed: Parsed, text: string): Diagnostic[] {
       range: { start, end: { ...start, character: start.character + word.length } },
       severity: DiagnosticSeverity.Error,
       source: "Raft Lab",
-      message: visible(message),
+      message: oneLine(message),
     };
   });
 }

@@ -17,8 +17,8 @@ import {
 import { TextDocument } from "vscode-languageserver-textdocument";
 import { checkFolderRequest, firstLookRequest, type FirstLook } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
-import { usualTiming, type Timing } from "./followed-lab.ts";
-import { Labs, type Editor, type Found } from "./labs.ts";
+import { usualTiming, type LabTiming } from "./followed-lab.ts";
+import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
 import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
 import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
 import { Publisher } from "./publisher.ts";
@@ -35,7 +35,7 @@ interface Abilities {
 }
 
 /** Answers an editor's requests about the files of labs. The caller must start the connection. */
-export function serve(connection: Connection, timing: Timing = usualTiming): void {
+export function serve(connection: Connection, timing: LabTiming = usualTiming): void {
   let abilities: Abilities = {
     watches: false,
     refreshesTokens: false,
@@ -107,7 +107,7 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   const about = async <T>(
     uri: string,
     cancelled: CancellationToken,
-    answer: (found: Found) => T | Promise<T>,
+    answer: (found: DocumentInLab) => T | Promise<T>,
   ): Promise<T | null> => {
     const found = labs.find(uri);
     if (found === undefined) return null;
@@ -157,13 +157,13 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   );
   const { semanticTokens } = connection.languages;
   semanticTokens.on(async ({ textDocument: { uri } }, cancelled) => {
-    const answer = (found: Found): Promise<SemanticTokens> =>
+    const answer = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, { from: 0, to: Number.POSITIVE_INFINITY }, cancelled, documents);
     return (await about(uri, cancelled, answer)) ?? { data: [] };
   });
   semanticTokens.onRange(async ({ textDocument: { uri }, range }, cancelled) => {
     const lines = { from: range.start.line, to: range.end.line + 1 };
-    const answer = (found: Found): Promise<SemanticTokens> =>
+    const answer = (found: DocumentInLab): Promise<SemanticTokens> =>
       tokensIn(found, lines, cancelled, documents);
     return (await about(uri, cancelled, answer)) ?? { data: [] };
   });
@@ -183,7 +183,7 @@ const linesAtATime = 1_000;
 
 /** Works in slices, because a file may be long. Stops if the request is cancelled or the file changes. */
 async function tokensIn(
-  { lab, file, uri }: Found,
+  { lab, file, uri }: DocumentInLab,
   { from, to }: { readonly from: number; readonly to: number },
   cancelled: CancellationToken,
   documents: TextDocuments<TextDocument>,

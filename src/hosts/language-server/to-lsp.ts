@@ -13,9 +13,9 @@ import type {
   Fold,
   Hover,
   OutlineItem,
-  Place,
+  TextPlace,
   Problem,
-  Range,
+  TextRange,
   Severity,
   Token,
   TokenKind,
@@ -23,10 +23,10 @@ import type {
 import { markdownOf, plainTextOf } from "./markdown.ts";
 import {
   noticeCodes,
-  noticeText,
-  type Notice,
+  fileNoticeText,
+  type FileNotice,
   messageOf,
-  visible,
+  oneLine,
 } from "../../sources/files/node/index.ts";
 
 // Only this file converts our answers to the types of the Language Server Protocol.
@@ -49,19 +49,19 @@ export function toDiagnostic(problem: Problem, uriOf: UriOf): Diagnostic {
       : {
           relatedInformation: because.map((each) => ({
             location: { uri: uriOf(each.file), range: each.range },
-            message: visible(each.message),
+            message: oneLine(each.message),
           })),
         }),
   };
 }
 
-export function noticeToDiagnostic(notice: Notice): Diagnostic {
+export function noticeToDiagnostic(notice: FileNotice): Diagnostic {
   return {
     range: atStart,
     code: noticeCodes[notice.kind],
     source,
     severity: DiagnosticSeverity.Information,
-    message: noticeText(notice),
+    message: fileNoticeText(notice),
   };
 }
 
@@ -72,10 +72,10 @@ export function toHover({ range, lines }: Hover, format: MarkupKind, uriOf: UriO
 
 export function toSymbol({ name, detail, kind, range, children }: OutlineItem): DocumentSymbol {
   // VS Code refuses a symbol without a name.
-  const shown = visible(name, 200);
+  const shown = oneLine(name, 200);
   return {
     name: shown.trim() === "" ? "…" : shown,
-    detail: visible(detail, 200),
+    detail: oneLine(detail, 200),
     kind: symbolKinds[kind],
     range,
     selectionRange: { start: range.start, end: firstLineOf(range) },
@@ -87,7 +87,7 @@ export function toFoldingRange({ startLine, endLine }: Fold): FoldingRange {
   return { startLine, endLine };
 }
 
-export function toLocation({ file, range }: Place, uriOf: UriOf): Location {
+export function toLocation({ file, range }: TextPlace, uriOf: UriOf): Location {
   return { uri: uriOf(file), range };
 }
 
@@ -143,8 +143,8 @@ const symbolKinds: Readonly<Record<OutlineItem["kind"], SymbolKind>> = {
   field: SymbolKind.Field,
 };
 
-const atStart: Range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+const atStart: TextRange = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
 
-function firstLineOf({ start, end }: Range): Range["end"] {
+function firstLineOf({ start, end }: TextRange): TextRange["end"] {
   return start.line === end.line ? end : start;
 }

@@ -6,7 +6,7 @@ import {
 } from "../../commands/index.ts";
 import { liveClusterCommands } from "./cluster/commands.ts";
 import { logCommands, type LogState } from "./logs/commands.ts";
-import { markClass } from "./marking/mark-class.ts";
+import { markClassCommand } from "./marking/mark-class.ts";
 import { showNodeOutput } from "./node-output/show-node-output.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
 import { goToOwnCode } from "./own-nodes/go-to-own-code.ts";
@@ -14,7 +14,7 @@ import type { Practice } from "./practice/practice.ts";
 import { recordingCommands } from "./recording/commands.ts";
 import type { Recordings } from "./recording/recordings.ts";
 import type { ReportEditors } from "./report/report-editors.ts";
-import { writeReport } from "./report/write-report.ts";
+import { writeReportCommand } from "./report/write-report.ts";
 import { savedCommands } from "./saved/commands.ts";
 import type { FailedLines } from "./scenarios/failed-lines.ts";
 import { playScenario } from "./scenarios/play-scenario.ts";
@@ -22,11 +22,11 @@ import { exportPicture } from "./timeline/export-picture.ts";
 import { breakFile } from "./tour/break-file.ts";
 import { openWalkthrough } from "./tour/walkthrough-contexts.ts";
 import type { CommandId } from "./ui/manifest.ts";
-import type { Command } from "./window/command.ts";
+import type { WindowCommand } from "./window/command.ts";
 import type { Parts } from "./window/parts.ts";
 
 /** The type checker names a command of `commandIds` that no feature has. */
-export type AllCommands = Readonly<Record<CommandId, Command>>;
+export type AllCommands = Readonly<Record<CommandId, WindowCommand>>;
 
 /** The state that features keep between commands. Each feature gets only its own. */
 export interface FeatureState extends LogState {
@@ -59,16 +59,17 @@ export function allCommands(state: FeatureState): AllCommands {
         ? goToOwnCode(raw, parts)
         : ofRecordings["raftLab.goToCode"](raw),
     "raftLab.followAccounts": showNodeOutput,
-    "raftLab.writeReport": (raw, parts) => writeReport(raw, { ...parts, editors: state.reports }),
+    "raftLab.writeReport": (raw, parts) =>
+      writeReportCommand(raw, { ...parts, editors: state.reports }),
     "raftLab.practise": (raw) => state.practice.practise(raw),
-    "raftLab.markClass": markClass,
+    "raftLab.markClass": markClassCommand,
     "raftLab.showOutput": (_raw, { channel }) => channel.show(true),
   };
 }
 
 /** Carries out a command with the arguments that VS Code has passed. */
 export async function runCommand(
-  command: Command,
+  command: WindowCommand,
   given: readonly unknown[],
   parts: Parts,
 ): Promise<unknown> {

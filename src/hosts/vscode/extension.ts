@@ -17,7 +17,7 @@ import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
 import {
   accountsView,
-  checklistView,
+  checklistViewId,
   commandIds,
   panelView,
   practiceView,
@@ -106,7 +106,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     window.registerWebviewViewProvider(accountsView, {
       resolveWebviewView: async (view) => (await features()).nodeOutput.adopt(view),
     }),
-    window.registerWebviewViewProvider(checklistView, {
+    window.registerWebviewViewProvider(checklistViewId, {
       resolveWebviewView: async (view) => (await features()).checklist.adopt(view),
     }),
     ...commandIds.map((id) =>

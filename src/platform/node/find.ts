@@ -1,13 +1,13 @@
 import { NotAFile } from "./regular-file.ts";
 
 /** The result of opening or reading a file. */
-export type Found<T> =
+export type FileResult<T> =
   | { readonly kind: "found"; readonly value: T }
   | { readonly kind: "absent" }
   /** The name belongs to a link, a folder or the like. */
   | { readonly kind: "notAFile" };
 
-export async function find<T>(looking: Promise<T>): Promise<Found<T>> {
+export async function find<T>(looking: Promise<T>): Promise<FileResult<T>> {
   try {
     return { kind: "found", value: await looking };
   } catch (error) {

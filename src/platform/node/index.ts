@@ -39,7 +39,7 @@ export {
   serveJobs,
   type Job,
   type JobLoader,
-  type Link,
+  type ThreadChannel,
   type Thread,
   type ThreadOptions,
 } from "./thread.ts";

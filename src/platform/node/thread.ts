@@ -7,10 +7,10 @@ import { parentPort, Worker, workerData, type MessagePort } from "node:worker_th
  * A word is a message that it sends before its result, such as its progress or a pack of events.
  * Its task, its words and its result are plain data.
  */
-export type Job<Task, Word, Result> = (task: Task, link: Link<Word>) => Promise<Result>;
+export type Job<Task, Word, Result> = (task: Task, link: ThreadChannel<Word>) => Promise<Result>;
 
 /** A job's end of the channel to the thread that started it. */
-export interface Link<Word> {
+export interface ThreadChannel<Word> {
   /** Aborts when the job must stop. */
   readonly signal: AbortSignal;
   say(word: Word): void;
@@ -78,7 +78,9 @@ export async function runInThread<Word, Result>(
 }
 
 /** Loads one job. Its task and its words are not checked here: both ends of the channel are our own code. */
-export type JobLoader = () => Promise<(task: never, link: Link<unknown>) => Promise<unknown>>;
+export type JobLoader = () => Promise<
+  (task: never, link: ThreadChannel<unknown>) => Promise<unknown>
+>;
 
 /** Does the job for which `runInThread` has started this thread. If the job fails, so does the thread. */
 export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Promise<void> {
@@ -100,7 +102,7 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
 /** The listener unpacks all messages that wait for it at once. So only this many words are under way. */
 const mostUnheard = 4;
 
-class PortLink implements Link<unknown> {
+class PortLink implements ThreadChannel<unknown> {
   readonly #port: MessagePort;
   readonly #stopping = new AbortController();
   readonly #unsent: unknown[] = [];

@@ -1,7 +1,7 @@
 import { entryAt, lastIndex, type Entry, type NodeId, type Term } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { logKinds, type Check } from "./check.ts";
-import { commandText, entryText } from "./entry-text.ts";
+import { quotedCommand, quotedEntry } from "./entry-text.ts";
 
 interface Request {
   readonly command: string;
@@ -44,10 +44,10 @@ export const acknowledgedIsCommitted: Check = {
           });
         } else if (answer.kind === "committed" && !isThat(entry, answer.term, request)) {
           const commit = seen.commitOf(index);
-          const what = request === undefined ? "a command" : commandText(request.command);
+          const what = request === undefined ? "a command" : quotedCommand(request.command);
           found({
             about: index,
-            text: `${node} told a client that ${what} is committed at index ${index} in term ${answer.term}, but the entry committed there is ${entryText(entry)}.`,
+            text: `${node} told a client that ${what} is committed at index ${index} in term ${answer.term}, but the entry committed there is ${quotedEntry(entry)}.`,
             because: commit === undefined ? asked : [...asked, commit.event],
           });
         }

@@ -67,7 +67,7 @@ export const observedKinds: ReadonlySet<EventKind> = new Set<EventKind>([
 ]);
 
 /** The result of a check after the events so far. */
-export type Verdict =
+export type RuleVerdict =
   | { readonly kind: "holds" }
   /** `finding` is the first one of this check. */
   | { readonly kind: "broken"; readonly finding: Finding }
@@ -138,7 +138,7 @@ export class Checker {
   }
 
   /** The result of each check so far, by the id of the check. */
-  get verdicts(): ReadonlyMap<string, Verdict> {
+  get verdicts(): ReadonlyMap<string, RuleVerdict> {
     return new Map([...this.#missing].map(([id, missing]) => [id, this.#verdict(id, missing)]));
   }
 
@@ -156,7 +156,7 @@ export class Checker {
     this.#callFor(event.kind)(event);
   }
 
-  #verdict(id: string, missing: readonly EventKind[]): Verdict {
+  #verdict(id: string, missing: readonly EventKind[]): RuleVerdict {
     if (missing.length > 0) return { kind: "notJudged", missing };
     const finding = this.#findings.find(({ rule }) => rule === id);
     return finding === undefined ? { kind: "holds" } : { kind: "broken", finding };

@@ -1,6 +1,6 @@
 import { entryAt, lastIndex, sameEntry, type LogIndex } from "../../raft/index.ts";
 import { logKinds, type Check } from "./check.ts";
-import { entryText } from "./entry-text.ts";
+import { quotedEntry } from "./entry-text.ts";
 import { lastAgreement } from "./agreement.ts";
 
 /**
@@ -25,7 +25,7 @@ export const commitsAgree: Check = {
         if (ours === undefined || theirs === undefined || commit === undefined) return;
         found({
           about: first,
-          text: `${node} committed ${entryText(ours)} at index ${first}, where ${commit.node} committed ${entryText(theirs)}.`,
+          text: `${node} committed ${quotedEntry(ours)} at index ${first}, where ${commit.node} committed ${quotedEntry(theirs)}.`,
           because: [commit.event],
         });
       },

@@ -4,19 +4,19 @@ import { unreachable, type Entry } from "../../raft/index.ts";
 const limit = 60;
 
 /** The words for an entry in a sentence. */
-export function entryText(entry: Entry): string {
+export function quotedEntry(entry: Entry): string {
   switch (entry.kind) {
     case "noOp":
       return `the no-op of term ${entry.term}`;
     case "configuration":
       return `a configuration of term ${entry.term}`;
     case "command":
-      return `${commandText(entry.command)} of term ${entry.term}`;
+      return `${quotedCommand(entry.command)} of term ${entry.term}`;
     default:
       return unreachable(entry);
   }
 }
 
-export function commandText(command: string): string {
+export function quotedCommand(command: string): string {
   return command.length > limit ? `“${command.slice(0, limit)}…”` : `“${command}”`;
 }

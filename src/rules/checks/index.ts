@@ -34,7 +34,7 @@ export {
   type Check,
   type EventKind,
   type Recorded,
-  type Verdict,
+  type RuleVerdict,
 } from "./check.ts";
 export { TermLeaders } from "./election-safety.ts";
 export { TermVotes } from "./one-vote-per-term.ts";

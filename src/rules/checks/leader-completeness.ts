@@ -9,7 +9,7 @@ import {
 import type { TraceEvent } from "../../trace/index.ts";
 import { logKinds, type Check } from "./check.ts";
 import { lastAgreement } from "./agreement.ts";
-import type { Commit } from "./seen.ts";
+import type { SeenCommit } from "./seen.ts";
 
 interface Election {
   readonly node: NodeId;
@@ -78,7 +78,7 @@ export const leaderCompleteness: Check = {
      * The first committed entry that was missing when the node won; undefined if it held everything up to
      * this commit.
      */
-    function missingIn({ log }: Election, { index }: Commit): LogIndex | undefined {
+    function missingIn({ log }: Election, { index }: SeenCommit): LogIndex | undefined {
       const { committed } = seen;
       if (entryAt(log, index)?.term === entryAt(committed, index)?.term) return undefined;
       return lastAgreement(log, committed) + 1;
@@ -86,6 +86,6 @@ export const leaderCompleteness: Check = {
   },
 };
 
-function lacks({ node, term }: Election, missing: LogIndex, commit: Commit): string {
+function lacks({ node, term }: Election, missing: LogIndex, commit: SeenCommit): string {
   return `${node} was elected in term ${term} without entry ${missing}, which ${commit.node} committed in term ${commit.term}.`;
 }

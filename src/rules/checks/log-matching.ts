@@ -10,8 +10,8 @@ import {
 import type { TraceEvent } from "../../trace/index.ts";
 import { ByIndex } from "./by-index.ts";
 import { logKinds, type Check, type Found } from "./check.ts";
-import { entryText } from "./entry-text.ts";
-import { firstNew } from "./seen-node.ts";
+import { quotedEntry } from "./entry-text.ts";
+import { firstChangedAtStart } from "./seen-node.ts";
 
 /**
  * An entry at its index: the term of the entry before it, and the node and the event that showed it first.
@@ -47,7 +47,7 @@ export const logMatching: Check = {
       } else if (!sameEntry(known.entry, at.entry)) {
         found({
           about: index,
-          text: `Entry ${index} is ${entryText(known.entry)} on ${known.node}, but ${entryText(at.entry)} on ${at.node}.`,
+          text: `Entry ${index} is ${quotedEntry(known.entry)} on ${known.node}, but ${quotedEntry(at.entry)} on ${at.node}.`,
           because: [known.event],
         });
       } else if (known.previousTerm !== at.previousTerm) {
@@ -75,7 +75,8 @@ export const logMatching: Check = {
 
     return {
       appended: (event, found) => lookFrom(event.first, event, found),
-      started: (event, found) => lookFrom(firstNew(seen.before, event.saved.log), event, found),
+      started: (event, found) =>
+        lookFrom(firstChangedAtStart(seen.before, event.saved.log), event, found),
     };
   },
 };

@@ -240,6 +240,6 @@ function born(event: EventOf<"started">, committed: Log): SeenNode {
 }
 
 /** The first index at which the log of a started node differs from its log when it stopped. */
-export function firstNew(before: SeenNode | undefined, log: Log): LogIndex {
+export function firstChangedAtStart(before: SeenNode | undefined, log: Log): LogIndex {
   return before === undefined ? log.start + 1 : firstDifference(before.log, log);
 }

@@ -24,7 +24,7 @@ import { nodeAfter, seenAt, withoutOld, type SeenNode } from "./seen-node.ts";
 export class Seen {
   readonly #nodes = new Map<NodeId, SeenNode>();
   readonly #kept: number;
-  #commits: Commit[] = [];
+  #commits: SeenCommit[] = [];
   #forgotten: LogIndex = 0;
   /** The length of the commands that were committed after the entry `#countedFrom`. */
   #characters = 0;
@@ -32,7 +32,7 @@ export class Seen {
   #before: SeenNode | undefined;
   #now: SeenNode | undefined;
   #committed: Log = emptyLog;
-  #newCommit: Commit | undefined;
+  #newCommit: SeenCommit | undefined;
   #newEntries = nothing;
 
   /**
@@ -74,7 +74,7 @@ export class Seen {
   }
 
   /** The first commit of each entry, in the order of the log. */
-  get commits(): readonly Commit[] {
+  get commits(): readonly SeenCommit[] {
     return this.#commits;
   }
 
@@ -87,7 +87,7 @@ export class Seen {
   }
 
   /** If the current event commits entries that no node has committed before, this is their commit. */
-  get newCommit(): Commit | undefined {
+  get newCommit(): SeenCommit | undefined {
     return this.#newCommit;
   }
 
@@ -97,7 +97,7 @@ export class Seen {
   }
 
   /** The event that first committed the entry at `index`; undefined if it is forgotten. */
-  commitOf(index: LogIndex): Commit | undefined {
+  commitOf(index: LogIndex): SeenCommit | undefined {
     if (index <= this.#forgotten) return undefined;
     let [low, high] = [0, this.#commits.length];
     while (low < high) {
@@ -180,7 +180,7 @@ const nothing: readonly Entry[] = [];
  * Entries that this node was the first to commit. They begin after the commit before this one and end at
  * `index`.
  */
-export interface Commit {
+export interface SeenCommit {
   readonly event: TraceEvent;
   readonly node: NodeId;
   /** The term of this node when it committed them. */

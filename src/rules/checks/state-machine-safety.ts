@@ -2,7 +2,7 @@ import { sameEntry, type Entry, type LogIndex, type NodeId } from "../../raft/in
 import type { TraceEvent } from "../../trace/index.ts";
 import { ByIndex } from "./by-index.ts";
 import type { Check } from "./check.ts";
-import { entryText } from "./entry-text.ts";
+import { quotedEntry } from "./entry-text.ts";
 
 interface Applied {
   readonly entry: Entry;
@@ -29,7 +29,7 @@ export const stateMachineSafety: Check = {
           } else if (!sameEntry(known.entry, entry)) {
             found({
               about: index,
-              text: `${node} applied ${entryText(entry)} at index ${index}, where ${known.node} applied ${entryText(known.entry)}.`,
+              text: `${node} applied ${quotedEntry(entry)} at index ${index}, where ${known.node} applied ${quotedEntry(known.entry)}.`,
               because: [known.event],
             });
           }

@@ -1,6 +1,6 @@
 import { slice, termAt, type Entry, type LogIndex } from "../../raft/index.ts";
 import { logKinds, type Check, type Found } from "./check.ts";
-import { firstNew } from "./seen-node.ts";
+import { firstChangedAtStart } from "./seen-node.ts";
 
 /**
  * §5.3: a leader appends entries of its own term, and later leaders have later terms. Elections rely on this
@@ -35,7 +35,7 @@ export const termsInOrder: Check = {
     return {
       appended: ({ first, entries }, found) => look(first, entries, found),
       started({ saved: { log } }, found) {
-        const first = firstNew(seen.before, log);
+        const first = firstChangedAtStart(seen.before, log);
         look(first, slice(log, first), found);
       },
     };

@@ -1,6 +1,6 @@
+import { grouped } from "../../platform/index.ts";
 import type { Operation } from "./operation.ts";
 import { Allowance } from "./allowance.ts";
-import { grouped } from "./grouped.ts";
 import { isLinearizable } from "./one-key.ts";
 import { smallestPart, violationText } from "./violation.ts";
 

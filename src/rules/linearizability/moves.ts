@@ -1,4 +1,4 @@
-import { grouped } from "./grouped.ts";
+import { grouped } from "../../platform/index.ts";
 import { firstNot, type Value } from "./values.ts";
 
 /** An operation as the search sees it. */

@@ -1,5 +1,5 @@
+import { grouped } from "../../platform/index.ts";
 import type { Allowance } from "./allowance.ts";
-import { grouped } from "./grouped.ts";
 import {
   changes,
   doSame,

@@ -1,8 +1,8 @@
 import { visible } from "../../cluster/index.ts";
+import { grouped } from "../../platform/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
 import type { Allowance } from "./allowance.ts";
-import { grouped } from "./grouped.ts";
 import { isLinearizable, type WriteSpan } from "./one-key.ts";
 
 /**

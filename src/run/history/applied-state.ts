@@ -11,7 +11,7 @@ import {
   type Snapshot,
 } from "../../raft/index.ts";
 import { isObserved, snapshotOf, type Moment } from "../../trace/index.ts";
-import { placeOf } from "./growing.ts";
+import { firstIndexAfter } from "./growing.ts";
 
 /** One assignment in the state machine: the value, and the index of the entry that set it. */
 interface Setting {
@@ -88,7 +88,7 @@ export class AppliedState {
     const values = new Map<string, string>();
     for (const [name, settings] of this.#settings) {
       if (values.size >= limit) break;
-      const setting = settings[placeOf(settings, ({ index }) => index > applied) - 1];
+      const setting = settings[firstIndexAfter(settings, ({ index }) => index > applied) - 1];
       // All names after this one were first set even later, so none of them has a value yet.
       if (setting === undefined) break;
       values.set(name, setting.value);

@@ -1,6 +1,6 @@
 import type { Millis, NodeId } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent } from "../../trace/index.ts";
-import { placeOf } from "./growing.ts";
+import { firstIndexAfter } from "./growing.ts";
 
 /** A variable of a recorded node gets another value. Null stands for no value. */
 export interface Assignment {
@@ -59,5 +59,5 @@ export class Assignments {
 
 /** How many of these assignments had happened at the moment `seq`. */
 export function assignedBy(assignments: readonly Assignment[], seq: number): number {
-  return placeOf(assignments, (assignment) => assignment.seq > seq);
+  return firstIndexAfter(assignments, (assignment) => assignment.seq > seq);
 }

@@ -1,9 +1,9 @@
 import type { LogIndex, NodeId, Term } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent } from "../../trace/index.ts";
-import { Growing, placeOf } from "./growing.ts";
+import { Growing, firstIndexAfter } from "./growing.ts";
 
 /** The first time that any node knew: all entries up to `index` are committed. */
-export interface Commit {
+export interface FirstCommit {
   readonly index: LogIndex;
   /** The node that knew it first, and its term. It is the leader, unless the program has a bug. */
   readonly by: NodeId;
@@ -14,7 +14,7 @@ export interface Commit {
 
 /** Remembers when each entry was committed, for the part of the trace that is kept. */
 export class Commits {
-  #commits = new Growing<Commit>();
+  #commits = new Growing<FirstCommit>();
   /** The highest committed index before the first commit in `#commits`. */
   readonly #known: LogIndex;
   #newest: LogIndex;
@@ -29,7 +29,7 @@ export class Commits {
   upTo(seq: number, known: LogIndex): Commits {
     const commits = new Commits(this.#known);
     const { items, end } = this.#commits;
-    const later = items.length - placeOf(items, (commit) => commit.seq > seq);
+    const later = items.length - firstIndexAfter(items, (commit) => commit.seq > seq);
     commits.#commits = this.#commits.upTo(end - later);
     commits.#newest = commits.#commits.newest?.index ?? known;
     return commits;
@@ -48,16 +48,16 @@ export class Commits {
    * The commit that included the entry at `index`. Undefined if the entry is not committed yet, or if the
    * commit was forgotten.
    */
-  of(index: LogIndex): Commit | undefined {
+  of(index: LogIndex): FirstCommit | undefined {
     if (index <= this.#known) return undefined;
     const { items } = this.#commits;
-    const place = placeOf(items, (commit) => commit.index >= index);
+    const place = firstIndexAfter(items, (commit) => commit.index >= index);
     // Older commits were forgotten, and one of them may have included this entry.
     if (place === 0 && this.#commits.end > items.length) return undefined;
     return items[place];
   }
 
   forgetBefore(seq: number): void {
-    this.#commits.forgetFirst(placeOf(this.#commits.items, (commit) => commit.seq > seq));
+    this.#commits.forgetFirst(firstIndexAfter(this.#commits.items, (commit) => commit.seq > seq));
   }
 }

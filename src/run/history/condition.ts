@@ -3,7 +3,7 @@ import { isObserved, type Moment, type TraceEvent } from "../../trace/index.ts";
 import { clusterCommit } from "./standing.ts";
 
 /** A condition that a user can wait for in a run. */
-export type Condition =
+export type WaitCondition =
   /** A node becomes a candidate. */
   | { readonly kind: "election" }
   /** A node becomes the leader. */
@@ -20,7 +20,7 @@ export type Condition =
   | { readonly kind: "role"; readonly node: NodeId };
 
 /** True if the condition already holds and cannot become true again, so that waiting would never end. */
-export function holdsAlready(condition: Condition, moment: Moment): boolean {
+export function holdsAlready(condition: WaitCondition, moment: Moment): boolean {
   // In a recording, each test starts again at term 0 and index 0, so the condition can come true again.
   if (isObserved(moment)) return false;
   if (condition.kind === "term") return newestTerm(moment) >= condition.term;
@@ -29,11 +29,11 @@ export function holdsAlready(condition: Condition, moment: Moment): boolean {
 
 /** Takes the events after a moment, one by one, and finds the first that makes the condition true. */
 export class Awaited {
-  readonly #condition: Condition;
+  readonly #condition: WaitCondition;
   #commitIndex: LogIndex;
   #role: Role["kind"];
 
-  constructor(condition: Condition, moment: Moment) {
+  constructor(condition: WaitCondition, moment: Moment) {
     this.#condition = condition;
     this.#commitIndex = clusterCommit(moment);
     const node = condition.kind === "role" ? condition.node : "";

@@ -5,7 +5,7 @@ import {
   type NodeStep,
   type TraceEvent,
 } from "../../trace/index.ts";
-import { Growing, placeOf } from "./growing.ts";
+import { Growing, firstIndexAfter } from "./growing.ts";
 
 /** Remembers which events followed which rules of Figure 2. */
 export class FiredRules {
@@ -24,7 +24,7 @@ export class FiredRules {
   /** The rules that the events between two moments followed. */
   between(from: number, to: number): readonly FigureRule[] {
     return [...this.#events].flatMap(([rule, { items }]) => {
-      const next = items[placeOf(items, (seq) => seq >= from)];
+      const next = items[firstIndexAfter(items, (seq) => seq >= from)];
       return next !== undefined && next < to ? [rule] : [];
     });
   }
@@ -37,7 +37,7 @@ export class FiredRules {
   /** The first event that followed the rule, beginning with the event `from`. */
   next(rule: FigureRule, from: number): number | undefined {
     const items = this.#events.get(rule)?.items ?? [];
-    return items[placeOf(items, (seq) => seq >= from)];
+    return items[firstIndexAfter(items, (seq) => seq >= from)];
   }
 
   /** The newest event that followed the rule. */
@@ -49,7 +49,7 @@ export class FiredRules {
   upTo(seq: number): FiredRules {
     const rules = new FiredRules();
     for (const [rule, { items }] of this.#events) {
-      const count = placeOf(items, (each) => each >= seq);
+      const count = firstIndexAfter(items, (each) => each >= seq);
       if (count > 0) rules.#events.set(rule, new Growing(items.slice(0, count)));
     }
     return rules;
@@ -57,7 +57,7 @@ export class FiredRules {
 
   forgetBefore(seq: number): void {
     for (const events of this.#events.values()) {
-      events.forgetFirst(placeOf(events.items, (each) => each >= seq));
+      events.forgetFirst(firstIndexAfter(events.items, (each) => each >= seq));
     }
   }
 }

@@ -53,7 +53,10 @@ export class Growing<Item> {
  * The index of the first item for which `isAfter` is true, or the length if there is none. `isAfter` must
  * be false for all items before that one and true for all later ones.
  */
-export function placeOf<Item>(items: readonly Item[], isAfter: (item: Item) => boolean): number {
+export function firstIndexAfter<Item>(
+  items: readonly Item[],
+  isAfter: (item: Item) => boolean,
+): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -13,9 +13,9 @@ import {
 import { AppliedStates, type ValuesWanted } from "./applied-state.ts";
 import { Assignments } from "./assignments.ts";
 import { stepOfLast } from "./behind.ts";
-import { Commits, type Commit } from "./commits.ts";
+import { Commits, type FirstCommit } from "./commits.ts";
 import { FiredRules } from "./fired-rules.ts";
-import { placeOf } from "./growing.ts";
+import { firstIndexAfter } from "./growing.ts";
 import type { Member } from "../../cluster/index.ts";
 import { Journeys, type Around, type Journey } from "./journeys.ts";
 import { Members } from "./members.ts";
@@ -29,7 +29,7 @@ import {
   type Totals,
 } from "./retention.ts";
 import { Scene } from "./scene.ts";
-import { clusterCommit, standingOf, type Standing } from "./standing.ts";
+import { clusterCommit, standingOf, type EntryStanding } from "./standing.ts";
 import { beginStep, endOfOccasion, endOfStep, startOfStep } from "./steps.ts";
 import { Timeline, type Cut } from "./timeline.ts";
 
@@ -251,9 +251,12 @@ export class History {
 
   /** The moment after the last event that happened until `time`. */
   seqAt(time: Millis): number {
-    const place = placeOf(this.#chunks, ({ events }) => (events[0]?.time ?? Infinity) > time);
+    const place = firstIndexAfter(
+      this.#chunks,
+      ({ events }) => (events[0]?.time ?? Infinity) > time,
+    );
     const { from, events } = this.#chunks[place - 1] ?? this.#firstChunk;
-    return from.seq + placeOf(events, (event) => event.time > time);
+    return from.seq + firstIndexAfter(events, (event) => event.time > time);
   }
 
   timeAt(seq: number): Millis {
@@ -299,7 +302,7 @@ export class History {
   }
 
   /** The commit that included the entry at `index`, if it is still kept. */
-  commitOf(index: number): Commit | undefined {
+  commitOf(index: number): FirstCommit | undefined {
     return this.#commits.of(index);
   }
 
@@ -309,7 +312,7 @@ export class History {
   }
 
   /** Whether the entry at an index is committed at a moment, and why or why not. */
-  standingOf(index: number, moment: Moment): Standing {
+  standingOf(index: number, moment: Moment): EntryStanding {
     return standingOf(index, moment, this.commitOf(index));
   }
 

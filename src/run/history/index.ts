@@ -1,16 +1,15 @@
 export { assignedBy } from "./assignments.ts";
 export { ballotsOf, type Ballot } from "./ballots.ts";
 export type { Coming } from "./coming.ts";
-export type { Commit } from "./commits.ts";
-export { Awaited, holdsAlready, newestTerm, type Condition } from "./condition.ts";
-export { placeOf } from "./growing.ts";
+export type { FirstCommit } from "./commits.ts";
+export { Awaited, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
+export { firstIndexAfter } from "./growing.ts";
 export { History, type HistoryOptions } from "./history.ts";
 export type { Journey, JourneyEnd } from "./journeys.ts";
 export type { Missing } from "./missing.ts";
 export type { LostFlight, Moment, Refusals } from "../../trace/index.ts";
 export { outlookOfCluster, outlookOfEntry, outlookOfNode } from "./outlook.ts";
 export { printedBy, type Print } from "./prints.ts";
-export { lostShownMillis } from "./scene.ts";
 export {
   clusterCommit,
   entriesThatCount,
@@ -19,8 +18,8 @@ export {
   type CopyKind,
   type HowCommitted,
   type Majority,
-  type Standing,
-  type Verdict,
+  type EntryStanding,
+  type CommitVerdict,
 } from "./standing.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";

@@ -9,7 +9,7 @@ import {
   type OriginalMessage,
   type TraceEvent,
 } from "../../trace/index.ts";
-import { Growing, placeOf } from "./growing.ts";
+import { Growing, firstIndexAfter } from "./growing.ts";
 
 /** The way of one message from its sender to its end. A copy that the network makes has its own journey. */
 export interface Journey {
@@ -132,8 +132,8 @@ export class Journeys {
   /** The newest `limit` messages that were sent between two moments, oldest first. */
   sentBetween(seq: number, to: number, limit: number): readonly Journey[] {
     const { items } = this.#inOrder;
-    const first = placeOf(items, ({ sentSeq }) => sentSeq > seq);
-    const last = placeOf(items, ({ sentSeq }) => sentSeq > to);
+    const first = firstIndexAfter(items, ({ sentSeq }) => sentSeq > seq);
+    const last = firstIndexAfter(items, ({ sentSeq }) => sentSeq > to);
     return items.slice(Math.max(first, last - limit), last);
   }
 
@@ -143,7 +143,7 @@ export class Journeys {
    */
   around({ from, time, to, limit }: Around): readonly Journey[] {
     const { items } = this.#inOrder;
-    const middle = placeOf(items, ({ sent }) => sent > time);
+    const middle = firstIndexAfter(items, ({ sent }) => sent > time);
     const found: Travel[] = [];
     let [before, after] = [middle - 1, middle];
     while (found.length < limit) {
@@ -169,7 +169,7 @@ export class Journeys {
    */
   forgetBefore(seq: number, keepLanded: number, isNeeded: (id: MessageId) => boolean): void {
     const { items } = this.#inOrder;
-    const count = placeOf(items, ({ sentSeq }) => sentSeq > seq);
+    const count = firstIndexAfter(items, ({ sentSeq }) => sentSeq > seq);
     const older = [...this.#older, ...items.slice(0, count).map(({ id }) => id)];
     this.#older = older.filter((id) => isNeeded(id));
     for (const id of older) {

@@ -1,6 +1,6 @@
 import type { NodeId } from "../../raft/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
-import { placeOf } from "./growing.ts";
+import { firstIndexAfter } from "./growing.ts";
 
 export type Print = EventOf<"printed">;
 
@@ -40,5 +40,5 @@ export class Prints {
 
 /** How many of these prints had been printed at the moment `seq`. */
 export function printedBy(prints: readonly Print[], seq: number): number {
-  return placeOf(prints, (print) => print.seq >= seq);
+  return firstIndexAfter(prints, (print) => print.seq >= seq);
 }

@@ -1,6 +1,6 @@
 import type { Millis } from "../../raft/index.ts";
 import type { ClusterView, Replacement, Replacements, TraceEvent } from "../../trace/index.ts";
-import { Growing, placeOf } from "./growing.ts";
+import { Growing, firstIndexAfter } from "./growing.ts";
 
 /** A replacement, and when its fate became certain. */
 export interface DatedReplacement extends Replacement {
@@ -45,6 +45,6 @@ export class Replaced {
   }
 
   #countUpTo(moment: number): number {
-    return placeOf(this.#found.items, ({ seq }) => seq > moment);
+    return firstIndexAfter(this.#found.items, ({ seq }) => seq > moment);
   }
 }

@@ -1,6 +1,6 @@
 import type { LogIndex } from "../../raft/index.ts";
 import { rememberedLandings, type TraceEvent } from "../../trace/index.ts";
-import { placeOf } from "./growing.ts";
+import { firstIndexAfter } from "./growing.ts";
 
 /** How much of its past a history keeps. The limit that is reached first decides. */
 export interface Retention {
@@ -48,9 +48,15 @@ export function spareChunks(chunks: readonly Totals[], retention: Retention): nu
   const now = chunks.at(-1);
   if (now === undefined) return 0;
   const { keep, keepEntries, keepCharacters } = retention;
-  const byEvents = placeOf(chunks, ({ from }) => now.from.seq - from.seq < keep) - 1;
-  const byEntries = placeOf(chunks, ({ committed }) => now.committed - committed <= keepEntries);
-  const byText = placeOf(chunks, ({ characters }) => now.characters - characters <= keepCharacters);
+  const byEvents = firstIndexAfter(chunks, ({ from }) => now.from.seq - from.seq < keep) - 1;
+  const byEntries = firstIndexAfter(
+    chunks,
+    ({ committed }) => now.committed - committed <= keepEntries,
+  );
+  const byText = firstIndexAfter(
+    chunks,
+    ({ characters }) => now.characters - characters <= keepCharacters,
+  );
   return Math.max(byEvents, byEntries, Math.min(byText, chunks.length - 1 - leastChunks));
 }
 

@@ -2,6 +2,7 @@ import type { Message, Millis, NodeId, RaftState, Timing } from "../../raft/inde
 import {
   beginning,
   isObserved,
+  lostShownMillis,
   Replay,
   viewAfter,
   type ClusterView,
@@ -12,9 +13,6 @@ import {
   type Refusals,
   type TraceEvent,
 } from "../../trace/index.ts";
-
-/** The panel shows a lost message for this long after its loss, in the cluster's time. */
-export const lostShownMillis = 700;
 
 type Vote = Extract<Message, { readonly kind: "RequestVoteReply" }>;
 

@@ -15,11 +15,11 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import { isObserved, leaderIn, linkName, type Moment, type NodeView } from "../../trace/index.ts";
-import type { Commit } from "./commits.ts";
+import type { FirstCommit } from "./commits.ts";
 import { hasVoters } from "./reach.ts";
 
 /** Whether the entry at an index is committed at a moment, and which nodes have it. */
-export interface Standing {
+export interface EntryStanding {
   readonly index: LogIndex;
   /** The valid entry at this index: see `entriesThatCount`. Null if no log is that long. */
   readonly entry: Entry | null;
@@ -28,7 +28,7 @@ export interface Standing {
   readonly needed: number;
   /** The two majorities that are needed during a change of the members (§6); null at other times. */
   readonly joint: { readonly incoming: Majority; readonly outgoing: Majority } | null;
-  readonly verdict: Verdict;
+  readonly verdict: CommitVerdict;
   /** The nodes run a recorded program, so we do not know which copies their leader has counted. */
   readonly isObserved: boolean;
 }
@@ -51,12 +51,12 @@ export type CopyKind =
   | { readonly kind: "saved" }
   /** The entry is in the node's log, but perhaps not on its disk yet. The node confirms it only then. */
   | { readonly kind: "saving" }
-  | ({ readonly kind: "lacks" } & Lacking)
+  | ({ readonly kind: "lacks" } & WhyLogIsShort)
   /** The node has another entry at this index. The leader will replace it. */
   | { readonly kind: "conflicts"; readonly term: Term };
 
 /** Why the log of a node is too short. */
-export interface Lacking {
+export interface WhyLogIsShort {
   /** The link from the leader is cut, so no message can bring the entry. */
   readonly isCut: boolean;
   /** A message under way brings the entry. */
@@ -66,7 +66,7 @@ export interface Lacking {
 }
 
 /** Whether the entry is committed, and why or why not. */
-export type Verdict =
+export type CommitVerdict =
   /**
    * The nodes in `knownBy` know that the entry is committed. `how` is null if the trace no longer tells
    * it.
@@ -118,7 +118,11 @@ export interface HowCommitted {
 }
 
 /** `commit` is the commit that included the entry, if it is known. */
-export function standingOf(index: LogIndex, moment: Moment, commit: Commit | undefined): Standing {
+export function standingOf(
+  index: LogIndex,
+  moment: Moment,
+  commit: FirstCommit | undefined,
+): EntryStanding {
   const entry = entriesThatCount(moment)(index) ?? null;
   const configuration = configurationIn(moment);
   const voters = membersIn(configuration).filter((id) => isVoter(configuration, id));
@@ -129,7 +133,10 @@ export function standingOf(index: LogIndex, moment: Moment, commit: Commit | und
   return { ...known, verdict: verdictOn({ ...known, moment, commit }) };
 }
 
-function jointOf({ voters, outgoing }: Configuration, copies: readonly Copy[]): Standing["joint"] {
+function jointOf(
+  { voters, outgoing }: Configuration,
+  copies: readonly Copy[],
+): EntryStanding["joint"] {
   if (outgoing.length === 0) return null;
   const majority = (nodes: readonly NodeId[]): Majority => {
     const held = copies.filter(({ node, what }) => what.kind === "saved" && nodes.includes(node));
@@ -211,7 +218,7 @@ function copyAt(node: NodeId, index: LogIndex, counts: Entry | null, moment: Mom
   return { node, isUp, what: { kind: index <= seen.savedIndex ? "saved" : "saving" } };
 }
 
-function comingTo(node: NodeId, index: LogIndex, moment: Moment): Lacking {
+function comingTo(node: NodeId, index: LogIndex, moment: Moment): WhyLogIsShort {
   const leader = leaderIn(moment.view);
   const role = leader === undefined ? undefined : moment.states.get(leader.id)?.role;
   const nextIndex = role?.kind === "leader" ? (progressOf(role, node)?.nextIndex ?? null) : null;
@@ -228,12 +235,12 @@ function comingTo(node: NodeId, index: LogIndex, moment: Moment): Lacking {
   return { isCut: false, isComing: false, nextIndex };
 }
 
-interface Case extends Omit<Standing, "verdict"> {
+interface Case extends Omit<EntryStanding, "verdict"> {
   readonly moment: Moment;
-  readonly commit: Commit | undefined;
+  readonly commit: FirstCommit | undefined;
 }
 
-function verdictOn({ index, entry, copies, moment, commit }: Case): Verdict {
+function verdictOn({ index, entry, copies, moment, commit }: Case): CommitVerdict {
   if (entry === null) return { kind: "nowhere" };
   const nodes = [...moment.view.nodes.values()];
   if (index <= clusterCommit(moment)) {
@@ -254,7 +261,7 @@ function verdictOn({ index, entry, copies, moment, commit }: Case): Verdict {
   return { kind: isHeld ? "uncounted" : "spreading", leader: leader.id, acknowledged };
 }
 
-function howCommitted(entry: Entry, commit: Commit | undefined): HowCommitted | null {
+function howCommitted(entry: Entry, commit: FirstCommit | undefined): HowCommitted | null {
   if (commit === undefined) return null;
   const { by, term, index } = commit;
   return { kind: entry.term === term ? "counted" : "takenAlong", by, term, index };

@@ -1,2 +1,2 @@
-export { Account, type Standing } from "./node-output.ts";
-export type { AccountLine, LineSign } from "./line.ts";
+export { Account, type OutputStart } from "./node-output.ts";
+export type { NodeOutputLine, LineSign } from "./line.ts";

@@ -19,7 +19,7 @@ export type LineSign =
   | "down";
 
 /** One line of an account. */
-export interface AccountLine {
+export interface NodeOutputLine {
   /** The number of the event that the line is about. */
   readonly seq: number;
   readonly time: Millis;
@@ -31,7 +31,7 @@ export interface AccountLine {
 }
 
 /** A line as the file has it. `time` is the time of the event in milliseconds since 1970. */
-export function writtenLine({ term, role, text }: AccountLine, time: number): string {
+export function writtenLine({ term, role, text }: NodeOutputLine, time: number): string {
   return `${localTime(time)} | term ${term} | ${role.padEnd(9)} | ${text}\n`;
 }
 

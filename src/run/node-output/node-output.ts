@@ -1,4 +1,4 @@
-import { nameOf, visible, type Member } from "../../cluster/index.ts";
+import { counted, nameOf, visible, type Member } from "../../cluster/index.ts";
 import {
   unreachable,
   type LogIndex,
@@ -13,12 +13,12 @@ import {
   lastIndex,
 } from "../../raft/index.ts";
 import type { ClientRead, ClientRequest, Moment, NodeEvent } from "../../trace/index.ts";
-import { writtenLine, type AccountLine, type LineSign } from "./line.ts";
+import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
 import { OwnReplacements } from "./own-replacements.ts";
-import { counted, failureText, logStartText, noticeText, replacedText, span } from "./words.ts";
+import { outputFailureText, logStartText, outputNoticeText, replacedText, span } from "./words.ts";
 
 /** The term and the role of a node before the first event of its account. */
-export interface Standing {
+export interface OutputStart {
   readonly term: Term;
   readonly role: Role["kind"];
   /** The cluster at that time. Without it, the node reports no replaced commands until it starts again. */
@@ -49,7 +49,7 @@ export class Account {
   constructor(
     self: NodeId,
     members: readonly Member[],
-    { term, role, moment }: Standing = { term: 0, role: "follower" },
+    { term, role, moment }: OutputStart = { term: 0, role: "follower" },
   ) {
     this.#self = self;
     this.#replacements = new OwnReplacements(self, moment);
@@ -71,7 +71,7 @@ export class Account {
   }
 
   /** The lines of one event. Every event of the node must come here, in order. */
-  tell(event: NodeEvent): readonly AccountLine[] {
+  tell(event: NodeEvent): readonly NodeOutputLine[] {
     this.#follow(event);
     const own = this.#sentences(event);
     const replaced = this.#replacements.take(event);
@@ -109,11 +109,14 @@ export class Account {
   #sentences(event: NodeEvent): readonly string[] {
     switch (event.kind) {
       case "started":
-        return [`started with ${counted(lastIndex(event.saved.log))}`, "LEADER => None"];
+        return [
+          `started with ${counted(lastIndex(event.saved.log), "entry", "entries")}`,
+          "LEADER => None",
+        ];
       case "crashed":
         return ["crashed"];
       case "failed":
-        return [`stopped: ${failureText(event.failure)}`];
+        return [`stopped: ${outputFailureText(event.failure)}`];
       case "appeared":
         return ["starts"];
       case "printed":
@@ -157,7 +160,7 @@ export class Account {
       case "sent":
         return this.#sent(event.message);
       case "noticed":
-        return [noticeText(event.notice)];
+        return [outputNoticeText(event.notice)];
       case "compacted":
         return [`has a snapshot up to entry ${event.index}; ${logStartText(event.logStart)}`];
       case "restored":

@@ -1,11 +1,6 @@
-import { typedCommand } from "../../cluster/index.ts";
+import { counted, typedCommand } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import type { Failure, Notice, Replacement } from "../../trace/index.ts";
-
-/** `1 entry`, `3 entries`. */
-export function counted(entries: number): string {
-  return entries === 1 ? "1 entry" : `${entries} entries`;
-}
 
 /** `entry 4`, `entries 4 to 6`. */
 export function span(first: number, count: number): string {
@@ -42,7 +37,7 @@ export function replacedText({ fate, commands }: Replacement): string {
 }
 
 /** Why a node stopped itself or did not start. */
-export function failureText(failure: Failure): string {
+export function outputFailureText(failure: Failure): string {
   switch (failure.kind) {
     case "invariant":
       return `an internal check failed (${failure.claim})`;
@@ -68,7 +63,7 @@ export function failureText(failure: Failure): string {
 }
 
 /** What the user should know about the node's files or its address. */
-export function noticeText(notice: Notice): string {
+export function outputNoticeText(notice: Notice): string {
   switch (notice.kind) {
     case "tailCut":
       return `cut ${notice.bytes} bytes off the end of ${notice.file}, left incomplete by a crash`;
@@ -77,7 +72,7 @@ export function noticeText(notice: Notice): string {
     case "fileCompleted":
       return `brought ${notice.file} up to date`;
     case "imported":
-      return `read ${counted(notice.entries)} from the raftos files`;
+      return `read ${counted(notice.entries, "entry", "entries")} from the raftos files`;
     case "portMoved":
       return `${notice.address} is in use by another program; listens on port ${notice.port}`;
     case "logFileBegins": {

@@ -1,7 +1,7 @@
 import {
   runInThread,
   type Job,
-  type Link,
+  type ThreadChannel,
   type Thread,
   type ThreadOptions,
 } from "../../platform/node/index.ts";
@@ -75,7 +75,7 @@ export function sourceJob<Task, News, Result>(
   make: (
     task: Task,
     tell: (news: News) => void,
-    link: Pick<Link<never>, "onOrder" | "signal">,
+    link: Pick<ThreadChannel<never>, "onOrder" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
 ): Job<Task, SourceWord<News>, Result> {
   return async (task, link) => {
@@ -97,11 +97,11 @@ const packMillis = 50;
 
 /** Sends events in packs. Everything else is sent after the events that came before it. */
 class SendingInput<News> implements RunInput {
-  readonly #link: Link<SourceWord<News>>;
+  readonly #link: ThreadChannel<SourceWord<News>>;
   readonly #packer = new Packer();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(link: Link<SourceWord<News>>) {
+  constructor(link: ThreadChannel<SourceWord<News>>) {
     this.#link = link;
   }
 

@@ -12,12 +12,12 @@ import {
   type FileKind,
   copiesAmong,
   originalName,
-  type Place,
+  type TextPlace,
   type Position,
   type Problem,
 } from "../text/index.ts";
-import { beginsIn, logAfter } from "./documents/log-begins.ts";
-import type { Witness } from "./rules/commitment.ts";
+import { beginsIn, logMovedAfter } from "./documents/log-begins.ts";
+import type { CommitEvidence } from "./rules/commitment.ts";
 import { readDocument, type Document } from "./documents/documents.ts";
 import {
   tellsOfRaft,
@@ -155,7 +155,7 @@ export class LabFolder {
   }
 
   /** Tells which nodes knew which entries to be committed. */
-  witnesses(): readonly Witness[] {
+  witnesses(): readonly CommitEvidence[] {
     return this.#judged().commitment.witnesses;
   }
 
@@ -209,13 +209,13 @@ export class LabFolder {
    * The entry at the same index in the next node's log. After the last node comes the first one. Nodes
    * without such an entry are skipped.
    */
-  sameEntry(file: string, place: Position): Place | null {
+  sameEntry(file: string, place: Position): TextPlace | null {
     const document = this.#documents.get(file);
     return document === undefined ? null : nextPlace(document, place, this.#judged());
   }
 
   /** The entry at the same index in the log of every node. */
-  allPlaces(file: string, place: Position): readonly Place[] {
+  allPlaces(file: string, place: Position): readonly TextPlace[] {
     const document = this.#documents.get(file);
     return document === undefined ? [] : placesOf(document, place, this.#judged());
   }
@@ -235,7 +235,7 @@ export class LabFolder {
     const begins = beginsIn([...this.#documents.values()]);
     for (const document of this.#documents.values()) {
       if (document.kind !== "log") continue;
-      const placed = logAfter(
+      const placed = logMovedAfter(
         document,
         (begins.size === 0 ? 0 : begins.get(originalName(document.file))) ?? 0,
       );

@@ -1,7 +1,7 @@
 import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { LabFolder } from "./lab-folder.ts";
-import type { Place } from "../text/index.ts";
+import type { TextPlace } from "../text/index.ts";
 import { clustersInSteps, traceOf, type LoggedTrace } from "../logs/index.ts";
 
 /** The run that the logs of a folder describe, with the errors that were found in it. */
@@ -23,7 +23,7 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   }
   yield;
   const findings: Finding[] = [];
-  const eventAt = ({ file, range }: Place) => events.get(keyOf(file, range.start.line));
+  const eventAt = ({ file, range }: TextPlace) => events.get(keyOf(file, range.start.line));
   for (const { severity, ...problem } of [...folder.allProblems().values()].flat()) {
     const blamed = eventAt(problem.at);
     if (severity !== "error" || blamed === undefined) continue;

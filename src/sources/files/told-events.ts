@@ -4,7 +4,7 @@ import {
   logKinds,
   type Check,
   type EventKind,
-  type Verdict,
+  type RuleVerdict,
 } from "../../rules/checks/index.ts";
 import {
   emptyLog,
@@ -21,8 +21,8 @@ import {
 import { book, type BookRule, type BookRuleId } from "../../rules/index.ts";
 import type { NodeHappening, TraceEvent } from "../../trace/index.ts";
 import { committedOnDisk } from "./node-output/output-facts.ts";
-import type { Witness } from "./rules/commitment.ts";
-import type { AccountLine } from "./node-output/output-line.ts";
+import type { CommitEvidence } from "./rules/commitment.ts";
+import type { ParsedOutputLine } from "./node-output/output-line.ts";
 import type { AccountDocument, LogDocument } from "./documents/documents.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import type { LabFolder } from "./lab-folder.ts";
@@ -54,7 +54,7 @@ const aboutTheEnd: ReadonlySet<BookRuleId> = new Set<BookRuleId>([
  * An account does not contain the entries themselves. So the log of a node counts as empty until that last
  * start.
  */
-function toldEvents(view: FolderView, witnesses: readonly Witness[]): ToldEvents {
+function toldEvents(view: FolderView, witnesses: readonly CommitEvidence[]): ToldEvents {
   const { accounts, logs } = view;
   const lives = accounts.flatMap((account) => livesOf(account));
   const disks = logs.map((log) => {
@@ -96,7 +96,7 @@ function toldEvents(view: FolderView, witnesses: readonly Witness[]): ToldEvents
 }
 
 /** How many entries a node must have applied to reach its state; 0 if its files do not show it. */
-function appliedIn(log: LogDocument, witnesses: readonly Witness[]): LogIndex {
+function appliedIn(log: LogDocument, witnesses: readonly CommitEvidence[]): LogIndex {
   const witness = witnesses.find((each) => each.log === log && each.how === "stateMachine");
   return witness?.index ?? 0;
 }
@@ -104,7 +104,7 @@ function appliedIn(log: LogDocument, witnesses: readonly Witness[]): LogIndex {
 /** A check of a trace, and what it says about the files. */
 export interface JudgedCheck extends Pick<BookRule, "claim" | "section"> {
   readonly id: Check["id"];
-  readonly verdict: Verdict;
+  readonly verdict: RuleVerdict;
 }
 
 /**
@@ -160,7 +160,7 @@ function told(node: NodeId, ...happenings: readonly NodeHappening[]): readonly T
 }
 
 function livesOf({ node, lines }: AccountDocument): readonly Told[] {
-  let before: AccountLine | undefined;
+  let before: ParsedOutputLine | undefined;
   // A last line without a newline may be incomplete, so it is not used yet.
   const whole = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
   return whole.flatMap((line) => {
@@ -170,7 +170,10 @@ function livesOf({ node, lines }: AccountDocument): readonly Told[] {
   });
 }
 
-function happeningsIn(line: AccountLine, before: AccountLine | undefined): NodeHappening[] {
+function happeningsIn(
+  line: ParsedOutputLine,
+  before: ParsedOutputLine | undefined,
+): NodeHappening[] {
   const { term, role, said } = line;
   if (term === null || role === null) return [];
   if (said.kind === "started") return [start(term, emptyLog)];

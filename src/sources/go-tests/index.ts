@@ -1,7 +1,7 @@
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly } from "./lab/go-source.ts";
 export { findGo, goFor, type GoForLab } from "./lab/go.ts";
-export { findLab, obstacleIn, type Lab } from "./lab/lab.ts";
+export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
 export { isWrong } from "./request/recording.ts";

@@ -3,7 +3,7 @@ import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
 import { labIn } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
-import { keepRun, keptRun } from "./search/past-runs.ts";
+import { keepSeedRun, keptRun } from "./search/past-runs.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
 import { replayNotice } from "./search/replay-notice.ts";
 import type {
@@ -16,7 +16,7 @@ import type {
 import type { TriedSeed } from "./search/search-job.ts";
 import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search/search-seeds.ts";
 import type { Seed, WholeSeed } from "./request/seed.ts";
-import { Tally } from "./search/tally.ts";
+import { SeedTally } from "./search/tally.ts";
 import {
   brokenRuleNotice,
   countedNotice,
@@ -27,7 +27,7 @@ import {
   realTimeNotice,
   seedPassedNotice,
 } from "./search/virtual-notices.ts";
-import { testsIn, wholeSeedOf } from "./running/virtual-program.ts";
+import { testsMatching, wholeSeedOf } from "./running/virtual-program.ts";
 
 export interface VirtualTask extends Pick<
   RecordOptions,
@@ -99,13 +99,13 @@ class VirtualRun {
     const lab = await labIn(folder);
     const { environment } = await goEnvironment(this.#options);
     const build = await this.#builds.virtualFor(lab, { ...this.#options, environment });
-    if (signal.aborted) return this.#ran(new Tally([]).passed);
+    if (signal.aborted) return this.#ran(new SeedTally([]).passed);
     if (build.kind === "unavailable") this.#say(realTimeNotice(build.why));
     if (build.kind !== "ready") return this.#realTime(build.kind === "failed");
     const { program, notices } = build;
     for (const text of notices) this.#say({ about: "packageVariables", text });
-    const tests = await testsIn(program, { ...this.#options, environment });
-    if (signal.aborted) return this.#ran(new Tally([]).passed);
+    const tests = await testsMatching(program, { ...this.#options, environment });
+    if (signal.aborted) return this.#ran(new SeedTally([]).passed);
     if (tests === undefined) return this.#realTime(true);
     const { aim } = this.#task;
     if (aim.kind === "seed") {
@@ -129,7 +129,7 @@ class VirtualRun {
     aim: Exclude<VirtualTask["aim"], { readonly kind: "seed" }>,
   ): Promise<RecordedTests> {
     const { signal } = this.#options;
-    const tally = new Tally(ground.tests);
+    const tally = new SeedTally(ground.tests);
     const begin = performance.now();
     const tell = (): SearchCount => {
       const count = tally.countAfter(performance.now() - begin);
@@ -153,7 +153,7 @@ class VirtualRun {
       clearInterval(telling);
     }
     this.#count = tell();
-    for (const each of failures) await keepRun(ground.lab.folder, each.seed, each);
+    for (const each of failures) await keepSeedRun(ground.lab.folder, each.seed, each);
     const { failure } = tally;
     if (failure === undefined) {
       this.#say(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
@@ -175,7 +175,7 @@ class VirtualRun {
     if (signal.aborted) return recorded;
     const now = { schedule, hasFailed: isWrong(recorded) };
     // A seed that passes after a change is still compared with its failure.
-    if (now.hasFailed || before?.hasFailed !== true) await keepRun(options.folder, seed, now);
+    if (now.hasFailed || before?.hasFailed !== true) await keepSeedRun(options.folder, seed, now);
     const isAskedFor = this.#task.aim.kind === "seed";
     const earlier = this.#notices.length;
     const hasGivenUp = recorded.tests.some(({ outcome }) => outcome === "unfinished");

@@ -20,7 +20,7 @@ import { logLine, storageText } from "./raftos/raftos-format.ts";
 import { lags } from "./raftos/raftos-storage-file.ts";
 import { lastHeld } from "./raftos/raftos-state-file.ts";
 import { readSnapshot } from "./wal/snapshot-file.ts";
-import { joined } from "./wal/wal-and-snapshot.ts";
+import { walWithSnapshot } from "./wal/wal-and-snapshot.ts";
 import { readWal } from "./wal/read-wal.ts";
 import type { LogFileBeginning } from "./wal-follower.ts";
 import type { WalOwner } from "./wal/wal.ts";
@@ -65,10 +65,10 @@ export interface ComparedNode {
    * How far the node was when the comparison was requested. Its files may be further by now. Null if the
    * node is down.
    */
-  readonly running: Progress | null;
+  readonly running: StoredProgress | null;
 }
 
-export interface Progress {
+export interface StoredProgress {
   /** The last entry that was committed and that the node had saved. */
   readonly committed: LogIndex;
   readonly lastApplied: LogIndex;
@@ -192,7 +192,7 @@ async function readTruth(
     else if (recovery.kind !== "recovered") differs(path, { kind: "damaged", line: recovery.line });
     if (recovery?.kind !== "recovered") return undefined;
     path = paths.snapshot;
-    const found = joined(recovery.saved, await readSnapshot(path, owner));
+    const found = walWithSnapshot(recovery.saved, await readSnapshot(path, owner));
     switch (found.kind) {
       case "joined":
         return { saved: found.saved, logFile: recovery.logFile };

@@ -2,7 +2,7 @@ import { lstat } from "node:fs/promises";
 import { isAbsence, holdOver } from "../../platform/node/index.ts";
 
 /** What the file system tells about a file. Another file with the same name has another `id`. */
-export interface Mark {
+export interface FileStamp {
   readonly id: string;
   readonly bytes: number;
   readonly times: string;
@@ -12,7 +12,7 @@ export interface Mark {
  * The mark of the file; null if the file does not exist. Rejects if even the folder is no longer ours.
  * Otherwise the next write would create the file in a new folder with the old name.
  */
-export async function markOf(path: string): Promise<Mark | null> {
+export async function markOf(path: string): Promise<FileStamp | null> {
   try {
     // Ask for bigints: as numbers, long ids and nanoseconds would lose their last digits.
     const { dev, ino, size, mtimeNs, ctimeNs } = await lstat(path, { bigint: true });
@@ -40,7 +40,7 @@ export type Since = "asLeft" | "gone" | "touched";
 export class FileGuard {
   readonly #path: string;
   /** The file as we left it; null if it did not exist. Undefined while we do not know what the file holds. */
-  #left: Mark | null | undefined;
+  #left: FileStamp | null | undefined;
 
   constructor(path: string) {
     this.#path = path;

@@ -26,7 +26,7 @@ import { LiveNode } from "./live-node.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { MemberChanges } from "./member-changes.ts";
 import { Roster } from "./roster.ts";
-import type { SnapshotAfter, Surroundings } from "./surroundings.ts";
+import type { SnapshotAfter, LiveSurroundings } from "./surroundings.ts";
 
 export interface LiveClusterOptions {
   readonly folder: string;
@@ -57,7 +57,7 @@ export class LiveCluster implements Cluster {
   readonly #network: LiveNetwork;
   readonly #roster: Roster;
   readonly #nodes: Map<NodeId, LiveNode>;
-  readonly #around: Surroundings;
+  readonly #around: LiveSurroundings;
   /** The accounts of all nodes since the start, each with the file to which we write it. */
   readonly #accounts = new Map<NodeId, { readonly account: Account; readonly file: AppendFile }>();
   readonly #changes: MemberChanges;

@@ -15,7 +15,7 @@ import type { ClusterClock } from "./cluster-clock.ts";
 import type { MessageFrame } from "./sockets/frames.ts";
 import type { Preset } from "../../cluster/index.ts";
 
-export interface NetworkOptions {
+export interface LiveNetworkOptions {
   readonly clock: ClusterClock;
   readonly recorder: Recorder;
   readonly delayMillis: Preset["delayMillis"];
@@ -41,7 +41,7 @@ interface Flying {
  * holds back a message that comes out of its socket too early, and stops messages where a link is cut.
  */
 export class LiveNetwork {
-  readonly #options: NetworkOptions;
+  readonly #options: LiveNetworkOptions;
   readonly #flying = new Map<MessageId, Flying>();
   /** The messages that are in a socket, by their texts. */
   readonly #texts = new Map<string, MessageFrame>();
@@ -52,7 +52,7 @@ export class LiveNetwork {
   #beat: { readonly sent: Millis; readonly delay: Millis } = { sent: -1, delay: 0 };
   #sent = 0;
 
-  constructor(options: NetworkOptions) {
+  constructor(options: LiveNetworkOptions) {
     this.#options = options;
   }
 

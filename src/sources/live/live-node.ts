@@ -5,13 +5,13 @@ import type { ActionId, Failure } from "../../trace/index.ts";
 import { clusterFileName } from "./cluster-file.ts";
 import { errorText } from "../../platform/node/index.ts";
 import { openNodeFiles } from "./node-files.ts";
-import type { Surroundings } from "./surroundings.ts";
-import { Life } from "./node-life.ts";
+import type { LiveSurroundings } from "./surroundings.ts";
+import { NodeLife } from "./node-life.ts";
 
 type Phase =
   | { readonly kind: "down" }
   | { readonly kind: "starting" }
-  | { readonly kind: "up"; readonly life: Life };
+  | { readonly kind: "up"; readonly life: NodeLife };
 
 /**
  * One node. Each start begins a new life of the node, and a crash ends it. Between two lives, only the
@@ -19,7 +19,7 @@ type Phase =
  */
 export class LiveNode {
   readonly member: Member;
-  readonly #around: Surroundings;
+  readonly #around: LiveSurroundings;
   #phase: Phase = { kind: "down" };
   /** The current start, or the last one if the node is not starting. */
   #starting: Promise<void> = Promise.resolve();
@@ -28,7 +28,7 @@ export class LiveNode {
   #closed = false;
   #imported: boolean;
 
-  constructor(member: Member, around: Surroundings) {
+  constructor(member: Member, around: LiveSurroundings) {
     this.member = member;
     this.#around = around;
     this.#imported = around.imported;
@@ -153,7 +153,7 @@ export class LiveNode {
   async #begin(
     prepare?: () => Promise<void>,
   ): Promise<
-    | { readonly kind: "begun"; readonly life: Life }
+    | { readonly kind: "begun"; readonly life: NodeLife }
     | { readonly kind: "failed"; readonly failure: Failure }
   > {
     const { member } = this;
@@ -163,10 +163,10 @@ export class LiveNode {
       const failure = { kind: "disk", file: clusterFileName, error: errorText(error) } as const;
       return { kind: "failed", failure };
     }
-    let life: Life | undefined;
+    let life: NodeLife | undefined;
     const opened = await openNodeFiles(member, this.#around, (notice) => life?.notice(notice));
     if (opened.kind === "failed") return opened;
-    life = new Life(member, this.#around, opened.files, () => this.#lifeEnded());
+    life = new NodeLife(member, this.#around, opened.files, () => this.#lifeEnded());
     try {
       await life.listen();
       return { kind: "begun", life };

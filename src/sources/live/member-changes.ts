@@ -11,12 +11,12 @@ import { clusterFileName } from "./cluster-file.ts";
 import { LiveNode } from "./live-node.ts";
 import { pathsOf } from "./node-paths.ts";
 import type { Roster } from "./roster.ts";
-import type { Surroundings } from "./surroundings.ts";
+import type { LiveSurroundings } from "./surroundings.ts";
 import { WalFile } from "./wal/wal-file.ts";
 
 /** The parts of a live cluster that we need to change its members. */
-export interface Lent {
-  readonly around: Surroundings;
+export interface MemberChangeParts {
+  readonly around: LiveSurroundings;
   readonly roster: Roster;
   readonly nodes: Map<NodeId, LiveNode>;
   readonly leader: () => LiveNode | undefined;
@@ -30,8 +30,8 @@ export interface Lent {
  * node itself, and the configuration, which only the leader can change (§6).
  */
 export class MemberChanges {
-  readonly #lent: Lent;
-  readonly #around: Surroundings;
+  readonly #lent: MemberChangeParts;
+  readonly #around: LiveSurroundings;
   /**
    * The nodes that a user wants to remove, each with the action that asked for it. The action is null if it
    * came before the last start of the cluster.
@@ -40,7 +40,7 @@ export class MemberChanges {
   /** Unfinished work for nodes that are being added or removed. */
   readonly #pending = new Set<Promise<void>>();
 
-  constructor(lent: Lent) {
+  constructor(lent: MemberChangeParts) {
     this.#lent = lent;
     this.#around = lent.around;
     this.#departing = new Map(lent.roster.departing.map((id) => [id, null]));

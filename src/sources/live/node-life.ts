@@ -19,7 +19,7 @@ import type { NodeFiles } from "./node-files.ts";
 import { paced } from "../../platform/index.ts";
 import { Peers } from "./sockets/peers.ts";
 import { listen, type NodeServer } from "./sockets/socket-server.ts";
-import type { Surroundings } from "./surroundings.ts";
+import type { LiveSurroundings } from "./surroundings.ts";
 import { TornWrite } from "./wal/wal-file.ts";
 
 /**
@@ -29,9 +29,9 @@ import { TornWrite } from "./wal/wal-file.ts";
 const snapshotPolicy = { characters: 4 * 1024 * 1024, keep: usualLimits.message.entries };
 
 /** One life of a node: its driver, its sockets, its open files. */
-export class Life implements World {
+export class NodeLife implements World {
   readonly #member: Member;
-  readonly #around: Surroundings;
+  readonly #around: LiveSurroundings;
   readonly #files: NodeFiles;
   readonly #ended: () => void;
   readonly peers: Peers;
@@ -45,7 +45,7 @@ export class Life implements World {
   /** The action that asked for a crash in the middle of the next write. */
   #plannedCrash: ActionId | null = null;
 
-  constructor(member: Member, around: Surroundings, files: NodeFiles, ended: () => void) {
+  constructor(member: Member, around: LiveSurroundings, files: NodeFiles, ended: () => void) {
     this.#member = member;
     this.#around = around;
     this.#files = files;

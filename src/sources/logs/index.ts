@@ -21,7 +21,7 @@ export {
   neededPlace,
   readByForm,
   type LineForm,
-  type Meaning,
+  type LineMeaning,
 } from "./programs/line-form.ts";
 export { readStatement, tellingWords, unreadProgram } from "./programs/read-line.ts";
 export { readWording } from "./programs/student-words.ts";

@@ -10,7 +10,7 @@ import type { ClusterHappening, MessageId, NodeHappening, TraceEvent } from "../
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { isStatementOf, type NodeStatement } from "./runs/node-statement.ts";
 import { KnownNodes } from "./runs/nodes.ts";
-import type { Said } from "./lines/statement.ts";
+import type { StatementContent } from "./lines/statement.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
 export interface LoggedTrace {
@@ -24,7 +24,7 @@ const pausePart = 0.03;
 /** The longest pause, so that the user need not wait long for the next cluster. */
 const longestPause: Millis = 300;
 
-const tellsRole: ReadonlySet<Said["kind"]> = new Set([
+const tellsRole: ReadonlySet<StatementContent["kind"]> = new Set([
   "stands",
   "leads",
   "actsAsLeader",

@@ -1,7 +1,7 @@
 import type { Action, Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
-import type { Control, Outcome, RunSource } from "../../run/index.ts";
+import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
 import type { ClientOperation, ClientOutcome } from "./wire.ts";
 
@@ -25,7 +25,7 @@ export interface OwnNodesControl extends Control {
   /** What the names of the messages so far are taken to mean. */
   guesses(): readonly MessageGuess[];
   /** Does what `act` does, and answers the outcome. Never rejects. */
-  perform(action: Action): Promise<Outcome>;
+  perform(action: Action): Promise<ActionOutcome>;
   /**
    * Asks a node as a client, and follows its redirects. The question and the answer are judged with the run.
    * The outcome is `unknown` if `signal` aborts first. Never rejects.

@@ -1,5 +1,5 @@
 /** A place in the file of a run: in bytes, and as the moment that it begins with. */
-export interface Place {
+export interface CutPlace {
   readonly seq: number;
   readonly bytes: number;
 }
@@ -13,14 +13,14 @@ export interface Place {
  */
 export class CutPlaces {
   readonly #apart: number;
-  #places: readonly Place[] = [];
+  #places: readonly CutPlace[] = [];
 
   /** Places that are less than `apart` bytes after another one are left out. */
   constructor(apart: number) {
     this.#apart = apart;
   }
 
-  add(place: Place): void {
+  add(place: CutPlace): void {
     const least = (this.#places.at(-1)?.bytes ?? -Infinity) + this.#apart;
     if (place.bytes >= least) this.#places = [...this.#places, place];
   }
@@ -32,12 +32,12 @@ export class CutPlaces {
   }
 
   /** The first place that is not before the moment `seq`. */
-  after(seq: number): Place | undefined {
+  after(seq: number): CutPlace | undefined {
     return this.#places.find((place) => place.seq >= seq);
   }
 
   /** The file was cut at this place, and now has this number of bytes before it. */
-  cut({ bytes: at }: Place, bytes: number): void {
+  cut({ bytes: at }: CutPlace, bytes: number): void {
     this.#places = this.#places
       .filter((place) => place.bytes >= at)
       .map((place) => ({ ...place, bytes: place.bytes - at + bytes }));

@@ -1,6 +1,6 @@
 import type { Caption } from "../../run/index.ts";
 import type { StepStart } from "./run-scenario.ts";
-import type { Outcome } from "./run.ts";
+import type { ScenarioOutcome } from "./run.ts";
 
 /**
  * The captions among the steps that a run has reached. An answer and the end of the run each end a caption,
@@ -8,7 +8,7 @@ import type { Outcome } from "./run.ts";
  */
 export function captionsOf(
   starts: readonly StepStart[],
-  { events, millis }: Outcome,
+  { events, millis }: ScenarioOutcome,
 ): readonly Caption[] {
   if (starts.every(({ step }) => step.kind !== "caption")) return [];
   const captions = starts.flatMap(({ step, seq, time }): readonly Caption[] => {

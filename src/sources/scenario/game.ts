@@ -23,11 +23,11 @@ import {
 import { featOf, type Feat } from "./feats.ts";
 import { messageKey, pastKey, requestKey, savedKey, stateKey } from "./game-key.ts";
 import { isAllowed, isSameErrand, readMove } from "./game-move.ts";
-import { Line, listed } from "./line.ts";
+import { Line, alternativesText } from "./line.ts";
 import { sceneSteps } from "./read-puzzle.ts";
 import { readStep } from "./read-step.ts";
-import { ScenarioRun, type Failure } from "./run.ts";
-import type { OfferedMove, Errand, GameMove, Puzzle, Scenario, Step } from "./scenario.ts";
+import { ScenarioRun, type FailedLine } from "./run.ts";
+import type { OfferedMove, Errand, GameMove, Puzzle, Scenario, ScenarioStep } from "./scenario.ts";
 import { Stage } from "./stage.ts";
 
 export const gameLimits = {
@@ -93,7 +93,7 @@ export interface Obstacle {
 export class Game {
   readonly scenario: Scenario;
   /** The lines of the scene that have failed. Such a game is not what its author meant. */
-  readonly sceneFailures: readonly Failure[];
+  readonly sceneFailures: readonly FailedLine[];
   readonly #stage: Stage;
   readonly #chronicle: GameChronicle;
   readonly #ids: readonly NodeId[];
@@ -272,7 +272,7 @@ export class Game {
     return [...nodes, ...letters.toSorted(), ...requests.toSorted(), ...past].join("\n");
   }
 
-  #playSteps(steps: readonly Step[]): readonly Failure[] {
+  #playSteps(steps: readonly ScenarioStep[]): readonly FailedLine[] {
     const run = new ScenarioRun(this.scenario, this.#stage, () => {});
     for (const step of steps) {
       const goesOn = run.playAll([step]);
@@ -290,7 +290,7 @@ export class Game {
     );
   }
 
-  #flawsOfScene(): readonly Failure[] {
+  #flawsOfScene(): readonly FailedLine[] {
     const [first] = this.#conditions;
     if (first === undefined) return [];
     const at = { line: first.line, events: this.#stage.eventCount };
@@ -458,7 +458,7 @@ function lettersMeant(move: MessageMove, letters: readonly Letter[]): readonly L
 
 /** An author cannot see the numbers anywhere else, so each comes with its message. */
 function numbersOf(letters: readonly Letter[]): string {
-  return listed(
+  return alternativesText(
     letters.map(({ number, message }) => {
       const entries = message.kind === "AppendEntries" ? entriesOf(message) : "";
       return `number ${number} (${message.kind} of term ${message.term}${entries})`;

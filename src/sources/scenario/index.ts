@@ -17,11 +17,18 @@ export {
 export { isAllowed, lineOfMove } from "./game-move.ts";
 export { parseInSteps, parseScenario, type Parsed } from "./parse.ts";
 export { runScenario } from "./run-scenario.ts";
-export type { Failure, Outcome } from "./run.ts";
+export type { FailedLine, ScenarioOutcome } from "./run.ts";
 export {
   scenarioSource,
   scenarioSpeed,
   type PlayedScenario,
   type ScenarioTask,
 } from "./scenario-source.ts";
-export type { Errand, GameMove, Puzzle, WinCondition, Problem, Scenario } from "./scenario.ts";
+export type {
+  Errand,
+  GameMove,
+  Puzzle,
+  WinCondition,
+  ScenarioProblem,
+  Scenario,
+} from "./scenario.ts";

@@ -11,7 +11,7 @@ import {
   type RaftState,
 } from "../../raft/index.ts";
 import { sameTerms, shownLog, shownNodes } from "./shown.ts";
-import type { Committed, Count, Expectation, Nodes, ReadResult } from "./scenario.ts";
+import type { CommittedExpectation, Count, Expectation, Nodes, ReadResult } from "./scenario.ts";
 import type { Stage } from "./stage.ts";
 
 /** An expectation that can be checked at every moment. */
@@ -185,7 +185,7 @@ function shownRead(stage: Stage, id: NodeId): string {
   return `answered that ${name} is ${fate.value ?? "not set"}, as of entry ${fate.index}`;
 }
 
-function committed(stage: Stage, what: Committed, on: Count): Claim {
+function committed(stage: Stage, what: CommittedExpectation, on: Count): Claim {
   const wanted = on === "all" ? stage.members.length : on;
   const { witness } = stage;
   if (what.kind === "index") {

@@ -1,5 +1,5 @@
-import type { Range } from "../simulator/index.ts";
-import type { Problem } from "./scenario.ts";
+import type { TimeRange } from "../simulator/index.ts";
+import type { ScenarioProblem } from "./scenario.ts";
 
 /** A word of a line, or a text in quotes. */
 interface Word {
@@ -17,7 +17,7 @@ export class Line {
   readonly #words: readonly Word[];
   readonly #end: number;
   #at = 0;
-  #problem: Problem | undefined;
+  #problem: ScenarioProblem | undefined;
 
   constructor(number: number, text: string) {
     this.number = number;
@@ -29,7 +29,7 @@ export class Line {
     }
   }
 
-  get problem(): Problem | undefined {
+  get problem(): ScenarioProblem | undefined {
     return this.#problem;
   }
 
@@ -70,7 +70,7 @@ export class Line {
   /** Reads the next word, which must be one of these. */
   oneOf<T extends string>(words: readonly T[]): T | undefined {
     const found = words.find((word) => word === this.peek());
-    if (found === undefined) return this.expected(listed(words));
+    if (found === undefined) return this.expected(alternativesText(words));
     this.#at++;
     return found;
   }
@@ -91,7 +91,7 @@ export class Line {
     return word.text;
   }
 
-  whole(what: string, { min, max }: Range): number | undefined {
+  whole(what: string, { min, max }: TimeRange): number | undefined {
     const value = wholeOf(this.peek() ?? "");
     const named = `${what}, ${min} to ${max},`;
     if (value === undefined || value < min || value > max) return this.expected(named);
@@ -100,7 +100,7 @@ export class Line {
   }
 
   /** Reads `5`, or `5..10` for any number from 5 to 10. */
-  range(what: string, { min, max }: Range): Range | undefined {
+  range(what: string, { min, max }: TimeRange): TimeRange | undefined {
     const [first = "", second = first, ...more] = (this.peek() ?? "").split("..");
     const [from, to] = [wholeOf(first), wholeOf(second)];
     const fits = from !== undefined && to !== undefined && from >= min && from <= to && to <= max;
@@ -118,7 +118,7 @@ export class Line {
 }
 
 /** `a`, `a or b`, `a, b or c`. */
-export function listed(words: readonly string[]): string {
+export function alternativesText(words: readonly string[]): string {
   const last = words.at(-1) ?? "nothing";
   return words.length < 2 ? last : `${words.slice(0, -1).join(", ")} or ${last}`;
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../raft/index.ts";
 
 /** A link in one direction. */
-export interface Link {
+export interface ScenarioLink {
   readonly from: NodeId;
   readonly to: NodeId;
 }
@@ -10,11 +10,11 @@ export interface Link {
  * The cut links of a scenario. A link is cut for one of three reasons: one end is isolated, a partition
  * lies between the two ends, or the link itself was cut. Each reason begins and ends on its own.
  */
-export class Links {
+export class CutLinks {
   readonly #members: () => readonly NodeId[];
   readonly #isolated = new Set<NodeId>();
   #side: ReadonlySet<NodeId> = new Set();
-  #cut: readonly Link[] = [];
+  #cut: readonly ScenarioLink[] = [];
 
   constructor(members: () => readonly NodeId[]) {
     this.#members = members;
@@ -48,7 +48,7 @@ export class Links {
   }
 
   /** All links between the members, and whether each is cut. */
-  all(): readonly (Link & { readonly isCut: boolean })[] {
+  all(): readonly (ScenarioLink & { readonly isCut: boolean })[] {
     const members = this.#members();
     return pairs(members, members).map((link) => ({
       ...link,
@@ -56,13 +56,15 @@ export class Links {
     }));
   }
 
-  #isCut({ from, to }: Link): boolean {
+  #isCut({ from, to }: ScenarioLink): boolean {
     if (this.#isolated.has(from) || this.#isolated.has(to)) return true;
     if (this.#side.has(from) !== this.#side.has(to)) return true;
     return this.#cut.some((cut) => cut.from === from && cut.to === to);
   }
 }
 
-function pairs(froms: readonly NodeId[], tos: readonly NodeId[]): readonly Link[] {
-  return froms.flatMap((from) => tos.filter((to) => to !== from).map((to): Link => ({ from, to })));
+function pairs(froms: readonly NodeId[], tos: readonly NodeId[]): readonly ScenarioLink[] {
+  return froms.flatMap((from) =>
+    tos.filter((to) => to !== from).map((to): ScenarioLink => ({ from, to })),
+  );
 }

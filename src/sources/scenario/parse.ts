@@ -26,9 +26,9 @@ import {
 import {
   weatherNames,
   type NodeStart,
-  type Problem,
+  type ScenarioProblem,
   type Scenario,
-  type Step,
+  type ScenarioStep,
   type StepBody,
   type WeatherName,
 } from "./scenario.ts";
@@ -36,7 +36,7 @@ import {
 /** The scenario in a text, or the problems that the text has. */
 export type Parsed =
   | { readonly kind: "scenario"; readonly scenario: Scenario }
-  | { readonly kind: "problems"; readonly problems: readonly Problem[] };
+  | { readonly kind: "problems"; readonly problems: readonly ScenarioProblem[] };
 
 /** The greatest number of blocks inside each other. */
 const deepest = 8;
@@ -69,7 +69,7 @@ export function* parseInSteps(text: string): Generator<void, Parsed> {
   return parser.end();
 }
 
-const tooLong: Problem = {
+const tooLong: ScenarioProblem = {
   line: 1,
   column: 1,
   text: `a scenario has at most ${longestScenario.toLocaleString("en")} characters: put repeated steps into a repeat block`,
@@ -96,13 +96,13 @@ type Heading = (typeof headings)[number];
 /** A block whose `end` has not been read yet. The outermost block is the whole text. */
 interface Block {
   readonly head: { readonly body: StepBody; readonly line: number; readonly column: number } | null;
-  readonly steps: Step[];
+  readonly steps: ScenarioStep[];
   /** The names of nodes that may be used in this block. */
   readonly names: Set<string>;
 }
 
 class Parser {
-  readonly #problems: Problem[] = [];
+  readonly #problems: ScenarioProblem[] = [];
   readonly #seen = new Set<Heading>();
   readonly #nodes = new Map<NodeId, NodeStart>();
   readonly #puzzle = new PuzzleReader();
@@ -125,7 +125,7 @@ class Parser {
   readonly #outer: Block[] = [];
   #lines = 0;
 
-  get problems(): readonly Problem[] {
+  get problems(): readonly ScenarioProblem[] {
     return this.#problems;
   }
 
@@ -334,7 +334,7 @@ function readSome<T extends string>(line: Line, words: readonly T[]): readonly T
 
 const nothingRepeated: StepBody = { kind: "repeat", times: 1, steps: [] };
 
-function withSteps(body: StepBody, line: number, steps: readonly Step[]): Step {
+function withSteps(body: StepBody, line: number, steps: readonly ScenarioStep[]): ScenarioStep {
   return body.kind === "repeat" || body.kind === "when"
     ? { ...body, steps, line }
     : { ...body, line };

@@ -1,6 +1,6 @@
 import type { Prediction } from "../../run/index.ts";
 import type { StepStart } from "./run-scenario.ts";
-import type { Outcome } from "./run.ts";
+import type { ScenarioOutcome } from "./run.ts";
 
 /**
  * The question of a scenario, if it has one and its run is kept between the moments `from` and `to`. A
@@ -8,7 +8,7 @@ import type { Outcome } from "./run.ts";
  */
 export function predictionsOf(
   starts: readonly StepStart[],
-  { failures, findings }: Outcome,
+  { failures, findings }: ScenarioOutcome,
   kept: { readonly from: number; readonly to: number },
 ): readonly Prediction[] {
   const steps = starts.map(({ step }) => step);

@@ -1,7 +1,7 @@
 import type { Line } from "./line.ts";
-import { mostNodes, type Names } from "./read-nodes.ts";
+import { mostNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted } from "./read-values.ts";
-import type { AskStep, Offered, Problem, Step } from "./scenario.ts";
+import type { AskStep, Offered, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
 /** The greatest lengths in characters. The question stands above the picture, which needs the room. */
 const longest = { question: 200, choice: 80, why: 300 };
@@ -9,7 +9,7 @@ const longest = { question: 200, choice: 80, why: 300 };
 /** Read the two lines of a question. */
 export const askReaders = {
   /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
-  ask(line: Line, names: Names): AskStep | undefined {
+  ask(line: Line, names: KnownNodeNames): AskStep | undefined {
     const question = readQuoted(line, "a question", longest.question);
     if (question === undefined) return undefined;
     const choices: Offered[] = [];
@@ -25,14 +25,14 @@ export const askReaders = {
     return { kind: "ask", question, choices };
   },
   /** `answer n1 because "Its log is the newest."` */
-  answer(line: Line, names: Names): AskStep | undefined {
+  answer(line: Line, names: KnownNodeNames): AskStep | undefined {
     const right = readOffered(line, names);
     const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", longest.why);
     return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
   },
 };
 
-function readOffered(line: Line, names: Names): Offered | undefined {
+function readOffered(line: Line, names: KnownNodeNames): Offered | undefined {
   const word = line.peek() ?? "";
   if (/^n\d{1,9}$/.test(word) && names.has(word) && line.has(word))
     return { text: word, node: word };
@@ -41,7 +41,7 @@ function readOffered(line: Line, names: Names): Offered | undefined {
 }
 
 /** What is wrong with the question of a scenario, if each of its lines can be read. */
-export function askProblems(steps: readonly Step[]): readonly Problem[] {
+export function askProblems(steps: readonly ScenarioStep[]): readonly ScenarioProblem[] {
   const [ask, answer, third] = askStepsIn(steps);
   if (ask === undefined) return [];
   const nested = [ask, answer].find((step) => step !== undefined && !steps.includes(step));
@@ -62,19 +62,22 @@ export function askProblems(steps: readonly Step[]): readonly Problem[] {
     : problemAt(answer, `the expect before this answer must be about ${node} alone: … on ${node}`);
 }
 
-function askStepsIn(steps: readonly Step[]): readonly Extract<Step, AskStep>[] {
+function askStepsIn(steps: readonly ScenarioStep[]): readonly Extract<ScenarioStep, AskStep>[] {
   return steps.flatMap((step) => {
     if (step.kind === "ask" || step.kind === "answer") return [step];
     return step.kind === "repeat" || step.kind === "when" ? askStepsIn(step.steps) : [];
   });
 }
 
-function isAbout({ expectation }: Extract<Step, { kind: "expect" }>, node: string): boolean {
+function isAbout(
+  { expectation }: Extract<ScenarioStep, { kind: "expect" }>,
+  node: string,
+): boolean {
   const on = "on" in expectation ? expectation.on : null;
   if (on === null || typeof on !== "object" || on.except.length > 0) return false;
   return on.of.every((choice) => choice.kind === "name" && choice.name === node);
 }
 
-function problemAt({ line }: Step, text: string): readonly Problem[] {
+function problemAt({ line }: ScenarioStep, text: string): readonly ScenarioProblem[] {
   return [{ line, column: 1, text }];
 }

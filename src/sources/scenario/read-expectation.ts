@@ -1,17 +1,17 @@
 import { membersOfCommand } from "../../cluster/index.ts";
 import type { Line } from "./line.ts";
-import { readNodes, type Names } from "./read-nodes.ts";
+import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readCount, readTerms, readTexts } from "./read-values.ts";
 import {
   roleNames,
   type Commanded,
-  type Committed,
+  type CommittedExpectation,
   type Expectation,
   type Nodes,
   type ReadResult,
 } from "./scenario.ts";
 
-type Read = (line: Line, names: Names) => Expectation | undefined;
+type Read = (line: Line, names: KnownNodeNames) => Expectation | undefined;
 
 /** Read the expectations. Each key is the first word of one. */
 const readers = {
@@ -50,7 +50,7 @@ const readers = {
     return commands && on && { kind: "applied", commands, on };
   },
   committed(line) {
-    const what: Committed | undefined = line.has("acknowledged")
+    const what: CommittedExpectation | undefined = line.has("acknowledged")
       ? { kind: "acknowledged" }
       : readCommanded(line, "acknowledged, ");
     const on = what && line.oneOf(["on"]) && readCount(line);
@@ -87,12 +87,12 @@ const firstWords = [
   "read",
 ] as const satisfies readonly FirstWord[];
 
-export function readExpectation(line: Line, names: Names): Expectation | undefined {
+export function readExpectation(line: Line, names: KnownNodeNames): Expectation | undefined {
   const first = line.oneOf(firstWords);
   return first && readers[first](line, names);
 }
 
-function readOn(line: Line, names: Names): Nodes | undefined {
+function readOn(line: Line, names: KnownNodeNames): Nodes | undefined {
   return line.oneOf(["on"]) && readNodes(line, names);
 }
 
@@ -122,7 +122,11 @@ function readSomeTexts(line: Line, also: string): readonly string[] | undefined 
   return commands?.length === 0 ? line.expected(`${also} or a command like "x=1"`) : commands;
 }
 
-function readEntries(line: Line, names: Names, which: "kept" | "gone"): Expectation | undefined {
+function readEntries(
+  line: Line,
+  names: KnownNodeNames,
+  which: "kept" | "gone",
+): Expectation | undefined {
   const comparison = line.oneOf(["<=", ">="]);
   const amount = comparison && line.whole("a number", { min: 0, max: 999_999 });
   const on = amount === undefined ? undefined : readOn(line, names);

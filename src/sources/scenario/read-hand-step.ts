@@ -1,8 +1,8 @@
 import type { Line } from "./line.ts";
-import { readNodes, type Names } from "./read-nodes.ts";
+import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
 import type { HandStep, Nodes } from "./scenario.ts";
 
-type Read = (line: Line, names: Names) => HandStep | undefined;
+type Read = (line: Line, names: KnownNodeNames) => HandStep | undefined;
 
 /** Read the steps that exist only in scenarios played by hand. Each key is the first word of the line. */
 export const handReaders = {
@@ -45,7 +45,7 @@ export function readMessageNumber(line: Line): number | undefined {
 
 function readLink(
   line: Line,
-  names: Names,
+  names: KnownNodeNames,
 ): { readonly from: Nodes; readonly to: Nodes } | undefined {
   const from = readNodes(line, names);
   const to = from && line.oneOf(["to"]) && readNodes(line, names);

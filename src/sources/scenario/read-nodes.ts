@@ -9,10 +9,10 @@ export const mostNodes = 9;
  * The names of nodes that are known at this place of the text: `n1` and so on, and those that `let` has
  * defined.
  */
-export type Names = ReadonlySet<string>;
+export type KnownNodeNames = ReadonlySet<string>;
 
 /** `n1`, `old n2`, `any 3 followers`, `all except leader n4`. */
-export function readNodes(line: Line, names: Names): Nodes | undefined {
+export function readNodes(line: Line, names: KnownNodeNames): Nodes | undefined {
   const of = readChoices(line, names);
   if (of === undefined) return undefined;
   if (!line.has("except")) return { of, except: [] };
@@ -20,7 +20,7 @@ export function readNodes(line: Line, names: Names): Nodes | undefined {
   return except && { of, except };
 }
 
-function readChoices(line: Line, names: Names): readonly Choice[] | undefined {
+function readChoices(line: Line, names: KnownNodeNames): readonly Choice[] | undefined {
   const choices: Choice[] = [];
   do {
     const choice = readChoice(line, names);
@@ -30,7 +30,7 @@ function readChoices(line: Line, names: Names): readonly Choice[] | undefined {
   return choices;
 }
 
-function readChoice(line: Line, names: Names): Choice | undefined {
+function readChoice(line: Line, names: KnownNodeNames): Choice | undefined {
   if (line.has("any")) {
     const isCounted = wholeOf(line.peek() ?? "") !== undefined;
     const count = isCounted ? line.whole("a number of nodes", { min: 1, max: mostNodes }) : 1;
@@ -48,7 +48,7 @@ function readChoice(line: Line, names: Names): Choice | undefined {
   return set === undefined ? { kind: "name", name: word } : { kind: "set", set };
 }
 
-function isChoice(word: string | undefined, names: Names): boolean {
+function isChoice(word: string | undefined, names: KnownNodeNames): boolean {
   if (word === undefined) return false;
   return word === "any" || names.has(word) || nodeSetOf(word) !== undefined;
 }

@@ -2,16 +2,16 @@ import type { NodeId } from "../../raft/index.ts";
 import { checks } from "../../rules/checks/index.ts";
 import { firstMembers } from "./first-members.ts";
 import { isAllowed, lineOfMove, readClient, readCommand, readMove, readName } from "./game-move.ts";
-import { listed, type Line } from "./line.ts";
+import { alternativesText, type Line } from "./line.ts";
 import { readExpectation } from "./read-expectation.ts";
-import type { Names } from "./read-nodes.ts";
+import type { KnownNodeNames } from "./read-nodes.ts";
 import {
   plainMoves,
   winExpectations,
   type OfferedMove,
-  type Commands,
+  type ScenarioCommands,
   type Expectation,
-  type Problem,
+  type ScenarioProblem,
   type Puzzle,
   type SolutionMove,
   type StepBody,
@@ -54,7 +54,7 @@ const foreignHeadings = new Map([
 
 /** What the parser knows when it reaches a line. */
 interface Place {
-  readonly names: Names;
+  readonly names: KnownNodeNames;
   /** 0 before the line with `nodes`. */
   readonly size: number;
   readonly isInSteps: boolean;
@@ -62,9 +62,9 @@ interface Place {
 
 /** Reads the lines that make a scenario a puzzle: its headings, the winning conditions and the solution. */
 export class PuzzleReader {
-  readonly #problems: Problem[] = [];
+  readonly #problems: ScenarioProblem[] = [];
   /** These count only if the scenario turns out to have a goal. */
-  readonly #foreign: Problem[] = [];
+  readonly #foreign: ScenarioProblem[] = [];
   /** The first line that only a puzzle can have. */
   #first: { readonly word: string; readonly line: number } | undefined;
   #goal: { readonly text: string; readonly line: number } | undefined;
@@ -130,7 +130,10 @@ export class PuzzleReader {
       const instead = ["partition", "isolate", "cut"].includes(step.kind)
         ? "; to cut nodes off, lose their messages, and allow deliver only to the others"
         : "";
-      line.wrong(`the scene of a puzzle is set with ${listed(sceneSteps)}${instead}`, column);
+      line.wrong(
+        `the scene of a puzzle is set with ${alternativesText(sceneSteps)}${instead}`,
+        column,
+      );
     }
     if (step.kind === "submit" && !isShort(step.commands)) {
       line.wrong(`a line of a scene submits at most ${mostCommands} short commands`, column);
@@ -139,7 +142,7 @@ export class PuzzleReader {
   }
 
   /** There is no puzzle if the scenario has no goal. */
-  end(): { readonly puzzle: Puzzle | undefined; readonly problems: readonly Problem[] } {
+  end(): { readonly puzzle: Puzzle | undefined; readonly problems: readonly ScenarioProblem[] } {
     const goal = this.#goal;
     if (goal === undefined) {
       const first = this.#first;
@@ -215,7 +218,7 @@ export class PuzzleReader {
   }
 }
 
-function isShort(commands: Commands): boolean {
+function isShort(commands: ScenarioCommands): boolean {
   if (commands.kind === "new") return commands.count <= mostCommands && commands.bytes === 0;
   const { length } = commands.commands;
   return length <= mostCommands && commands.commands.every((each) => each.length <= 100);
@@ -284,7 +287,7 @@ function readCondition(line: Line, place: Place): WinCondition | undefined {
   if (!winExpectations.some((word) => word === first)) {
     const all = phrases.map(([words]) => `"${words.join(" ")}"`);
     return line.expected(
-      listed([...all, '"n2 voted n1"', "the name of a check", ...winExpectations]),
+      alternativesText([...all, '"n2 voted n1"', "the name of a check", ...winExpectations]),
     );
   }
   const { column } = line;

@@ -3,7 +3,7 @@ import type { Line } from "./line.ts";
 import { askReaders } from "./read-ask.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { handReaders } from "./read-hand-step.ts";
-import { readNodes, type Names } from "./read-nodes.ts";
+import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
 import {
   readCommands,
   readCount,
@@ -12,10 +12,10 @@ import {
   readQuoted,
   readTime,
 } from "./read-values.ts";
-import { nodeSets, weatherNames, type Condition, type StepBody } from "./scenario.ts";
+import { nodeSets, weatherNames, type ScenarioCondition, type StepBody } from "./scenario.ts";
 
 /** Reads the step in a line. For a block, it reads only the first line, without the steps in the block. */
-type Read = (line: Line, names: Names) => StepBody | undefined;
+type Read = (line: Line, names: KnownNodeNames) => StepBody | undefined;
 
 /** The RPCs of Figure 2 and of the dissertation. */
 const messageKinds = [
@@ -180,7 +180,7 @@ const firstWords = [
   "answer",
 ] as const satisfies readonly FirstWord[];
 
-export function readStep(line: Line, names: Names): StepBody | undefined {
+export function readStep(line: Line, names: KnownNodeNames): StepBody | undefined {
   const first = line.oneOf(firstWords);
   return first && readers[first](line, names);
 }
@@ -194,7 +194,7 @@ function onNodes(
   };
 }
 
-function readCondition(line: Line): Condition | undefined {
+function readCondition(line: Line): ScenarioCondition | undefined {
   const first = line.oneOf(["leader", "up", "connected", "chance"]);
   if (first === undefined) return undefined;
   if (first === "leader") return { kind: "leader" };

@@ -1,10 +1,10 @@
 import { commandOf } from "../../cluster/index.ts";
 import { unreachable, type Millis, type Term } from "../../raft/index.ts";
-import type { Range } from "../simulator/index.ts";
+import type { TimeRange } from "../simulator/index.ts";
 import type { Line } from "./line.ts";
 import { wholeOf } from "./line.ts";
 import { mostNodes } from "./read-nodes.ts";
-import type { Commands, Count, Time } from "./scenario.ts";
+import type { ScenarioCommands, Count, Time } from "./scenario.ts";
 
 /** The longest time that one line may take, in milliseconds. */
 const longestMillis = 60_000;
@@ -22,7 +22,7 @@ export function readDuration(line: Line): Millis | undefined {
 }
 
 /** `500 ms`, or `0..13 ms` for any time from 0 to 13 ms. */
-export function readDurations(line: Line): Range | undefined {
+export function readDurations(line: Line): TimeRange | undefined {
   const { column } = line;
   const range = line.range("a length of time", { min: 0, max: longestMillis });
   const unit = range && line.oneOf(units);
@@ -62,7 +62,7 @@ export function readTerms(line: Line): readonly Term[] | undefined {
 }
 
 /** `"x=1" "y=2"`, `1 command`, `50 commands of 5000 bytes`. */
-export function readCommands(line: Line): Commands | undefined {
+export function readCommands(line: Line): ScenarioCommands | undefined {
   const texts = readTexts(line);
   if (texts === undefined) return undefined;
   if (texts.length > 0) return { kind: "these", commands: texts };

@@ -1,13 +1,13 @@
 import type { Millis } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { Game } from "./game.ts";
-import { ScenarioRun, type Failure, type Outcome } from "./run.ts";
-import type { Puzzle, Scenario, Step } from "./scenario.ts";
+import { ScenarioRun, type FailedLine, type ScenarioOutcome } from "./run.ts";
+import type { Puzzle, Scenario, ScenarioStep } from "./scenario.ts";
 import { Stage } from "./stage.ts";
 
 /** The place in a run at which a step begins. `seq` is the number of events before it. */
 export interface StepStart {
-  readonly step: Step;
+  readonly step: ScenarioStep;
   readonly seq: number;
   readonly time: Millis;
 }
@@ -26,7 +26,7 @@ export function runScenario(
   listener: (event: TraceEvent) => void = () => {},
   wentWrong: (events: number) => void = () => {},
   reached: (start: StepStart) => void = () => {},
-): Outcome {
+): ScenarioOutcome {
   const { puzzle } = scenario;
   if (puzzle !== undefined) return runPuzzle(scenario, puzzle, listener, wentWrong);
   const stage = new Stage(scenario, listener, ({ at }) => wentWrong(at.seq + 1));
@@ -43,7 +43,7 @@ function runPuzzle(
   puzzle: Puzzle,
   listener: (event: TraceEvent) => void,
   wentWrong: (events: number) => void,
-): Outcome {
+): ScenarioOutcome {
   let [events, millis] = [0, 0];
   const game = new Game(scenario, {
     listener(event) {
@@ -68,7 +68,7 @@ function runPuzzle(
   };
 }
 
-function playSolution(game: Game, { solution }: Puzzle): readonly Omit<Failure, "events">[] {
+function playSolution(game: Game, { solution }: Puzzle): readonly Omit<FailedLine, "events">[] {
   if (solution.length === 0) return [];
   for (const { move, line } of solution) {
     const obstacle = game.make(move);

@@ -4,13 +4,19 @@ import type { Finding } from "../../rules/index.ts";
 import { playByHand } from "./play-by-hand.ts";
 import { claimOf } from "./judge.ts";
 import { shownLog } from "./shown.ts";
-import type { Commands, Condition, Nodes, Scenario, Step } from "./scenario.ts";
+import type {
+  ScenarioCommands,
+  ScenarioCondition,
+  Nodes,
+  Scenario,
+  ScenarioStep,
+} from "./scenario.ts";
 import { eventLimit, type Stage } from "./stage.ts";
 import type { Fate } from "./witness.ts";
 
 /** The result of a scenario. It has passed if there are no failures and no findings. */
-export interface Outcome {
-  readonly failures: readonly Failure[];
+export interface ScenarioOutcome {
+  readonly failures: readonly FailedLine[];
   /** What the checks found, if the scenario expects no violation. */
   readonly findings: readonly Finding[];
   /**
@@ -24,7 +30,7 @@ export interface Outcome {
 }
 
 /** A line whose step was impossible or whose expectation was false. */
-export interface Failure {
+export interface FailedLine {
   readonly line: number;
   readonly text: string;
   /** The number of events up to the failure. */
@@ -44,7 +50,7 @@ export class ScenarioRun {
   readonly #scenario: Scenario;
   readonly #stage: Stage;
   /** The first failure of each line. */
-  readonly #failures = new Map<number, Failure>();
+  readonly #failures = new Map<number, FailedLine>();
   #cutLinks: ReadonlySet<string> = new Set();
   #steps = 0;
   #clients = 0;
@@ -64,11 +70,11 @@ export class ScenarioRun {
   }
 
   /** The first failure of each line, in the order of the lines. */
-  get failures(): readonly Failure[] {
+  get failures(): readonly FailedLine[] {
     return [...this.#failures.values()].toSorted((one, other) => one.line - other.line);
   }
 
-  outcome(): Outcome {
+  outcome(): ScenarioOutcome {
     const { breaks, breaksLine } = this.#scenario;
     const { findings } = this.#stage;
     for (const check of breaks) {
@@ -85,7 +91,7 @@ export class ScenarioRun {
   }
 
   /** Carries out the steps. False if the run must end. */
-  playAll(steps: readonly Step[]): boolean {
+  playAll(steps: readonly ScenarioStep[]): boolean {
     return steps.every((step) => {
       const goesOn = this.#play(step);
       this.#tellFailedNodes(step.line);
@@ -93,7 +99,7 @@ export class ScenarioRun {
     });
   }
 
-  #play(step: Step): boolean {
+  #play(step: ScenarioStep): boolean {
     const stage = this.#stage;
     switch (step.kind) {
       case "run":
@@ -225,7 +231,7 @@ export class ScenarioRun {
     return { text, session, since: stage.now, fate: stage.submit(leader, text, session) };
   }
 
-  #textsOf(commands: Commands): readonly string[] {
+  #textsOf(commands: ScenarioCommands): readonly string[] {
     if (commands.kind === "these") return commands.commands;
     return Array.from({ length: commands.count }, () => this.#stage.newCommand(commands.bytes));
   }
@@ -297,7 +303,7 @@ export class ScenarioRun {
     this.#fail(line, `after ${stage.now} ms this is not true: ${claim.instead()}`);
   }
 
-  #isSo(condition: Condition): boolean {
+  #isSo(condition: ScenarioCondition): boolean {
     switch (condition.kind) {
       case "leader":
         return this.#stage.leader() !== undefined;
@@ -334,7 +340,7 @@ export class ScenarioRun {
   }
 }
 
-type StepOf<K extends Step["kind"]> = Extract<Step, { kind: K }>;
+type StepOf<K extends ScenarioStep["kind"]> = Extract<ScenarioStep, { kind: K }>;
 
 /** A command that a client still waits for. */
 interface Attempt {

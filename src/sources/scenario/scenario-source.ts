@@ -7,8 +7,8 @@ import { firstMembers } from "./first-members.ts";
 import { parseScenario } from "./parse.ts";
 import { predictionsOf } from "./predictions-of.ts";
 import { runScenario, type StepStart } from "./run-scenario.ts";
-import type { Outcome } from "./run.ts";
-import type { Problem, Scenario } from "./scenario.ts";
+import type { ScenarioOutcome } from "./run.ts";
+import type { ScenarioProblem, Scenario } from "./scenario.ts";
 
 export interface ScenarioTask {
   readonly text: string;
@@ -18,8 +18,8 @@ export interface ScenarioTask {
 
 /** The mistakes in the text of a scenario, or how its run went. */
 export type PlayedScenario =
-  | { readonly kind: "problems"; readonly problems: readonly Problem[] }
-  | { readonly kind: "played"; readonly scenario: Scenario; readonly outcome: Outcome };
+  | { readonly kind: "problems"; readonly problems: readonly ScenarioProblem[] }
+  | { readonly kind: "played"; readonly scenario: Scenario; readonly outcome: ScenarioOutcome };
 
 /** The run of a scenario. It computes the whole run before it feeds the first event, so give it a thread. */
 export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedScenario> {
@@ -81,7 +81,10 @@ function partWorthShowing(scenario: Scenario, keep: number) {
 }
 
 /** The failed lines and the findings of the checks, in the order of their events. */
-function findingsOf(outcome: Outcome, text: string): readonly Finding<TraceEvent | number>[] {
+function findingsOf(
+  outcome: ScenarioOutcome,
+  text: string,
+): readonly Finding<TraceEvent | number>[] {
   const lines = text.split("\n");
   const failures = outcome.failures.map(({ line, text: details, events }): Finding<number> => ({
     ...cite("scenario", "scenario"),

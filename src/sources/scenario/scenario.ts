@@ -7,7 +7,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
-import type { DriverSettings, Range } from "../simulator/index.ts";
+import type { DriverSettings, TimeRange } from "../simulator/index.ts";
 
 /**
  * A cluster, the steps that happen to it, and the results that are expected. docs/scenarios.md describes
@@ -38,7 +38,7 @@ export interface Scenario {
   /** The nodes that start with entries, a term or a timeout of their own. All others start empty. */
   readonly nodes: ReadonlyMap<NodeId, NodeStart>;
   /** In a puzzle, these steps set the scene. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScenarioStep[];
   /** Missing unless the scenario has a goal. */
   readonly puzzle?: Puzzle;
 }
@@ -133,7 +133,7 @@ export interface NodeStart {
   /** Missing if the node has not voted in its current term. */
   readonly votedFor?: NodeId;
   /** Null if the node has the same timeout as the others. */
-  readonly electionTimeoutMillis: Range | null;
+  readonly electionTimeoutMillis: TimeRange | null;
 }
 
 export const weatherNames = ["calm", "unreliable", "reordering"] as const;
@@ -178,7 +178,7 @@ export interface Offered {
 }
 
 /** One line of a scenario, or the block that it opens. */
-export type Step = StepBody & { readonly line: number };
+export type ScenarioStep = StepBody & { readonly line: number };
 
 export type StepBody =
   | HandStep
@@ -186,20 +186,20 @@ export type StepBody =
   /** Explains the run from here on. It changes nothing in the run. */
   | { readonly kind: "caption"; readonly text: string }
   /** Lets time pass. */
-  | { readonly kind: "run"; readonly millis: Range }
+  | { readonly kind: "run"; readonly millis: TimeRange }
   /** Gives a name to the nodes that are chosen at this moment. */
   | { readonly kind: "let"; readonly name: string; readonly nodes: Nodes }
   /** Submits commands to these nodes, or to the leader if `to` is null. It does not wait for answers. */
   | {
       readonly kind: "submit";
-      readonly commands: Commands;
+      readonly commands: ScenarioCommands;
       readonly to: Nodes | null;
       readonly by: Client | null;
     }
   /** Submits each command again and again until this many nodes have applied it, like a patient client. */
   | {
       readonly kind: "agree";
-      readonly commands: Commands;
+      readonly commands: ScenarioCommands;
       readonly on: Count;
       readonly within: Millis;
     }
@@ -226,7 +226,7 @@ export type StepBody =
       readonly messages: Message["kind"];
       readonly side: "from" | "to";
       readonly nodes: Nodes;
-      readonly more: Range;
+      readonly more: TimeRange;
     }
   /** The numbers of requests and bytes start again at 0. */
   | { readonly kind: "count" }
@@ -236,8 +236,12 @@ export type StepBody =
    */
   | { readonly kind: "read"; readonly name: string; readonly from: Nodes | null }
   | { readonly kind: "expect"; readonly expectation: Expectation; readonly time: Time }
-  | { readonly kind: "repeat"; readonly times: number; readonly steps: readonly Step[] }
-  | { readonly kind: "when"; readonly condition: Condition; readonly steps: readonly Step[] };
+  | { readonly kind: "repeat"; readonly times: number; readonly steps: readonly ScenarioStep[] }
+  | {
+      readonly kind: "when";
+      readonly condition: ScenarioCondition;
+      readonly steps: readonly ScenarioStep[];
+    };
 
 /** A description of some nodes. The nodes are chosen when the run reaches the line. */
 export interface Nodes {
@@ -264,7 +268,7 @@ export const nodeSets = [
 ] as const;
 export type NodeSet = (typeof nodeSets)[number];
 
-export type Commands =
+export type ScenarioCommands =
   | { readonly kind: "these"; readonly commands: readonly string[] }
   /** `count` new commands. Each has at least `bytes` bytes. */
   | { readonly kind: "new"; readonly count: number; readonly bytes: number };
@@ -288,7 +292,7 @@ export type Time =
   /** The expectation must be true now and stay true for this time. */
   | { readonly kind: "for"; readonly millis: Millis };
 
-export type Condition =
+export type ScenarioCondition =
   | { readonly kind: "leader" }
   /** Fewer nodes than this are up, or are not isolated. */
   | { readonly kind: "fewer"; readonly set: "up" | "connected"; readonly than: number }
@@ -316,7 +320,7 @@ export type Expectation =
   | { readonly kind: "same"; readonly what: "logs" | "terms"; readonly on: Nodes }
   /** Exactly these commands were applied, in this order. */
   | { readonly kind: "applied"; readonly commands: readonly string[]; readonly on: Nodes }
-  | { readonly kind: "committed"; readonly what: Committed; readonly on: Count }
+  | { readonly kind: "committed"; readonly what: CommittedExpectation; readonly on: Count }
   /** No node has ever known this to be committed. */
   | { readonly kind: "uncommitted"; readonly what: Commanded }
   | {
@@ -342,13 +346,13 @@ export type Commanded =
   | { readonly kind: "commands"; readonly commands: readonly string[] }
   | { readonly kind: "index"; readonly index: number };
 
-export type Committed =
+export type CommittedExpectation =
   | Commanded
   /** Every command that was reported to its client as committed. */
   | { readonly kind: "acknowledged" };
 
 /** A problem in the text of a scenario. The first line and the first column have the number 1. */
-export interface Problem {
+export interface ScenarioProblem {
   readonly line: number;
   readonly column: number;
   readonly text: string;

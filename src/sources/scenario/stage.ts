@@ -10,10 +10,10 @@ import {
 import type { Finding } from "../../rules/index.ts";
 import { Chance, Simulator, type DiskState, type Hand, type Slowness } from "../simulator/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
-import { Links } from "./links.ts";
+import { CutLinks } from "./links.ts";
 import type { Choice, Nodes, NodeSet, NodeStart, Scenario, WeatherName } from "./scenario.ts";
-import { weatherOf } from "./weathers.ts";
-import { Witness, type Fate } from "./witness.ts";
+import { namedWeatherOf } from "./weathers.ts";
+import { ScenarioWitness, type Fate } from "./witness.ts";
 
 /** The greatest number of events in a scenario. Nodes with a bug could send more and more messages. */
 export const eventLimit = 2_000_000;
@@ -28,8 +28,8 @@ export interface StageOptions {
 /** The simulated cluster of a scenario. Its methods do what the steps of the scenario say. */
 export class Stage {
   readonly chance: Chance;
-  readonly links: Links;
-  readonly witness: Witness;
+  readonly links: CutLinks;
+  readonly witness: ScenarioWitness;
   readonly #simulator: Simulator;
   readonly #checker: Checker | undefined;
   readonly #wakesAtOnce: boolean;
@@ -59,7 +59,7 @@ export class Stage {
       ...settings,
       ignoring,
       isByHand,
-      weather: weatherOf("calm", []).weather,
+      weather: namedWeatherOf("calm", []).weather,
       saved: new Map(starts.map(([id, start]) => [id, firstDisk(start)])),
       timings: new Map(
         starts.flatMap(([id, { electionTimeoutMillis }]) =>
@@ -67,8 +67,8 @@ export class Stage {
         ),
       ),
     });
-    this.links = new Links(() => this.members);
-    this.witness = new Witness((id) => this.stateOf(id));
+    this.links = new CutLinks(() => this.members);
+    this.witness = new ScenarioWitness((id) => this.stateOf(id));
     this.setWeather(scenario.weather);
     this.#simulator.subscribe((event) => {
       this.#checker?.take(event);
@@ -207,7 +207,7 @@ export class Stage {
   }
 
   setWeather(name: WeatherName): void {
-    const { weather, slowness } = weatherOf(name, this.members);
+    const { weather, slowness } = namedWeatherOf(name, this.members);
     this.#simulator.weather = weather;
     this.#slowness = slowness;
     this.#simulator.slowness = slowness;

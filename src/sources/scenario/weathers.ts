@@ -11,7 +11,7 @@ export interface NamedWeather {
 /** Delays of 0 to 26 ms, a tenth of the requests lost, and a tenth of the replies. */
 const unreliable: Weather = { ...fairWeather, delay: { min: 0, max: 26 }, loss: 0.1 };
 
-export function weatherOf(name: WeatherName, members: readonly NodeId[]): NamedWeather {
+export function namedWeatherOf(name: WeatherName, members: readonly NodeId[]): NamedWeather {
   if (name === "calm") return { weather: fairWeather, slowness: [] };
   if (name === "unreliable") return { weather: unreliable, slowness: [] };
   // Two of three replies come so late that they are out of date.

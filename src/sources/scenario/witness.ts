@@ -8,7 +8,7 @@ export type Fate =
   | { readonly kind: "unanswered" };
 
 /** Remembers everything from the trace that the expectations of a scenario need. */
-export class Witness {
+export class ScenarioWitness {
   readonly #stateOf: (id: NodeId) => RaftState | undefined;
   readonly #applied = new Map<NodeId, string[]>();
   readonly #commandAt = new Map<LogIndex, string>();

@@ -1,11 +1,11 @@
 import { getNodeValue, type Node } from "jsonc-parser";
 import * as v from "valibot";
-import type { Range } from "../text/index.ts";
+import type { TextRange } from "../text/index.ts";
 
 export interface SettingMistake extends Span {
   /** Counted from 1. */
   readonly line: number;
-  readonly range: Range;
+  readonly range: TextRange;
   /** Tells the user what is allowed. */
   readonly sentence: string;
 }
@@ -144,7 +144,7 @@ export function mistakeAt(text: string, span: Span, sentence: string): SettingMi
   return { offset, length, line: range.start.line + 1, range, sentence };
 }
 
-function positionAt(text: string, offset: number): Range["start"] {
+function positionAt(text: string, offset: number): TextRange["start"] {
   const before = text.slice(0, offset).split("\n");
   return { line: before.length - 1, character: before.at(-1)?.length ?? 0 };
 }

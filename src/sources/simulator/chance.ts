@@ -1,7 +1,7 @@
 import { draw, type Millis } from "../../raft/index.ts";
 
 /** A range of times. Each whole number from `min` to `max` is equally probable. */
-export interface Range {
+export interface TimeRange {
   readonly min: Millis;
   readonly max: Millis;
 }
@@ -31,7 +31,7 @@ export class Chance {
     return Math.floor(this.next() * below);
   }
 
-  within({ min, max }: Range): Millis {
+  within({ min, max }: TimeRange): Millis {
     return min + this.below(max - min + 1);
   }
 

@@ -1,8 +1,8 @@
-export { Chance, type Range } from "./chance.ts";
+export { Chance, type TimeRange } from "./chance.ts";
 export type { DiskState } from "./disk.ts";
 export type { Hand } from "./hand.ts";
 export type { Slowness } from "./network.ts";
-export { pastOf, Told, type Run } from "./past-of.ts";
+export { pastOf, NodesSoFar, type RunWithPast } from "./past-of.ts";
 export type { Past } from "./past.ts";
 export { newRecipe, recipeFrom, recipeUntil, type PlacedAction, type Recipe } from "./recipe.ts";
 export {

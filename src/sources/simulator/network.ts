@@ -13,10 +13,10 @@ import {
   type Moment,
   type Recorder,
 } from "../../trace/index.ts";
-import type { Chance, Range } from "./chance.ts";
+import type { Chance, TimeRange } from "./chance.ts";
 import { drawDelay, messageDelay, type Weather } from "./weather.ts";
 
-export interface NetworkOptions {
+export interface SimulatedNetworkOptions {
   readonly weather: Weather;
   readonly chance: Chance;
   readonly agenda: Agenda;
@@ -35,7 +35,7 @@ export interface Slowness {
   readonly to: readonly NodeId[];
   /** The probability that one of these messages takes longer. */
   readonly chance: number;
-  readonly more: Range;
+  readonly more: TimeRange;
 }
 
 /** A message that is under way. */
@@ -49,16 +49,16 @@ interface Flight {
 const remembered = 60;
 
 /** The network between the nodes. It delays, loses and copies messages, as the weather says. */
-export class Network {
+export class SimulatedNetwork {
   weather: Weather;
   slowness: readonly Slowness[] = [];
-  readonly #options: NetworkOptions;
+  readonly #options: SimulatedNetworkOptions;
   readonly #flights = new Map<MessageId, Flight>();
   #links: Links = wholeLinks;
   readonly #past: { readonly id: MessageId; readonly message: Message }[] = [];
   #made = 0;
 
-  constructor(options: NetworkOptions) {
+  constructor(options: SimulatedNetworkOptions) {
     this.#options = options;
     this.weather = options.weather;
   }

@@ -22,7 +22,7 @@ import { Disk } from "./disk.ts";
 import { walOf, type NodePast, type Past, type Settings } from "./past.ts";
 
 /** A run whose moments and events can be read. A `History` is one. */
-export interface Run {
+export interface RunWithPast {
   /** The first moment that is still known. */
   readonly start: { readonly seq: number };
   moment(seq: number): Moment;
@@ -53,10 +53,10 @@ const longestStep = observed.size;
  * `Told`, and passes it here.
  */
 export function pastOf(
-  run: Run,
+  run: RunWithPast,
   seq: number,
   { members, known }: Pick<Past, "members" | "known">,
-  told: Told = new Told().take(run.events(run.start.seq, seq)),
+  told: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
 ): Past {
   const rest = restOfStep(run.events(seq, seq + longestStep));
   const moment = run.moment(seq + rest.length);
@@ -102,7 +102,7 @@ interface ToldOfNode {
 }
 
 /** What the events of a run tell about its nodes, up to the last event that was taken. */
-export class Told {
+export class NodesSoFar {
   readonly nodes = new Map<NodeId, ToldOfNode>();
 
   /** Takes the next events of the run. */
@@ -139,7 +139,7 @@ export class Told {
 }
 
 function nodePastOf(
-  run: Run,
+  run: RunWithPast,
   view: NodeView,
   { states, snapshots }: Moment,
   told: ToldOfNode = { clockError: 0 },
@@ -166,7 +166,7 @@ function nodePastOf(
 
 /** What is on the disk after this write: everything that the node had when the write began. */
 function diskAfter(
-  run: Run,
+  run: RunWithPast,
   { started }: ToldOfNode,
   write: Saving | undefined,
 ): Persistent | undefined {

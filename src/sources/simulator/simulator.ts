@@ -26,13 +26,13 @@ import { TimedAgenda, type Agenda } from "./agenda.ts";
 import { Chance } from "./chance.ts";
 import type { DiskState } from "./disk.ts";
 import { Hand } from "./hand.ts";
-import { Network, type Slowness } from "./network.ts";
+import { SimulatedNetwork, type Slowness } from "./network.ts";
 import { noPast, type Past } from "./past.ts";
 import {
   SimulatedNode,
   type DriverSettings,
   type Mishap,
-  type Surroundings,
+  type SimulatedSurroundings,
 } from "./simulated-node.ts";
 import type { Weather } from "./weather.ts";
 
@@ -70,10 +70,10 @@ export class Simulator implements Cluster {
   readonly #agenda = new TimedAgenda();
   readonly #recorder: Recorder;
   readonly #nodes: Map<NodeId, SimulatedNode>;
-  readonly #around: Surroundings;
+  readonly #around: SimulatedSurroundings;
   /** All nodes that were ever members. */
   readonly #known: Member[];
-  readonly #network: Network;
+  readonly #network: SimulatedNetwork;
   /** Null unless the cluster is moved by hand. */
   readonly hand: Hand | null;
   readonly #situation: Situation = {
@@ -116,7 +116,7 @@ export class Simulator implements Cluster {
     this.#recorder = recorder;
     this.hand = options.isByHand === true ? this.#newHand() : null;
     const agenda: Agenda = this.hand ?? this.#agenda;
-    this.#network = new Network({
+    this.#network = new SimulatedNetwork({
       weather,
       chance,
       agenda,
@@ -141,7 +141,7 @@ export class Simulator implements Cluster {
       recorder,
       now,
       weather: () => this.#network.weather,
-      send: (message: Parameters<Network["send"]>[0]) => this.#network.send(message),
+      send: (message: Parameters<SimulatedNetwork["send"]>[0]) => this.#network.send(message),
     };
     this.#nodes = new Map(
       members.map(({ id }) => {

@@ -1,10 +1,10 @@
 import type { Preset } from "../../cluster/index.ts";
 import type { Millis } from "../../raft/index.ts";
-import type { Range } from "./chance.ts";
+import type { TimeRange } from "./chance.ts";
 
 /** How often the network and the disks cause trouble. Each probability is for one message or one write. */
 export interface Weather {
-  readonly delay: Range;
+  readonly delay: TimeRange;
   readonly loss: number;
   /** The probability that the network also delivers a copy of the message. */
   readonly duplication: number;
@@ -13,14 +13,14 @@ export interface Weather {
    * restarted since.
    */
   readonly replay: number;
-  readonly replayDelay: Range;
+  readonly replayDelay: TimeRange;
   /** The probability that a message takes `spikeDelay` longer, so that many others overtake it. */
   readonly spike: number;
-  readonly spikeDelay: Range;
-  readonly disk: Range;
+  readonly spikeDelay: TimeRange;
+  readonly disk: TimeRange;
   /** The probability that a write takes `stallDelay` longer. */
   readonly stall: number;
-  readonly stallDelay: Range;
+  readonly stallDelay: TimeRange;
   /** The probability that a write fails, as on a full disk. Then the node stops. */
   readonly refusedWrites: number;
 }
@@ -47,9 +47,9 @@ export function weatherOf({ delayMillis }: Preset): Weather {
 
 /** How long a message or a write takes: `usual`, and with the probability `rare` also `more`. */
 export interface Delay {
-  readonly usual: Range;
+  readonly usual: TimeRange;
   readonly rare: number;
-  readonly more: Range;
+  readonly more: TimeRange;
 }
 
 export function messageDelay({ delay, spike, spikeDelay }: Weather): Delay {
@@ -62,7 +62,7 @@ export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
 
 export function drawDelay(
   { usual, rare, more }: Delay,
-  chance: { within(range: Range): Millis; happens(probability: number): boolean },
+  chance: { within(range: TimeRange): Millis; happens(probability: number): boolean },
 ): Millis {
   return chance.within(usual) + (chance.happens(rare) ? chance.within(more) : 0);
 }

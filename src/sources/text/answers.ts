@@ -1,4 +1,4 @@
-import type { Place, Position, Range } from "./place.ts";
+import type { TextPlace, Position, TextRange } from "./place.ts";
 
 // Answers to an editor's questions about a file, besides the file's problems. They are plain data and use no
 // types of an editor's protocol.
@@ -13,10 +13,10 @@ export type HoverPart =
   /** A section of the paper, for example `5.4.2`, or a figure, for example `Figure 8`. */
   | { readonly kind: "section"; readonly section: string }
   /** A link to another line, in the same file or in another file of the folder. */
-  | { readonly kind: "place"; readonly text: string; readonly place: Place };
+  | { readonly kind: "place"; readonly text: string; readonly place: TextPlace };
 
 export interface Hover {
-  readonly range: Range;
+  readonly range: TextRange;
   readonly lines: readonly (readonly HoverPart[])[];
 }
 
@@ -26,7 +26,7 @@ export interface OutlineItem {
   /** Stands beside the name in a quieter colour. */
   readonly detail: string;
   readonly kind: "term" | "entry" | "role" | "field";
-  readonly range: Range;
+  readonly range: TextRange;
   readonly children: readonly OutlineItem[];
 }
 

@@ -1,5 +1,5 @@
 import { cite, type Certainty } from "../../rules/index.ts";
-import type { Range } from "./place.ts";
+import type { TextRange } from "./place.ts";
 import { problemLimit, type Problem, type Severity } from "./problem.ts";
 
 /** What the problems that a detector finds in the same way have in common. */
@@ -10,7 +10,7 @@ export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
 
 /** The parts in which the problems of one kind differ. */
 export interface Details extends Pick<Problem, "text">, Partial<Pick<Problem, "because">> {
-  readonly range: Range;
+  readonly range: TextRange;
 }
 
 /**
@@ -91,6 +91,6 @@ function byPlace({ at: one }: Problem, { at: other }: Problem): number {
   return compare(one.range, other.range);
 }
 
-function compare({ start: one }: Range, { start: other }: Range): number {
+function compare({ start: one }: TextRange, { start: other }: TextRange): number {
   return one.line - other.line || one.character - other.character;
 }

@@ -4,19 +4,19 @@ export interface Position {
   readonly character: number;
 }
 
-export interface Range {
+export interface TextRange {
   readonly start: Position;
   /** The first position after the range. */
   readonly end: Position;
 }
 
 /** A range in one of the files of a folder. */
-export interface Place {
+export interface TextPlace {
   readonly file: string;
-  readonly range: Range;
+  readonly range: TextRange;
 }
 
 /** A range within one line. */
-export function rangeInLine(line: number, start: number, end: number): Range {
+export function rangeInLine(line: number, start: number, end: number): TextRange {
   return { start: { line, character: start }, end: { line, character: end } };
 }

@@ -1,18 +1,18 @@
 import type { Finding, RuleFoundIn } from "../../rules/index.ts";
-import type { Place } from "./place.ts";
+import type { TextPlace } from "./place.ts";
 
 /**
  * A finding in a file. Its text says what the problem means or what to do. Line breaks from the files are
  * escaped, so the text is one line.
  */
-export interface Problem extends Finding<Place, RelatedPlace> {
+export interface Problem extends Finding<TextPlace, RelatedPlace> {
   readonly rule: RuleFoundIn<"files">;
   readonly severity: Severity;
 }
 
 export type Severity = "error" | "warning" | "information" | "hint";
 
-export interface RelatedPlace extends Place {
+export interface RelatedPlace extends TextPlace {
   readonly message: string;
 }
 

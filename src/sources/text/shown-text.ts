@@ -12,11 +12,6 @@ export function shownText(text: string, limit = 80): string {
   return isLong ? `${escaped}…` : escaped;
 }
 
-/** `1 entry`, `2 entries`. */
-export function counted(count: number, one: string, many: string): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
-
 /**
  * Lists names as `a`, `a and b`, or `a, b and c`. If there are more than `limit`, it ends with the number of
  * the others.

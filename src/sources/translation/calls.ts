@@ -2,7 +2,14 @@ import { unreachable, type Entry, type Millis, type Term } from "../../raft/inde
 import type { Call, Reply, Request } from "../../rules/observed/index.ts";
 import type { MethodCorrection } from "./corrections.ts";
 import type { Entries } from "./entries.ts";
-import { boolOf, fieldOf, isFields, numberOf, type Fields, type Names } from "./figure-names.ts";
+import {
+  boolOf,
+  fieldOf,
+  isFields,
+  numberFieldOf,
+  type Fields,
+  type GivenFieldNames,
+} from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
 import type { Meaning } from "./vocabulary.ts";
 
@@ -40,7 +47,7 @@ export function requestOf(
   store: EntryStore,
   { is, request: names }: MethodCorrection = {},
 ): Request | undefined {
-  const number = (meaning: Meaning) => numberOf(values, meaning, names);
+  const number = (meaning: Meaning) => numberFieldOf(values, meaning, names);
   // Before the first entry, the term is 0 in the paper. Some students use -1.
   const termOf = (meaning: Meaning): Term | undefined => {
     const term = number(meaning);
@@ -86,7 +93,11 @@ function snapshotSizeIn(values: Fields): { readonly size?: number } {
 }
 
 /** The name of the method tells what a call is. If it does not, a field for prevLogIndex may. */
-function kindOf(method: string, values: Fields, names?: Names): Request["kind"] | "other" {
+function kindOf(
+  method: string,
+  values: Fields,
+  names?: GivenFieldNames,
+): Request["kind"] | "other" {
   // Some solutions send a reply as a call of its own. Its sender is neither a candidate nor a leader.
   if (/reply|resp|result/i.test(method) || method.endsWith("Ack")) return "other";
   if (/vote/i.test(method)) {
@@ -96,7 +107,7 @@ function kindOf(method: string, values: Fields, names?: Names): Request["kind"] 
     return isTrial || /pre/i.test(method) ? "PreVote" : "RequestVote";
   }
   if (/snap/i.test(method)) return "InstallSnapshot";
-  const hasPlace = numberOf(values, "prevLogIndex", names) !== undefined;
+  const hasPlace = numberFieldOf(values, "prevLogIndex", names) !== undefined;
   return hasPlace || /append|heart/i.test(method) ? "AppendEntries" : "other";
 }
 
@@ -113,7 +124,7 @@ function entriesIn(
   values: Fields,
   term: Term,
   { entries, stream }: EntryStore,
-  names?: Names,
+  names?: GivenFieldNames,
 ): { readonly entries: readonly Entry[]; readonly isClear: boolean } {
   const field = fieldOf(values, "entries", names);
   if (field === undefined || field === null) return { entries: [], isClear: field === null };
@@ -123,14 +134,14 @@ function entriesIn(
     // A struct cannot be left out, so a heartbeat has an entry of the term 0 there.
     return { entries: isFields(field) && read[0]?.term === 0 ? [] : read, isClear: true };
   }
-  const own = Array.isArray(field) ? undefined : numberOf(values, "entryTerm", names);
+  const own = Array.isArray(field) ? undefined : numberFieldOf(values, "entryTerm", names);
   if (own === 0) return { entries: [], isClear: true };
   const guessed = list.map((command) => entries.single(own ?? term, command));
   return { entries: guessed, isClear: own !== undefined };
 }
 
-export function replyOf({ kind }: Request, values: Fields, names?: Names): Reply {
-  const term = numberOf(values, "term", names);
+export function replyOf({ kind }: Request, values: Fields, names?: GivenFieldNames): Reply {
+  const term = numberFieldOf(values, "term", names);
   if (kind === "InstallSnapshot") return { term, isGranted: undefined };
   const meaning = kind === "AppendEntries" ? "success" : "voteGranted";
   const named = boolOf(values, meaning, names);
@@ -157,7 +168,7 @@ export function absentFields(
   method: string,
   kind: Request["kind"],
   values: Fields,
-  names?: Names,
+  names?: GivenFieldNames,
 ): readonly Meaning[] {
   const meanings: readonly Meaning[] = isHeartbeat(method) ? [] : fieldsOfFigure[kind];
   return meanings.filter(

@@ -4,7 +4,7 @@ import { absentFields, replyOf, requestOf } from "./calls.ts";
 import { correctionsName, correctionsPlace, type Corrections } from "./corrections.ts";
 import { Entries, isBlank, type StudentEntry } from "./entries.ts";
 import type { ObservedState } from "./facts.ts";
-import { isFields, type Fields, type Names } from "./figure-names.ts";
+import { isFields, type Fields, type GivenFieldNames } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
 import { IndexCounting, type CountedRequest } from "./index-counting.ts";
 
@@ -146,7 +146,7 @@ export class Conventions {
     );
   }
 
-  #checkNames(struct: string, values: Fields, names: Names = {}): void {
+  #checkNames(struct: string, values: Fields, names: GivenFieldNames = {}): void {
     for (const name of Object.values(names)) {
       if (name === null || Object.hasOwn(values, name)) continue;
       this.#missing.add(

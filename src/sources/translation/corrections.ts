@@ -4,7 +4,7 @@ import * as v from "valibot";
 import { textOfUserFile } from "../../cluster/index.ts";
 import type { Request } from "../../rules/observed/index.ts";
 import { parseSettings, type Setting, type SettingMistake } from "../settings/index.ts";
-import type { Names } from "./figure-names.ts";
+import type { GivenFieldNames } from "./figure-names.ts";
 import type { Meaning } from "./vocabulary.ts";
 
 /** What a student says about a solution, where our guesses are wrong. */
@@ -12,7 +12,7 @@ export interface Corrections {
   /** By the name of the method, such as `AppendEntries`. */
   readonly methods: ReadonlyMap<string, MethodCorrection>;
   /** The fields of a log entry. */
-  readonly entry: Names;
+  readonly entry: GivenFieldNames;
   /** The index that the student's messages give to the first entry of the log. */
   readonly firstIndex?: number | undefined;
   /** The mistakes in the file, as sentences for the user. A file with a mistake corrects nothing. */
@@ -25,8 +25,8 @@ export interface MethodCorrection {
   /** Where a reply is a message of its own: the request that it answers, and whether it always says yes or no. */
   readonly answers?: Request["kind"];
   readonly answer?: boolean;
-  readonly request?: Names;
-  readonly reply?: Names;
+  readonly request?: GivenFieldNames;
+  readonly reply?: GivenFieldNames;
 }
 
 export const correctionsName = "raft-conventions.jsonc";
@@ -117,7 +117,7 @@ function methodIn(setting: Setting, hasReplies: boolean): MethodCorrection {
   };
 }
 
-function namesIn(setting: Setting, meanings: readonly Meaning[]): Names {
+function namesIn(setting: Setting, meanings: readonly Meaning[]): GivenFieldNames {
   const fields = setting.object(meanings);
   const names: { [M in Meaning]?: string | null } = {};
   for (const meaning of meanings) {

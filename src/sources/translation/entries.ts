@@ -1,5 +1,5 @@
 import type { Entry, LogIndex } from "../../raft/index.ts";
-import { fieldOf, isFields, numberOf, type Names } from "./figure-names.ts";
+import { fieldOf, isFields, numberFieldOf, type GivenFieldNames } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
 
 /** An entry of a student's log. */
@@ -35,10 +35,10 @@ export class Entries {
    * count the empty entry with which a leader begins its term.
    */
   #isOwnCount = false;
-  readonly #names: Names;
+  readonly #names: GivenFieldNames;
 
   /** `names` are the student's corrections for the fields of an entry. */
-  constructor(names: Names = {}) {
+  constructor(names: GivenFieldNames = {}) {
     this.#names = names;
   }
 
@@ -96,10 +96,10 @@ export class Entries {
   }
 
   #entryOf(fields: { readonly [name: string]: FieldValue }): StudentEntry | undefined {
-    const term = numberOf(fields, "term", this.#names);
+    const term = numberFieldOf(fields, "term", this.#names);
     const command = fieldOf(fields, "command", this.#names);
     if (term === undefined || command === undefined) return undefined;
-    const index = numberOf(fields, "index", this.#names);
+    const index = numberFieldOf(fields, "index", this.#names);
     const entry = this.#once(Math.max(term, 0), command);
     // A solution that counts from 0 stores this index in its first command.
     if (index === 0 && term > 0 && command !== null) this.#isOwnCount = true;
@@ -111,7 +111,7 @@ export class Entries {
   }
 
   #once(term: number, command: FieldValue): Entry {
-    const text = command === null ? "" : commandText(command);
+    const text = command === null ? "" : studentCommandText(command);
     const key = `${term} ${command === null} ${text}`;
     let entry = this.#byText.get(key);
     if (entry === undefined) {
@@ -127,7 +127,7 @@ export function isBlank(entry: Entry | undefined): boolean {
   return entry?.kind === "noOp" && entry.term === 0;
 }
 
-export function commandText(command: FieldValue): string {
+export function studentCommandText(command: FieldValue): string {
   const text = typeof command === "string" ? command : JSON.stringify(command);
   return text.length <= longestCommand
     ? text

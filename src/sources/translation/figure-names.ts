@@ -5,7 +5,7 @@ import { borrowedAmong, soughtAmong, type Meaning } from "./vocabulary.ts";
 export type Fields = { readonly [name: string]: FieldValue };
 
 /** The student's own word on which field has a meaning; null if none has it. */
-export type Names = { readonly [M in Meaning]?: string | null };
+export type GivenFieldNames = { readonly [M in Meaning]?: string | null };
 
 /**
  * For each Go struct type (`shape` in gob.ts): the field name that has each meaning, so that we search
@@ -14,7 +14,11 @@ export type Names = { readonly [M in Meaning]?: string | null };
 const found = new WeakMap<object, Map<Meaning, string | undefined>>();
 
 /** The value of the field with this meaning; undefined if no name fits. */
-export function fieldOf(fields: Fields, meaning: Meaning, own?: Names): FieldValue | undefined {
+export function fieldOf(
+  fields: Fields,
+  meaning: Meaning,
+  own?: GivenFieldNames,
+): FieldValue | undefined {
   const named = own?.[meaning];
   if (named !== undefined) {
     return named !== null && Object.hasOwn(fields, named) ? fields[named] : undefined;
@@ -34,12 +38,20 @@ function valueOf(fields: Fields, name: string | undefined): FieldValue | undefin
 }
 
 /** Like `fieldOf`, but only for numbers. An integer too large for a JavaScript number gives undefined. */
-export function numberOf(fields: Fields, meaning: Meaning, own?: Names): number | undefined {
+export function numberFieldOf(
+  fields: Fields,
+  meaning: Meaning,
+  own?: GivenFieldNames,
+): number | undefined {
   const value = fieldOf(fields, meaning, own);
   return typeof value === "number" ? value : undefined;
 }
 
-export function boolOf(fields: Fields, meaning: Meaning, own?: Names): boolean | undefined {
+export function boolOf(
+  fields: Fields,
+  meaning: Meaning,
+  own?: GivenFieldNames,
+): boolean | undefined {
   const value = fieldOf(fields, meaning, own);
   return typeof value === "boolean" ? value : undefined;
 }

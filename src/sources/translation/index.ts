@@ -7,7 +7,7 @@ export {
   type Corrections,
   type MethodCorrection,
 } from "./corrections.ts";
-export { commandText } from "./entries.ts";
+export { studentCommandText } from "./entries.ts";
 export type { ObservedFact, ObservedHappened, ObservedState } from "./facts.ts";
 export type { FieldValue } from "./field-value.ts";
 export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";

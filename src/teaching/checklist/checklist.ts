@@ -2,7 +2,7 @@ import type { Button, Checklist, Item, Note } from "../../views/checklist/index.
 import type { Say } from "../../views/wording/index.ts";
 import { isViolation, type MarkedRequirement } from "../marking/index.ts";
 import { nextMove, type Move } from "./next-move.ts";
-import type { Progress, Situation } from "./progress.ts";
+import type { LabProgress, WindowSituation } from "./progress.ts";
 import { labelOf, titleOf } from "./words.ts";
 
 export interface LabChecklist {
@@ -16,7 +16,11 @@ interface Step extends Pick<Item, "id" | "title" | "state" | "text"> {
 }
 
 /** The lab as a list: the tour, each requirement of the task, and the report. */
-export function checklistOf(progress: Progress, situation: Situation, say: Say): LabChecklist {
+export function checklistOf(
+  progress: LabProgress,
+  situation: WindowSituation,
+  say: Say,
+): LabChecklist {
   const tour = tourStep(situation, say);
   const steps = [...requirementSteps(progress, situation, say), reportStep(progress, say)];
   // The tour earns no points, so it does not hold up a student who has begun without it.
@@ -42,7 +46,7 @@ export function checklistOf(progress: Progress, situation: Situation, say: Say):
 }
 
 function noteOf(
-  { taskFile, requirements }: Progress,
+  { taskFile, requirements }: LabProgress,
   buttonOf: (move: Move, isPrimary: boolean) => Button | null,
   say: Say,
 ): Note | null {
@@ -57,13 +61,17 @@ function noteOf(
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }, false) };
 }
 
-function tourStep({ isTourTaken }: Situation, say: Say): Step {
+function tourStep({ isTourTaken }: WindowSituation, say: Say): Step {
   const title = say("See how Raft works");
   if (isTourTaken) return { id: "tour", title, state: "done", text: "", move: null };
   return { id: "tour", title, state: "open", text: "", move: { kind: "takeTour" } };
 }
 
-function requirementSteps(progress: Progress, situation: Situation, say: Say): readonly Step[] {
+function requirementSteps(
+  progress: LabProgress,
+  situation: WindowSituation,
+  say: Say,
+): readonly Step[] {
   const { task, requirements, hasBegun } = progress;
   // Until a leader is elected, every later step would only say that there is none.
   const waiting = requirements.find(({ id, verdict }) => id === "leader" && verdict !== "met");
@@ -106,7 +114,7 @@ function practiceText({ practice, place, reason }: MarkedRequirement, say: Say):
   ].join(" ");
 }
 
-function reportStep({ task, report, requirements }: Progress, say: Say): Step {
+function reportStep({ task, report, requirements }: LabProgress, say: Say): Step {
   const step = { id: "report", title: say("Write the report"), state: "open" } as const;
   const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)

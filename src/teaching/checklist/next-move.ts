@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import { isViolation, type MarkedRequirement } from "../marking/index.ts";
-import type { ClusterNow, Situation } from "./progress.ts";
+import type { ClusterNow, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
 export type Move =
@@ -27,7 +27,7 @@ export type Move =
 /** The move that brings a requirement closer; null if the student only has to wait. */
 export function nextMove(
   requirement: MarkedRequirement,
-  { cluster, isOwnProgram = false }: Situation,
+  { cluster, isOwnProgram = false }: WindowSituation,
 ): Move | null {
   const { id, place } = requirement;
   if (id === "practice") return { kind: "practise" };

@@ -1,7 +1,7 @@
 import type { MarkedRequirement, Task } from "../marking/index.ts";
 
 /** How far a student has come, by the judge of `raft-lab mark`. */
-export interface Progress {
+export interface LabProgress {
   readonly task: Task;
   /** Null if the workspace has no task file. If the file has a problem, `task` is the usual one. */
   readonly taskFile: {
@@ -27,7 +27,7 @@ export interface ReportProgress {
 }
 
 /** What the window knows, and the files do not. */
-export interface Situation {
+export interface WindowSituation {
   readonly isTourTaken: boolean;
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;

@@ -2,13 +2,13 @@ import { unreachable } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import type { RequirementId, Task } from "../marking/index.ts";
 import type { Move } from "./next-move.ts";
-import type { Situation } from "./progress.ts";
+import type { WindowSituation } from "./progress.ts";
 
 /** A requirement, as a teacher would ask for it. */
 export function titleOf(
   id: RequirementId,
   { entries, practice }: Task,
-  { isOwnProgram }: Situation,
+  { isOwnProgram }: WindowSituation,
   say: Say,
 ): string {
   switch (id) {

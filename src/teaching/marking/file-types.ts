@@ -18,7 +18,7 @@ export function isRun(name: string): boolean {
   return /\.rafttrace$/i.test(name);
 }
 
-export function isJson(name: string): boolean {
+export function isJsonName(name: string): boolean {
   return /\.json$/i.test(name);
 }
 
@@ -36,6 +36,8 @@ export function isDocument(name: string): boolean {
 
 /** A name without the ending of one of these types. */
 export function stemOf(name: string): string {
-  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument, isJson].some((is) => is(name));
+  const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument, isJsonName].some((is) =>
+    is(name),
+  );
   return isKnown ? name.replace(/(?:\.tar)?\.\w{1,9}$/i, "") : name;
 }

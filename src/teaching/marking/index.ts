@@ -8,14 +8,14 @@ export {
   type MarkedSubmission,
   type Shortfall,
   type SubmissionPlace,
-  type Verdict,
+  type RequirementVerdict,
 } from "./marked.ts";
 export { submissionsJob } from "./node/mark-apart.ts";
 export { markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
 export { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
 export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
-export type { Stored } from "./reading/listing.ts";
-export { Unreadable } from "./reading/held-file.ts";
+export type { StoredSubmission } from "./reading/listing.ts";
+export { UnreadableSubmission } from "./reading/held-file.ts";
 export { judgePractice } from "./mark-practice.ts";
 export { judgeEvidence } from "./judge.ts";
 export {
@@ -30,7 +30,7 @@ export {
   classroom50Text,
   gradescopeText,
   missingForClassroom50,
-  type Surroundings,
+  type AutograderEnvironment,
 } from "./results/autograders.ts";
 export { csvText } from "./results/csv.ts";
 export { jsonText } from "./results/json.ts";

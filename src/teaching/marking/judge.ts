@@ -2,8 +2,8 @@ import type { LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
 import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
-import { better, untold, type Found } from "./evidence/found.ts";
-import { crashIn, leaderIn } from "./evidence/leaders.ts";
+import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
+import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
 import { foundInRun } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
@@ -17,10 +17,10 @@ export interface Evidence {
   readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
 }
 
-export type Judged = Pick<MarkedSubmission, "requirements" | "uncounted">;
+export type JudgedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
 /** Compares a submission with what the task asks of a cluster. */
-export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judged {
+export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): JudgedSubmission {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task);
   const ofRun = run?.opened.kind === "run" ? foundInRun(run.opened, run.file, task) : undefined;
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
@@ -48,9 +48,9 @@ export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): Judge
  */
 function together(
   id: ClusterRequirementId,
-  files: Found | undefined,
-  run: Found | undefined,
-): Found {
+  files: RequirementEvidence | undefined,
+  run: RequirementEvidence | undefined,
+): RequirementEvidence {
   const first = files ?? run ?? untold("Nothing in this submission shows it.");
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
@@ -61,14 +61,14 @@ function foundInFiles(
   lab: LabFolder,
   task: Task,
 ): {
-  readonly found: Readonly<Record<ClusterRequirementId, Found>>;
+  readonly found: Readonly<Record<ClusterRequirementId, RequirementEvidence>>;
   readonly uncounted: readonly string[];
 } {
   const view = lab.view();
   const problems = [...lab.allProblems().values()].flat();
   return {
     found: {
-      leader: leaderIn(view),
+      leader: leaderEvidenceIn(view),
       crash: crashIn(view),
       partition: untold(
         "The nodes' files do not show a partition: only a report or a saved run does.",
@@ -81,7 +81,10 @@ function foundInFiles(
   };
 }
 
-function placed(found: Found | undefined, folder: string): Found | undefined {
+function placed(
+  found: RequirementEvidence | undefined,
+  folder: string,
+): RequirementEvidence | undefined {
   if (found === undefined || found.place === null || folder === "") return found;
   return { ...found, place: { ...found.place, file: `${folder}/${found.place.file}` } };
 }

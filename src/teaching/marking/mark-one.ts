@@ -1,6 +1,6 @@
 import type { LineForm } from "../../sources/logs/index.ts";
 import type { HandIn } from "./hand-ins.ts";
-import { judgeEvidence, type Evidence, type Judged } from "./judge.ts";
+import { judgeEvidence, type Evidence, type JudgedSubmission } from "./judge.ts";
 import { traitsOf, type Traits } from "./likeness.ts";
 import {
   hasPractice,
@@ -9,8 +9,8 @@ import {
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isViolation } from "./marked.ts";
-import { Unreadable, type HeldFile } from "./reading/held-file.ts";
-import { listed, type Listing } from "./reading/listing.ts";
+import { UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
+import { withSubmission, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
 import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
@@ -39,7 +39,7 @@ export interface MarkedOne {
 /** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
 export async function markOne(handIn: StoredHandIn, standard: Standard): Promise<MarkedOne> {
   try {
-    return await listed(handIn, (listing) => markListed(handIn, listing, standard));
+    return await withSubmission(handIn, (listing) => markListed(handIn, listing, standard));
   } catch (error) {
     return unmarked(handIn, standard.task, problemText(error));
   }
@@ -51,7 +51,7 @@ export function unmarked(handIn: HandIn, task: Task, problem: string): MarkedOne
 }
 
 export function problemText(error: unknown): string {
-  if (error instanceof Unreadable) return error.message;
+  if (error instanceof UnreadableSubmission) return error.message;
   const cause = error instanceof Error ? error.message : String(error);
   return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }
@@ -128,7 +128,7 @@ function withPractice(
 }
 
 /** One way to judge a submission: by its files, or by one of its reports. */
-interface Candidate extends Judged {
+interface Candidate extends JudgedSubmission {
   /** The path of the report; null for the files. */
   readonly report: string | null;
   readonly remarks: readonly string[];
@@ -147,7 +147,7 @@ async function markCluster(
   const { files, budget } = listing;
   const problems = [...listing.problems, ...linkProblems(listing)];
   const candidates: Candidate[] = [];
-  const isEnough = (judged: Judged) => !readsAll && judged.requirements.every(isMet);
+  const isEnough = (judged: JudgedSubmission) => !readsAll && judged.requirements.every(isMet);
   const needsRun = (evidence: Evidence) => !isEnough(judgeEvidence(evidence, task));
   const consider = async (page: HeldFile | null): Promise<void> => {
     try {
@@ -198,7 +198,7 @@ function candidateOf(read: ReadFiles, page: HeldFile | null, task: Task): Candid
 }
 
 /** A student's own forms can hide a line, such as that of a second leader. So we say what they change. */
-function ownLinesRemarks(read: ReadFiles, judged: Judged, task: Task): readonly string[] {
+function ownLinesRemarks(read: ReadFiles, judged: JudgedSubmission, task: Task): readonly string[] {
   if (read.ownLines === null) return [];
   const own = `the submission's own ${read.ownLines.file}`;
   const lab = read.ownLines.without();
@@ -225,11 +225,11 @@ function isMet({ verdict }: MarkedRequirement): boolean {
   return verdict === "met";
 }
 
-function metIn({ requirements }: Judged): number {
+function metIn({ requirements }: JudgedSubmission): number {
   return requirements.filter(isMet).length;
 }
 
-function pointsOf({ requirements }: Judged): number {
+function pointsOf({ requirements }: JudgedSubmission): number {
   return requirements.reduce((sum, { points }) => sum + points, 0);
 }
 

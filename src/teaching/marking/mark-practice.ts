@@ -9,9 +9,9 @@ import {
   type ReadAnswers,
 } from "../answers/index.ts";
 import { practiceNotShown, practiceShownBy } from "./evidence/practice.ts";
-import { isJson } from "./file-types.ts";
+import { isJsonName } from "./file-types.ts";
 import type { MarkedRequirement } from "./marked.ts";
-import { nameOf, Unreadable, type HeldFile } from "./reading/held-file.ts";
+import { heldFileName, UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import type { Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 
@@ -43,7 +43,7 @@ export async function markPractice(
       break;
     }
     const read = await file.read().then(readAnswers, (error: unknown) => {
-      if (error instanceof Unreadable)
+      if (error instanceof UnreadableSubmission)
         return { kind: "unreadable", problem: error.message } as const;
       throw error;
     });
@@ -94,21 +94,21 @@ export async function reportsOfPracticeIn({
     const content = await ifReadable(page.read());
     if (content === undefined || lacksFiles(content)) continue;
     const carried = (await ifReadable(filesOfReport(withContent(page, content), budget))) ?? [];
-    if (carried.map(nameOf).join() === answersFileName) reports.push(page);
+    if (carried.map(heldFileName).join() === answersFileName) reports.push(page);
   }
   return reports;
 }
 
 /** A report is opened only when its turn comes. Files near the top come first: earlier attempts lie deeper. */
 async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldFile> {
-  const isWanted = (file: HeldFile) => isAnswersFile(nameOf(file));
+  const isWanted = (file: HeldFile) => isAnswersFile(heldFileName(file));
   const inOrder = files.toSorted((one, other) => one.path.length - other.path.length);
   yield* inOrder.filter(isWanted);
   for (const page of pagesAmong(files)) {
     try {
       yield* (await filesOfReport(page, budget)).filter(isWanted);
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableSubmission)) throw error;
       // The page may carry answers. So it counts as such a file that cannot be read.
       yield { ...page, read: () => Promise.reject(error) };
     }
@@ -122,7 +122,7 @@ async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldF
 
 /** Some course sites take no `.json`, so students add `.txt`. */
 function mayBeRenamed({ path, bytes }: HeldFile): boolean {
-  return bytes <= answerLimits.fileBytes && (isJson(path) || /\.txt$/i.test(path));
+  return bytes <= answerLimits.fileBytes && (isJsonName(path) || /\.txt$/i.test(path));
 }
 
 /** A second read would count against the limits of the submission again. */
@@ -134,7 +134,7 @@ async function ifReadable<Content>(reading: Promise<Content>): Promise<Content |
   try {
     return await reading;
   } catch (error) {
-    if (error instanceof Unreadable) return undefined;
+    if (error instanceof UnreadableSubmission) return undefined;
     throw error;
   }
 }

@@ -12,10 +12,10 @@ export interface SubmissionPlace {
  * `met`: the submission shows that the requirement is met. `missed`: it shows that the requirement is not
  * met, or only in part. `notJudged`: the files do not tell.
  */
-export type Verdict = "met" | "missed" | "notJudged";
+export type RequirementVerdict = "met" | "missed" | "notJudged";
 
 export interface MarkedRequirement extends Pick<Requirement, "id"> {
-  readonly verdict: Verdict;
+  readonly verdict: RequirementVerdict;
   readonly points: number;
   readonly most: number;
   /** A sentence that explains the verdict. */

@@ -2,7 +2,7 @@ import { Pace } from "../../platform/index.ts";
 import {
   Game,
   parseScenario,
-  type Problem,
+  type ScenarioProblem,
   type Puzzle,
   type Scenario,
 } from "../../sources/scenario/index.ts";
@@ -16,7 +16,7 @@ export type ReadLevel =
   | { readonly kind: "level"; readonly level: Level }
   /** The text is a right scenario, but it has no goal. */
   | { readonly kind: "noGoal" }
-  | { readonly kind: "problems"; readonly problems: readonly Problem[] };
+  | { readonly kind: "problems"; readonly problems: readonly ScenarioProblem[] };
 
 /** Reads the text of a .raft file, such as a teacher's own puzzle. */
 export function readLevel(text: string): ReadLevel {

@@ -1,7 +1,7 @@
 import { leaderHistoriesIn } from "../../sources/logs/index.ts";
 import type { AccountDocument, FolderView } from "../../sources/files/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import { inColumns, type ToldLine } from "./node-output.ts";
+import { inColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -48,7 +48,7 @@ function lineOf({ text, lines }: AccountDocument, at: number): string {
   return kind === "stopped" || kind === "other" ? withoutPaths(line) : line;
 }
 
-interface DatedLine extends ToldLine {
+interface DatedLine extends ReportOutputLine {
   /** Date and time, copied from the file; empty if the file has none. */
   readonly date: string;
   /** Whether a leader crashes in this line. */

@@ -65,11 +65,11 @@ export interface Figure {
   readonly caption: string;
   /** Says what kind of picture it is, for people who cannot see it. The caption says what it shows. */
   readonly alternative: string;
-  readonly picture: Picture;
+  readonly picture: ReportPicture;
 }
 
 /** A picture as a complete SVG document. Its sizes are in CSS pixels. */
-export interface Picture {
+export interface ReportPicture {
   readonly svg: string;
   readonly width: number;
   readonly height: number;

@@ -7,11 +7,11 @@ const mostNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
 export function namesText(nodes: readonly NodeId[], { say, nameOf }: Words): string {
-  return listed(nodes.map(nameOf).toSorted(inOrder), say);
+  return listedNames(nodes.map(nameOf).toSorted(inOrder), say);
 }
 
 /** Like `namesText`, for names instead of the ids of nodes. */
-export function listed(names: readonly string[], say: Words["say"]): string {
+export function listedNames(names: readonly string[], say: Words["say"]): string {
   return names.length > mostNames ? say("{0} nodes", names.length) : joined(names, say);
 }
 

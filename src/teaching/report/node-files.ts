@@ -5,7 +5,7 @@ import { logLine, storageText } from "../../sources/live/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { moreLinesText } from "./node-output.ts";
 import type { FileComparison, FileRow } from "./model.ts";
-import { listed } from "./names.ts";
+import { listedNames } from "./names.ts";
 import type { Story } from "./story.ts";
 
 /** The files of nodes that a report shows, in this order. */
@@ -14,7 +14,7 @@ const endings = [".log", ".state_machine", ".storage"] as const;
 type Ending = (typeof endings)[number];
 
 /** The files that one node has stored. */
-export interface NodeFiles {
+export interface StoredNodeFiles {
   /** The name of the node, or else its address. */
   readonly node: string;
   /** A file is missing if the node has no such file, or if its content is not known. */
@@ -34,7 +34,7 @@ const mostRows = 20;
 const mostCharacters = 400;
 
 /** The files of each node in a folder. */
-export function filesIn(view: FolderView): readonly NodeFiles[] {
+export function filesIn(view: FolderView): readonly StoredNodeFiles[] {
   const nodes = new Set([...view.logs, ...view.storages, ...view.states].map(({ node }) => node));
   return [...nodes].toSorted().map((node) => {
     const [log, state, storage] = [view.logOf, view.stateOf, view.storageOf].map((of) =>
@@ -57,7 +57,7 @@ export function nameOfNode(stem: string, { names }: FolderView): string {
 }
 
 /** Makes the files that our nodes would write, from the state of each node at the end of the story. */
-export function filesOfRun(story: Story, members: readonly Member[]): readonly NodeFiles[] {
+export function filesOfRun(story: Story, members: readonly Member[]): readonly StoredNodeFiles[] {
   const { history, to, applied, installed } = story;
   const moment = history.moment(to);
   const addresses = new Map(members.map(({ id, address }) => [id, address]));
@@ -83,7 +83,10 @@ export function filesOfRun(story: Story, members: readonly Member[]): readonly N
 }
 
 /** Compares the files of all nodes: one comparison for each kind of file. */
-export function comparisonsOf(all: readonly NodeFiles[], words: Words): readonly FileComparison[] {
+export function comparisonsOf(
+  all: readonly StoredNodeFiles[],
+  words: Words,
+): readonly FileComparison[] {
   return endings.flatMap((ending) => {
     const found = all.flatMap(({ node, files, logStart }) => {
       const stored = files[ending];
@@ -121,7 +124,7 @@ function comparisonOf(
     );
   }
   if (without.length > 0) {
-    const names = listed(without, say);
+    const names = listedNames(without, say);
     sentences.push(
       without.length === 1
         ? say("{0} has no {1} file.", names, ending)
@@ -129,7 +132,8 @@ function comparisonOf(
     );
   }
   const hidden = all.slice(mostFiles).map(({ node }) => node);
-  if (hidden.length > 0) sentences.push(say("The files of {0} are left out.", listed(hidden, say)));
+  if (hidden.length > 0)
+    sentences.push(say("The files of {0} are left out.", listedNames(hidden, say)));
   const files = all.slice(0, mostFiles).map((stored) => {
     const { node, file } = stored;
     const isNamed = !file.startsWith(node.replaceAll(":", "_"));
@@ -149,7 +153,7 @@ function comparedText(all: readonly Stored[], ending: Ending, say: Words["say"])
       ? say("Each node stores its own term and vote, so these files may differ.")
       : say("The {0} files differ: there are {1} versions.", ending, versions);
   }
-  const names = listed(
+  const names = listedNames(
     all.map(({ node }) => node),
     say,
   );

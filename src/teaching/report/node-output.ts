@@ -1,9 +1,9 @@
-import type { AccountLine, LineSign } from "../../run/node-output/index.ts";
+import type { NodeOutputLine, LineSign } from "../../run/node-output/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import type { ExcerptLine, OutputColumns } from "./model.ts";
 
 /** A line of a node's output, as the report shows it. */
-export interface ToldLine {
+export interface ReportOutputLine {
   readonly time: string;
   readonly node: string;
   readonly standing: string;
@@ -25,7 +25,7 @@ const importantSigns: ReadonlySet<LineSign> = new Set<LineSign>([
 ]);
 
 /** True for the lines that decide a run: elections, crashes, and answers to clients. */
-export function isImportant({ sign }: Pick<AccountLine, "sign">): boolean {
+export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
   return sign !== null && importantSigns.has(sign);
 }
 
@@ -33,14 +33,14 @@ export function isImportant({ sign }: Pick<AccountLine, "sign">): boolean {
  * Chooses at most `most` lines and keeps their order. Of many lines that are nearly the same, only the first
  * few and the last stay. Important lines are chosen before others.
  */
-export function excerptOf(
-  lines: readonly ToldLine[],
+export function outputExcerptOf(
+  lines: readonly ReportOutputLine[],
   most: number,
   { say }: Pick<Words, "say">,
 ): readonly ExcerptLine[] {
   const kept = chosen(unlike(lines), most);
   const told: ExcerptLine[] = [];
-  let left: ToldLine[] = [];
+  let left: ReportOutputLine[] = [];
   const close = (): void => {
     // One or two lines take no more room than the note that they are missing.
     if (left.length <= 2) told.push(...left.map((line) => ({ kind: "line", ...line }) as const));
@@ -72,7 +72,7 @@ const mostNodes = 2 * mostColumns;
  */
 export function inColumns(
   nodes: readonly string[],
-  lines: readonly ToldLine[],
+  lines: readonly ReportOutputLine[],
   caption: string,
   words: Pick<Words, "say">,
 ): readonly OutputColumns[] {
@@ -84,7 +84,7 @@ export function inColumns(
   const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, mostNodes));
   const columns = all
     .filter((each) => kept.has(each))
-    .map(({ node, own }) => ({ node, lines: excerptOf(own, mostInColumn, words) }));
+    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, mostInColumn, words) }));
   const half = Math.ceil(columns.length / 2);
   const parts =
     columns.length > mostColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
@@ -96,7 +96,7 @@ export function inColumns(
 }
 
 /** Leaves out lines that only repeat others. */
-function unlike(lines: readonly ToldLine[]): readonly ToldLine[] {
+function unlike(lines: readonly ReportOutputLine[]): readonly ReportOutputLine[] {
   const counts = new Map<string, number>();
   for (const line of lines) counts.set(keyOf(line), (counts.get(keyOf(line)) ?? 0) + 1);
   const seen = new Map<string, number>();
@@ -109,12 +109,12 @@ function unlike(lines: readonly ToldLine[]): readonly ToldLine[] {
 }
 
 /** Two lines are nearly the same if only their numbers differ. It does not matter which nodes wrote them. */
-function keyOf({ text }: ToldLine): string {
+function keyOf({ text }: ReportOutputLine): string {
   return text.replaceAll(/\d+/g, "0");
 }
 
 /** Chooses the important lines first. Then it adds other lines, from the earliest on, while there is room. */
-function chosen(lines: readonly ToldLine[], most: number): ReadonlySet<ToldLine> {
+function chosen(lines: readonly ReportOutputLine[], most: number): ReadonlySet<ReportOutputLine> {
   const important = lines.filter((line) => line.isImportant);
   const others = lines.filter((line) => !line.isImportant);
   return new Set([

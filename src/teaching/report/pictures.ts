@@ -19,10 +19,10 @@ export interface PictureToDraw {
   readonly kind: PictureKind;
   readonly seq: number;
   readonly caption: string;
-  readonly span?: Span;
+  readonly span?: PictureSpan;
 }
 
-export interface Span {
+export interface PictureSpan {
   readonly from: Millis;
   readonly to: Millis;
 }
@@ -119,7 +119,7 @@ function alternativeOf(kind: PictureKind, { say }: Words): string {
  * Shortens the time that a picture shows. The panel knows only the newest messages, so a picture that begins
  * earlier would lack some.
  */
-function seenSpan({ from, to }: Span, { picture }: PictureRequest["opened"]): Span {
+function seenSpan({ from, to }: PictureSpan, { picture }: PictureRequest["opened"]): PictureSpan {
   const { messages } = picture;
   const [first] = messages;
   return {

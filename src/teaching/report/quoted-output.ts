@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
 import { roleText, type Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText } from "../../views/wording/index.ts";
-import { excerptOf, inColumns, isImportant, type ToldLine } from "./node-output.ts";
+import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { AccountExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
 import type { Story } from "./story.ts";
 import { withoutPaths } from "./without-paths.ts";
@@ -22,7 +22,7 @@ const ofClients: ReadonlySet<TraceEvent["kind"]> = new Set([
 
 interface Told {
   readonly seq: number;
-  readonly line: ToldLine;
+  readonly line: ReportOutputLine;
 }
 
 /** The output of all nodes of a run. The report shows excerpts from it. */
@@ -75,7 +75,7 @@ export class RunAccounts {
     const wanted = new Set(events);
     const lines = this.#lines.filter(({ seq }) => wanted.has(seq)).map(({ line }) => line);
     if (lines.length === 0) return [];
-    const excerpt = excerptOf(lines, mostLines, this.#words);
+    const excerpt = outputExcerptOf(lines, mostLines, this.#words);
     this.#count(excerpt);
     return [{ kind: "account", caption, lines: excerpt }];
   }

@@ -1,4 +1,4 @@
-import type { Verdict } from "../../rules/checks/index.ts";
+import type { RuleVerdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
@@ -34,7 +34,7 @@ export interface RunToReport {
   readonly members: readonly Member[];
   readonly about: Pick<TraceAbout, "date" | "run"> | null;
   /** The verdict of each check, by the id of the check. */
-  readonly verdicts: ReadonlyMap<string, Verdict>;
+  readonly verdicts: ReadonlyMap<string, RuleVerdict>;
   /** The files that the nodes have on disk now; null if there are none any more. */
   readonly files: FolderView | null;
   /** A sentence that says what is wrong with the run's file; null if all of it could be read. */

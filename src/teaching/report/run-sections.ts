@@ -10,8 +10,8 @@ import { clusterCaption, electionText, logsCaption, successionText } from "./cap
 import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Section } from "./model.ts";
-import { comparisonsOf, type NodeFiles } from "./node-files.ts";
-import type { Figures, Span } from "./pictures.ts";
+import { comparisonsOf, type StoredNodeFiles } from "./node-files.ts";
+import type { Figures, PictureSpan } from "./pictures.ts";
 import {
   fallWithoutHeir,
   leadsAlready,
@@ -319,7 +319,7 @@ export function entriesSection({ story, accounts, figures, words }: Telling): Se
   };
 }
 
-export function filesSection(files: readonly NodeFiles[], words: Words): Section {
+export function filesSection(files: readonly StoredNodeFiles[], words: Words): Section {
   const { say } = words;
   if (files.length === 0) return { heading: "", blocks: [] };
   return {
@@ -340,7 +340,11 @@ export function leftOutSection(texts: readonly string[], { say }: Words): Sectio
   return { heading: say("What this report leaves out"), blocks };
 }
 
-export function reportSpanOf(history: History, { time }: Pick<Deed, "time">, until: number): Span {
+export function reportSpanOf(
+  history: History,
+  { time }: Pick<Deed, "time">,
+  until: number,
+): PictureSpan {
   const to = history.timeAt(until);
   const margin = (to - time) / 20;
   return { from: Math.max(time - margin, to - longestSpan), to: to + margin };

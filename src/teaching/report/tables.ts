@@ -1,4 +1,4 @@
-import type { Verdict } from "../../rules/checks/index.ts";
+import type { RuleVerdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
 import { clusterCommit } from "../../run/history/index.ts";
 import { lastIndex, type LogIndex } from "../../raft/index.ts";
@@ -201,7 +201,7 @@ const mostFindings = 12;
 /** Lists the rules that the run breaks, and why each of them matters. */
 export function findingsBlocks(
   { history, from, to }: Story,
-  verdicts: ReadonlyMap<string, Verdict>,
+  verdicts: ReadonlyMap<string, RuleVerdict>,
   words: Words,
 ): readonly Block[] {
   const { say } = words;

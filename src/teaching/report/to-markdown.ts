@@ -7,7 +7,7 @@ import type {
   FileComparison,
   Labels,
   OutputColumns,
-  Picture,
+  ReportPicture,
   Questions,
   Report,
   Table,
@@ -17,7 +17,7 @@ import { typedText } from "./page/html-text.ts";
 /** A report as a Markdown text, which the student goes on editing, and its pictures as separate files. */
 export interface MarkdownReport {
   readonly text: string;
-  readonly pictures: readonly { readonly name: string; readonly picture: Picture }[];
+  readonly pictures: readonly { readonly name: string; readonly picture: ReportPicture }[];
 }
 
 /** `folder` is the path of the folder with the pictures, relative to the text. */

@@ -1,17 +1,17 @@
 import type { Say } from "../../views/wording/index.ts";
 import type { Block, Report, Section } from "./model.ts";
-import { isAnswer, type Answer, type Field } from "./page/fields.ts";
+import { isAnswer, type TypedAnswer, type ReportField } from "./page/fields.ts";
 import { htmlText } from "./page/html-text.ts";
 
 /**
  * Carries the fields of earlier reports over into a new one. An answer goes only under the very question that
  * it was typed under. If the new report does not ask that question, the answer is kept in a section of its own.
  */
-export function withTyped(report: Report, fields: readonly Field[], say: Say): Report {
+export function withTyped(report: Report, fields: readonly ReportField[], say: Say): Report {
   const filled = fields.filter(({ text }) => text !== "");
   const left = filled
     .filter(isAnswer)
-    .map(({ label, text }): Answer => ({ question: label, answer: text }));
+    .map(({ label, text }): TypedAnswer => ({ question: label, answer: text }));
   const take = (question: string): string => {
     const at = left.findIndex((each) => htmlText(each.question) === htmlText(question));
     return at === -1 ? "" : (left.splice(at, 1)[0]?.answer ?? "");
@@ -31,7 +31,7 @@ export function withTyped(report: Report, fields: readonly Field[], say: Say): R
   };
 }
 
-function earlierSection(answers: readonly Answer[], say: Say): Section {
+function earlierSection(answers: readonly TypedAnswer[], say: Say): Section {
   return {
     heading: earlierHeading(say),
     blocks: [

@@ -1,7 +1,7 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
 import type { Prediction } from "../../run/index.ts";
+import type { Say } from "../../views/wording/index.ts";
 import type { RecordedTour, StopId } from "./record-tour.ts";
-import type { Say } from "./stops.ts";
 
 /**
  * The questions of the tour. Each is asked at one stop, and answered at the next. Every answer must be true

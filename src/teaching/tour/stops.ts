@@ -1,4 +1,5 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
+import type { Say } from "../../views/wording/index.ts";
 import { stopIds, type Cast, type RecordedTour, type StopId } from "./record-tour.ts";
 
 /** One stop of the guided tour, with its texts. */
@@ -17,9 +18,6 @@ export interface TourStop {
   readonly focus: "ring" | "logTable" | "timeline" | null;
   readonly isEnd: boolean;
 }
-
-/** Translates a text into the user's language, and fills in `{0}`, `{1}` … */
-export type Say = (text: string, ...values: readonly (string | number)[]) => string;
 
 /** The stops of a recorded run, in order. The last one is the end page. */
 export function stopsOf(

@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { requirementIds, type MarksRequest } from "./protocol.ts";
+import { marksColumnIds, type MarksRequest } from "./protocol.ts";
 
 const folder = v.pipe(v.string(), v.maxLength(1_000));
 
@@ -9,7 +9,7 @@ const request = v.variant("kind", [
   v.object({
     kind: v.literal("open"),
     folder,
-    id: v.picklist(requirementIds),
+    id: v.picklist(marksColumnIds),
   }),
 ]);
 

@@ -1,8 +1,8 @@
 import * as v from "valibot";
-import { requirementIds, type MarkedRow, type RequirementId } from "./protocol.ts";
+import { marksColumnIds, type MarkedRow, type MarksColumnId } from "./protocol.ts";
 
 /** Which submissions are shown: all, those that lost points, those to mark by hand, or those that miss one requirement. */
-export type Filter = "all" | "failed" | "byHand" | RequirementId;
+export type Filter = "all" | "failed" | "byHand" | MarksColumnId;
 
 export function isShown(row: MarkedRow, filter: Filter): boolean {
   if (filter === "all") return true;
@@ -16,7 +16,7 @@ function hasFullMarks({ problem, requirements }: MarkedRow): boolean {
 }
 
 const state = v.object({
-  filter: v.picklist(["all", "failed", "byHand", ...requirementIds]),
+  filter: v.picklist(["all", "failed", "byHand", ...marksColumnIds]),
 });
 
 /** Reads the filter that an earlier page has kept; `all` if there is none. */

@@ -2,7 +2,7 @@ import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
 import { readFilter, type Filter } from "./filter.ts";
 import type { MarksRequest, MarksUpdate } from "./protocol.ts";
-import { listenToKeys } from "./view/keys.ts";
+import { listenToMarksKeys } from "./view/keys.ts";
 import { marksView } from "./view/marks-view.ts";
 
 /** The page: it keeps the marks, and draws them. */
@@ -14,7 +14,7 @@ class Page {
 
   open(): void {
     document.body.append(this.#main);
-    listenToKeys(this.#main);
+    listenToMarksKeys(this.#main);
     // If a file opens beside the marks, the page gets narrower. The submission that has the focus must stay
     // in sight.
     window.addEventListener("resize", () => {

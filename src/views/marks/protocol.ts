@@ -17,14 +17,14 @@ export interface Marks {
   /** How many nodes and entries the task asks for. */
   readonly nodes: number;
   readonly entries: number;
-  readonly requirements: readonly { readonly id: RequirementId; readonly most: number }[];
+  readonly requirements: readonly { readonly id: MarksColumnId; readonly most: number }[];
   readonly submissions: readonly MarkedRow[];
   readonly likenesses: readonly { readonly folders: readonly string[]; readonly reason: string }[];
   /** Other notes about the class, as sentences. */
   readonly notes: readonly string[];
 }
 
-export const requirementIds = [
+export const marksColumnIds = [
   "leader",
   "crash",
   "partition",
@@ -34,7 +34,7 @@ export const requirementIds = [
   "practice",
 ] as const;
 
-export type RequirementId = (typeof requirementIds)[number];
+export type MarksColumnId = (typeof marksColumnIds)[number];
 
 export interface MarkedRow {
   readonly name: string;
@@ -52,7 +52,7 @@ export interface MarkedRow {
 }
 
 export interface MarkedCell {
-  readonly id: RequirementId;
+  readonly id: MarksColumnId;
   readonly verdict: "met" | "missed" | "notJudged";
   readonly points: number;
   readonly most: number;
@@ -69,7 +69,7 @@ export type MarksRequest =
   /** Lets the user choose a file of a submission. */
   | { readonly kind: "look"; readonly folder: string }
   /** Opens the file that shows why a requirement has this mark. */
-  | { readonly kind: "open"; readonly folder: string; readonly id: RequirementId }
+  | { readonly kind: "open"; readonly folder: string; readonly id: MarksColumnId }
   /** Opens the task of the class, or begins a new one. */
   | { readonly kind: "task" }
   | { readonly kind: "again" }

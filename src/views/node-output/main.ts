@@ -1,6 +1,11 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
-import { modelAfter, readArrangement, type Arrangement, type Model } from "./model.ts";
+import {
+  nodeOutputModelAfter,
+  readArrangement,
+  type Arrangement,
+  type NodeOutputModel,
+} from "./model.ts";
 import type { NodeOutputCommand, NodeOutputRequest, NodeOutputUpdate } from "./protocol.ts";
 import { NodeOutputGrid } from "./view/node-output-grid.ts";
 import { closedPage } from "./view/closed-page.ts";
@@ -10,7 +15,7 @@ class Page {
   readonly #host = connectToHost<NodeOutputRequest, NodeOutputUpdate>();
   readonly #grid: NodeOutputGrid;
   readonly #closed = document.createElement("main");
-  #model: Model = { kind: "loading" };
+  #model: NodeOutputModel = { kind: "loading" };
   #isDue = false;
 
   constructor() {
@@ -27,7 +32,7 @@ class Page {
     document.body.append(this.#grid.element, this.#closed);
     document.addEventListener("visibilitychange", () => this.#draw());
     this.#host.listen((update) => {
-      this.#model = modelAfter(this.#model, update);
+      this.#model = nodeOutputModelAfter(this.#model, update);
       this.#draw();
     });
   }

@@ -4,28 +4,31 @@ import type {
   NodeOutputUpdate,
   NothingBecause,
   Strings,
-  Surroundings,
+  NodeOutputHeading,
 } from "./protocol.ts";
 
 /** How the node output is shown. */
 export type Arrangement = "columns" | "merged";
 
 /** What the page knows. */
-export type Model =
+export type NodeOutputModel =
   | { readonly kind: "loading" }
   | { readonly kind: "closed"; readonly why: NothingBecause; readonly strings: Strings }
   | OpenModel;
 
 export interface OpenModel {
   readonly kind: "open";
-  readonly surroundings: Surroundings;
+  readonly surroundings: NodeOutputHeading;
   readonly lines: readonly NumberedLine[];
   readonly before: readonly NumberedLine[];
   readonly strings: Strings;
 }
 
 /** The model after an update. */
-export function modelAfter(model: Model, update: NodeOutputUpdate): Model {
+export function nodeOutputModelAfter(
+  model: NodeOutputModel,
+  update: NodeOutputUpdate,
+): NodeOutputModel {
   if (update.kind === "closed") return update;
   const { surroundings, lines } = update;
   if (update.kind === "opened") {

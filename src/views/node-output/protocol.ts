@@ -1,4 +1,4 @@
-import type { AccountLine } from "../../run/node-output/index.ts";
+import type { NodeOutputLine } from "../../run/node-output/index.ts";
 import type { Millis, NodeId, Role, Term } from "../../raft/index.ts";
 import type { Strings } from "../wording/index.ts";
 
@@ -14,7 +14,7 @@ export type NodeOutputUpdate =
    */
   | {
       readonly kind: "opened";
-      readonly surroundings: Surroundings;
+      readonly surroundings: NodeOutputHeading;
       readonly lines: readonly NumberedLine[];
       /** For each node, its last line before `lines`. */
       readonly before: readonly NumberedLine[];
@@ -23,19 +23,19 @@ export type NodeOutputUpdate =
   /** New lines, which follow those that the page has already. */
   | {
       readonly kind: "changed";
-      readonly surroundings: Surroundings;
+      readonly surroundings: NodeOutputHeading;
       readonly lines: readonly NumberedLine[];
     };
 
 export type NothingBecause = "noCluster" | "starting" | "stopping" | "untrusted";
 
-export interface NumberedLine extends AccountLine {
+export interface NumberedLine extends NodeOutputLine {
   /** The number of the line among all lines of all nodes. */
   readonly at: number;
 }
 
 /** All that the page knows apart from the lines. */
-export interface Surroundings {
+export interface NodeOutputHeading {
   readonly nodes: readonly ShownNode[];
   /** How many events have happened at the moment that the panel shows; null while it is live. */
   readonly moment: number | null;

@@ -2,15 +2,15 @@ import type { NodeId, Role, Term } from "../../raft/index.ts";
 import type { NumberedLine } from "./protocol.ts";
 
 /** The state of a node after one of its lines. */
-export interface Lane {
+export interface NodeAfterLine {
   readonly what: Role["kind"] | "down";
   readonly term: Term;
 }
 
 /** A line in its column. */
-export interface ToldLine {
+export interface LineInColumn {
   readonly line: NumberedLine;
-  readonly lane: Lane;
+  readonly lane: NodeAfterLine;
   /** Whether the line is the first of its term in this column. */
   readonly isNewTerm: boolean;
 }
@@ -18,9 +18,9 @@ export interface ToldLine {
 /** The lines of one node in one row. */
 export interface Cell {
   readonly node: NodeId;
-  readonly lines: readonly ToldLine[];
+  readonly lines: readonly LineInColumn[];
   /** The state of the node after these lines; null if it is not known yet. */
-  readonly lane: Lane | null;
+  readonly lane: NodeAfterLine | null;
 }
 
 /** The lines of all nodes that stand at the same height. */
@@ -85,13 +85,17 @@ function groupsOf(lines: readonly NumberedLine[], closeMillis: number): readonly
 /** Lines of these kinds begin a new row, because a reader looks for them in the output of every node. */
 const turns: ReadonlySet<NumberedLine["sign"]> = new Set(["leads", "election", "down", "started"]);
 
-function lanesBefore({ before }: Columns): Map<NodeId, Lane> {
+function lanesBefore({ before }: Columns): Map<NodeId, NodeAfterLine> {
   return new Map(before.map((line) => [line.node, laneAfter(line)]));
 }
 
 /** Makes the cell of a node, and brings `lanes` up to date with its lines. */
-function cellOf(node: NodeId, lines: readonly NumberedLine[], lanes: Map<NodeId, Lane>): Cell {
-  const told = lines.map((line): ToldLine => {
+function cellOf(
+  node: NodeId,
+  lines: readonly NumberedLine[],
+  lanes: Map<NodeId, NodeAfterLine>,
+): Cell {
+  const told = lines.map((line): LineInColumn => {
     const before = lanes.get(node);
     const lane = laneAfter(line, before);
     lanes.set(node, lane);
@@ -104,7 +108,7 @@ function cellOf(node: NodeId, lines: readonly NumberedLine[], lanes: Map<NodeId,
  * After a crash, the output may still say what the node left unanswered. The node stays down until it
  * starts again.
  */
-function laneAfter({ sign, role, term }: NumberedLine, before?: Lane): Lane {
+function laneAfter({ sign, role, term }: NumberedLine, before?: NodeAfterLine): NodeAfterLine {
   const isDown = sign === "down" || (before?.what === "down" && sign !== "started");
   return { what: isDown ? "down" : role, term };
 }

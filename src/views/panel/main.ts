@@ -2,7 +2,7 @@ import { connectToHost } from "../frame/view/index.ts";
 import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
-import { choiceBy, loading, modelAfter, type Model } from "./model.ts";
+import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
 import type { PageOrder, PanelRequest, PanelUpdate, Selection } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
 import { keepPlace, tellOfFocus } from "./view/focus.ts";
@@ -13,7 +13,7 @@ import { painted } from "./view/painter.ts";
 import { browserScreen } from "./view/screen.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
-import type { Surroundings } from "./drawing/view/view.ts";
+import type { ViewContext } from "./drawing/view/view.ts";
 
 /** If the user wants reduced motion, messages hop at this interval of real time. */
 const hopMillis = 400;
@@ -27,7 +27,7 @@ const rest = { pauseMillis: 36, wholeMillis: 160 };
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
   readonly #host = connectToHost<PanelRequest, PanelUpdate | PageOrder>();
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: ViewContext;
   #clock = new DisplayClock();
   #stage: StageView;
   readonly #closed: ClosedView;
@@ -40,7 +40,7 @@ class Page {
       this.#fail(error);
     }
   });
-  #model: Model;
+  #model: PanelModel;
   /** True if the host was told that the page is unattended. */
   #isUnattended = false;
   /** The real time at which all parts of the page were drawn last. */

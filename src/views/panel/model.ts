@@ -15,7 +15,7 @@ import {
 } from "./protocol/protocol.ts";
 
 /** All that the page knows. A part that an update does not change stays the same object. */
-export interface Model {
+export interface PanelModel {
   readonly phase: "loading" | "closed" | "open";
   readonly closedBecause: ClosedBecause | null;
   /** In phase `closed`: true if the user can open the last run. */
@@ -35,7 +35,7 @@ export interface Model {
   readonly hadCluster: boolean;
 }
 
-export const loading: Model = {
+export const loading: PanelModel = {
   phase: "loading",
   closedBecause: null,
   hasLastRun: false,
@@ -57,7 +57,7 @@ const keptMarks = 3000;
  */
 const landedShownMillis = 1500;
 
-export function modelAfter(model: Model, update: PanelUpdate): Model {
+export function modelAfter(model: PanelModel, update: PanelUpdate): PanelModel {
   switch (update.kind) {
     case "closed": {
       const { why, hasLastRun = false, strings } = update;
@@ -98,7 +98,7 @@ export function modelAfter(model: Model, update: PanelUpdate): Model {
 }
 
 /** The choice of the question that a click on this selection makes; undefined if it makes none. */
-export function choiceBy(selection: Selection | null, { picture }: Model): number | undefined {
+export function choiceBy(selection: Selection | null, { picture }: PanelModel): number | undefined {
   const prediction = picture?.prediction;
   if (prediction?.kind !== "asked" || selection?.kind !== "node") return undefined;
   const choice = prediction.choices.findIndex(({ node }) => node === selection.node);
@@ -238,7 +238,7 @@ function since<Item extends { readonly from: number }>(
 
 /** When a seed runs again, the user wants to read the new prints: of the selected node, or of the one at fault. */
 function nodeToFollow(
-  { picture: before, selection }: Model,
+  { picture: before, selection }: PanelModel,
   { source }: Picture,
 ): Selection | null {
   const seed = virtualSeedOf(source.about);

@@ -1,8 +1,8 @@
 /** Finds the value of a variable in the style sheets: `--term` → `#857607`. */
-export type Variables = (name: string) => string | undefined;
+export type StyleVariables = (name: string) => string | undefined;
 
 /** Replaces `var()` and `color-mix()` in a value of a style sheet. */
-export function plainValue(value: string, variables: Variables): string {
+export function plainValue(value: string, variables: StyleVariables): string {
   if (!value.includes("(")) return value;
   // The innermost function comes first, so that the outer ones get plain colours.
   const plain = value.replace(/(var|color-mix)\(([^()]*)\)/, (_, name: string, text: string) =>
@@ -11,7 +11,7 @@ export function plainValue(value: string, variables: Variables): string {
   return plain === value ? value : plainValue(plain, variables);
 }
 
-function valueOf(text: string, variables: Variables): string {
+function valueOf(text: string, variables: StyleVariables): string {
   const comma = text.indexOf(",");
   const name = comma < 0 ? text : text.slice(0, comma);
   return variables(name.trim()) ?? (comma < 0 ? "none" : text.slice(comma + 1).trim());

@@ -12,5 +12,6 @@ export type * from "./drawing.ts";
 export async function loadDrawing(): Promise<Drawing> {
   // The views of the panel need a `document` as soon as they are loaded.
   openPage();
-  return import("./view/entry.js");
+  const { drawPicture } = await import("./view/entry.js");
+  return { draw: drawPicture };
 }

@@ -27,7 +27,7 @@ export const variables: Readonly<Record<string, string>> = {
 };
 
 /** What the style sheets of the page say of the elements of a picture: selector and declarations. */
-export const rules: readonly (readonly [string, Readonly<Record<string, string>>])[] = [
+export const styleRules: readonly (readonly [string, Readonly<Record<string, string>>])[] = [
   [
     "svg text",
     {

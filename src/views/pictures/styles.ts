@@ -1,6 +1,6 @@
 import { plainValue } from "./colour.ts";
 import type { PageElement } from "./page.ts";
-import { rules, variables } from "./style-rules.ts";
+import { styleRules, variables } from "./style-rules.ts";
 
 type Values = Readonly<Record<string, string>>;
 
@@ -21,17 +21,21 @@ const inherited = new Set([
 const asAttributes = ["fill", "stroke", "stroke-width"];
 
 /** How an element of a picture looks. This depends on the elements around it. */
-export class Look {
+export class ElementLook {
   readonly values: Values;
   readonly #variables: Values;
   readonly #name: string;
   readonly #classes: ReadonlySet<string>;
-  readonly #around: Look | null;
-  readonly #place: Place;
+  readonly #around: ElementLook | null;
+  readonly #place: ChildPosition;
   /** Hundreds of cells look alike, so each look is worked out only once. */
-  readonly #within = new Map<string, Look>();
+  readonly #within = new Map<string, ElementLook>();
 
-  constructor(element: PageElement, around: Look | null = null, place: Place = "middle") {
+  constructor(
+    element: PageElement,
+    around: ElementLook | null = null,
+    place: ChildPosition = "middle",
+  ) {
     this.#name = element.name;
     this.#classes = new Set(element.className.split(" "));
     this.#around = around;
@@ -63,7 +67,7 @@ export class Look {
   }
 
   /** The look of an element inside this one. */
-  within(element: PageElement, place: Place): Look {
+  within(element: PageElement, place: ChildPosition): ElementLook {
     let key = `${place} ${element.name} ${element.className}`;
     for (const name of asAttributes) key += ` ${element.getAttribute(name)}`;
     for (const [name, value] of element.style.set) {
@@ -71,7 +75,7 @@ export class Look {
     }
     const known = this.#within.get(key);
     if (known !== undefined) return known;
-    const look = new Look(element, this, place);
+    const look = new ElementLook(element, this, place);
     this.#within.set(key, look);
     return look;
   }
@@ -102,14 +106,14 @@ export class Look {
 }
 
 /** The place of an element among the children of its parent. */
-export type Place = "first" | "middle" | "last";
+export type ChildPosition = "first" | "middle" | "last";
 
 /** A part of a selector, such as `text.head-index:not(.is-small)`. */
 interface Part {
   readonly name: string;
   readonly classes: readonly string[];
   readonly without: readonly string[];
-  readonly place: Place | null;
+  readonly place: ChildPosition | null;
 }
 
 function partOf(text: string): Part {
@@ -124,7 +128,7 @@ function partOf(text: string): Part {
 }
 
 /** All rules. Rules that override others come last. */
-const ordered = rules
+const ordered = styleRules
   .map(([selector, values]) => {
     const parts = selector.split(" ").map(partOf);
     const weight = parts.reduce(

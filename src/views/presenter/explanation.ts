@@ -4,7 +4,7 @@ import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import { escapeMarkdown, timeText, causeText, diagnosisText, placeText } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
-import { lineText, lookOf } from "./panel/event-line.ts";
+import { eventLineText, lookOf } from "./panel/event-line.ts";
 import { messageFields, inNames, namesOf, type Words } from "../wording/sentences/index.ts";
 
 /** How many characters an explanation may have. Users paste it into questions. */
@@ -21,7 +21,7 @@ const mostLeaders = 10;
 const mostOthers = 5;
 const longestOther = 250;
 
-export interface Explained {
+export interface ExplainedMoment {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
@@ -35,7 +35,7 @@ export interface Explained {
  * Explains in Markdown what led to the first error of a run, or to its end. The text is written for
  * readers who have not seen the run.
  */
-export function explanationOf(explained: Explained, say: Words["say"]): string {
+export function explanationOf(explained: ExplainedMoment, say: Words["say"]): string {
   const { history, members, title, diagnoses = [] } = explained;
   const words = { say, nameOf: namesOf(members, history) };
   const [diagnosis, ...others] = diagnoses;
@@ -189,7 +189,9 @@ function eventsText(history: History, { seq, test }: Matter, words: Words, room:
   let left = room;
   for (const group of inGroups(newestFirst(history, first, seq))) {
     const [newest] = group;
-    const text = isOfLinks(group) ? linksText(group, words) : lineText(newest, messageOf, words);
+    const text = isOfLinks(group)
+      ? linksText(group, words)
+      : eventLineText(newest, messageOf, words);
     const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
     left -= line.length + 1;
     if (left < 0 || lines.length === mostEvents) break;

@@ -1,5 +1,5 @@
 /** The thing that a page shows, and the updates about it. */
-export interface Subject<Update> {
+export interface PumpSubject<Update> {
   /** True while the run goes on by itself, so there is news without a request. */
   readonly runs: boolean;
   /**
@@ -11,7 +11,7 @@ export interface Subject<Update> {
 
 export interface PumpOptions<Update> {
   /** The thing that the page shows now; undefined if there is none. */
-  readonly subject: () => Subject<Update> | undefined;
+  readonly subject: () => PumpSubject<Update> | undefined;
   /** The update to send while there is nothing to show. */
   readonly closed: () => Update;
   /** The least time between two updates. */

@@ -3,13 +3,13 @@ import { unreachable } from "../../raft/index.ts";
 import { connectToHost } from "../frame/view/index.ts";
 import type { ReportPageRequest, ReportUpdate, ShownReport } from "./protocol.ts";
 import { barView, type Saving } from "./view/bar.ts";
-import { Sheet } from "./view/sheet.ts";
+import { ReportSheet } from "./view/sheet.ts";
 
 /** The page of the report's editor. It passes each change on at once; the extension host saves it. */
 class Page {
   readonly #host = connectToHost<ReportPageRequest, ReportUpdate>();
   readonly #bar = document.createElement("nav");
-  readonly #sheet = new Sheet((key, text) => {
+  readonly #sheet = new ReportSheet((key, text) => {
     this.#host.send({ kind: "typed", key, text, turn: ++this.#turn });
     if (this.#saving.kind !== "failed") this.#saving = { kind: "saving" };
     this.#drawBar();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Sessions } from "../../../src/cluster/index.ts";
-import { apart, Repeats, type Judged } from "../../../src/driver/repeats.ts";
+import { apart, Repeats, type RepeatDecision } from "../../../src/driver/repeats.ts";
 import { logOf, nothingSaved, type Entry, type Persistent } from "../../../src/raft/index.ts";
 
 // Commands are written `client.sequence`, with `@time` where the time matters. Sessions live for a
@@ -34,7 +34,10 @@ function repeats(saved: Persistent = nothingSaved) {
       }
       known.applied(index, 0);
     },
-    ask: (written: string, { leads = true, ready = true, at = 0, opened = 0 } = {}): Judged => {
+    ask: (
+      written: string,
+      { leads = true, ready = true, at = 0, opened = 0 } = {},
+    ): RepeatDecision => {
       const [client = "", sequence] = written.split(".");
       const session = { client, sequence: Number(sequence), opened };
       const standing = { isLeading: leads, isReady: ready, isForgetful: false, now: at };

@@ -1,9 +1,12 @@
 // The jobs of thread.test.ts.
-import { serveJobs, type Link } from "../../../src/platform/node/index.ts";
+import { serveJobs, type ThreadChannel } from "../../../src/platform/node/index.ts";
 import { stopped } from "../../../src/run/index.ts";
 
 /** Says numbers as fast as it may. `ahead[0]` counts those that it has said. */
-async function count([length, ahead]: [number, Int32Array], link: Link<number>): Promise<string> {
+async function count(
+  [length, ahead]: [number, Int32Array],
+  link: ThreadChannel<number>,
+): Promise<string> {
   for (let number = 0; number < length; number++) {
     link.say(number);
     Atomics.add(ahead, 0, 1);
@@ -12,24 +15,24 @@ async function count([length, ahead]: [number, Int32Array], link: Link<number>):
   return "counted";
 }
 
-async function cleanUp(_: null, link: Link<string>): Promise<never> {
+async function cleanUp(_: null, link: ThreadChannel<string>): Promise<never> {
   link.say("working");
   await stopped(link.signal);
   link.say("cleaned up");
   throw new Error("stopped");
 }
 
-function spin(_: null, link: Link<string>): Promise<never> {
+function spin(_: null, link: ThreadChannel<string>): Promise<never> {
   link.say("working");
   for (;;);
 }
 
-async function fail(_: null, link: Link<number>): Promise<never> {
+async function fail(_: null, link: ThreadChannel<number>): Promise<never> {
   for (let number = 0; number < 20; number++) link.say(number);
   return Promise.reject(new Error("the job has failed"));
 }
 
-function double(_: null, link: Link<string>): Promise<number> {
+function double(_: null, link: ThreadChannel<string>): Promise<number> {
   link.say("ready");
   return new Promise((resolve) => link.onOrder((order: number) => resolve(2 * order)));
 }

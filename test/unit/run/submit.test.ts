@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Outcome } from "../../../src/run/outcomes.ts";
+import type { ActionOutcome } from "../../../src/run/outcomes.ts";
 import { submit, type Submission, type Submitted } from "../../../src/run/submit.ts";
 import { Watch } from "../../../src/run/watch.ts";
 import { ClientSessions } from "../../../src/cluster/index.ts";
@@ -8,7 +8,7 @@ import { emptyLog, paperTiming, type NodeId } from "../../../src/raft/index.ts";
 import type { NodeHappening } from "../../../src/trace/index.ts";
 
 /** A cluster of three that gives these answers to submissions, one after the other. */
-function cluster(...outcomes: (Outcome | "silence")[]) {
+function cluster(...outcomes: (ActionOutcome | "silence")[]) {
   const watch = new Watch(() => {});
   const asked: (NodeId | null)[] = [];
   const marks: string[] = [];
@@ -56,12 +56,12 @@ function cluster(...outcomes: (Outcome | "silence")[]) {
   return { watch, asked, marks, lead, give, seq: () => seq++ };
 }
 
-const committed: Outcome = {
+const committed: ActionOutcome = {
   kind: "answered",
   node: "n2",
   answer: { kind: "committed", index: 2, term: 1 },
 };
-const notLeader: Outcome = {
+const notLeader: ActionOutcome = {
   kind: "answered",
   node: "n2",
   answer: { kind: "notLeader", leaderId: "n1" },
@@ -96,7 +96,7 @@ test("while time stands still nobody waits for a leader", async () => {
 });
 
 test("who has stopped leading has not taken the entry, so it is given to the next", async () => {
-  const refused: Outcome = { kind: "refused", reason: { kind: "noLeader" } };
+  const refused: ActionOutcome = { kind: "refused", reason: { kind: "noLeader" } };
   const { lead, give, asked } = cluster(notLeader, refused, committed);
   lead("n2");
   assert.equal((await give({})).kind, "committed");
@@ -117,7 +117,7 @@ test("what a node may have taken is asked for once more, with the same session",
     { kind: "answered", node: "n2", answer: { kind: "superseded", index: 2 } },
     { kind: "answered", node: "n2", answer: { kind: "busy" } },
     { kind: "nothingYet" },
-  ] satisfies Outcome[]) {
+  ] satisfies ActionOutcome[]) {
     const { lead, give, marks } = cluster(outcome, committed);
     lead("n2");
     assert.equal((await give({})).kind, "committed");
@@ -168,7 +168,7 @@ test("a session that was forgotten is replaced, unless a node may have taken the
   assert.equal((await first.give({})).kind, "committed");
   assert.deepEqual(first.marks, ["c1 1", "c2 1"]);
 
-  const unanswered: Outcome = { kind: "unanswered", node: "n1" };
+  const unanswered: ActionOutcome = { kind: "unanswered", node: "n1" };
   const second = cluster(unanswered, { kind: "answered", node: "n2", answer: expired });
   second.lead("n2");
   assert.deepEqual(await second.give({}), unanswered);

@@ -7,10 +7,10 @@ import {
   linesProblemCode,
   messageOf,
   noticeCodes,
-  noticeText,
-  visible,
+  fileNoticeText,
+  oneLine,
   type FoundFiles,
-  type Notice,
+  type FileNotice,
 } from "../../../sources/files/node/index.ts";
 import type { LogsRead } from "./reading-text.ts";
 
@@ -89,7 +89,7 @@ export function readingFindings(
       character: range.start.character + 1,
       code: linesProblemCode,
       severity: "warning",
-      message: visible(message),
+      message: oneLine(message),
       related: [],
     };
   });
@@ -117,19 +117,19 @@ function fromProblem(problem: Problem): PrintedFinding {
     related: because.map((each) => ({
       file: each.file,
       line: each.range.start.line + 1,
-      message: visible(each.message),
+      message: oneLine(each.message),
     })),
   };
 }
 
-function fromNotice(file: string, notice: Notice): PrintedFinding {
+function fromNotice(file: string, notice: FileNotice): PrintedFinding {
   return {
     file,
     line: null,
     character: null,
     code: noticeCodes[notice.kind],
     severity: "information",
-    message: noticeText(notice),
+    message: fileNoticeText(notice),
     related: [],
   };
 }

@@ -1,8 +1,8 @@
 import { join } from "node:path";
+import { counted } from "../../../cluster/index.ts";
 import type { Severity } from "../../../sources/text/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
-import { counted } from "../counted.ts";
 import { readingText, type LogsRead } from "./reading-text.ts";
 
 export interface CheckReport extends LogsRead {
@@ -30,7 +30,7 @@ export function textReport(report: CheckReport, folder: string): string {
 
 export function findingsText(findings: readonly PrintedFinding[], folder: string): string {
   const at = (file: string, ...place: readonly (number | null)[]): string =>
-    [visible(join(folder, file)), ...place.filter((each) => each !== null)].join(":");
+    [oneLine(join(folder, file)), ...place.filter((each) => each !== null)].join(":");
   const lines = findings.flatMap((finding) => [
     `${at(finding.file, finding.line, finding.character)} ${finding.severity} ${finding.code} ${finding.message}\n`,
     ...finding.related.map(({ file, line, message }) => `    ${at(file, line)} ${message}\n`),

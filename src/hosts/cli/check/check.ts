@@ -6,7 +6,7 @@ import {
   findInFolders,
   findNamed,
   standardInput,
-  visible,
+  oneLine,
 } from "../../../sources/files/node/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
 import { fail, unreadText, UsageError } from "../failure.ts";
@@ -165,7 +165,7 @@ function nothingJudged(judged: CheckReport, below: readonly string[]): string {
   const [first] = below;
   if (first !== undefined) {
     const others = below.length === 1 ? "" : ` and ${below.length - 1} more`;
-    sentences.push(`There are such files in ${visible(first)}${others}: add --recursive.`);
+    sentences.push(`There are such files in ${oneLine(first)}${others}: add --recursive.`);
   }
   return sentences.join(" ");
 }

@@ -1,5 +1,5 @@
 import type { JudgedCheck } from "../../../sources/files/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 
 const words = { holds: "holds", broken: "broken", notJudged: "cannot be judged" } as const;
 
@@ -13,7 +13,7 @@ export function checksReport(judged: readonly JudgedCheck[]): string {
     judged.filter(({ verdict }) => verdict.kind === kind);
   const lines = [...of("broken"), ...of("holds"), ...of("notJudged")].map((each) => {
     const word = words[each.verdict.kind].padEnd(words.notJudged.length);
-    return `${word}  ${each.id.padEnd(width)}  ${visible(reasonOf(each))}`;
+    return `${word}  ${each.id.padEnd(width)}  ${oneLine(reasonOf(each))}`;
   });
   const counts = (["holds", "broken", "notJudged"] as const).map(
     (kind) => `${words[kind]}: ${of(kind).length}`,

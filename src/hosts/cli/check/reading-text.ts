@@ -1,3 +1,4 @@
+import { counted } from "../../../cluster/index.ts";
 import {
   bothRead,
   noLinesRead,
@@ -5,8 +6,7 @@ import {
   type WhatWasRead,
 } from "../../../sources/logs/index.ts";
 import { listed } from "../../../sources/text/index.ts";
-import { visible, type SkippedFile } from "../../../sources/files/node/index.ts";
-import { counted } from "../counted.ts";
+import { oneLine, type SkippedFile } from "../../../sources/files/node/index.ts";
 
 /** What was read of printed logs, and those in which too little is understood. */
 export interface LogsRead {
@@ -68,7 +68,7 @@ function noLeaderText(mayBeMisread: boolean): string {
 
 function namesOf(files: readonly SkippedFile[], most: number): string {
   return listed(
-    files.map(({ file }) => visible(file)),
+    files.map(({ file }) => oneLine(file)),
     most,
   );
 }
@@ -87,6 +87,6 @@ function linesText({ understood, guesses, missed }: WhatWasRead): string {
 
 function testerText({ count, first }: TesterLines, what: string): string {
   if (first === null) return counted(count, what);
-  const place = `${first.text === "" ? "" : `${visible(first.text)} `}at ${visible(first.file)}:${first.line}`;
+  const place = `${first.text === "" ? "" : `${oneLine(first.text)} `}at ${oneLine(first.file)}:${first.line}`;
   return `${counted(count, what)}${count === 1 ? "," : ", first"} ${place}`;
 }

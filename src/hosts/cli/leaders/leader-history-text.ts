@@ -1,5 +1,5 @@
 import type { LeaderHistory, Leadership, Sequel } from "../../../sources/logs/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import { aligned } from "../aligned.ts";
 
 /** The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. */
@@ -12,10 +12,10 @@ export function leaderHistoryText(told: LeaderHistory): string {
   const hours = span === null ? 0 : (span.to - span.from) / 3_600_000;
   const rate = hours >= 1 ? `, ${(elections / hours).toFixed(1)} an hour` : "";
   const why = [...refusals].map(([reason, count]) => {
-    return `Votes refused ${reason === "" ? "without a reason" : visible(reason)}: ${count}`;
+    return `Votes refused ${reason === "" ? "without a reason" : oneLine(reason)}: ${count}`;
   });
   const all = [
-    ...(name === "" ? [] : [visible(name)]),
+    ...(name === "" ? [] : [oneLine(name)]),
     ...(lines.length === 0 ? ["No line that was understood shows a leader."] : lines),
     ...guessText(leaderships),
     `Elections: ${elections}${rate}`,
@@ -31,7 +31,7 @@ function guessText(leaderships: readonly Leadership[]): readonly string[] {
   const [first] = guessed;
   if (first === undefined) return [];
   const which = guessed.length === leaderships.length ? "Guessed" : "Partly guessed";
-  return [`${which} from the wording of lines such as ${visible(first.file)}:${first.line + 1}.`];
+  return [`${which} from the wording of lines such as ${oneLine(first.file)}:${first.line + 1}.`];
 }
 
 function rowOf(leadership: Leadership, offset: number): readonly string[] {
@@ -39,7 +39,7 @@ function rowOf(leadership: Leadership, offset: number): readonly string[] {
   const notes = notesOf(leadership);
   return [
     timeText(from, offset),
-    `${visible(leader)} leads`,
+    `${oneLine(leader)} leads`,
     `term ${term ?? "unknown"}`,
     `${endText(leadership, offset)}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`,
   ];
@@ -56,8 +56,8 @@ function notesOf({
 }: Leadership): readonly string[] {
   const isHearsay = basis === "hearsay" && witness !== leader;
   return [
-    ...(why === undefined ? [] : [visible(why)]),
-    ...(isHearsay ? [`as ${visible(witness)} says`] : []),
+    ...(why === undefined ? [] : [oneLine(why)]),
+    ...(isHearsay ? [`as ${oneLine(witness)} says`] : []),
     ...(basis !== "win" && !isHearsay ? ["its win is not shown"] : []),
     // A known program may print the term only in the line of the election. That is no guess.
     ...(term !== null && !isTermPrinted && isGuess ? ["term taken from other lines"] : []),

@@ -13,7 +13,7 @@ import {
   findInFolders,
   findNamed,
   standardInput,
-  visible,
+  oneLine,
   type FoundFiles,
   type SkippedFile,
 } from "../../../sources/files/node/index.ts";
@@ -79,7 +79,7 @@ async function leaders(paths: readonly string[], terminal: Terminal): Promise<nu
       groups.length === 1
         ? ""
         : `${listed(
-            logs.map(({ file }) => visible(file)),
+            logs.map(({ file }) => oneLine(file)),
             3,
           )}:\n`;
     if (lists.length === 0) return heading + onlyAsked;
@@ -90,7 +90,7 @@ async function leaders(paths: readonly string[], terminal: Terminal): Promise<nu
     terminal.out([...texts, remarks].join("\n"));
     return 0;
   }
-  const place = paths.length === 1 ? visible(first) : "these files";
+  const place = paths.length === 1 ? oneLine(first) : "these files";
   const unread = groups.flat().find((log) => log.unread !== null)?.unread;
   const why = unread == null ? "" : ` Raft Lab does not read the logs of ${unread}.`;
   terminal.err(
@@ -122,11 +122,11 @@ async function gather(path: string, gathered: Gathered): Promise<readonly LabLog
   const { folders } = await foldersFrom(path, mostFolders);
   if (folders.length === mostFolders) {
     gathered.remarks.add(
-      `Only the first ${mostFolders} folders in ${visible(path)} were searched.\n`,
+      `Only the first ${mostFolders} folders in ${oneLine(path)} were searched.\n`,
     );
   }
   const failed = (below: string, error: string) => {
-    gathered.remarks.add(`${visible(unreadText(join(path, below), error))}.\n`);
+    gathered.remarks.add(`${oneLine(unreadText(join(path, below), error))}.\n`);
   };
   let own: readonly LabLog[] | undefined;
   for await (const found of findInFolders(path, folders, failed, options)) {

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
+import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   isWrong,
   seedText,
@@ -12,7 +13,6 @@ import {
   type VirtualOutcome,
   type VirtualTask,
 } from "../../../sources/go-tests/index.ts";
-import { counted } from "../counted.ts";
 import { UsageError } from "../failure.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { RecordAsked } from "./record-arguments.ts";
@@ -111,7 +111,7 @@ function newsPrinter(
       case "seed":
         return write(`${searched}Recording seed ${seedText(news.seed)} in virtual time.\n`);
       case "notice":
-        return isToldAtOnce(news.notice) ? write(`${visible(news.notice.text)}\n`) : undefined;
+        return isToldAtOnce(news.notice) ? write(`${oneLine(news.notice.text)}\n`) : undefined;
       default:
         return unreachable(news);
     }

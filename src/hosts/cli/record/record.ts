@@ -1,7 +1,7 @@
 import { access } from "node:fs/promises";
 import { resolve } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import {
   Builds,
@@ -170,7 +170,7 @@ async function save(
   terminal: Terminal,
 ): Promise<boolean> {
   if (run === undefined || result.tests.length === 0) {
-    terminal.err(`${visible(path)} is not written, because no test was recorded.\n`);
+    terminal.err(`${oneLine(path)} is not written, because no test was recorded.\n`);
     return true;
   }
   return saveOut(run, path, terminal);

@@ -2,11 +2,11 @@ import { Run, type RunInput, type RunSource } from "../../../run/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RecordAsked } from "./record-arguments.ts";
-import type { Chapter } from "./recording-report.ts";
+import type { ReportedTest } from "./recording-report.ts";
 
 export interface Recording<Result = RecordedTests> {
   readonly result: Result;
-  readonly chapters: readonly Chapter[];
+  readonly chapters: readonly ReportedTest[];
   /** Undefined if it will not be saved. */
   readonly run: Run | undefined;
 }
@@ -17,7 +17,7 @@ export async function feedRecording<Result>(
   { out }: Pick<RecordAsked, "out">,
   signal: AbortSignal,
 ): Promise<Recording<Result>> {
-  const chapters: Chapter[] = [];
+  const chapters: ReportedTest[] = [];
   const onEvent = (event: TraceEvent) => {
     if (event.kind === "testBegan") chapters.push({ name: event.name, from: event.time });
   };

@@ -1,3 +1,4 @@
+import { counted } from "../../../cluster/index.ts";
 import {
   exportedFinding,
   type Cause,
@@ -6,8 +7,7 @@ import {
   type SourcePlace,
 } from "../../../rules/index.ts";
 import { repeatsIn } from "../../../rules/observed/index.ts";
-import { counted } from "../counted.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
 import {
   causeHeading,
@@ -19,7 +19,7 @@ import {
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 /** A test in a recording, and when it began. */
-export interface Chapter {
+export interface ReportedTest {
   readonly name: string;
   readonly from: number;
 }
@@ -31,14 +31,14 @@ type Listed = Omit<Cause, "node"> & { readonly test: string };
  * The text that follows the output of the tests: the findings that are no first cause, the diagnosis of each
  * failed test, and a summary. The end of a long output is read first, so the diagnoses come late.
  */
-export function recordingText(recorded: RecordedTests, chapters: readonly Chapter[]): string {
+export function recordingText(recorded: RecordedTests, chapters: readonly ReportedTest[]): string {
   const { findings, diagnoses, missing, exitCode } = recorded;
   const others = listedFindings(findings, chapters).filter((each) => !isCause(each, diagnoses));
   const hasCause = diagnoses.some(({ cause }) => cause !== null);
   const lines = [
     ...(hasCause && others.length > 0 ? ["Other findings:"] : []),
     ...others.flatMap((each) => listedLines({ ...each, places: each.places.slice(0, 1) })),
-    ...missing.map((sentence) => visible(sentence)),
+    ...missing.map((sentence) => oneLine(sentence)),
   ];
   const summary = summaryOf(recorded);
   const parts =
@@ -52,21 +52,21 @@ export function recordingText(recorded: RecordedTests, chapters: readonly Chapte
 /** The result as JSON, for other programs. It leaves out the trace. `more` has further fields. */
 export function recordingJson(
   recorded: RecordedTests,
-  chapters: readonly Chapter[],
+  chapters: readonly ReportedTest[],
   more: object = {},
 ): string {
   const findings = recorded.findings.map((finding) => findingJson(finding, chapters));
   return `${JSON.stringify({ ...recorded, findings, ...more }, undefined, 2)}\n`;
 }
 
-export function findingJson(finding: Finding, chapters: readonly Chapter[]) {
+export function findingJson(finding: Finding, chapters: readonly ReportedTest[]) {
   const { places = [] } = finding;
   return { ...exportedFinding(finding), ...momentOf(finding, chapters), places };
 }
 
 export function listedFindings(
   findings: readonly Finding[],
-  chapters: readonly Chapter[],
+  chapters: readonly ReportedTest[],
 ): readonly Listed[] {
   const testOf = (finding: Finding): string => momentOf(finding, chapters).test;
   return [...new Set(findings.map(testOf))]
@@ -87,13 +87,13 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
   if (cause === null) {
     const events = lastEvents.length === 0 ? "" : " The last events:";
     return [
-      visible(diagnosisText(diagnosis, inEnglish)) + events,
+      oneLine(diagnosisText(diagnosis, inEnglish)) + events,
       ...lastEvents.map(indented),
       ...ending,
     ];
   }
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
-  const head = `${visible(test)} ${what}. ${causeHeading(cause, inEnglish)}`;
+  const head = `${oneLine(test)} ${what}. ${causeHeading(cause, inEnglish)}`;
   return [head, ...listedLines({ ...cause, test }), ...ending];
 }
 
@@ -109,7 +109,7 @@ export function listedLines(finding: Listed): readonly string[] {
     ...(repeats === 0 ? [] : [repeatsText(repeats, inEnglish)]),
   ];
   return [
-    `${isHint ? "hint " : "error"}  ${visible(text)} (${visible(notes.join("; "))})`,
+    `${isHint ? "hint " : "error"}  ${oneLine(text)} (${oneLine(notes.join("; "))})`,
     ...places.map((place) => indented(placeWithCode(place))),
   ];
 }
@@ -121,12 +121,12 @@ function placeWithCode(place: SourcePlace): string {
 
 /** The lines below a finding begin where its sentence begins. */
 function indented(text: string): string {
-  return `       ${visible(text)}`;
+  return `       ${oneLine(text)}`;
 }
 
 function summaryOf(recorded: RecordedTests): string {
   const { findings, tests, messages, diagnoses, exitCode, missing } = recorded;
-  const names = diagnoses.map(({ test }) => visible(test)).join(", ");
+  const names = diagnoses.map(({ test }) => oneLine(test)).join(", ");
   const failed = names === "" ? "" : ` Failed: ${names}.`;
   if (tests.length === 0) {
     return names === "" ? "No test ran, so nothing was checked." : `Nothing was checked.${failed}`;
@@ -139,7 +139,7 @@ function summaryOf(recorded: RecordedTests): string {
   return `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.${gaps}${ending}`;
 }
 
-function momentOf({ at }: Finding, chapters: readonly Chapter[]) {
+function momentOf({ at }: Finding, chapters: readonly ReportedTest[]) {
   const chapter = chapters.findLast(({ from }) => from <= at.time);
   return { test: chapter?.name ?? "", seconds: (at.time - (chapter?.from ?? 0)) / 1000 };
 }

@@ -1,4 +1,4 @@
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   isWrong,
   seedText,
@@ -35,7 +35,7 @@ export function virtualText(
     ...virtual.notices.filter((each) => !isToldAtOnce(each)).map(({ text }) => text),
     ...nextSteps(asked, recorded, virtual),
   ];
-  return lines.length === 0 ? "" : `\n${lines.map((line) => `${visible(line)}\n`).join("")}`;
+  return lines.length === 0 ? "" : `\n${lines.map((line) => `${oneLine(line)}\n`).join("")}`;
 }
 
 function nextSteps(

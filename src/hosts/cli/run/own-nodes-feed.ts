@@ -1,7 +1,7 @@
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   openOwnNodes,
   runSeries,
@@ -46,10 +46,10 @@ export async function feedOwnNodes(
   signal: AbortSignal,
 ): Promise<EndedNodes> {
   const { name, seed, seconds, hasFaults } = asked;
-  const sayNow = (text: string) => say(`${secondsText(control.readTime())}  ${visible(text)}\n`);
+  const sayNow = (text: string) => say(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
   const onWarning = ({ text, lastLines }: OwnNodesWarning) => {
     sayNow(text);
-    for (const line of lastLines) say(`${" ".repeat(10)}| ${visible(line)}\n`);
+    for (const line of lastLines) say(`${" ".repeat(10)}| ${oneLine(line)}\n`);
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });
   const { control, members } = source;

@@ -1,7 +1,7 @@
+import { counted } from "../../../cluster/index.ts";
 import type { ClientsSummary } from "../../../rules/linearizability/index.ts";
-import { visible } from "../../../sources/files/node/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
-import { counted } from "../counted.ts";
 import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
@@ -63,12 +63,12 @@ function missingIn({ series, result }: EndedNodes): readonly string[] {
 }
 
 function section(heading: string, lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${visible(line)}`)];
+  return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${oneLine(line)}`)];
 }
 
 function guessLines({ result }: EndedNodes): readonly string[] {
   const rows = result.guesses.map(({ name, kind, count, isCorrected }) => [
-    visible(name, 60),
+    oneLine(name, 60),
     `${kind}${isCorrected ? ", as the file says" : ""}`,
     counted(count, "message"),
   ]);

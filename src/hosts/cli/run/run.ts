@@ -1,5 +1,6 @@
 import { basename } from "node:path";
-import { visible } from "../../../sources/files/node/index.ts";
+import { counted } from "../../../cluster/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   commandLinesOf,
   loadSetup,
@@ -12,7 +13,6 @@ import {
   type Setup,
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
-import { counted } from "../counted.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 import { readRunArguments, runOptions, type OwnNodesAsked } from "./run-arguments.ts";
@@ -67,7 +67,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const seed = asked.seed ?? Math.floor(Math.random() * 1_000_000);
   const say = asked.isJson ? terminal.err : terminal.out;
-  const commands = commandLinesOf(setup).map((line) => `  ${visible(line)}\n`);
+  const commands = commandLinesOf(setup).map((line) => `  ${oneLine(line)}\n`);
   const nodes = counted(setup.nodes.length, "node");
   say(
     `Starting ${nodes} on the wire ${setup.wire}, with the seed ${seed}:\n${commands.join("")}\n`,
@@ -82,7 +82,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
     );
   } catch (error) {
     if (!(error instanceof StartFailure)) throw error;
-    const lines = error.message.split("\n").map((line) => `${visible(line)}\n`);
+    const lines = error.message.split("\n").map((line) => `${oneLine(line)}\n`);
     terminal.err(`raft-lab: ${lines.join("")}`);
     return exitCodes.wrong;
   }

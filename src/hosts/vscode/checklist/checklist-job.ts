@@ -1,5 +1,5 @@
 import type { Job } from "../../../platform/node/index.ts";
-import type { Progress } from "../../../teaching/checklist/index.ts";
+import type { LabProgress } from "../../../teaching/checklist/index.ts";
 import { judgeLab, type LabPlaces } from "../../../teaching/checklist/node/index.ts";
 
-export const checklistJob: Job<LabPlaces, never, Progress> = (places) => judgeLab(places);
+export const checklistJob: Job<LabPlaces, never, LabProgress> = (places) => judgeLab(places);

@@ -11,8 +11,8 @@ import { runInThread } from "../../../platform/node/index.ts";
 import {
   checklistOf,
   type LabChecklist,
-  type Progress,
-  type Situation,
+  type LabProgress,
+  type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
 import { isViolation } from "../../../teaching/marking/index.ts";
@@ -155,7 +155,7 @@ export class ChecklistView implements Disposable {
         files?.settled(),
         places.isOwnProgram ? lastRun.keep() : lastRun.settled(),
       ]);
-      const progress = await runInThread<never, Progress>(
+      const progress = await runInThread<never, LabProgress>(
         threadFor("checklist", extension),
         places,
         { signal },
@@ -177,9 +177,9 @@ export class ChecklistView implements Disposable {
     }
   }
 
-  #situation(): Situation {
+  #situation(): WindowSituation {
     const { lab, extension } = this.#parts;
-    const situation = (cluster: Situation["cluster"]) => ({
+    const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
       cluster,

@@ -10,7 +10,7 @@ import {
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { refuse } from "../ui/notifications.ts";
-import type { Command, Commands } from "../window/command.ts";
+import type { WindowCommand, CommandHandlers } from "../window/command.ts";
 import { openNodeFile, openStoredFile } from "./open-node-file.ts";
 import { startCluster } from "./start-command.ts";
 
@@ -19,13 +19,13 @@ export const liveClusterCommands = {
   "raftLab.startCluster": startCluster,
   "raftLab.openNodeAccount": onFiles("account"),
   "raftLab.openReplicatedLog": onFiles("log"),
-} satisfies Commands;
+} satisfies CommandHandlers;
 
 /**
  * Makes a command that opens files of a node. They tell of the past, too, so the panel need not return to
  * the present. They also exist after the cluster was stopped, and the next day. A simulation has no files.
  */
-function onFiles(which: "account" | "log"): Command {
+function onFiles(which: "account" | "log"): WindowCommand {
   const open = (raw: unknown, cluster: RunningCluster, parts: CommandParts) => {
     const shown = isPanelArgument(raw) ? shownBy(parts.panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, parts.host);

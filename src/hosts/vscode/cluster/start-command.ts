@@ -29,7 +29,7 @@ import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/not
 import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
-import { readSettings, type LabFolder } from "../ui/settings.ts";
+import { readSettings, type ClusterFolder } from "../ui/settings.ts";
 import { sizeChoices, startsAnew } from "../ui/size-choices.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
@@ -97,7 +97,7 @@ export async function startCluster(
 
 async function start(
   { host, lab, channel }: Parts,
-  folder: LabFolder,
+  folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
 ): Promise<RunningCluster | Refused | undefined> {
   const title = l10n.t("Starting {0} in {1}", nodesText(options.size, say), folder.shown);
@@ -141,14 +141,14 @@ function progressText(share: number): string {
 interface Choice {
   readonly size: number;
   readonly startAnew: boolean;
-  readonly folder: LabFolder;
+  readonly folder: ClusterFolder;
 }
 
 async function chosenSize(
   { size, startAnew }: StartArgument,
   contents: FolderContents,
   elsewhere: readonly FoundCluster[],
-  folder: LabFolder,
+  folder: ClusterFolder,
   { extension }: Parts,
 ): Promise<Choice | undefined> {
   if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
@@ -180,7 +180,7 @@ function refuseUntrusted(): Refused {
 
 /** Tells the user the first bad file and the reason. The output lists all bad files. */
 function refuseFiles(
-  { shown }: LabFolder,
+  { shown }: ClusterFolder,
   problems: readonly FolderProblem[],
   { startAnew }: Pick<StartArgument, "startAnew">,
   channel: LogOutputChannel,
@@ -206,7 +206,7 @@ function refuseFiles(
   return refuse(text, ...(startAnew ? [] : [anew]), offerOutput());
 }
 
-function refuseFolder({ shown }: LabFolder, { reason }: FolderProblem): Refused {
+function refuseFolder({ shown }: ClusterFolder, { reason }: FolderProblem): Refused {
   const text = l10n.t("The folder {0} cannot be used: {1}.", shown, reason);
   return refuse(text, offerFolderSetting());
 }
@@ -216,7 +216,11 @@ function refuseFolder({ shown }: LabFolder, { reason }: FolderProblem): Refused 
  *
  * @throws the error if it is about something else
  */
-function refuseAccess({ shown }: LabFolder, error: unknown, channel: LogOutputChannel): Refused {
+function refuseAccess(
+  { shown }: ClusterFolder,
+  error: unknown,
+  channel: LogOutputChannel,
+): Refused {
   const text = folderFailureText(error, shown);
   if (text === undefined) throw error;
   channel.error(error instanceof Error ? error : String(error));
@@ -235,7 +239,7 @@ function problemText({ file, line, reason }: FolderProblem): string {
 }
 
 function refuseUsed(
-  { shown }: LabFolder,
+  { shown }: ClusterFolder,
   { processId, file, host, isUncertain }: FolderInUse,
 ): Refused {
   if (host !== null) {
@@ -278,7 +282,7 @@ function refuseHeld(error: FileIsHeld, channel: LogOutputChannel): Refused {
 
 /** Two clusters that write to one folder would damage its files, so this one ends. */
 async function stopWithout(
-  folder: LabFolder,
+  folder: ClusterFolder,
   error: FolderLost,
   { lab, channel }: Parts,
 ): Promise<void> {
@@ -290,7 +294,7 @@ async function stopWithout(
   await lab.stopStarted();
 }
 
-function lostText({ shown }: LabFolder, { loss }: FolderLost): string {
+function lostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
   if (loss.kind === "moved") {
     return l10n.t(
       "The folder {0} was moved, renamed or deleted, so its cluster has been stopped.",

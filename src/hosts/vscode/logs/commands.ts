@@ -1,4 +1,4 @@
-import type { Commands } from "../window/command.ts";
+import type { CommandHandlers } from "../window/command.ts";
 import type { LanguageClient } from "./language-client.ts";
 import { checkLogs, goToSameEntry, treatAsRaftLog } from "./log-commands.ts";
 import type { LogDetection } from "./log-detection.ts";
@@ -17,5 +17,5 @@ export function logCommands({ language, detection }: LogState) {
     "raftLab.playLogs": async (raw, parts) =>
       (await import("./logs-entry.ts")).playLogs(raw, parts),
     "raftLab.teachForm": async (raw) => (await import("./logs-entry.ts")).teachForm(raw),
-  } satisfies Commands;
+  } satisfies CommandHandlers;
 }

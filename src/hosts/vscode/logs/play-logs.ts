@@ -5,7 +5,7 @@ import { Run } from "../../../run/index.ts";
 import { isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
-import { logsToPlay, noticeText } from "../../../sources/files/node/index.ts";
+import { logsToPlay, fileNoticeText } from "../../../sources/files/node/index.ts";
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -106,7 +106,7 @@ async function logsAt(
   const remarks = [
     ...notices
       .slice(0, mostNotices)
-      .map(({ name, notice }) => `${named(name)}: ${noticeText(notice)}`),
+      .map(({ name, notice }) => `${named(name)}: ${fileNoticeText(notice)}`),
     ...(more > 0 ? [l10n.t("Other files that were not read whole: {0}.", more)] : []),
     ...skippedSentence(isFolder ? read.found.skipped.map(({ file }) => file) : []),
   ];

@@ -11,7 +11,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { threadFor } from "../ui/thread.ts";
 
 /** Marks the submissions in the given folder, or in one that the user chooses, and shows the marks. */
-export async function markClass(
+export async function markClassCommand(
   raw: unknown,
   parts: Parts,
 ): Promise<ClassMarked | Refused | undefined> {

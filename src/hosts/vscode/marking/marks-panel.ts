@@ -17,7 +17,7 @@ import {
   pathOnDisk,
   writeResults,
   type MarkedClass,
-  type Stored,
+  type StoredSubmission,
 } from "../../../teaching/marking/index.ts";
 import {
   decodeMarksRequest,
@@ -116,7 +116,7 @@ export class MarksPanel {
     return this.#marks.marked.submissions.find(({ folder }) => folder === name);
   }
 
-  #stored(folder: string): Stored {
+  #stored(folder: string): StoredSubmission {
     return { root: this.#marks.folder.fsPath, uploads: this.#submission(folder)?.uploads ?? [] };
   }
 

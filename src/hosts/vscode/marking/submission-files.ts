@@ -3,8 +3,8 @@ import {
   pathOnDisk,
   pathsIn,
   readFileIn,
-  Unreadable,
-  type Stored,
+  UnreadableSubmission,
+  type StoredSubmission,
 } from "../../../teaching/marking/index.ts";
 import { pickOne } from "../ui/ask.ts";
 
@@ -12,7 +12,7 @@ import { pickOne } from "../ui/ask.ts";
 const scheme = "raft-lab-submission";
 
 interface InZip {
-  readonly submission: Stored;
+  readonly submission: StoredSubmission;
   readonly file: string;
 }
 
@@ -36,7 +36,7 @@ export class SubmissionFiles implements Disposable {
   }
 
   /** The URI of a file in a submission. `file` is its path from there. */
-  async uriOf(submission: Stored, file: string): Promise<Uri> {
+  async uriOf(submission: StoredSubmission, file: string): Promise<Uri> {
     const onDisk = await pathOnDisk(submission, file);
     if (onDisk !== null) return Uri.file(onDisk);
     const { root, uploads } = submission;
@@ -51,14 +51,17 @@ export class SubmissionFiles implements Disposable {
     try {
       return await readFileIn(asked.submission, asked.file);
     } catch (error) {
-      if (error instanceof Unreadable) return error.message;
+      if (error instanceof UnreadableSubmission) return error.message;
       throw error;
     }
   }
 }
 
 /** Lets the user choose a file of a submission. */
-export async function chosenFileIn(submission: Stored, name: string): Promise<string | undefined> {
+export async function chosenFileIn(
+  submission: StoredSubmission,
+  name: string,
+): Promise<string | undefined> {
   const paths = await pathsIn(submission);
   const chosen = await pickOne({
     title: l10n.t("Files of {0}", name),

@@ -1,4 +1,4 @@
-import type { Commands } from "../window/command.ts";
+import type { CommandHandlers } from "../window/command.ts";
 import { runFaultSeries } from "./series-command.ts";
 import { openNodesFile, startOwnNodes } from "./start-command.ts";
 
@@ -7,4 +7,4 @@ export const ownNodesCommands = {
   "raftLab.startOwnNodes": startOwnNodes,
   "raftLab.runFaultSeries": runFaultSeries,
   "raftLab.openNodesFile": openNodesFile,
-} satisfies Commands;
+} satisfies CommandHandlers;

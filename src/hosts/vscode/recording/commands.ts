@@ -1,4 +1,4 @@
-import type { Commands } from "../window/command.ts";
+import type { CommandHandlers } from "../window/command.ts";
 import type { Recordings } from "./recordings.ts";
 
 export function recordingCommands(recordings: () => Recordings) {
@@ -9,5 +9,5 @@ export function recordingCommands(recordings: () => Recordings) {
     "raftLab.goToCode": (raw) => recordings().goToCode(raw),
     "raftLab.showFinding": (raw) => recordings().showFinding(raw),
     "raftLab.explainRun": () => recordings().explainRun(),
-  } satisfies Commands;
+  } satisfies CommandHandlers;
 }

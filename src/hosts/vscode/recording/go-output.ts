@@ -10,7 +10,7 @@ export interface NamedPlace {
  * The place of the failure that a line reports; undefined if the line reports none. A test indents such
  * a line, and the compiler also names a column. Lines that a student's program logs have neither.
  */
-export function placeIn(line: string): NamedPlace | undefined {
+export function failurePlaceIn(line: string): NamedPlace | undefined {
   const ofTest = /^[ \t]+([\w.-]+\.go):(\d+): /.exec(line);
   const [, file, number] = ofTest ?? /^(?:\.\/)?([\w.-]+\.go):(\d+):\d+: /.exec(line) ?? [];
   return file === undefined ? undefined : { file, line: Number(number) };
@@ -30,7 +30,7 @@ export function failureOf(test: string, output: string): string {
 }
 
 /** Hands on text as whole lines, even if it arrives in pieces. */
-export class Lines {
+export class WholeLines {
   readonly #take: (line: string) => void;
   #rest = "";
 

@@ -1,14 +1,14 @@
 import { codeOnly } from "../../../sources/go-tests/index.ts";
 
 /** A function in a Go file, with the place of its name. Lines and characters count from 0. */
-export interface GoFunction {
+export interface GoFunctionName {
   readonly name: string;
   readonly line: number;
   readonly character: number;
 }
 
 /** The tests of a file, as `go test` finds them. */
-export function testsIn(text: string): readonly GoFunction[] {
+export function testsOfFile(text: string): readonly GoFunctionName[] {
   return functionsIn(text, /^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm);
 }
 
@@ -18,7 +18,7 @@ export function packageLineIn(text: string): number {
 }
 
 /** The first method with this name, of any type; undefined if the file has none. */
-export function methodIn(text: string, name: string): GoFunction | undefined {
+export function methodIn(text: string, name: string): GoFunctionName | undefined {
   for (const [line, code] of codeOnly(text).split("\n").entries()) {
     if (!/^func[ \t]*\(/.test(code)) continue;
     // The name follows the receiver, as in `(rf *Raft) RequestVote`.
@@ -29,8 +29,8 @@ export function methodIn(text: string, name: string): GoFunction | undefined {
   return undefined;
 }
 
-function functionsIn(text: string, pattern: RegExp): readonly GoFunction[] {
-  const found: GoFunction[] = [];
+function functionsIn(text: string, pattern: RegExp): readonly GoFunctionName[] {
+  const found: GoFunctionName[] = [];
   const code = codeOnly(text);
   let [line, lineStart] = [0, 0];
   for (const { 0: head, 1: name = "", index } of code.matchAll(pattern)) {

@@ -1,5 +1,5 @@
 import { Location, Range, Uri } from "vscode";
-import { methodIn, type GoFunction } from "./go-tests.ts";
+import { methodIn, type GoFunctionName } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
 /** Finds the student's method with this name, such as `RequestVote`; undefined if there is none. */
@@ -11,6 +11,6 @@ export async function handlerIn(lab: StudentLab, method: string): Promise<Locati
   return undefined;
 }
 
-function rangeOf({ name, line, character }: GoFunction): Range {
+function rangeOf({ name, line, character }: GoFunctionName): Range {
   return new Range(line, character, line, character + name.length);
 }

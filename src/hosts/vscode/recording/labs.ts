@@ -1,8 +1,8 @@
 import { FileType, l10n, Uri, workspace, type TextDocument } from "vscode";
-import { findLab, obstacleIn, type Lab } from "../../../sources/go-tests/index.ts";
+import { findLab, obstacleIn, type GoLab } from "../../../sources/go-tests/index.ts";
 
 /** A student's Raft, with the tests of the lab. */
-export interface StudentLab extends Lab {
+export interface StudentLab extends GoLab {
   /** The folder of the package that holds the tests. */
   readonly uri: Uri;
   /** The folder's path in the workspace, as the user sees it. */
@@ -25,7 +25,7 @@ export async function findLabs(folders: readonly Uri[]): Promise<readonly Studen
   }
   const found = await Promise.all([...roots.values()].map(labsIn));
   // A command that names no folder means the first lab, and that must be Raft's own.
-  const rank = ({ folder, raftFolder }: Lab) => Number(folder !== raftFolder);
+  const rank = ({ folder, raftFolder }: GoLab) => Number(folder !== raftFolder);
   return found
     .flat()
     .toSorted((one, other) => rank(one) - rank(other) || one.name.localeCompare(other.name));
@@ -80,7 +80,7 @@ async function labsIn(root: Uri): Promise<readonly StudentLab[]> {
   return labs.flat();
 }
 
-export interface GoFile {
+export interface GoTestFile {
   readonly uri: Uri;
   readonly name: string;
   /** The text in the editor if the file is open, else the text on disk. */
@@ -88,7 +88,7 @@ export interface GoFile {
 }
 
 /** The files of a folder whose names have this ending. */
-export async function goFilesOf(folder: Uri, ending = ".go"): Promise<readonly GoFile[]> {
+export async function goFilesOf(folder: Uri, ending = ".go"): Promise<readonly GoTestFile[]> {
   const names = (await entriesOf(folder)).map(([name]) => name);
   return await Promise.all(
     names

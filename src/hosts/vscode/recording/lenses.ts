@@ -1,7 +1,7 @@
 import { l10n, type Command } from "vscode";
 import type { CommandId } from "../ui/manifest.ts";
 import type { FailingSeeds, LabSeed } from "./failing-seeds.ts";
-import { packageLineIn, testsIn } from "./go-tests.ts";
+import { packageLineIn, testsOfFile } from "./go-tests.ts";
 import { searchMinutes } from "./search-choice.ts";
 
 /** A command above a line, which counts from 0. */
@@ -18,7 +18,7 @@ export function lensesIn(
   folder: string,
   seeds: Pick<FailingSeeds, "of">,
 ): readonly Lens[] {
-  const ofTests = testsIn(text).flatMap(({ name: test, line }) =>
+  const ofTests = testsOfFile(text).flatMap(({ name: test, line }) =>
     commandsFor({ folder, test }, seeds.of(folder, test)).map((command) => ({ line, command })),
   );
   if (ofTests.length === 0) return [];

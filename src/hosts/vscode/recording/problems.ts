@@ -24,7 +24,7 @@ import type { LabTest } from "./test-tree.ts";
 const showFinding: CommandId = "raftLab.showFinding";
 
 /** A finding or the diagnosis of a recorded test, with its place in VS Code's Problems. */
-export interface Problem {
+export interface RecordingProblem {
   readonly id: number;
   /** A problem replaces the one that has the same key. */
   readonly key: string;
@@ -39,7 +39,7 @@ export interface Problem {
 }
 
 /** What a problem says, before its places are looked up. */
-interface Told extends Pick<Problem, "key" | "seq"> {
+interface Told extends Pick<RecordingProblem, "key" | "seq"> {
   readonly isDiagnosis?: boolean;
   readonly text: string;
   readonly severity: DiagnosticSeverity;
@@ -50,7 +50,7 @@ interface Told extends Pick<Problem, "key" | "seq"> {
 /** Shows the findings and diagnoses of recordings in VS Code's Problems, at the student's lines. */
 export class Problems {
   readonly #collection = languages.createDiagnosticCollection("raftLab.recording");
-  #problems: readonly Problem[] = [];
+  #problems: readonly RecordingProblem[] = [];
   /** The id of the newest problem for each key. A test shows a broken rule only once at each line. */
   readonly #seen = new Map<string, number>();
   #count = 0;
@@ -90,7 +90,7 @@ export class Problems {
     }
   }
 
-  byId(id: unknown): Problem | undefined {
+  byId(id: unknown): RecordingProblem | undefined {
     return this.#problems.find((each) => each.id === id);
   }
 

@@ -19,15 +19,15 @@ import type { Problems } from "./problems.ts";
 import { TestReport } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
-import type { Way } from "./way-choice.ts";
+import type { TestMode } from "./way-choice.ts";
 
 /** The tests to record, all of one lab, and how to run them. */
-export interface Order extends Way {
+export interface RecordingOrder extends TestMode {
   readonly tests: readonly [LabTest, ...LabTest[]];
   readonly go: string;
 }
 
-export interface Recorder extends Pick<Parts, "extension" | "panel"> {
+export interface RecorderWindow extends Pick<Parts, "extension" | "panel"> {
   readonly problems: Problems;
   readonly testRun: TestRun;
   readonly signal: AbortSignal;
@@ -51,7 +51,10 @@ const patienceMillis = 5000;
 const restMillis = 33;
 
 /** Runs tests and shows on the panel what the nodes do. Answers undefined if the run was stopped. */
-export async function record(order: Order, recorder: Recorder): Promise<TestRecorded | undefined> {
+export async function record(
+  order: RecordingOrder,
+  recorder: RecorderWindow,
+): Promise<TestRecorded | undefined> {
   const { extension, problems, testRun, signal, tell } = recorder;
   const { tests, isRace, repeat, search, seed, go, group } = order;
   const report = await TestReport.of(testRun, tests);
@@ -97,7 +100,7 @@ export async function record(order: Order, recorder: Recorder): Promise<TestReco
   return told;
 }
 
-function hear(news: RecordingNews, report: TestReport, { tell, progress }: Recorder): void {
+function hear(news: RecordingNews, report: TestReport, { tell, progress }: RecorderWindow): void {
   if (news.kind === "output") return report.print(news.text);
   if (news.kind === "passed") return tell(l10n.t("{0} runs passed", news.runs));
   if (news.kind === "notice") report.remark(news.notice.text);
@@ -106,20 +109,20 @@ function hear(news: RecordingNews, report: TestReport, { tell, progress }: Recor
 }
 
 /** Whether the tests run once, in real time. The other ways report their own progress. */
-function isPlain({ repeat, search, seed }: Way): boolean {
+function isPlain({ repeat, search, seed }: TestMode): boolean {
   return repeat === null && search === undefined && seed === undefined;
 }
 
 /** A recording on the panel, from its first event on. */
 class Show {
   readonly #run: Run;
-  readonly #order: Order;
-  readonly #recorder: Recorder;
+  readonly #order: RecordingOrder;
+  readonly #recorder: RecorderWindow;
   readonly #refreshing: Throttle;
   #test: LabTest;
   #hasBegun = false;
 
-  constructor(run: Run, order: Order, recorder: Recorder) {
+  constructor(run: Run, order: RecordingOrder, recorder: RecorderWindow) {
     this.#run = run;
     this.#order = order;
     this.#recorder = recorder;

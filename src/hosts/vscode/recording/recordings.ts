@@ -31,7 +31,7 @@ import {
   wayItems,
   wayNamed,
   withGroup,
-  type Way,
+  type TestMode,
   type WayItem,
 } from "./way-choice.ts";
 
@@ -160,7 +160,7 @@ export class Recordings implements Disposable {
   async #runNamed(
     raw: unknown,
     title: string,
-    ask: (areNamed: boolean) => Promise<Way | Refused | undefined>,
+    ask: (areNamed: boolean) => Promise<TestMode | Refused | undefined>,
   ): Answer {
     const obstacle = await this.#lookFor(raw);
     if (obstacle !== undefined) return refuse(obstacle);

@@ -19,7 +19,7 @@ export async function chosenRepeat(): Promise<Repeat | Refused | undefined> {
     title: l10n.t("Repeat Until It Fails"),
     placeholder: l10n.t("How often or how long? Type a number of runs, or a time such as 30 min"),
     items,
-    typed: itemOf,
+    typed: repeatItemOf,
   });
   if (chosen === undefined) return undefined;
   return (
@@ -55,7 +55,7 @@ interface RepeatItem {
 }
 
 /** Reads the text that a user types, such as `200` or `30 min`. */
-export function itemOf(text: string): RepeatItem {
+export function repeatItemOf(text: string): RepeatItem {
   const [, number, unit] = /^(\d{1,6})\s*(m|min|minutes?)?$/i.exec(text) ?? [];
   const amount = unit === undefined ? { times: Number(number) } : { minutes: Number(number) };
   const repeat = number === undefined ? undefined : repeatNamed(amount);

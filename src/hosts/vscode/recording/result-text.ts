@@ -4,7 +4,7 @@ import type { TestRecorded } from "../ui/api.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";
 
-export interface Told {
+export interface RecordingResultText {
   /** The name of the test, or of the lab if several tests ran. */
   readonly name: string;
   readonly recorded: TestRecorded;
@@ -14,18 +14,18 @@ export interface Told {
 }
 
 /** Tells the user the result of a recording. */
-export function tellResult(told: Told): void {
+export function tellResult(told: RecordingResultText): void {
   const { name, recorded, isRepeated, isShown } = told;
   const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain = offersToExplain(isShown);
   if (diagnoses.length > 0 || findings.some(({ isHint }) => !isHint)) {
     const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
-    return notify("warning", failureText(told), [problems, ...explain]);
+    return notify("warning", recordingFailureText(told), [problems, ...explain]);
   }
   if (exitCode !== 0 && tests.length === 0) {
     return notify("warning", l10n.t("Go could not build or start {0}.", name), [offerTestOutput()]);
   }
-  if (exitCode !== 0) return notify("warning", failureText(told), explain);
+  if (exitCode !== 0) return notify("warning", recordingFailureText(told), explain);
   if (isRepeated) {
     return notify("information", l10n.t("{0} did not fail in {1} runs.", name, run), []);
   }
@@ -38,7 +38,11 @@ export function tellResult(told: Told): void {
 }
 
 /** Says why a run has failed, or which rule it breaks. */
-export function failureText({ name, recorded, isRepeated }: Omit<Told, "isShown">): string {
+export function recordingFailureText({
+  name,
+  recorded,
+  isRepeated,
+}: Omit<RecordingResultText, "isShown">): string {
   const { exitCode, findings, diagnoses, run } = recorded;
   const [diagnosis] = diagnoses;
   if (diagnosis !== undefined) {

@@ -2,11 +2,11 @@ import { l10n } from "vscode";
 import type { FindingShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import type { Problem } from "./problems.ts";
+import type { RecordingProblem } from "./problems.ts";
 
 /** Shows on the panel the moment in which a problem was found. */
 export function showFinding(
-  problem: Problem | undefined,
+  problem: RecordingProblem | undefined,
   panel: Pick<ClusterPanel, "explore" | "refresh" | "session">,
 ): FindingShown | Refused {
   const run = problem?.run.deref();

@@ -2,10 +2,10 @@ import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "v
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { ToldTests } from "../../../sources/go-tests/index.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
-import { failureOf, Lines, placeIn } from "./go-output.ts";
+import { failureOf, WholeLines, failurePlaceIn } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 import { locationOf } from "./place-location.ts";
-import { failureText } from "./result-text.ts";
+import { recordingFailureText } from "./result-text.ts";
 import type { LabTest } from "./test-tree.ts";
 import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
 
@@ -17,7 +17,7 @@ export class TestReport {
   readonly #run: TestRun;
   readonly #tests: readonly LabTest[];
   readonly #files: ReadonlyMap<string, Uri>;
-  readonly #lines = new Lines((line) => this.#print(line));
+  readonly #lines = new WholeLines((line) => this.#print(line));
   #output = "";
 
   private constructor(run: TestRun, tests: readonly LabTest[], files: ReadonlyMap<string, Uri>) {
@@ -67,7 +67,7 @@ export class TestReport {
     else if (told.outcome !== "passed") this.#run.failed(item, this.#messageFor(name), told.millis);
     // A seed that breaks a rule has failed, although the tester passes.
     else if (isVirtual(result) && !hasSeedPassed(result)) {
-      const text = failureText({ name, recorded: result, isRepeated: false });
+      const text = recordingFailureText({ name, recorded: result, isRepeated: false });
       this.#run.failed(item, new TestMessage(text), told.millis);
     } else this.#run.passed(item, told.millis);
   }
@@ -96,7 +96,7 @@ export class TestReport {
   }
 
   #locationIn(line: string): Location | undefined {
-    const place = placeIn(line);
+    const place = failurePlaceIn(line);
     const uri = place && this.#files.get(place.file);
     return uri && new Location(uri, new Position(Math.max(0, place.line - 1), 0));
   }

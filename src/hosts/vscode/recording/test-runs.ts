@@ -8,7 +8,7 @@ import type { Parts } from "../window/parts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { Problems } from "./problems.ts";
 import { readyFor } from "./readiness.ts";
-import { record, type Order } from "./record.ts";
+import { record, type RecordingOrder } from "./record.ts";
 import { tellResult } from "./result-text.ts";
 import { argumentsFor } from "./test-choice.ts";
 import type { LabTest } from "./test-tree.ts";
@@ -19,7 +19,7 @@ import {
   tellStoppedSearch,
   tellVirtualResult,
 } from "./virtual-result.ts";
-import type { Way } from "./way-choice.ts";
+import type { TestMode } from "./way-choice.ts";
 
 /** The parts of the extension that recordings use. */
 export type RecordingParts = Pick<Parts, "extension" | "lab" | "panel">;
@@ -57,8 +57,8 @@ export class TestRuns {
   /** Runs tests of one lab, and ends `run` after them. */
   start(
     run: TestRun,
-    tests: Order["tests"],
-    way: Way,
+    tests: RecordingOrder["tests"],
+    way: TestMode,
     token?: CancellationToken,
   ): Promise<TestsEnded> {
     const stopping = new AbortController();
@@ -82,8 +82,8 @@ export class TestRuns {
 
   async #start(
     run: TestRun,
-    tests: Order["tests"],
-    way: Way,
+    tests: RecordingOrder["tests"],
+    way: TestMode,
     signal: AbortSignal,
   ): Promise<TestsEnded> {
     const ready = await readyFor(tests[0].lab);
@@ -107,7 +107,7 @@ export class TestRuns {
   }
 
   async #record(
-    order: Order,
+    order: RecordingOrder,
     testRun: TestRun,
     signal: AbortSignal,
     tell: (message: string) => void,
@@ -136,7 +136,7 @@ export class TestRuns {
   }
 
   async #conclude(
-    order: Order,
+    order: RecordingOrder,
     recorded: ToldTests | undefined,
     progress: VirtualProgress,
   ): Promise<void> {
@@ -160,7 +160,10 @@ export class TestRuns {
   }
 }
 
-function seedToRepeat({ tests, group }: Order, { seed }: VirtualProgress): LabSeed | undefined {
+function seedToRepeat(
+  { tests, group }: RecordingOrder,
+  { seed }: VirtualProgress,
+): LabSeed | undefined {
   return seed && labSeed(tests[0].lab.uri.toString(), seed, group);
 }
 
@@ -169,7 +172,7 @@ function nameOfTests([first, ...others]: readonly [LabTest, ...LabTest[]]): stri
   return others.length === 0 ? first.name : first.lab.name;
 }
 
-function titleOf({ tests, repeat, search }: Order): string {
+function titleOf({ tests, repeat, search }: RecordingOrder): string {
   const name = nameOfTests(tests);
   if (search !== undefined) return l10n.t("Looking for a failure in {0}", name);
   return repeat === null ? l10n.t("Recording {0}", name) : l10n.t("Repeating {0}", name);

@@ -1,5 +1,5 @@
 import { l10n, Range, tests as vscodeTests, type TestController, type TestItem } from "vscode";
-import { partOf, testsIn } from "./go-tests.ts";
+import { partOf, testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
 /** A test function of a lab. */
@@ -43,7 +43,7 @@ export class TestTree {
     const item = controller.createTestItem(lab.uri.toString(), lab.name, lab.uri);
     const found: LabTest[] = [];
     for (const { uri, text } of await goFilesOf(lab.uri, "_test.go")) {
-      for (const { name, line, character } of testsIn(text)) {
+      for (const { name, line, character } of testsOfFile(text)) {
         const test = controller.createTestItem(`${lab.uri.toString()}#${name}`, name, uri);
         test.range = new Range(line, character, line, character + name.length);
         this.#partOf(item, partOf(name)).children.add(test);

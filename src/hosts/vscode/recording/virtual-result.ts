@@ -8,7 +8,7 @@ import type {
 } from "../../../sources/go-tests/index.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
-import { failureText, offersToExplain } from "./result-text.ts";
+import { recordingFailureText, offersToExplain } from "./result-text.ts";
 import { seedName, type VirtualProgress } from "./virtual-progress.ts";
 
 /** What was run in virtual time. */
@@ -59,7 +59,7 @@ export function tellVirtualResult(
   const isOnPanel = isShown && recorded.diagnoses.length > 0;
   const sentences = [
     failingText(seed, search),
-    ...(isOnPanel ? [] : [failureText({ name: seed.test, recorded, isRepeated: false })]),
+    ...(isOnPanel ? [] : [recordingFailureText({ name: seed.test, recorded, isRepeated: false })]),
     ...(sameRun === undefined
       ? textsAbout("otherGo", "otherRun")
       : [l10n.t("You can add prints and run this seed again: the run stays the same.")]),

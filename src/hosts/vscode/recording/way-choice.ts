@@ -1,13 +1,13 @@
 import { l10n } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import { pickOne } from "../ui/ask.ts";
-import type { Lab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
+import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
 import { searchNamed, usualSearch } from "./search-choice.ts";
 
 /** How to run a test: with or without the race detector; once, repeatedly, or in virtual time. */
-export interface Way {
+export interface TestMode {
   readonly isRace: boolean;
   readonly repeat: Repeat | null;
   /** Searches for a failure in virtual time. */
@@ -25,7 +25,7 @@ export interface WayItem {
   readonly isVirtual: boolean;
   /** Whether it has a command of its own above each test. */
   readonly hasLens: boolean;
-  readonly ask: () => Promise<Way | Refused | undefined>;
+  readonly ask: () => Promise<TestMode | Refused | undefined>;
 }
 
 /** The first is the usual one. */
@@ -59,23 +59,23 @@ export function wayItems(): readonly WayItem[] {
 }
 
 /** Asks the user how to run a test. */
-export async function chosenWay(items = wayItems()): Promise<Way | Refused | undefined> {
+export async function chosenWay(items = wayItems()): Promise<TestMode | Refused | undefined> {
   const [title, placeholder] = [l10n.t("Record Test"), l10n.t("How should it run?")];
   return await (await pickOne({ title, placeholder, items, active: undefined }))?.ask();
 }
 
 /** Asks the user how often or how long to repeat a test until it fails. */
-async function askedWay(isRace: boolean): Promise<Way | Refused | undefined> {
+async function askedWay(isRace: boolean): Promise<TestMode | Refused | undefined> {
   const repeat = await chosenRepeat();
   return repeat === undefined || "refused" in repeat ? repeat : { isRace, repeat };
 }
 
 /** In a sharded lab, adds the group: the one that is named, or else the one that the user chooses. */
 export async function withGroup(
-  way: Way,
-  { groups }: Lab,
+  way: TestMode,
+  { groups }: GoLab,
   named?: unknown,
-): Promise<Way | undefined> {
+): Promise<TestMode | undefined> {
   if (groups.length === 0) return way;
   if (typeof named === "string" || typeof named === "number")
     return { ...way, group: String(named) };
@@ -90,7 +90,7 @@ export async function withGroup(
  * Reads `{ isRace, repeat }` from the arguments of a command. `repeat: "ask"` asks the user how often, and
  * `way: "ask"` offers the ways that have no command above the test.
  */
-export async function wayNamed(raw: unknown): Promise<Way | Refused | undefined> {
+export async function wayNamed(raw: unknown): Promise<TestMode | Refused | undefined> {
   const { isRace: given, repeat, way } = fieldsOf(raw);
   if (way === "ask") return await chosenWay(wayItems().filter(({ hasLens }) => !hasLens));
   const isRace = given === true;
@@ -102,7 +102,7 @@ export async function wayNamed(raw: unknown): Promise<Way | Refused | undefined>
 }
 
 /** Reads `{ isRace, seeds, minutes }` from the arguments of a command. */
-export function searchingWay(raw: unknown): Way | Refused {
+export function searchingWay(raw: unknown): TestMode | Refused {
   const search = searchNamed(raw);
   if ("refused" in search) return search;
   return { isRace: fieldsOf(raw)["isRace"] === true, repeat: null, search };

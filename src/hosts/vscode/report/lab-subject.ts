@@ -6,13 +6,13 @@ import { keptRuns } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
-import type { Subject } from "./report-source.ts";
+import type { ReportSubject } from "./report-source.ts";
 
 /**
  * What the lab's report is about: the user's cluster in this window, else its last run, else its files, else a
  * simulation, else the user's practice alone. Undefined if there is none of these.
  */
-export async function labSubject(parts: Parts): Promise<Subject | undefined> {
+export async function labSubject(parts: Parts): Promise<ReportSubject | undefined> {
   const { extension, lab, lastRun } = parts;
   const { latestStarted } = lab;
   // At rest the panel forgets the lab after an hour or two of heartbeats. The kept run leaves those out.

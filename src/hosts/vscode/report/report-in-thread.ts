@@ -1,7 +1,7 @@
 import { runInThread, type Thread } from "../../../platform/node/index.ts";
 import type { ReportResult, ReportTask } from "./report-job.ts";
 
-export interface ReportOptions {
+export interface ReportThreadOptions {
   readonly thread: Thread;
   readonly request: ReportTask;
   readonly signal: AbortSignal;
@@ -12,7 +12,7 @@ export interface ReportOptions {
 const patienceMillis = 1000;
 
 /** Writes a report in a thread of its own. Rejects if it was cancelled. */
-export function reportInThread(options: ReportOptions): Promise<ReportResult> {
+export function reportInThread(options: ReportThreadOptions): Promise<ReportResult> {
   const { thread, request, signal, progress } = options;
   return runInThread(thread, request, { signal, hear: progress, patienceMillis });
 }

@@ -12,7 +12,7 @@ import type { Parts } from "../window/parts.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** The files from which a report is made. The thread that writes the report can read them. */
-export interface ReportSource {
+export interface ReportFiles {
   /** A saved run, or a folder with the files of nodes. */
   readonly path: string;
   /** The folder in which the nodes of that run have their files now; null if there is none. */
@@ -26,10 +26,10 @@ export interface ReportSource {
  * thread.
  */
 export async function sourceOf(
-  subject: Subject,
+  subject: ReportSubject,
   { extension, lab }: Parts,
   signal: AbortSignal,
-): Promise<ReportSource> {
+): Promise<ReportFiles> {
   if (subject.kind === "file") {
     return {
       path: subject.uri.fsPath,
@@ -57,7 +57,7 @@ export async function sourceOf(
 }
 
 /** What a user wants a report about. */
-export type Subject =
+export type ReportSubject =
   | { readonly kind: "run"; readonly run: Run }
   /** `folder` is where the nodes of a saved run have their files now. */
   | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri };
@@ -66,7 +66,7 @@ export type Subject =
 export async function chooseSubject(
   { extension, lastRun, panel }: Parts,
   hasPractised: boolean,
-): Promise<Subject | undefined> {
+): Promise<ReportSubject | undefined> {
   const { run: onPanel } = panel;
   const shown = onPanel && {
     label: l10n.t("The run on the panel"),
@@ -152,7 +152,7 @@ async function opened(options: {
   readonly canSelectFolders?: boolean;
   readonly canSelectFiles?: boolean;
   readonly filters?: { [name: string]: string[] };
-}): Promise<Subject | undefined> {
+}): Promise<ReportSubject | undefined> {
   const defaultUri = workspaceOnDisk();
   const title = l10n.t("Write Lab Report");
   const [uri] =

@@ -18,14 +18,14 @@ import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
 import { reportInThread } from "./report-in-thread.ts";
 import type { ReportResult, ReportTask } from "./report-job.ts";
-import { chooseSubject, sourceOf, type Subject } from "./report-source.ts";
+import { chooseSubject, sourceOf, type ReportSubject } from "./report-source.ts";
 
 /** The report that a user or a program wants. */
 interface Wanted extends Pick<
   ReportTask,
   "replaces" | "title" | "name" | "hasTakenTour" | "answers" | "isOfLab"
 > {
-  readonly subject: Subject;
+  readonly subject: ReportSubject;
   readonly out: Uri;
 }
 
@@ -39,7 +39,7 @@ type Answer = ReportWritten | Refused | undefined;
  * Writes a lab report. A program names the file and gets an answer. `{ lab: true }` writes the lab's own report
  * and opens it, and so does a user who looks at the lab's cluster. Anybody else chooses the subject and the file.
  */
-export async function writeReport(raw: unknown, parts: Writing): Promise<Answer> {
+export async function writeReportCommand(raw: unknown, parts: Writing): Promise<Answer> {
   const given = reportArgument(raw);
   if (given === null) {
     const { lab } = fieldsOf(raw);
@@ -52,7 +52,7 @@ export async function writeReport(raw: unknown, parts: Writing): Promise<Answer>
   }
   const { out, from, title, name, replaces } = given;
   const { run } = parts.panel;
-  const subject: Subject | undefined =
+  const subject: ReportSubject | undefined =
     from === null ? run && { kind: "run", run } : { kind: "file", uri: uriOf(from) };
   if (subject === undefined) {
     return refuse(l10n.t("There is no run to write about. Start a cluster or open a run first."));
@@ -62,7 +62,7 @@ export async function writeReport(raw: unknown, parts: Writing): Promise<Answer>
   return refusalOf(wanted) ?? answerOf(await write(wanted, parts), wanted);
 }
 
-async function writeOfLab(subject: Subject | undefined, parts: Writing): Promise<Answer> {
+async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): Promise<Answer> {
   const out = labReportOf(parts.extension);
   if (subject === undefined) {
     // The student may have brought the report from another computer.

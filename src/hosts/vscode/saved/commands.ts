@@ -1,9 +1,9 @@
-import type { Commands } from "../window/command.ts";
-import { openLastRun, openRun } from "./open-run.ts";
-import { saveRun } from "./save-run.ts";
+import type { CommandHandlers } from "../window/command.ts";
+import { openLastRun, openRunCommand } from "./open-run.ts";
+import { saveRunCommand } from "./save-run.ts";
 
 export const savedCommands = {
-  "raftLab.saveRun": saveRun,
-  "raftLab.openRun": openRun,
+  "raftLab.saveRun": saveRunCommand,
+  "raftLab.openRun": openRunCommand,
   "raftLab.openLastRun": openLastRun,
-} satisfies Commands;
+} satisfies CommandHandlers;

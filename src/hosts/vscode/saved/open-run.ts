@@ -17,7 +17,7 @@ import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** Shows a saved run: that of the given file or HTML report, or of one that the user chooses. */
-export async function openRun(
+export async function openRunCommand(
   raw: unknown,
   { lab, panel }: Parts,
 ): Promise<RunOpened | Refused | undefined> {

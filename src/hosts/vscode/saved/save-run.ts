@@ -14,7 +14,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
  * Saves the run on the panel to the given file, or to one that the user chooses. Events that are no longer
  * kept are missing.
  */
-export async function saveRun(
+export async function saveRunCommand(
   raw: unknown,
   { panel }: Parts,
 ): Promise<RunSaved | Refused | undefined> {

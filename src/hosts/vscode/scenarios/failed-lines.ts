@@ -6,7 +6,7 @@ import {
   type Disposable,
   type TextDocument,
 } from "vscode";
-import type { Failure } from "../../../sources/scenario/index.ts";
+import type { FailedLine } from "../../../sources/scenario/index.ts";
 
 /** Underlines the lines of a scenario that failed when it was played, until its text changes. */
 export class FailedLines implements Disposable {
@@ -19,7 +19,7 @@ export class FailedLines implements Disposable {
   ];
 
   /** Underlines these lines, and no longer those of the last time. */
-  show(document: TextDocument, failures: readonly Failure[]): void {
+  show(document: TextDocument, failures: readonly FailedLine[]): void {
     const diagnostics = failures.map(({ line, text }) => {
       const { range, text: whole, firstNonWhitespaceCharacterIndex } = document.lineAt(line - 1);
       const start = range.start.with({ character: firstNonWhitespaceCharacterIndex });

@@ -1,6 +1,6 @@
 import { l10n, Range, window, workspace, type TextDocument } from "vscode";
 import { playedAnswer, showScenario } from "../../../commands/index.ts";
-import type { Failure, Problem } from "../../../sources/scenario/index.ts";
+import type { FailedLine, ScenarioProblem } from "../../../sources/scenario/index.ts";
 import { readLevel, type Level } from "../../../teaching/puzzles/index.ts";
 import type { Played } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
@@ -61,7 +61,7 @@ export async function playScenario(
 }
 
 /** The puzzle covers the editor, so its author would not see the underlined line. */
-function tellOfSolution(name: string, [first]: readonly Failure[]): void {
+function tellOfSolution(name: string, [first]: readonly FailedLine[]): void {
   if (first === undefined) return;
   const text = l10n.t(
     "The solution in {0} does not win. Line {1}: {2}.",
@@ -75,7 +75,7 @@ function tellOfSolution(name: string, [first]: readonly Failure[]): void {
 async function refuseUnread(
   document: TextDocument,
   name: string,
-  problems: readonly Problem[],
+  problems: readonly ScenarioProblem[],
 ): Promise<Refused> {
   const [first = { line: 1, column: 1, text: "" }] = problems;
   const [line, column] = [first.line - 1, first.column - 1];

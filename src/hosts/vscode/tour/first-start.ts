@@ -1,5 +1,5 @@
 import { commands, Uri, window, workspace } from "vscode";
-import { checklistView, startFile } from "../ui/manifest.ts";
+import { checklistViewId, startFile } from "../ui/manifest.ts";
 
 /**
  * Shows the user where to begin after `npm start`, and does nothing after any other start. It opens the lab's
@@ -13,7 +13,7 @@ export async function showWhereToBegin(): Promise<void> {
   const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
   if (!isFirst && !isEmpty) return;
   await commands.executeCommand("markdown.showPreview", Uri.joinPath(folder, "README.md"));
-  await commands.executeCommand(`${checklistView}.focus`, { preserveFocus: true });
+  await commands.executeCommand(`${checklistViewId}.focus`, { preserveFocus: true });
 }
 
 /**

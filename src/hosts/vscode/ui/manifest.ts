@@ -88,7 +88,7 @@ export const commandIds = [
 export type CommandId = (typeof commandIds)[number];
 
 /** The view of the lab as a list. */
-export const checklistView = "raftLab.checklist";
+export const checklistViewId = "raftLab.checklist";
 
 /** The view of the nodes. */
 export const nodesView = "raftLab.nodes";

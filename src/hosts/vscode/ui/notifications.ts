@@ -13,7 +13,7 @@ export type { Refused } from "../../../commands/index.ts";
 const saidMillis = 4000;
 
 /** How serious a notification is. */
-export type Severity = "warning" | "error";
+export type NotificationSeverity = "warning" | "error";
 
 /** A button of a notification. */
 export interface Offer {
@@ -47,7 +47,7 @@ export function refuseFailed(error: unknown, channel: Pick<LogOutputChannel, "er
 }
 
 export function notify(
-  severity: Severity | "information",
+  severity: NotificationSeverity | "information",
   text: string,
   offers: readonly Offer[],
 ): void {
@@ -62,7 +62,7 @@ export function notify(
  * text.
  */
 export async function choose<Button extends { readonly label: string }>(
-  severity: Severity | "information",
+  severity: NotificationSeverity | "information",
   text: string,
   buttons: readonly Button[],
   options: MessageOptions = {},
@@ -87,7 +87,7 @@ export function offerOutput(): Offer {
 }
 
 function show(
-  severity: Severity | "information",
+  severity: NotificationSeverity | "information",
   text: string,
   options: MessageOptions,
   labels: readonly string[],

@@ -11,7 +11,7 @@ import { workspaceOnDisk } from "./workspace-on-disk.ts";
 export type LabSettings =
   | {
       readonly kind: "settings";
-      readonly folder: LabFolder;
+      readonly folder: ClusterFolder;
       /** The workspace folder in which the lab's folder lies. Null if the lab is in the extension's storage. */
       readonly workspace: string | null;
       readonly preset: PresetName;
@@ -21,7 +21,7 @@ export type LabSettings =
     }
   | { readonly kind: "bad"; readonly setting: string; readonly text: string };
 
-export interface LabFolder {
+export interface ClusterFolder {
   readonly path: string;
   /** The path that the user sees. In a workspace, it is relative to the workspace folder. */
   readonly shown: string;

@@ -3,7 +3,7 @@ import type { CommandId } from "../ui/manifest.ts";
 import type { Parts } from "./parts.ts";
 
 /** A command that may need the parts of VS Code's window. */
-export type Command = CommandHandler<Parts>;
+export type WindowCommand = CommandHandler<Parts>;
 
 /** The commands of one feature, by their ids. */
-export type Commands = Partial<Record<CommandId, Command>>;
+export type CommandHandlers = Partial<Record<CommandId, WindowCommand>>;

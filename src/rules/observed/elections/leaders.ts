@@ -1,9 +1,10 @@
+import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Term } from "../../../raft/index.ts";
 import { TermLeaders } from "../../checks/index.ts";
 import type { Clue } from "../../finding.ts";
 import { callIn, grantedBy } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
-import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -193,18 +194,18 @@ function withoutMajority({ from, request }: Call, election: Election, members: n
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;
-  const facts = `node ${from} leads term ${request.term} with ${countedText(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
+  const facts = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
   const blame = (reason: string, ...mentions: readonly string[]) => {
     return { text: `${facts}${reason}`, clues: [callerClue({ method }, mentions)] };
   };
   if (lateVotes >= lacking) {
-    const late = countedText(lateVotes, "late vote");
+    const late = counted(lateVotes, "late vote");
     const advice =
       "After each call, it must check that currentTerm is still the term of the request";
     return blame(`: it seems to count ${late} of an earlier term. ${advice}`, "voteGranted", "++");
   }
   if (refusals >= lacking) {
-    const replies = countedText(refusals, "refusal");
+    const replies = counted(refusals, "refusal");
     return blame(`: it seems to count ${replies}, too`, "++", "+=", "vote", "count");
   }
   return blame("", "/2", "majority", "vote");

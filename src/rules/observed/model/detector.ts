@@ -34,7 +34,3 @@ export interface ObservedFinding {
   readonly node?: NodeNumber;
   readonly clues?: readonly Clue[];
 }
-
-export function countedText(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? "" : "s"}`;
-}

@@ -1,6 +1,6 @@
+import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
 import { callerClue, handlerClue } from "../model/clues.ts";
-import { countedText } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
@@ -139,7 +139,7 @@ export const refusalKeepsTimer = stallDetector(
     const who = isAhead
       ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
-    const text = `${who}: it refuses ${countedText(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
+    const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
     const clues = [handlerClue(call, mentions)];
     return { text, call, node, at: call.replyEvent, clues };

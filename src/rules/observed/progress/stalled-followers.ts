@@ -1,5 +1,5 @@
+import { counted } from "../../../cluster/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
-import { countedText } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { patience, type CalmPeriod } from "../model/recent-past.ts";
@@ -57,7 +57,7 @@ export const nextIndexFindsMatch = stallDetector(
     const indexes = refusals.map(({ index }) => index);
     const lowest = Math.min(...indexes);
     const match = lag.match ?? (lag.isLast ? lastMatch(leader, follower, cluster) : undefined);
-    const refuses = `node ${follower} refuses ${method} of node ${leader} ${countedText(refusals.length, "time")}`;
+    const refuses = `node ${follower} refuses ${method} of node ${leader} ${counted(refusals.length, "time")}`;
     const blame = { call, at: first.call.replyEvent, because: [call.replyEvent] };
     const late = indexes.slice(-leastTries);
     const hasNeverAccepted = lag.match === undefined;

@@ -1,7 +1,8 @@
+import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
-import { countedText, type ObservedDetector } from "../model/detector.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { endOf } from "../model/rebuilt-log.ts";
@@ -48,7 +49,7 @@ export const messagesAreFew: ObservedDetector = {
       const explainsBytes = advice !== "" && entries.needless <= entries.sent / 2;
       if (complains(fact, "tooManyBytes") && !explainsBytes) return;
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
-      const text = `node ${call.from} sent the most messages: ${countedText(count, "call")} of ${call.method}${empty}${advice}`;
+      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}${advice}`;
       const clues = [callerClue(call, ["Sleep", "heartbeat"])];
       found({ about: "", text, call, certainty: "likely", node: call.from, clues });
     };

@@ -1,3 +1,4 @@
+import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import {
   acceptedIn,
@@ -7,7 +8,7 @@ import {
   type PlacedAppend,
 } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
-import { countedText, type ObservedDetector } from "../model/detector.ts";
+import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
@@ -33,7 +34,7 @@ export const observedQuorumHoldsCommitted: ObservedDetector = {
       committed = index;
       const holders = 1 + held.reaching(index).filter((node) => node !== from).length;
       if (holders >= majorityOf(cluster.members)) return;
-      const text = `node ${from} says that entry ${index} is committed, but only ${countedText(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
+      const text = `node ${from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
       const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;
       const clues = [commit, callerClue(call, ["matchIndex", "len("])];
       found({ about: `${index}`, text, call, node: from, clues });

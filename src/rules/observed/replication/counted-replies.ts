@@ -1,7 +1,8 @@
+import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
-import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { endOf } from "../model/rebuilt-log.ts";
@@ -84,7 +85,7 @@ function miscounted(
   if (!isOfOwnTerm || !othersMakeMajority || other === undefined) return undefined;
   const [node, answers] = other;
   const { reason, clues } = whatWasCounted(call, index, node, answers);
-  const text = `node ${call.from} says that entry ${index} is committed, but only ${countedText(holders, "node")} of ${cluster.members} had it by then: ${reason}`;
+  const text = `node ${call.from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: ${reason}`;
   const because = [answers.returned?.replyEvent];
   return { about: `${call.from} ${term}`, text, call, node: call.from, clues, because };
 }

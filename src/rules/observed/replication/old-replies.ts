@@ -1,6 +1,7 @@
+import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
 import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
-import { countedText, type ObservedDetector, type ObservedFinding } from "../model/detector.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
@@ -234,7 +235,7 @@ function committedByOld(
   // An entry of an earlier term may have been committed before this leader was elected.
   const isOfOwnTerm = cluster.logs.of(from).termAt(index) === request.term;
   if (!cluster.audit.isSound || !isOfOwnTerm) return undefined;
-  const harm = `it commits entry ${index}, which only ${countedText(holders, "node")} of ${cluster.members} had by then`;
+  const harm = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} had by then`;
   return blamed(old, request.term, harm);
 }
 

@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import { factsOf, type AccountFacts } from "../node-output/output-facts.ts";
-import { readAccountLine, type AccountLine } from "../node-output/output-line.ts";
+import { readAccountLine, type ParsedOutputLine } from "../node-output/output-line.ts";
 import {
   statementsIn,
   unreadIn,
@@ -12,9 +12,14 @@ import {
 } from "../../logs/index.ts";
 import { type FileKind, noLines, readLines, type Lines } from "../../text/index.ts";
 import { shapeOf, type LogShape } from "./log-shape.ts";
-import { LogLineReader, type LogLine } from "./log-line.ts";
+import { LogLineReader, type StoredLogLine } from "./log-line.ts";
 import { readMembers } from "./members-file.ts";
-import { readObjectFile, storageIn, type ObjectFile, type Storage } from "./object-file.ts";
+import {
+  readObjectFile,
+  storageIn,
+  type ObjectFile,
+  type StorageDocumentContent,
+} from "./object-file.ts";
 
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
 export type Document =
@@ -32,7 +37,7 @@ export interface LogDocument {
   /** The node that wrote the file, as a user sees it: `127.0.0.1_8000`. */
   readonly node: string;
   readonly text: string;
-  readonly lines: Lines<LogLine>;
+  readonly lines: Lines<StoredLogLine>;
   readonly shape: LogShape;
 }
 
@@ -41,7 +46,7 @@ export interface AccountDocument {
   readonly file: string;
   readonly node: string;
   readonly text: string;
-  readonly lines: Lines<AccountLine>;
+  readonly lines: Lines<ParsedOutputLine>;
   readonly facts: AccountFacts;
 }
 
@@ -52,7 +57,7 @@ export interface StorageDocument {
   readonly text: string;
   readonly object: ObjectFile;
   /** Undefined if the file has no valid term, or an invalid vote. */
-  readonly storage: Storage | undefined;
+  readonly storage: StorageDocumentContent | undefined;
 }
 
 export interface StateDocument {
@@ -98,13 +103,13 @@ export function* readDocument(
 ): Generator<void, Document> {
   switch (kind) {
     case "log": {
-      const earlier = before?.kind === "log" ? before.lines : noLines<LogLine>();
+      const earlier = before?.kind === "log" ? before.lines : noLines<StoredLogLine>();
       const reader = new LogLineReader();
       const lines = yield* readLines(earlier, text, (...place) => reader.read(...place));
       return { kind, file, node, text, lines, shape: shapeOf(lines.lines) };
     }
     case "account": {
-      const earlier = before?.kind === "account" ? before.lines : noLines<AccountLine>();
+      const earlier = before?.kind === "account" ? before.lines : noLines<ParsedOutputLine>();
       const lines = yield* readLines(earlier, text, readAccountLine);
       // A last line without a newline may be incomplete, so it is not used yet.
       const told = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);

@@ -69,7 +69,7 @@ export function ownerOf(view: FolderView, file: { readonly node: string }): stri
 }
 
 /** What a sentence calls the node that wrote the file: `node2`, or else `127.0.0.1_8001`. */
-export function nodeText(view: FolderView, file: { readonly node: string }): string {
+export function nodeOfFileText(view: FolderView, file: { readonly node: string }): string {
   return ownerOf(view, file) ?? file.node;
 }
 

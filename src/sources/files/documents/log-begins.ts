@@ -16,7 +16,7 @@ export function beginsIn(documents: readonly Document[]): ReadonlyMap<string, nu
 /**
  * Moves the log so that it begins after the entry `after`. If its lines contain indexes, those count instead.
  */
-export function logAfter(document: LogDocument, after: number): LogDocument {
+export function logMovedAfter(document: LogDocument, after: number): LogDocument {
   const { shape } = document;
   const [first] = shape.entries;
   const isSaid = first !== undefined && first.index !== null;

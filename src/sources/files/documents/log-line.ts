@@ -4,10 +4,10 @@ import { JsonScanner, notBlank, type ScannedMember } from "./json-scanner.ts";
 import { shownText } from "../../text/index.ts";
 
 /** A line of a `.log`. It does not contain its line number, so it stays the same when the line moves. */
-export type LogLine = EntryLine | BrokenLine;
+export type StoredLogLine = StoredEntryLine | BrokenLine;
 
 /** Columns are counted from the start of the line. */
-export interface EntryLine {
+export interface StoredEntryLine {
   readonly kind: "entry";
   readonly term: number;
   /** The index in the line; null in files of raftos, where the line number is the index. */
@@ -36,7 +36,7 @@ export interface BrokenLine {
 }
 
 /** Longer lines are not read. Raftos cannot send an entry of more than about 48,000 characters. */
-export const lineLimit = 1024 * 1024;
+export const logLineLimit = 1024 * 1024;
 
 /** Reads lines of a `.log`. One reader reads all lines of a file, so that its memory is used again. */
 export class LogLineReader {
@@ -46,9 +46,9 @@ export class LogLineReader {
   #writes: Hash[] = [];
 
   /** Reads the line between two places of the text, without the newline. Never throws. */
-  read(text: string, from: number, to: number): LogLine {
+  read(text: string, from: number, to: number): StoredLogLine {
     const length = to - from;
-    if (length > lineLimit) return broken("long", "is too long to read", 0, length, length);
+    if (length > logLineLimit) return broken("long", "is too long to read", 0, length, length);
     this.#fields = noFields();
     if (this.#writes.length > 0) this.#writes = [];
     const scan = this.#scanner.scan(text, from, to);
@@ -69,7 +69,7 @@ export class LogLineReader {
     }
   }
 
-  #entry({ text, from, to, isStrict }: Line): LogLine {
+  #entry({ text, from, to, isStrict }: Line): StoredLogLine {
     const length = to - from;
     const { term, command, index, writes } = this.#fields;
     if (term === undefined || command === undefined) {

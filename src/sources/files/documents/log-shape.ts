@@ -1,4 +1,4 @@
-import type { EntryLine, LogLine } from "./log-line.ts";
+import type { StoredEntryLine, StoredLogLine } from "./log-line.ts";
 
 /** What is known of a log as a whole. */
 export interface LogShape {
@@ -7,7 +7,7 @@ export interface LogShape {
    * entries are sure. A line that cannot be read may stand for two entries or for none, so later entries are
    * not compared with other logs.
    */
-  readonly entries: readonly EntryLine[];
+  readonly entries: readonly StoredEntryLine[];
   /** The index of the first entry. */
   readonly firstIndex: number;
   /** True if every line is in `entries`. Only a last line that was cut off may be missing. */
@@ -19,8 +19,8 @@ export interface LogShape {
   readonly lastTermLine: number;
 }
 
-export function shapeOf(lines: readonly LogLine[]): LogShape {
-  const entries: EntryLine[] = [];
+export function shapeOf(lines: readonly StoredLogLine[]): LogShape {
+  const entries: StoredEntryLine[] = [];
   let lastTerm = 0;
   let lastTermLine = 0;
   const [first] = lines;
@@ -48,7 +48,7 @@ export function shapeOf(lines: readonly LogLine[]): LogShape {
 }
 
 /** The entry at an index; undefined if the log has none there, or none whose index is sure. */
-export function entryOf(shape: LogShape, index: number): EntryLine | undefined {
+export function entryOf(shape: LogShape, index: number): StoredEntryLine | undefined {
   return shape.entries[index - shape.firstIndex];
 }
 

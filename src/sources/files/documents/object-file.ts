@@ -1,7 +1,7 @@
 import type { Hash } from "./hash.ts";
 import { JsonScanner, notBlank, type ScannedMember } from "./json-scanner.ts";
 import { hashOfString } from "./log-line.ts";
-import type { Position, Range } from "../../text/index.ts";
+import type { Position, TextRange } from "../../text/index.ts";
 
 /** A file that should be one JSON object. Holds its members, or the reason why they cannot be read. */
 export type ObjectFile =
@@ -37,16 +37,16 @@ export function readObjectFile(text: string): ObjectFile {
 }
 
 /** The contents of a `.storage` file. */
-export interface Storage {
+export interface StorageDocumentContent {
   readonly term: number;
-  readonly termAt: Range;
+  readonly termAt: TextRange;
   /** The address of the candidate that got the vote; null if the node has not voted. */
   readonly votedFor: string | null;
-  readonly votedForAt: Range;
+  readonly votedForAt: TextRange;
 }
 
 /** Undefined if the object has no valid term, or an invalid vote. */
-export function storageIn(text: string, file: ObjectFile): Storage | undefined {
+export function storageIn(text: string, file: ObjectFile): StorageDocumentContent | undefined {
   if (file.kind !== "object") return undefined;
   const [term, vote] = [file.members.get(termKey), file.members.get(voteKey)];
   if (term === undefined) return undefined;
@@ -96,12 +96,12 @@ export function offsetAt(text: string, { line, character }: Position): number {
   return Math.min(text.length, start + character);
 }
 
-export function rangeIn(text: string, start: number, end: number): Range {
+export function rangeIn(text: string, start: number, end: number): TextRange {
   return { start: positionAt(text, start), end: positionAt(text, end) };
 }
 
 /** The first line of a text. It is enough to mark a problem of the whole file. */
-export function wholeRange(text: string): Range {
+export function wholeRange(text: string): TextRange {
   const newline = text.indexOf("\n");
   const end = newline === -1 ? text.length : newline;
   return { start: { line: 0, character: 0 }, end: { line: 0, character: end } };

@@ -1,12 +1,12 @@
 import type { Hash } from "./hash.ts";
 import type { ScannedMember } from "./json-scanner.ts";
-import type { EntryLine } from "./log-line.ts";
+import type { StoredEntryLine } from "./log-line.ts";
 
 /**
  * How many entries of a log, from the first on, give a certain state. If several numbers do, these are the
  * lowest and the highest.
  */
-export interface Explained {
+export interface StateOrigin {
   readonly least: number;
   readonly most: number;
 }
@@ -15,7 +15,10 @@ export interface Explained {
 export type StateValues = ReadonlyMap<Hash, ScannedMember>;
 
 /** Undefined if the state never appears while the entries are applied. */
-export function explain(state: StateValues, entries: readonly EntryLine[]): Explained | undefined {
+export function explain(
+  state: StateValues,
+  entries: readonly StoredEntryLine[],
+): StateOrigin | undefined {
   const walk = new Walk(state);
   let least: number | undefined = walk.isState ? 0 : undefined;
   let most = 0;
@@ -33,7 +36,7 @@ export function explain(state: StateValues, entries: readonly EntryLine[]): Expl
  * first entry on, but to the state that it had before. So some names already have early values, and the
  * others still have late ones.
  */
-export function isReplay(state: StateValues, entries: readonly EntryLine[]): boolean {
+export function isReplay(state: StateValues, entries: readonly StoredEntryLine[]): boolean {
   if (state.size < 2 || state.size > namesLimit) return false;
   for (const { at, names } of earlyMatches(state, entries)) {
     const late = new Map([...state].filter(([name]) => !names.has(name)));
@@ -54,7 +57,7 @@ const namesLimit = 16;
  */
 function earlyMatches(
   state: StateValues,
-  entries: readonly EntryLine[],
+  entries: readonly StoredEntryLine[],
 ): readonly { readonly at: number; readonly names: ReadonlySet<Hash> }[] {
   const walk = new Walk(state);
   const found = new Map<number, { at: number; names: ReadonlySet<Hash> }>();
@@ -78,7 +81,7 @@ class Walk {
     this.#state = state;
   }
 
-  apply({ writes }: EntryLine): void {
+  apply({ writes }: StoredEntryLine): void {
     for (let at = 0; at < writes.length; at += 2) {
       const [name = 0, value = 0] = [writes[at], writes[at + 1]];
       const wanted = this.#state.get(name)?.valueHash;

@@ -1,12 +1,6 @@
+import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import {
-  type Hover,
-  type HoverPart,
-  type Position,
-  counted,
-  listed,
-  shownText,
-} from "../../text/index.ts";
+import { type Hover, type HoverPart, type Position, listed, shownText } from "../../text/index.ts";
 import { accountHover } from "./node-output-hover.ts";
 import { howText } from "../rules/committed-rule.ts";
 import { hoverOfLabLog } from "../../logs/index.ts";
@@ -16,13 +10,13 @@ import type {
   StateDocument,
   StorageDocument,
 } from "../documents/documents.ts";
-import { addressText, nodeText, ownerOf, type FolderView } from "../documents/folder-view.ts";
+import { addressText, nodeOfFileText, ownerOf, type FolderView } from "../documents/folder-view.ts";
 import type { Judgement } from "../rules/judgement.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { offsetAt, rangeIn } from "../documents/object-file.ts";
-import { commandText } from "./outline.ts";
-import { standingOf } from "../rules/standing.ts";
+import { commandInLine } from "./outline.ts";
+import { storedStandingOf } from "../rules/standing.ts";
 
 type Line = readonly HoverPart[];
 
@@ -51,7 +45,7 @@ function entryHover(document: LogDocument, line: number, judgement: Judgement): 
   const entry = document.shape.entries[line];
   if (entry === undefined) return null;
   const index = document.shape.firstIndex + line;
-  const command = shownText(commandText(document, line), 200);
+  const command = shownText(commandInLine(document, line), 200);
   const isNoOp = entry.writes.length === 0;
   const owner = ownerOf(judgement.view, document);
   return {
@@ -91,7 +85,7 @@ function whereElse(
   const different: string[] = [];
   const missing: string[] = [];
   for (const other of others) {
-    const node = nodeText(view, other);
+    const node = nodeOfFileText(view, other);
     const theirs = entryOf(other.shape, index);
     if (theirs === undefined) missing.push(node);
     else if (theirs.term === entry.term && theirs.hash === entry.hash) same.push(node);
@@ -107,14 +101,14 @@ function whereElse(
 
 function standingLine(log: LogDocument, index: number, judgement: Judgement): Line {
   const known = judgement.commitment.known.get(log);
-  const standing = standingOf(log, index, judgement);
+  const standing = storedStandingOf(log, index, judgement);
   switch (standing) {
     case "committed": {
       const { witness } = known ?? {};
       const how =
         witness === undefined
           ? ""
-          : `, as ${nodeText(judgement.view, witness.log)} shows: ${howText(witness)}. `;
+          : `, as ${nodeOfFileText(judgement.view, witness.log)} shows: ${howText(witness)}. `;
       return [text(`Committed${how}`), section("5.3")];
     }
     case "stale":

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Said } from "../node-output/output-line.ts";
+import type { OutputLineContent } from "../node-output/output-line.ts";
 import { type Hover, type HoverPart, rangeInLine, shownText } from "../../text/index.ts";
 import type { AccountDocument } from "../documents/documents.ts";
 import type { Judgement } from "../rules/judgement.ts";
@@ -30,7 +30,7 @@ const roleText = {
 } as const;
 
 function meaningOf(
-  said: Said,
+  said: OutputLineContent,
   hasTerm: boolean,
   names: ReadonlyMap<string, string>,
 ): readonly Line[] {

@@ -1,6 +1,6 @@
 import { valueText } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { type OutlineItem, boundsOf, type Range, shownText } from "../../text/index.ts";
+import { type OutlineItem, boundsOf, type TextRange, shownText } from "../../text/index.ts";
 import { outlineOfLabLog } from "../../logs/index.ts";
 import type {
   AccountDocument,
@@ -10,7 +10,7 @@ import type {
 } from "../documents/documents.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeIn } from "../documents/object-file.ts";
-import { accountRuns, termRuns, type Run } from "./runs.ts";
+import { accountRuns, termRuns, type LineBlock } from "./runs.ts";
 
 /** A longer outline would help nobody, and it would be slow to make and to draw. */
 const itemLimit = 5_000;
@@ -50,7 +50,7 @@ function logOutline(document: LogDocument): readonly OutlineItem[] {
 }
 
 /** A term with its entries from line `from` on. */
-function termItem(document: LogDocument, run: Run, from: number): OutlineItem {
+function termItem(document: LogDocument, run: LineBlock, from: number): OutlineItem {
   const { firstIndex } = document.shape;
   const [first, last] = [firstIndex + run.first, firstIndex + run.last];
   return {
@@ -67,7 +67,7 @@ function termItem(document: LogDocument, run: Run, from: number): OutlineItem {
 function entryItem(document: LogDocument, line: number): OutlineItem {
   return {
     name: String(document.shape.firstIndex + line),
-    detail: shownText(commandText(document, line), 60),
+    detail: shownText(commandInLine(document, line), 60),
     kind: "entry",
     range: wholeLine(document, line),
     children: [],
@@ -75,7 +75,7 @@ function entryItem(document: LogDocument, line: number): OutlineItem {
 }
 
 /** The start of the command in a line, with `ü` where the file has `\u00fc`. */
-export function commandText({ text, lines }: LogDocument, line: number, limit = 400): string {
+export function commandInLine({ text, lines }: LogDocument, line: number, limit = 400): string {
   const entry = lines.lines[line];
   if (entry?.kind !== "entry") return "";
   const [from] = boundsOf(text, lines.starts, line);
@@ -117,11 +117,11 @@ function stateOutline({ text, object }: StateDocument): readonly OutlineItem[] {
   }));
 }
 
-function rangeOfRun({ first, last }: Run, rangeOf: (line: number) => Range): Range {
+function rangeOfRun({ first, last }: LineBlock, rangeOf: (line: number) => TextRange): TextRange {
   return { start: rangeOf(first).start, end: rangeOf(last).end };
 }
 
-function lineRange({ lines }: AccountDocument, line: number): Range {
+function lineRange({ lines }: AccountDocument, line: number): TextRange {
   return {
     start: { line, character: 0 },
     end: { line, character: lines.lines[line]?.length ?? 0 },

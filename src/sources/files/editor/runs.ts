@@ -1,7 +1,7 @@
 import type { AccountDocument, LogDocument } from "../documents/documents.ts";
 
 /** Consecutive lines that belong together. */
-export interface Run {
+export interface LineBlock {
   /** What the lines have in common, for example `term 3`. */
   readonly key: string;
   readonly first: number;
@@ -9,7 +9,7 @@ export interface Run {
 }
 
 /** The entries of a log, grouped by term. A line that cannot be read ends the group before it. */
-export function termRuns({ lines }: LogDocument): readonly Run[] {
+export function termRuns({ lines }: LogDocument): readonly LineBlock[] {
   return runsOf(lines.lines, (line) => (line.kind === "entry" ? `term ${line.term}` : undefined));
 }
 
@@ -17,7 +17,7 @@ export function termRuns({ lines }: LogDocument): readonly Run[] {
  * The lines of an account, grouped by term and role. Lines without a term are grouped by the leader that they
  * name.
  */
-export function accountRuns({ lines }: AccountDocument): readonly Run[] {
+export function accountRuns({ lines }: AccountDocument): readonly LineBlock[] {
   return runsOf(lines.lines, ({ term, role, said }) => {
     if (term !== null) return `term ${term}, ${role ?? "follower"}`;
     if (said.kind === "leader")
@@ -29,7 +29,7 @@ export function accountRuns({ lines }: AccountDocument): readonly Run[] {
 function runsOf<Line>(
   lines: readonly Line[],
   keyOf: (line: Line) => string | undefined,
-): readonly Run[] {
+): readonly LineBlock[] {
   const runs: { key: string; first: number; last: number }[] = [];
   let open: { key: string; first: number; last: number } | undefined;
   for (const [at, line] of lines.entries()) {

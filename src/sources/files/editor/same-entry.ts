@@ -5,7 +5,7 @@ import type { Judgement } from "../rules/judgement.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeAt } from "../rules/logs-rule.ts";
-import type { Place, Position } from "../../text/index.ts";
+import type { TextPlace, Position } from "../../text/index.ts";
 
 /**
  * Takes the index of the entry in this line, and finds the entry at that index in every log. In the log of
@@ -15,7 +15,7 @@ export function placesOf(
   document: Document,
   place: Position,
   { comparison, labLogs }: Judgement,
-): readonly Place[] {
+): readonly TextPlace[] {
   if (document.kind === "labLog") {
     const at = { log: document, line: place.line };
     const send = sendOf(at, labLogs) ?? at;
@@ -33,7 +33,11 @@ export function placesOf(
  * The entry at the same index in the next log, in the order of the nodes' names. From an account: the entry
  * in the first log. In the log of another program: the line that sends the message which this line receives.
  */
-export function nextPlace(document: Document, place: Position, judgement: Judgement): Place | null {
+export function nextPlace(
+  document: Document,
+  place: Position,
+  judgement: Judgement,
+): TextPlace | null {
   if (document.kind === "labLog") {
     const send = sendOf({ log: document, line: place.line }, judgement.labLogs);
     return send && placeIn(send);

@@ -1,6 +1,10 @@
 import { unreachable } from "../../../raft/index.ts";
 import { type Token, type TokenKind, firstColumn } from "../../text/index.ts";
-import type { AccountLine, Said, Span } from "../node-output/output-line.ts";
+import type {
+  ParsedOutputLine,
+  OutputLineContent,
+  ColumnSpan,
+} from "../node-output/output-line.ts";
 import type {
   AccountDocument,
   Document,
@@ -8,7 +12,7 @@ import type {
   StorageDocument,
 } from "../documents/documents.ts";
 import type { Judgement } from "../rules/judgement.ts";
-import { standingOf, type Standing } from "../rules/standing.ts";
+import { storedStandingOf, type StoredEntryStanding } from "../rules/standing.ts";
 
 /**
  * The tokens of the lines from `from` up to `to`, without line `to` itself. Tokens show what the grammar
@@ -55,14 +59,14 @@ function entryTokens(document: LogDocument, line: number, judgement: Judgement):
   const command = { start: column + entry.commandStart, end: column + entry.commandEnd };
   const isSure = document.shape.entries[line] !== undefined;
   const kind = isSure
-    ? kindOfStanding(standingOf(document, document.shape.firstIndex + line, judgement))
+    ? kindOfStanding(storedStandingOf(document, document.shape.firstIndex + line, judgement))
     : undefined;
   const tokens = [token(line, term, "term")];
   if (kind !== undefined) tokens.push(token(line, command, kind));
   return tokens.toSorted(byStart);
 }
 
-function kindOfStanding(standing: Standing): TokenKind | undefined {
+function kindOfStanding(standing: StoredEntryStanding): TokenKind | undefined {
   return standing === "unknown" ? undefined : standing;
 }
 
@@ -75,11 +79,13 @@ function accountTokens(document: AccountDocument, line: number): readonly Token[
   return node === undefined ? head : [...head, token(line, node, "node")];
 }
 
-function nodeIn({ said }: AccountLine): Span | undefined {
+function nodeIn({ said }: ParsedOutputLine): ColumnSpan | undefined {
   return namesNode(said) ? said.at : undefined;
 }
 
-function namesNode(said: Said): said is Extract<Said, { kind: "leader" | "leads" | "votes" }> {
+function namesNode(
+  said: OutputLineContent,
+): said is Extract<OutputLineContent, { kind: "leader" | "leads" | "votes" }> {
   if (said.kind === "leader") return said.address !== null;
   return said.kind === "leads" || said.kind === "votes";
 }
@@ -99,7 +105,7 @@ function storageTokens({ storage }: StorageDocument): readonly Token[] {
     .toSorted(byStart);
 }
 
-function token(line: number, { start, end }: Span, kind: TokenKind): Token {
+function token(line: number, { start, end }: ColumnSpan, kind: TokenKind): Token {
   return { start: { line, character: start }, length: end - start, kind };
 }
 

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { AccountLine } from "./output-line.ts";
+import type { ParsedOutputLine } from "./output-line.ts";
 
 /** What the account of one node shows. Lines are counted from 0. */
 export interface AccountFacts {
@@ -15,16 +15,16 @@ export interface AccountFacts {
    * The highest entry that the node knew to be committed and did not lose in a restart; null if there is
    * none.
    */
-  readonly committed: Committed | null;
+  readonly committed: CommittedInOutput | null;
   /** Lines in which the node drops entries that it knew to be committed. */
   readonly droppedCommitted: readonly { readonly line: number; readonly committedLine: number }[];
   /** Lines in which the commit index is lower than before, though the node did not restart in between. */
-  readonly commitFalls: readonly { readonly line: number; readonly before: Committed }[];
+  readonly commitFalls: readonly { readonly line: number; readonly before: CommittedInOutput }[];
   /**
    * The replacements of entries since the node last started. The account is saved at once, but the log file
    * later. So the log file may show a replacement late, or never if the node crashed in between.
    */
-  readonly replacements: readonly Replacement[];
+  readonly replacements: readonly ReplacementInOutput[];
   /** Lines with a lower term than the line before, though the node did not restart in between. */
   readonly termFalls: readonly { readonly line: number; readonly from: number }[];
   /** For each log file that the account names: the last entry before the file begins. */
@@ -46,14 +46,14 @@ export interface Vote {
   readonly life: number;
 }
 
-export interface Committed {
+export interface CommittedInOutput {
   readonly index: number;
   /** The node's term in the line that tells the commit index. */
   readonly term: number;
   readonly line: number;
 }
 
-export interface Replacement {
+export interface ReplacementInOutput {
   /** The index of the first entry that was replaced. */
   readonly from: number;
   /**
@@ -64,7 +64,7 @@ export interface Replacement {
 }
 
 /** Goes through the lines once. Skips lines without a term, because they prove nothing. */
-export function factsOf(lines: readonly AccountLine[]): AccountFacts {
+export function factsOf(lines: readonly ParsedOutputLine[]): AccountFacts {
   const facts = new Gathered();
   for (const [line, told] of lines.entries()) {
     if (told.term !== null) facts.add(line, told, told.term);
@@ -77,8 +77,8 @@ export function factsOf(lines: readonly AccountLine[]): AccountFacts {
  * of entries in its log file.
  */
 export function committedOnDisk(
-  committed: Committed | null,
-  replacements: readonly Replacement[],
+  committed: CommittedInOutput | null,
+  replacements: readonly ReplacementInOutput[],
   entries: number,
 ): number {
   const unsure = replacements.filter(({ longest }) => entries <= longest).map(({ from }) => from);
@@ -91,11 +91,11 @@ class Gathered implements AccountFacts {
   readonly votes: Vote[] = [];
   readonly droppedCommitted: { line: number; committedLine: number }[] = [];
   readonly termFalls: { line: number; from: number }[] = [];
-  readonly commitFalls: { line: number; before: Committed }[] = [];
-  replacements: Replacement[] = [];
+  readonly commitFalls: { line: number; before: CommittedInOutput }[] = [];
+  replacements: ReplacementInOutput[] = [];
   readonly logBegins = new Map<string, number>();
   address: string | null = null;
-  committed: Committed | null = null;
+  committed: CommittedInOutput | null = null;
   #life = 0;
   #term = 0;
   /**
@@ -103,10 +103,10 @@ class Gathered implements AccountFacts {
    */
   #longest = Infinity;
   /** What the node last said to be committed since it started. */
-  #commit: Committed | null = null;
+  #commit: CommittedInOutput | null = null;
   readonly #believed = new Set<string>();
 
-  add(line: number, { role, said }: AccountLine, term: number): void {
+  add(line: number, { role, said }: ParsedOutputLine, term: number): void {
     if (said.kind === "started") this.#start(said.entries);
     else if (term < this.#term) this.termFalls.push({ line, from: this.#term });
     this.#term = term;
@@ -162,7 +162,7 @@ class Gathered implements AccountFacts {
     this.#life++;
   }
 
-  #commits(committed: Committed): void {
+  #commits(committed: CommittedInOutput): void {
     const before = this.#commit;
     if (before !== null && committed.index < before.index) {
       this.commitFalls.push({ line: committed.line, before });

@@ -1,42 +1,47 @@
 import type { Role } from "../../../raft/index.ts";
 
 /** A line in which a node tells what happened to it. Columns are counted from the start of the line. */
-export interface AccountLine {
+export interface ParsedOutputLine {
   /**
    * Accounts by Raft Lab have a term and a role in each line. Lines by the scripts of the lab have neither,
    * so both are null.
    */
   readonly term: number | null;
   readonly role: Role["kind"] | null;
-  readonly termAt: Span;
-  readonly said: Said;
+  readonly termAt: ColumnSpan;
+  readonly said: OutputLineContent;
   readonly length: number;
 }
 
-export interface Span {
+export interface ColumnSpan {
   readonly start: number;
   readonly end: number;
 }
 
 /** What a line says. `at` is the place of the name, address or number in it. */
-export type Said =
+export type OutputLineContent =
   /** The node believes that the leader has this address; null if it knows no leader. */
-  | { readonly kind: "leader"; readonly address: string | null; readonly at: Span }
+  | { readonly kind: "leader"; readonly address: string | null; readonly at: ColumnSpan }
   /** The node with this number has become leader. Only the scripts of the lab number the nodes. */
-  | { readonly kind: "leads"; readonly number: number; readonly at: Span }
-  | { readonly kind: "votes"; readonly candidate: string; readonly at: Span }
-  | { readonly kind: "committed"; readonly index: number; readonly at: Span }
-  | { readonly kind: "drops"; readonly from: number; readonly at: Span }
-  | { readonly kind: "stores"; readonly first: number; readonly last: number; readonly at: Span }
-  | { readonly kind: "wrote"; readonly name: string; readonly at: Span }
-  | { readonly kind: "started"; readonly entries: number; readonly at: Span }
+  | { readonly kind: "leads"; readonly number: number; readonly at: ColumnSpan }
+  | { readonly kind: "votes"; readonly candidate: string; readonly at: ColumnSpan }
+  | { readonly kind: "committed"; readonly index: number; readonly at: ColumnSpan }
+  | { readonly kind: "drops"; readonly from: number; readonly at: ColumnSpan }
+  | {
+      readonly kind: "stores";
+      readonly first: number;
+      readonly last: number;
+      readonly at: ColumnSpan;
+    }
+  | { readonly kind: "wrote"; readonly name: string; readonly at: ColumnSpan }
+  | { readonly kind: "started"; readonly entries: number; readonly at: ColumnSpan }
   | { readonly kind: "stopped" }
   /** The node's log file begins after this entry, because the node got the entries before as a snapshot. */
   | {
       readonly kind: "logBegins";
       readonly file: string;
       readonly after: number;
-      readonly at: Span;
+      readonly at: ColumnSpan;
     }
   | { readonly kind: "other" };
 
@@ -44,7 +49,7 @@ export type Said =
 const lineLimit = 4096;
 
 /** Reads the line between two places of the text. A line of an unknown form is read as `other`. */
-export function readAccountLine(text: string, from: number, to: number): AccountLine {
+export function readAccountLine(text: string, from: number, to: number): ParsedOutputLine {
   const line = text.slice(from, Math.min(to, from + lineLimit));
   const head = heads.exec(line);
   if (head === null) return { ...withoutHead, said: saidIn(line, 0), length: to - from };
@@ -64,10 +69,10 @@ const heads =
 
 const roles = ["leader", "candidate", "follower"] as const;
 
-const nowhere: Span = { start: 0, end: 0 };
+const nowhere: ColumnSpan = { start: 0, end: 0 };
 const withoutHead = { term: null, role: null, termAt: nowhere } as const;
 
-function saidIn(line: string, saidStart: number): Said {
+function saidIn(line: string, saidStart: number): OutputLineContent {
   const words = line.slice(saidStart).trimEnd();
   for (const { pattern, read } of sentences) {
     const match = pattern.exec(words);
@@ -86,7 +91,7 @@ interface Sentence {
    * it.
    */
   readonly pattern: RegExp;
-  readonly read: (subject: string, at: Span) => Said | undefined;
+  readonly read: (subject: string, at: ColumnSpan) => OutputLineContent | undefined;
 }
 
 /** Of two wordings for one thing, the second is that of the first releases: their files must still be read. */
@@ -122,21 +127,21 @@ const sentences: readonly Sentence[] = [
 ];
 
 /** In the lab's third task, `LEADER -> 2` gives the number of a node and not its address. */
-function leader(subject: string, at: Span): Said | undefined {
+function leader(subject: string, at: ColumnSpan): OutputLineContent | undefined {
   if (/^\d+$/.test(subject)) return { kind: "leads", number: Number(subject), at };
   return { kind: "leader", address: subject === "None" ? null : subject, at };
 }
 
-function drops(subject: string, at: Span): Said {
+function drops(subject: string, at: ColumnSpan): OutputLineContent {
   return { kind: "drops", from: Number(subject), at };
 }
 
-function span(subject: string, at: Span): Said {
+function span(subject: string, at: ColumnSpan): OutputLineContent {
   const [first = "", last = ""] = subject.split(" to ");
   return { kind: "stores", first: Number(first), last: Number(last), at };
 }
 
-function begins(subject: string, at: Span): Said {
+function begins(subject: string, at: ColumnSpan): OutputLineContent {
   const [file = "", after = ""] = subject.split(" begins after entry ");
   return { kind: "logBegins", file, after: Number(after), at };
 }

@@ -30,7 +30,7 @@ export {
   isWithin,
   linesAt,
   linesFileName,
-  readLines,
+  readLineForms,
   type FoundLines,
   type LinesProblem,
   linesProblemCode,
@@ -50,7 +50,7 @@ export {
   withFile,
   type ReadSoFar,
 } from "./lab-log-file.ts";
-export { noticeCodes, noticeText, type Notice } from "./notice.ts";
-export { messageOf, visible, sectionText } from "./texts.ts";
+export { noticeCodes, fileNoticeText, type FileNotice } from "./notice.ts";
+export { messageOf, oneLine, sectionText } from "./texts.ts";
 export { inSlices, Slices } from "./slices.ts";
 export { printOfLine } from "./print-of-line.ts";

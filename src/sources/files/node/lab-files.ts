@@ -3,7 +3,7 @@ import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
 import { copiesAmong, kindOf, mayBeLog } from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
-import type { Notice } from "./notice.ts";
+import type { FileNotice } from "./notice.ts";
 
 /** The result of reading one file of a lab. */
 export type LabFile =
@@ -13,10 +13,10 @@ export type LabFile =
       /** When the file was last written, in milliseconds of the system's clock. */
       readonly modified: number;
       /** A remark about how the file is stored, such as its encoding. */
-      readonly notice: Notice | null;
+      readonly notice: FileNotice | null;
     }
   | { readonly kind: "missing" }
-  | { readonly kind: "notice"; readonly notice: Notice };
+  | { readonly kind: "notice"; readonly notice: FileNotice };
 
 export interface LabFiles {
   /** File names without their folder, sorted. */
@@ -27,7 +27,7 @@ export interface LabFiles {
 
 export interface LeftOut {
   readonly name: string;
-  readonly notice: Notice;
+  readonly notice: FileNotice;
 }
 
 /** VS Code gives no larger document to an extension, so we read no larger file from disk either. */
@@ -135,18 +135,18 @@ async function readText(file: FileHandle, modified: number): Promise<LabFile> {
     if (bytes > mostBytes) return noticeOf({ kind: "tooLarge", bytes });
     text += decoder.decode(buffer.subarray(0, bytesRead), { stream: true });
   }
-  const notice: Notice | null = encoding === "utf-8" ? null : { kind: "utf16" };
+  const notice: FileNotice | null = encoding === "utf-8" ? null : { kind: "utf16" };
   return { kind: "text", text: text + decoder.decode(), modified, notice };
 }
 
-function noticeAbout(found: Stats): Notice | null {
+function noticeAbout(found: Stats): FileNotice | null {
   if (found.isSymbolicLink()) return { kind: "notAFile", what: "symbolicLink" };
   if (found.isDirectory()) return { kind: "notAFile", what: "folder" };
   if (!found.isFile()) return { kind: "notAFile", what: "special" };
   return found.size > mostBytes ? { kind: "tooLarge", bytes: found.size } : null;
 }
 
-function noticeOf(notice: Notice): LabFile {
+function noticeOf(notice: FileNotice): LabFile {
   return { kind: "notice", notice };
 }
 

@@ -18,7 +18,7 @@ import {
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import type { Notice } from "./notice.ts";
+import type { FileNotice } from "./notice.ts";
 import { SharedTexts } from "./shared-texts.ts";
 import { WordSearch } from "./word-search.ts";
 
@@ -40,7 +40,7 @@ export const fewestStatements = 2;
 /** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
 export interface ReadLog {
   readonly document: LabLog;
-  readonly notice: Notice | null;
+  readonly notice: FileNotice | null;
 }
 
 /**
@@ -97,7 +97,7 @@ export async function readPieces(
   /** This much of `rest` was read already. It is kept because it shows whether the text has columns. */
   let done = 0;
   const decoder = new LogDecoder();
-  let damage: Notice | null = null;
+  let damage: FileNotice | null = null;
   const longLines = new Set<number>();
   try {
     for await (const bytes of pieces) {
@@ -163,7 +163,7 @@ export async function* piecesOf(
 }
 
 /** The notice about an error that ended the reading of a log. */
-export function damageOf(error: unknown): Notice {
+export function damageOf(error: unknown): FileNotice {
   const name = errorName(error);
   // A compressed log that is still being written, or was copied in part, ends in the middle.
   if (name === "Z_BUF_ERROR") return { kind: "torn" };
@@ -215,7 +215,7 @@ class Reading implements ReadSoFar {
   }
 
   /** Returns null if there is nothing to judge. */
-  result(file: string, damage: Notice | null): ReadLog | null {
+  result(file: string, damage: FileNotice | null): ReadLog | null {
     const { unread, isFull } = this;
     const statements = this.#kept.all();
     const isOfRaft =

@@ -7,10 +7,10 @@ import {
   neededPlace,
   readTemplate,
   type LineForm,
-  type Meaning,
+  type LineMeaning,
 } from "../../logs/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
-import type { Range } from "../../text/index.ts";
+import type { TextRange } from "../../text/index.ts";
 import { mostBytes } from "./lab-files.ts";
 
 /** The name of the file in which users describe the lines of their own logs. */
@@ -23,7 +23,7 @@ export interface LinesFile {
 }
 
 export interface LinesProblem {
-  readonly range: Range;
+  readonly range: TextRange;
   /** Tells the user what is allowed. */
   readonly message: string;
 }
@@ -51,7 +51,7 @@ export async function linesAt(path: string): Promise<FoundLines | null> {
   try {
     const bytes = await readRegular(path, mostBytes);
     const text = bytes && textOfUserFile(bytes);
-    if (text !== undefined) return { path, up: 0, text, ...readLines(text) };
+    if (text !== undefined) return { path, up: 0, text, ...readLineForms(text) };
   } catch (error) {
     if (["ENOENT", "ENOTDIR"].includes(errorName(error))) return null;
   }
@@ -75,7 +75,7 @@ const mostCharacters = 1_000_000;
 const mostForms = 500;
 
 /** Reads the text of a `raft-lines.json`, which is JSON with comments. */
-export function readLines(text: string): LinesFile {
+export function readLineForms(text: string): LinesFile {
   const { root, syntaxError, mistakes } = parseSettings(text.length > mostCharacters ? "" : text);
   const forms = syntaxError === undefined ? formsIn(root.member("lines")) : [];
   const found = syntaxError === undefined ? mistakes : [syntaxError];
@@ -108,7 +108,7 @@ function formIn(each: Setting): LineForm | undefined {
   return { template, says: meaning };
 }
 
-function missing(meaning: Meaning, place: string): string {
+function missing(meaning: LineMeaning, place: string): string {
   const other = meaning === "votes" ? "the node that gets the vote" : "the leader";
   const what = place === "other" ? other : "the index of the entry";
   return `A line that says "${meaning}" needs {${place}}: ${what}.`;

@@ -1,9 +1,10 @@
+import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { counted, listed } from "../../text/index.ts";
-import { visible } from "./texts.ts";
+import { listed } from "../../text/index.ts";
+import { oneLine } from "./texts.ts";
 
 /** The reason why a file of a lab is not read, or a remark about how it is stored. */
-export type Notice =
+export type FileNotice =
   | { readonly kind: "notAFile"; readonly what: "symbolicLink" | "folder" | "special" }
   | { readonly kind: "tooLarge"; readonly bytes: number }
   /** `error` is the system's error code, such as `EACCES`. */
@@ -29,7 +30,7 @@ export type Notice =
   | { readonly kind: "notCompared"; readonly logs: readonly string[]; readonly unseen: number };
 
 /** The code that the editor shows beside each notice, as it shows the code of a problem. */
-export const noticeCodes: Readonly<Record<Notice["kind"], string>> = {
+export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   notAFile: "not-a-file",
   tooLarge: "too-large",
   unreadable: "unreadable",
@@ -46,7 +47,7 @@ export const noticeCodes: Readonly<Record<Notice["kind"], string>> = {
 };
 
 /** The text that the user reads. */
-export function noticeText(notice: Notice): string {
+export function fileNoticeText(notice: FileNotice): string {
   switch (notice.kind) {
     case "notAFile":
       if (notice.what === "symbolicLink") {
@@ -62,7 +63,7 @@ export function noticeText(notice: Notice): string {
     case "tooMany":
       return `This folder has too many node files. Only the first ${notice.limit} are read; this one is not.`;
     case "copy":
-      return `Judging by its name, this file is a copy of ${visible(notice.instead)}. Only that file is read. To check this one instead, move the other out of the folder.`;
+      return `Judging by its name, this file is a copy of ${oneLine(notice.instead)}. Only that file is read. To check this one instead, move the other out of the folder.`;
     case "utf16":
       return "This file is in UTF-16, as Windows PowerShell writes it. It was read, but raftos and many other programs read UTF-8 only.";
     case "torn":
@@ -84,7 +85,7 @@ export function noticeText(notice: Notice): string {
     case "notCompared": {
       const { logs, unseen } = notice;
       const others = unseen === 0 ? [] : [counted(unseen, "file", "files")];
-      const names = listed([...logs.map((each) => visible(each)), ...others]);
+      const names = listed([...logs.map((each) => oneLine(each)), ...others]);
       return `This log is not compared with ${names}. The editor reads up to 400 files of a folder, each up to 50 MB, and together up to 200 MB or 500,000 lines about Raft. In a terminal, "raft-lab check FOLDER" compares all.`;
     }
     default:

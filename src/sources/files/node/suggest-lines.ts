@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import {
   readByForm,
   type LineForm,
-  type Meaning,
+  type LineMeaning,
   readStatement,
   type Statement,
   statementText,
@@ -16,7 +16,7 @@ import { templateOf } from "./go-prints.ts";
 export interface SuggestedLine {
   readonly line: string;
   /** The meaning of the line; null if its words do not tell it. */
-  readonly says: Meaning | null;
+  readonly says: LineMeaning | null;
   /** An example of a printed line. */
   readonly example: string;
   /** The sentence that Raft Lab understands from the example; empty if `says` is null. */
@@ -105,7 +105,7 @@ function exampleOf(line: string): string {
   return line.replaceAll(/\{([a-z]{1,9}|\*)\}/g, (_whole, place: string) => examples[place] ?? "…");
 }
 
-function meaningOf(example: string): Meaning | null {
+function meaningOf(example: string): LineMeaning | null {
   const said = readWording(example)?.said.kind;
   const found = meanings.find((meaning) => meaning === said);
   if (found !== undefined || said !== undefined) return found ?? null;
@@ -113,7 +113,7 @@ function meaningOf(example: string): Meaning | null {
 }
 
 /** Chinese words and their likely meaning: too vague for reading a log, but enough for a suggestion. */
-const chinese: readonly (readonly [RegExp, Meaning])[] = [
+const chinese: readonly (readonly [RegExp, LineMeaning])[] = [
   [/[不未没拒]/, "nothing"],
   [/收到.{0,12}票/, "counts"],
   [/投票|投给/, "votes"],

@@ -5,7 +5,7 @@ import type { Problem } from "../../text/index.ts";
 
 /** The message of a problem, with the section of the paper as text: a link would need the network. */
 export function messageOf({ text, section }: Pick<Problem, "text" | "section">): string {
-  return visible(section === "" ? text : `${text} (${sectionText(section)})`, 4_000);
+  return oneLine(section === "" ? text : `${text} (${sectionText(section)})`, 4_000);
 }
 
 /**
@@ -17,7 +17,7 @@ export function sectionText(section: string): string {
 }
 
 /** Returns a text on one line, cut after `most` characters, and with its invisible characters written out. */
-export function visible(text: string, most = longestShown): string {
+export function oneLine(text: string, most = longestShown): string {
   const shown = text.length > most ? `${text.slice(0, most)}…` : text;
   return shown.replace(unseen, (character) => {
     return `\\u{${(character.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}}`;

@@ -1,6 +1,6 @@
 import { parseSettings } from "../../settings/index.ts";
 import type { SuggestedLine } from "./suggest-lines.ts";
-import { visible } from "./texts.ts";
+import { oneLine } from "./texts.ts";
 
 /** The text of a new `raft-lines.json`. A comment above each line shows an example and its meaning. */
 export function newLinesFile(suggested: readonly SuggestedLine[]): string {
@@ -54,7 +54,7 @@ function entriesOf(suggested: readonly SuggestedLine[]): string {
   for (const each of open) {
     const entry = `    // ${entryOf(each)},`;
     entries.push(
-      each.says === null ? `${entry} // ${visible(each.origin)}` : `${notesOf(each)}\n${entry}`,
+      each.says === null ? `${entry} // ${oneLine(each.origin)}` : `${notesOf(each)}\n${entry}`,
     );
   }
   return entries.join("\n\n");
@@ -62,7 +62,7 @@ function entriesOf(suggested: readonly SuggestedLine[]): string {
 
 function notesOf({ origin, example, becomes, why = [] }: SuggestedLine): string {
   const notes = [`${origin}: ${example}`, `→ ${becomes}`, ...why.map((each) => `  ${each}`)];
-  return notes.map((note) => `    // ${visible(note, 240)}`).join("\n");
+  return notes.map((note) => `    // ${oneLine(note, 240)}`).join("\n");
 }
 
 /** JSON leaves two of Unicode's line ends as they are, and they would end a comment. */

@@ -3,34 +3,34 @@ import { commonEnd } from "./comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import { logOfName, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
-import { rangeInLine, type Place } from "../../text/index.ts";
-import type { Explained } from "../documents/state-from-log.ts";
+import { rangeInLine, type TextPlace } from "../../text/index.ts";
+import type { StateOrigin } from "../documents/state-from-log.ts";
 import { wholeRange } from "../documents/object-file.ts";
 
 /** Evidence that a node knew the first entries of its own log to be committed. */
-export interface Witness {
+export interface CommitEvidence {
   readonly log: LogDocument;
   /** The last entry that the node knew to be committed. */
   readonly index: number;
   /** The node knew this in this term or earlier; null if its files do not show the term. */
   readonly term: number | null;
   readonly how: "stateMachine" | "account";
-  readonly place: Place;
+  readonly place: TextPlace;
 }
 
 /** The committed entries of each log, as far as the files show them, and the nodes that knew them. */
 export interface Commitment {
-  readonly witnesses: readonly Witness[];
+  readonly witnesses: readonly CommitEvidence[];
   readonly known: ReadonlyMap<LogDocument, KnownCommitted>;
 }
 
 export interface KnownCommitted {
   readonly index: number;
-  readonly witness: Witness;
+  readonly witness: CommitEvidence;
 }
 
 /** For each state file: how many entries of its node's log give this state; undefined if no number does. */
-export type Explanations = ReadonlyMap<string, Explained | undefined>;
+export type Explanations = ReadonlyMap<string, StateOrigin | undefined>;
 
 export function commitmentOf(view: FolderView, explanations: Explanations): Commitment {
   const witnesses = [...stateWitnesses(view, explanations), ...accountWitnesses(view)].toSorted(
@@ -62,7 +62,7 @@ function agreedUpTo(one: LogDocument, other: LogDocument): number {
   return end > first || one.shape.firstIndex === other.shape.firstIndex ? end - 1 : 0;
 }
 
-function stateWitnesses(view: FolderView, explanations: Explanations): readonly Witness[] {
+function stateWitnesses(view: FolderView, explanations: Explanations): readonly CommitEvidence[] {
   return view.states.flatMap(({ file, node, text }) => {
     const explained = explanations.get(file);
     const log = view.logOf.get(node);
@@ -74,7 +74,7 @@ function stateWitnesses(view: FolderView, explanations: Explanations): readonly 
   });
 }
 
-function accountWitnesses(view: FolderView): readonly Witness[] {
+function accountWitnesses(view: FolderView): readonly CommitEvidence[] {
   return view.accounts.flatMap(({ file, node, facts, lines }) => {
     const { committed } = facts;
     if (committed === null) return [];

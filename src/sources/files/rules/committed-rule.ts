@@ -1,8 +1,8 @@
-import type { Commitment, Witness } from "./commitment.ts";
+import type { Commitment, CommitEvidence } from "./commitment.ts";
 import { commonEnd } from "./comparison.ts";
 import type { AccountDocument, LogDocument } from "../documents/documents.ts";
 import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
-import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "./log-lines-rule.ts";
 import { rangeAt } from "./logs-rule.ts";
@@ -59,7 +59,7 @@ function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): v
 }
 
 function judgeLog(
-  witness: Witness,
+  witness: CommitEvidence,
   log: LogDocument,
   { view, commitment }: { readonly view: FolderView; readonly commitment: Commitment },
   found: Findings,
@@ -78,7 +78,7 @@ function judgeLog(
       : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
   found.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    text: `${nodeText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
+    text: `${nodeOfFileText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
     because: [
       {
         file: witness.log.file,
@@ -90,7 +90,7 @@ function judgeLog(
   }));
 }
 
-export function howText({ how, index }: Witness): string {
+export function howText({ how, index }: CommitEvidence): string {
   return how === "account"
     ? `its output says that all entries up to ${index} are committed`
     : `it has applied the entries up to ${index}`;

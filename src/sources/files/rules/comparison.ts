@@ -8,12 +8,12 @@ export interface Comparison {
   /**
    * The indexes at which logs hold different entries, in order. A log without an entry there does not count.
    */
-  readonly differences: readonly Difference[];
+  readonly differences: readonly LogDifference[];
   /** Pairs of logs that differ at one entry and share a later one. Raft rules that out (§5.3). */
   readonly reunions: readonly Reunion[];
 }
 
-export interface Difference {
+export interface LogDifference {
   readonly index: number;
   /** The different entries at this index, the newest term first, each with the logs that hold it. */
   readonly versions: readonly Version[];
@@ -42,7 +42,7 @@ export function* compareLogs(documents: readonly LogDocument[]): Generator<void,
   const logs = documents
     .filter(({ shape }) => !shape.isPacked)
     .toSorted((one, other) => (one.node < other.node ? -1 : 1));
-  const differences: Difference[] = [];
+  const differences: LogDifference[] = [];
   const reunions = new Reunions(logs);
   let visits = 0;
   for (const { from, to } of stretchesOf(logs)) {

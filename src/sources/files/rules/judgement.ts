@@ -1,7 +1,7 @@
 import { judgeAccounts } from "./node-output-rule.ts";
 import { commitmentOf, type Commitment, type Explanations } from "./commitment.ts";
 import { judgeCommitted } from "./committed-rule.ts";
-import { compareLogs, type Comparison, type Difference } from "./comparison.ts";
+import { compareLogs, type Comparison, type LogDifference } from "./comparison.ts";
 import { clustersInSteps, judgeLabLogs, type LabLogs } from "../../logs/index.ts";
 import type { Document } from "../documents/documents.ts";
 import { Findings, type Problem } from "../../text/index.ts";
@@ -16,7 +16,7 @@ export interface Judgement {
   readonly view: FolderView;
   readonly labLogs: LabLogs;
   readonly comparison: Comparison;
-  readonly differences: ReadonlyMap<number, Difference>;
+  readonly differences: ReadonlyMap<number, LogDifference>;
   readonly explanations: Explanations;
   readonly commitment: Commitment;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;

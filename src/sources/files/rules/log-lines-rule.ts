@@ -4,9 +4,9 @@ import {
   type ProblemKind,
   firstColumn,
   rangeInLine,
-  type Range,
+  type TextRange,
 } from "../../text/index.ts";
-import type { EntryLine, LogLine } from "../documents/log-line.ts";
+import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
 
 const kinds = {
   malformed: { rule: "malformed-line", severity: "error" },
@@ -34,7 +34,7 @@ export function judgeLines(document: LogDocument, found: Findings): void {
     }));
     return;
   }
-  let before: { readonly line: number; readonly entry: EntryLine } | undefined;
+  let before: { readonly line: number; readonly entry: StoredEntryLine } | undefined;
   for (const [line, read] of lines.lines.entries()) {
     if (read.kind !== "entry") {
       judgeBroken(document, line, read, found);
@@ -73,8 +73,8 @@ const packedText =
 
 interface Pair {
   readonly line: number;
-  readonly entry: EntryLine;
-  readonly before: { readonly line: number; readonly entry: EntryLine };
+  readonly entry: StoredEntryLine;
+  readonly before: { readonly line: number; readonly entry: StoredEntryLine };
 }
 
 function judgePair(document: LogDocument, { line, entry, before }: Pair, found: Findings): void {
@@ -108,7 +108,7 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
 function judgeBroken(
   document: LogDocument,
   line: number,
-  read: Exclude<LogLine, EntryLine>,
+  read: Exclude<StoredLogLine, StoredEntryLine>,
   found: Findings,
 ): void {
   const { file, lines } = document;
@@ -150,23 +150,27 @@ function judgeBroken(
 const notCompared = " The entries after it are not compared with the other logs until you fix it.";
 
 /** The last character of a line. It marks that something is missing after the line. */
-function lineEnd(document: LogDocument, line: number): Range {
+function lineEnd(document: LogDocument, line: number): TextRange {
   const { start, end } = wholeLine(document, line);
   return rangeInLine(line, Math.max(start.character, end.character - 1), end.character);
 }
 
 /** The whole line, to mark a problem that concerns all of it. */
-export function wholeLine({ text, lines }: LogDocument, line: number): Range {
+export function wholeLine({ text, lines }: LogDocument, line: number): TextRange {
   const start = firstColumn(text, line);
   return rangeInLine(line, start, start + (lines.lines[line]?.length ?? 0));
 }
 
-export function termRange({ text }: LogDocument, line: number, entry: EntryLine): Range {
+export function termRange({ text }: LogDocument, line: number, entry: StoredEntryLine): TextRange {
   const start = firstColumn(text, line);
   return rangeInLine(line, start + entry.termStart, start + entry.termEnd);
 }
 
-export function commandRange({ text }: LogDocument, line: number, entry: EntryLine): Range {
+export function commandRange(
+  { text }: LogDocument,
+  line: number,
+  entry: StoredEntryLine,
+): TextRange {
   const start = firstColumn(text, line);
   return rangeInLine(line, start + entry.commandStart, start + entry.commandEnd);
 }

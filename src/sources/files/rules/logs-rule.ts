@@ -1,14 +1,14 @@
 import type { Commitment } from "./commitment.ts";
-import type { Comparison, Difference, Reunion, Version } from "./comparison.ts";
+import type { Comparison, LogDifference, Reunion, Version } from "./comparison.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import {
   type Findings,
   type ProblemKind,
-  type Range,
+  type TextRange,
   type RelatedPlace,
   listed,
 } from "../../text/index.ts";
-import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
 import { commandRange, termRange, wholeLine } from "./log-lines-rule.ts";
 
@@ -42,7 +42,7 @@ export function* judgeLogs(
 const differencesInStep = 500;
 
 interface Held {
-  readonly difference: Difference;
+  readonly difference: LogDifference;
   readonly version: Version;
   readonly log: LogDocument;
 }
@@ -78,7 +78,7 @@ function judgeReunion(
     if (other === undefined) continue;
     found.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, termRange),
-      text: `This log and the log of ${nodeText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}. Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.`,
+      text: `This log and the log of ${nodeOfFileText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}. Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.`,
       because: [
         {
           file: log.file,
@@ -88,7 +88,7 @@ function judgeReunion(
         {
           file: other.file,
           range: rangeAt(other, differAt, wholeLine),
-          message: `Entry ${differAt} on ${nodeText(view, other)}.`,
+          message: `Entry ${differAt} on ${nodeOfFileText(view, other)}.`,
         },
       ],
     }));
@@ -126,7 +126,7 @@ function nodesOf(versions: readonly Version[], view: FolderView): string {
 }
 
 function namesOf(logs: readonly LogDocument[], view: FolderView): string {
-  return listed(logs.map((log) => nodeText(view, log)));
+  return listed(logs.map((log) => nodeOfFileText(view, log)));
 }
 
 const relatedLimit = 9;
@@ -142,7 +142,7 @@ function relatedTo(
     .map(({ term, log }) => ({
       file: log.file,
       range: rangeAt(log, index, wholeLine),
-      message: `Entry ${index} of term ${term} on ${nodeText(view, log)}.`,
+      message: `Entry ${index} of term ${term} on ${nodeOfFileText(view, log)}.`,
     }));
 }
 
@@ -153,7 +153,7 @@ export function rangeAt(
   log: LogDocument,
   index: number,
   part: RangeOfEntry | typeof wholeLine,
-): Range {
+): TextRange {
   const line = index - log.shape.firstIndex;
   const entry = entryOf(log.shape, index);
   return entry === undefined ? wholeLine(log, line) : part(log, line, entry);

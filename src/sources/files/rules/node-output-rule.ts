@@ -5,7 +5,7 @@ import {
   type Findings,
   type ProblemKind,
   rangeInLine,
-  type Range,
+  type TextRange,
   shownText,
 } from "../../text/index.ts";
 import { addressOfFile, addressText, type FolderView } from "../documents/folder-view.ts";
@@ -184,7 +184,7 @@ function tellSaved(
   }));
 }
 
-function lineRange({ lines }: AccountDocument, line: number): Range {
+function lineRange({ lines }: AccountDocument, line: number): TextRange {
   return rangeInLine(line, 0, lines.lines[line]?.length ?? 0);
 }
 

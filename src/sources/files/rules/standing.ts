@@ -12,9 +12,13 @@ import { entryOf } from "../documents/log-shape.ts";
  * - `uncommitted`: the files show some committed entries, but this entry is not among them;
  * - `unknown`: the files do not show any committed entry.
  */
-export type Standing = "committed" | "stale" | "conflict" | "uncommitted" | "unknown";
+export type StoredEntryStanding = "committed" | "stale" | "conflict" | "uncommitted" | "unknown";
 
-export function standingOf(log: LogDocument, index: number, judgement: Judgement): Standing {
+export function storedStandingOf(
+  log: LogDocument,
+  index: number,
+  judgement: Judgement,
+): StoredEntryStanding {
   const { commitment, differences } = judgement;
   if ((commitment.known.get(log)?.index ?? 0) >= index) return "committed";
   const difference = differences.get(index);

@@ -1,17 +1,17 @@
+import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { isReplay, explain, type Explained } from "../documents/state-from-log.ts";
+import { isReplay, explain, type StateOrigin } from "../documents/state-from-log.ts";
 import type { Commitment, Explanations } from "./commitment.ts";
 import type { LogDocument, StateDocument, StorageDocument } from "../documents/documents.ts";
 import {
   type Findings,
   type ProblemKind,
   rangeInLine,
-  type Range,
+  type TextRange,
   type RelatedPlace,
-  counted,
   listed,
 } from "../../text/index.ts";
-import { nodeText, type FolderView } from "../documents/folder-view.ts";
+import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { termRange, wholeLine } from "./log-lines-rule.ts";
 import { positionAt, rangeIn, wholeRange, type ObjectFile } from "../documents/object-file.ts";
 
@@ -69,7 +69,7 @@ export function* explainStates(
   view: FolderView,
   before: ExplainedBefore | undefined,
 ): Generator<void, Explanations> {
-  const explanations = new Map<string, Explained | undefined>();
+  const explanations = new Map<string, StateOrigin | undefined>();
   for (const state of view.states) {
     const { file, node, object } = state;
     const log = view.logOf.get(node);
@@ -139,7 +139,7 @@ export function* judgeState(
 function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   if (logs.length === 0) return "";
   const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
-  return ` ${those} of ${listed(logs.map((log) => nodeText(view, log)))} ${verb} give this state, so this node seems to have applied entries that are now missing from its log.`;
+  return ` ${those} of ${listed(logs.map((log) => nodeOfFileText(view, log)))} ${verb} give this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
 function judgeEmptyState(
@@ -213,17 +213,17 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
   }
 }
 
-function malformed(file: string, range: Range, text: string, found: Findings): void {
+function malformed(file: string, range: TextRange, text: string, found: Findings): void {
   found.add(file, kinds.malformed, () => ({ range, text }));
 }
 
-function rangeAtEnd(text: string): Range {
+function rangeAtEnd(text: string): TextRange {
   const end = positionAt(text, text.length);
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation(log: LogDocument, { least, most }: Explained, view: FolderView): string {
-  const node = nodeText(view, log);
+function explanation(log: LogDocument, { least, most }: StateOrigin, view: FolderView): string {
+  const node = nodeOfFileText(view, log);
   const last = log.shape.firstIndex + most - 1;
   return least === most
     ? `Applying the log of ${node} up to entry ${last} gives this state.`

@@ -7,11 +7,11 @@ import {
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { showsLowIndex } from "./index-origins.ts";
-import { LastEvents, numberOf } from "./last-events.ts";
+import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
-import { distinctPlaces, placeAt, sourcePlacesOf } from "./source-places.ts";
+import { distinctPlaces, sourcePlaceAt, sourcePlacesOf } from "./source-places.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { complaintsIn, withoutLogged } from "../output/tester-output.ts";
 
@@ -183,7 +183,7 @@ function withMistake(finding: Finding, mistake: FoundMistake): Finding {
 }
 
 function placesOf({ statements }: FoundMistake) {
-  return statements.map(({ owner, line }) => placeAt(owner, line, "probable"));
+  return statements.map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
 }
 
 function diagnosisOf(
@@ -204,7 +204,7 @@ function diagnosisOf(
   const cause = {
     ...exportedFinding(finding),
     ...(quote !== undefined && { text: `${finding.text}. ${quote}` }),
-    node: finding.node ?? (at.kind === "sent" ? numberOf(at.node) : null),
+    node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
     seconds: (at.time - began.time) / 1000,
     repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,
     places,

@@ -8,7 +8,7 @@ import {
   statementsInside,
   statementsOf,
   withCalled,
-  type Statement,
+  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 
@@ -42,7 +42,7 @@ export const electionMistakes: readonly Mistake[] = [
     find: (code) =>
       goStatementsIn(code).filter((each) => {
         if (!/^if.{0,200}\.lastlog(?:index|term)/.test(each.words)) return false;
-        const adopts = ({ words }: Statement) =>
+        const adopts = ({ words }: GoStatement) =>
           /^if (?:\w+\.term>rf\.|rf\.\w+<\w+\.term\b)/.test(words);
         return (
           anyMatches(statementsInside(each), /^return\b/) &&
@@ -130,7 +130,7 @@ export const electionMistakes: readonly Mistake[] = [
 ];
 
 /** The lines that wait for a WaitGroup after the function has made these calls. */
-function waitsAfter(method: RegExp, code: StudentCode): readonly Statement[] {
+function waitsAfter(method: RegExp, code: StudentCode): readonly GoStatement[] {
   return goStatementsIn(code).filter((each) => {
     const group = /^([\w.]+)\.wait\(\)$/.exec(each.words)?.[1];
     if (group === undefined) return false;
@@ -147,7 +147,7 @@ function waitsAfter(method: RegExp, code: StudentCode): readonly Statement[] {
 }
 
 /** Whether the line begins a loop that receives a vote in each round, and has more rounds than senders. */
-function awaitsTooMany(head: Statement): boolean {
+function awaitsTooMany(head: GoStatement): boolean {
   const bound = /^for \w{1,20}:=0;\w{1,20}(<=?)len\(rf\.peers\);/.exec(head.words)?.[1];
   if (bound === undefined) return false;
   const inside = statementsInside(head);
@@ -164,7 +164,7 @@ function awaitsTooMany(head: Statement): boolean {
   );
 }
 
-function countsAfterwards(wait: Statement): boolean {
+function countsAfterwards(wait: GoStatement): boolean {
   const [head] = conditionsOf(wait);
   const rest = head === undefined ? statementsAfter(wait) : statementsInside(head);
   const later = rest.filter(({ line }) => line.number > wait.line.number);
@@ -172,7 +172,7 @@ function countsAfterwards(wait: Statement): boolean {
 }
 
 /** The lines that take over a newer term, unless the code that runs with them matches the pattern. */
-function adoptionsWithout(pattern: RegExp, code: StudentCode): readonly Statement[] {
+function adoptionsWithout(pattern: RegExp, code: StudentCode): readonly GoStatement[] {
   return goStatementsIn(code).filter((each) => {
     if (!isOwnTerm.test(each.target) || !/^\w+\.term$/.test(each.value)) {
       return false;
@@ -195,7 +195,7 @@ const wrongPairs: readonly (readonly [RegExp, RegExp])[] = [
   [/^[\w.]+(?:log|commit|include)index$/, /^[\w.]+(?:log|current|include)term(?:\(\))?$/],
 ];
 
-function confusesVariables({ words, target, value }: Statement): boolean {
+function confusesVariables({ words, target, value }: GoStatement): boolean {
   const comparisons = words
     .replace(/^\}?(?:else )?if ?|\{$/g, "")
     .split(/&&|\|\|/)

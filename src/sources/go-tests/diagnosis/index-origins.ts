@@ -3,7 +3,7 @@ import {
   changesVariable,
   statementsBefore,
   goStatementsIn,
-  type Statement,
+  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 
@@ -20,10 +20,10 @@ const mostOrigins = 3;
  * of Figure 2 that it was computed from. Empty if there is no such variable, or if too many lines change it.
  */
 export function indexOriginsOf(
-  stack: readonly Statement[],
+  stack: readonly GoStatement[],
   isTooLow: boolean,
   code: StudentCode,
-): readonly Statement[] {
+): readonly GoStatement[] {
   // No list has a place at its length, whatever the other variables hold.
   if (anyMatches(stack, /\[len\([\w.]{1,40}\)\]/)) return [];
   const sources = stack.flatMap((read) => [read, ...definitionsOf(read, 2)]);
@@ -46,7 +46,7 @@ export function indexOriginsOf(
 }
 
 /** The last assignments to the local variables that the statement reads. */
-function definitionsOf(read: Statement, depth: number): readonly Statement[] {
+function definitionsOf(read: GoStatement, depth: number): readonly GoStatement[] {
   if (depth === 0) return [];
   const before = statementsBefore(read);
   const names = (read.value || read.words).match(/(?<![\w.])[a-z]\w*/g) ?? [];

@@ -38,7 +38,7 @@ export class LastEvents {
   /** The last elections, crashes and changes of the network, and then the state of each node. */
   get sentences(): readonly string[] {
     const states = [...this.#nodes].map(([id, state]) => {
-      return `at the end, node ${numberOf(id)} ${this.#stateText(state)}`;
+      return `at the end, node ${nodeNumberOf(id)} ${this.#stateText(state)}`;
     });
     return [...this.#sentences, ...states];
   }
@@ -62,12 +62,15 @@ export class LastEvents {
       case "appeared":
         if (known === undefined) return;
         [state.role, state.applied] = ["follower", 0];
-        this.restarts.set(numberOf(id), event.time);
-        return this.#say(event.time, `node ${numberOf(id)} restarts`);
+        this.restarts.set(nodeNumberOf(id), event.time);
+        return this.#say(event.time, `node ${nodeNumberOf(id)} restarts`);
       case "roleChanged":
         state.role = event.role;
         if (event.role !== "leader") return;
-        return this.#say(event.time, `node ${numberOf(id)} becomes leader of term ${event.term}`);
+        return this.#say(
+          event.time,
+          `node ${nodeNumberOf(id)} becomes leader of term ${event.term}`,
+        );
       case "termChanged":
         state.term = event.term;
         return;
@@ -102,7 +105,7 @@ export class LastEvents {
       if (event.kind !== "crashed") continue;
       const state = this.#nodes.get(event.node);
       if (state !== undefined) state.role = "down";
-      this.#say(event.time, `node ${numberOf(event.node)} crashes`);
+      this.#say(event.time, `node ${nodeNumberOf(event.node)} crashes`);
     }
     const hasLinks = this.#pending.some(({ kind }) => kind !== "crashed");
     this.#pending = [];
@@ -116,7 +119,7 @@ export class LastEvents {
     const ids = [...this.#nodes].filter(([, { role }]) => role !== "down").map(([id]) => id);
     const parts = ids.map((from) => {
       const reached = ids.filter((to) => to === from || !this.#cut.has(`${from} ${to}`));
-      return reached.map(numberOf).join(", ");
+      return reached.map(nodeNumberOf).join(", ");
     });
     const distinct = [...new Set(parts)];
     if (distinct.length <= 1) return wholeNetwork;
@@ -143,6 +146,6 @@ export class LastEvents {
 
 const wholeNetwork = "all running nodes are connected";
 
-export function numberOf(id: NodeId): NodeNumber {
+export function nodeNumberOf(id: NodeId): NodeNumber {
   return Number(id.slice(1));
 }

@@ -1,6 +1,6 @@
 import type { BookRuleId } from "../../../rules/index.ts";
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
-import type { Statement } from "../lab/statements.ts";
+import type { GoStatement } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 
 /** What a run has shown: a broken rule, a complaint of the tester, or a panic on an index. That index may be too low or too high. `wrongCandidacy`: a request for votes describes its log wrongly. */
@@ -27,7 +27,7 @@ export interface Mistake {
   readonly isSufficient?: true;
   /** What the first of the lines does wrong. The name of its function comes before these words. */
   readonly text: string;
-  find(code: StudentCode): readonly Statement[];
+  find(code: StudentCode): readonly GoStatement[];
 }
 
 export const ofNoLeader: readonly Symptom[] = [

@@ -9,7 +9,7 @@ import {
   type Variables,
 } from "../../../trace/index.ts";
 import { idOf } from "../../translation/index.ts";
-import { numberOf } from "./last-events.ts";
+import { nodeNumberOf } from "./last-events.ts";
 
 const quotable = ["nextIndex", "matchIndex", "commitIndex", "lastApplied"] as const;
 type Quotable = (typeof quotable)[number];
@@ -46,7 +46,7 @@ export class QuotedVariables {
     const mentions = clues.flatMap((clue) => ("mentions" in clue ? (clue.mentions ?? []) : []));
     const meant = quotable.filter((name) => text.includes(name) || mentions.includes(name));
     const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
-    return values && `Just before that, on node ${numberOf(id)}, ${values}`;
+    return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
   }
 
   /** A sentence about each leader after this number of events. */
@@ -54,7 +54,7 @@ export class QuotedVariables {
     return [...this.#states.keys()].flatMap((id) => {
       const known = this.#at(id, count - 1);
       const values = known.role?.value === "leader" ? valuesText(known, quotable) : undefined;
-      return values === undefined ? [] : [`at the end, on node ${numberOf(id)}, ${values}`];
+      return values === undefined ? [] : [`at the end, on node ${nodeNumberOf(id)}, ${values}`];
     });
   }
 
@@ -70,8 +70,8 @@ const none: Variables = new Map();
 function peerOf(id: NodeId, event: TraceEvent): NodeNumber | undefined {
   if (event.kind !== "sent") return undefined;
   const { from, to } = event.message;
-  if (from === id) return numberOf(to);
-  return to === id ? numberOf(from) : undefined;
+  if (from === id) return nodeNumberOf(to);
+  return to === id ? nodeNumberOf(from) : undefined;
 }
 
 /** The values are the program's own, so that the student finds them in a print. */

@@ -9,7 +9,7 @@ import {
   statementsInside,
   statementsOf,
   withCalled,
-  type Statement,
+  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 
@@ -80,7 +80,7 @@ export const replicationMistakes: readonly Mistake[] = [
         // A request that begins inside the snapshot, or at the start of the log, needs no check.
         if (anyMatches(conditionsOf(each), /prevlogindex/)) return false;
         const checks = statementsOf(each.owner).filter(({ words }) => checksPrevious.test(words));
-        const isSkipped = (check: Statement) =>
+        const isSkipped = (check: GoStatement) =>
           check.line.number > each.line.number ||
           conditionsOf(check).some((head) => isOnlyForEntries(head, each));
         return checks.length > 0 && checks.every(isSkipped);
@@ -187,7 +187,7 @@ export const replicationMistakes: readonly Mistake[] = [
 ];
 
 /** Whether the block runs only for requests with entries, and the statement also for others. */
-function isOnlyForEntries(head: Statement, statement: Statement): boolean {
+function isOnlyForEntries(head: GoStatement, statement: GoStatement): boolean {
   const hasEntries = /^if len\(\w+\.entries\)(?:>|!=)0\{|^if \w+\.entries!=nil\{/.test(head.words);
   return hasEntries && !conditionsOf(statement).includes(head);
 }
@@ -195,7 +195,7 @@ function isOnlyForEntries(head: Statement, statement: Statement): boolean {
 const requestFields = /^(?:term|leaderterm|(?:prev|last)log(?:index|term)|leadercommit\w*)$/;
 
 /** Whether the line begins a literal of a request, with names, that lacks one of these fields. */
-function omitsField(head: Statement, fields: RegExp, code: StudentCode): boolean {
+function omitsField(head: GoStatement, fields: RegExp, code: StudentCode): boolean {
   const type = /\b(\w+)\{/.exec(head.line.code)?.[1];
   if (type === undefined || !/args|req/i.test(type)) return false;
   const handler = code.functions.find(({ name, parameters }) => {
@@ -226,7 +226,7 @@ function omitsField(head: Statement, fields: RegExp, code: StudentCode): boolean
 }
 
 /** Whether the line starts a count of matchIndex at 0, although the loop does not count the leader. */
-function omitsLeader(start: Statement, code: StudentCode): boolean {
+function omitsLeader(start: GoStatement, code: StudentCode): boolean {
   const { target: count, value } = start;
   if (value !== "0" || count.includes(".")) return false;
   const later = statementsAfter(start);

@@ -74,7 +74,7 @@ function originsOf(
   });
   const isTooLow = showsLowIndex(finding.text);
   return indexOriginsOf(stack, isTooLow, code).map(({ owner, line }) => {
-    return placeAt(owner, line, "probable");
+    return sourcePlaceAt(owner, line, "probable");
   });
 }
 
@@ -104,7 +104,7 @@ function namedPlace(
   const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
   for (const owner of code.functions.filter((each) => each.file === file)) {
     const line = owner.lines.find((each) => each.number === number);
-    if (line !== undefined) return placeAt(owner, line, precision);
+    if (line !== undefined) return sourcePlaceAt(owner, line, precision);
   }
   return {
     file,
@@ -117,7 +117,7 @@ function namedPlace(
 
 function shapedPlaces(clue: ShapeClue, code: StudentCode): readonly SourcePlace[] {
   const lines = linesShaped(clue, code).slice(0, mostShaped);
-  return lines.map(({ owner, line }) => placeAt(owner, line, "probable"));
+  return lines.map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
 }
 
 function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] {
@@ -159,15 +159,17 @@ function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] 
     });
     const isChange = changes.some(({ line }) => line === best.line);
     const others = isChange && changes.length <= mostEqual ? changes : [];
-    const places = [...equal, ...others].map(({ owner, line }) => placeAt(owner, line, "probable"));
+    const places = [...equal, ...others].map(({ owner, line }) =>
+      sourcePlaceAt(owner, line, "probable"),
+    );
     const isAboutTime = words.includes("sleep") || words.includes("rand");
     return isAboutTime ? [...places, ...durationsIn(best.line, code)] : places;
   }
   const [owner] = best === undefined ? scope.keys() : [best.owner];
   const call = owner && callIn(owner);
-  if (owner !== undefined && call !== undefined) return [placeAt(owner, call, "probable")];
+  if (owner !== undefined && call !== undefined) return [sourcePlaceAt(owner, call, "probable")];
   const head = owner?.lines[0];
-  return owner && head ? [placeAt(owner, head, "function")] : [];
+  return owner && head ? [sourcePlaceAt(owner, head, "function")] : [];
 }
 
 /** A wrong duration is mended where its constant is declared. */
@@ -189,7 +191,7 @@ function scoreOf(line: string, words: readonly string[]): number {
   }, 0);
 }
 
-export function placeAt(
+export function sourcePlaceAt(
   { file, name }: StudentFunction,
   { number, text }: StudentLine,
   precision: SourcePlace["precision"],

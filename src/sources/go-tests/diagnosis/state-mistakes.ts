@@ -11,7 +11,7 @@ import {
   goStatementsIn,
   statementsOf,
   withCalled,
-  type Statement,
+  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode, StudentFunction } from "../lab/student-code.ts";
 
@@ -157,11 +157,11 @@ export const stateMistakes: readonly Mistake[] = [
   },
 ];
 
-function named(pattern: RegExp, code: StudentCode): readonly Statement[] {
+function named(pattern: RegExp, code: StudentCode): readonly GoStatement[] {
   return code.functions.filter(({ name }) => pattern.test(name)).flatMap(statementsOf);
 }
 
-function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly Statement[] {
+function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly GoStatement[] {
   const flaw = restartFlawIn(code);
   if (flaw?.kind !== kind) return [];
   return goStatementsIn(code).filter(({ owner, line }) => {
@@ -169,16 +169,16 @@ function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly Sta
   });
 }
 
-function isInline({ words }: Statement): boolean {
+function isInline({ words }: GoStatement): boolean {
   return !words.startsWith("go ");
 }
 
-function installers(code: StudentCode): readonly Statement[] {
+function installers(code: StudentCode): readonly GoStatement[] {
   return named(/^(?!send|call)\w{0,20}InstallSnap/i, code);
 }
 
 /** The line in which the handler takes over the index of a snapshot. */
-function installations(code: StudentCode): readonly Statement[] {
+function installations(code: StudentCode): readonly GoStatement[] {
   return installers(code)
     .filter(({ target, value }) => {
       return target.startsWith("rf.") && /^(?!rf\.)\w+\.lastincludeindex$/.test(value);
@@ -186,7 +186,7 @@ function installations(code: StudentCode): readonly Statement[] {
     .slice(0, 1);
 }
 
-function raisesLastApplied(statement: Statement): boolean {
+function raisesLastApplied(statement: GoStatement): boolean {
   const { target, value } = statement;
   const changes = changesVariable(statement, "appl") || target.includes("lastappl");
   return changes && !/^(?:0|-1)$|^make|cond|applych/.test(value) && !statement.words.includes("++");
@@ -217,10 +217,10 @@ function catchesUp(code: StudentCode): boolean {
 
 const saves = /persist\w{0,20}\(|\.save\w{0,20}\(/;
 
-function unsaved(field: RegExp, code: StudentCode): readonly Statement[] {
+function unsaved(field: RegExp, code: StudentCode): readonly GoStatement[] {
   if (!anyMatches(goStatementsIn(code), /\.encode\(/)) return [];
   const node = code.functions.find(({ name }) => name === "GetState")?.type ?? "Raft";
-  const savesIn = (lines: readonly Statement[]) => anyMatches(withCalled(lines, code), saves);
+  const savesIn = (lines: readonly GoStatement[]) => anyMatches(withCalled(lines, code), saves);
   const isSavedAbove = (owner: StudentFunction, depth: number): boolean =>
     code.callersOf(owner).some((caller) => {
       const lines = statementsOf(caller).slice(1);
@@ -240,7 +240,7 @@ function unsaved(field: RegExp, code: StudentCode): readonly Statement[] {
 }
 
 /** The first Decode that reads another field than the Encode in its place has written, and that Encode. */
-function misread(code: StudentCode): readonly Statement[] {
+function misread(code: StudentCode): readonly GoStatement[] {
   const argumentsOf = (call: RegExp) =>
     goStatementsIn(code).flatMap((at) => {
       return [...at.words.matchAll(call)].map(([, name = ""]) => ({ at, name }));
@@ -250,7 +250,7 @@ function misread(code: StudentCode): readonly Statement[] {
     const kept = statementsOf(at.owner).find(({ value }) => value === name);
     return { at, name: kept?.target ?? name };
   });
-  const ofOne = <Each extends { at: Statement }>(all: readonly Each[], owner: StudentFunction) =>
+  const ofOne = <Each extends { at: GoStatement }>(all: readonly Each[], owner: StudentFunction) =>
     all.filter(({ at }) => at.owner === owner);
   const reader = reads.find(({ at }) => at.owner.name === "readPersist") ?? reads[0];
   if (reader === undefined) return [];
@@ -279,7 +279,7 @@ function mixesPositions(words: string): boolean {
 /** A program that does this more often counts its indexes from the snapshot on purpose. */
 const mostMixed = 4;
 
-function withoutOffset(code: StudentCode): readonly Statement[] {
+function withoutOffset(code: StudentCode): readonly GoStatement[] {
   const trims = withCalled(named(/^Snapshot$/, code), code).some(
     ({ target }) => target === "rf.log",
   );

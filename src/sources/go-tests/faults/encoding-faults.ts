@@ -1,13 +1,13 @@
 import type { ProgramLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
 import { closing } from "../lab/go-source.ts";
-import type { Frame } from "../output/goroutines.ts";
-import { lineAt, type GoFile } from "./stack-source.ts";
+import type { StackFrame } from "../output/goroutines.ts";
+import { lineAt, type GoSourceFile } from "./stack-source.ts";
 
 /** The mistake behind a panic in the lab's network; undefined for other panics. */
 export function encodingFaultIn(
   message: string,
-  frames: readonly Frame[],
-  files: readonly GoFile[],
+  frames: readonly StackFrame[],
+  files: readonly GoSourceFile[],
 ): Misfit | HiddenFields | undefined {
   const empty = /^gob: type \w+\.(\w+) has no exported fields$/.exec(message)?.[1];
   if (empty !== undefined) {
@@ -30,7 +30,10 @@ export function replyByValueIn(lines: readonly string[]): Misfit | undefined {
 }
 
 /** The fields in lower case of a struct; undefined if it has none, or is not the student's. */
-export function hiddenFieldsOf(type: string, files: readonly GoFile[]): HiddenFields | undefined {
+export function hiddenFieldsOf(
+  type: string,
+  files: readonly GoSourceFile[],
+): HiddenFields | undefined {
   const [struct, other] = files
     .filter(({ isStudents }) => isStudents)
     .flatMap((file) => {
@@ -47,7 +50,7 @@ export function hiddenFieldsOf(type: string, files: readonly GoFile[]): HiddenFi
 }
 
 /** The fields of the struct whose body begins at this offset. */
-function fieldsIn(file: GoFile, body: number): readonly ProgramLine[] {
+function fieldsIn(file: GoSourceFile, body: number): readonly ProgramLine[] {
   const first = lineAt(file, body).line;
   const lines = file.code.slice(body, closing(file.code, body - 1)).split("\n");
   return lines.flatMap((line, at) => {
@@ -68,7 +71,7 @@ function withoutPackage(type: string): string {
 }
 
 /** The call of a handler that takes this type; undefined if there are several. */
-function onlyCallTaking(type: string, files: readonly GoFile[]): ProgramLine | undefined {
+function onlyCallTaking(type: string, files: readonly GoSourceFile[]): ProgramLine | undefined {
   const own = files.filter(({ isStudents }) => isStudents);
   const handlers = own
     .flatMap(({ functions }) => functions)

@@ -1,5 +1,5 @@
 import type { ProgramLine } from "../../../rules/observed/index.ts";
-import { lineAt, type GoFile } from "./stack-source.ts";
+import { lineAt, type GoSourceFile } from "./stack-source.ts";
 
 /**
  * Finds the student's call of `log.Fatal` that has ended the program. Go prints no stack then, so we look for
@@ -7,7 +7,7 @@ import { lineAt, type GoFile } from "./stack-source.ts";
  */
 export function fatalCallIn(
   lines: readonly string[],
-  files: readonly GoFile[],
+  files: readonly GoSourceFile[],
 ): { readonly message: string; readonly at: ProgramLine } | undefined {
   const calls = files.flatMap((file) => callsIn(file));
   for (const line of lines.toReversed()) {
@@ -26,7 +26,7 @@ export function fatalCallIn(
 /** A shorter text could be part of any line. */
 const shortestText = 8;
 
-function callsIn(file: GoFile) {
+function callsIn(file: GoSourceFile) {
   return [...file.code.matchAll(/\blog\.Fatal(?:f|ln)?\(/g)].flatMap((found) => {
     const rest = file.text.slice(found.index + found[0].length).trimStart();
     const format = /^"((?:[^"\\\n]|\\.)*)"/.exec(rest)?.[1] ?? "";

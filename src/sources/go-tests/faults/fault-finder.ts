@@ -8,7 +8,7 @@ import type { ObservedFact } from "../../translation/index.ts";
 import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
 import { fatalCallIn } from "./fatal-calls.ts";
 import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
-import type { Frame } from "../output/goroutines.ts";
+import type { StackFrame } from "../output/goroutines.ts";
 import { HangWatch, type Sight } from "./hang-watch.ts";
 import { StackSource } from "./stack-source.ts";
 import { LogBeginnings } from "./log-beginnings.ts";
@@ -83,7 +83,7 @@ export class FaultFinder {
     ];
   }
 
-  #loopIn(frames: readonly Frame[]): EndlessLoop | undefined {
+  #loopIn(frames: readonly StackFrame[]): EndlessLoop | undefined {
     const own = this.#code.own(frames);
     const [top] = own;
     if (top === undefined) return undefined;
@@ -130,7 +130,7 @@ export class FaultFinder {
     return restartFlawIn(new StudentCode(new Map(own.map(({ path, text }) => [path, text]))));
   }
 
-  #panicOf(message: string, stack: readonly Frame[]): Panic | undefined {
+  #panicOf(message: string, stack: readonly StackFrame[]): Panic | undefined {
     // Above the innermost panic are the deferred calls that it has run.
     const frames = stack.slice(stack.findLastIndex(({ name }) => name === "panic") + 1);
     const own = this.#code.own(frames);

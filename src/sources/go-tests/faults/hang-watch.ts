@@ -1,15 +1,15 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { Hang, NodeNumber } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
-import { goroutinesIn, type Frame } from "../output/goroutines.ts";
+import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
-import { stallsIn, type Life, type Stall } from "./stalls.ts";
+import { stallsIn, type RecordedLife, type Stall } from "./stalls.ts";
 import type { StackSource } from "./stack-source.ts";
 
 /** A record of the watchdog. */
 export type Sight = Extract<RawRecord, { readonly kind: "made" | "stacks" }>;
 
-interface PlacedLife extends Life {
+interface PlacedLife extends RecordedLife {
   readonly process: number;
   /** The memory of the node, and of the service on top of it. */
   readonly memory: { readonly address: number; readonly size: number }[];
@@ -90,7 +90,7 @@ export class HangWatch {
   }
 
   /** The node that a stack works for, if one of its methods shows that. */
-  nodeIn(frames: readonly Frame[]): NodeNumber | undefined {
+  nodeIn(frames: readonly StackFrame[]): NodeNumber | undefined {
     // Nodes in processes of their own may have the same address. The one that has crashed is silent.
     const lives = frames.flatMap(({ receiver }) =>
       this.#lives.filter((life) => isAt(life, receiver) && isInGroup(life)),

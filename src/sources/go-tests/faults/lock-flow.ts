@@ -1,8 +1,8 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { Body, Step } from "./lock-steps.ts";
+import type { Body, LockStep } from "./lock-steps.ts";
 
 /** One way through a function, as far as one lock is concerned. */
-export interface Way {
+export interface LockPath {
   /** The offset at which the function has taken the lock; null while the lock is free. */
   readonly taken: number | "byCaller" | null;
   readonly isDeferred: boolean;
@@ -10,7 +10,7 @@ export interface Way {
 
 export interface Flow {
   /** The ways that reach the mark. */
-  readonly marked: readonly Way[];
+  readonly marked: readonly LockPath[];
   /** Where the function takes the lock, and where it then leaves without releasing it. */
   readonly leaks: readonly Leak[];
 }
@@ -22,7 +22,7 @@ export interface Leak {
 }
 
 /** Follows every way through a function. It knows no values, so it also follows ways that cannot happen. */
-export function flowOf({ steps, end }: Body, lock: string, ways: readonly Way[]): Flow {
+export function flowOf({ steps, end }: Body, lock: string, ways: readonly LockPath[]): Flow {
   const walk = new Walk(lock);
   walk.leave(walk.through(steps, ways, { broken: [], continued: [] }), end, "return");
   // A function that releases its caller's lock for a while must return with the lock held.
@@ -31,12 +31,12 @@ export function flowOf({ steps, end }: Body, lock: string, ways: readonly Way[])
 
 /** Collects the ways that jump out of the innermost loop or switch. */
 interface Jumps {
-  readonly broken: Way[];
-  readonly continued: { readonly at: number; readonly ways: readonly Way[] }[];
+  readonly broken: LockPath[];
+  readonly continued: { readonly at: number; readonly ways: readonly LockPath[] }[];
 }
 
 class Walk {
-  readonly marked: Way[] = [];
+  readonly marked: LockPath[] = [];
   readonly leaks: Leak[] = [];
   isLockLent = false;
   readonly #lock: string;
@@ -46,18 +46,22 @@ class Walk {
     this.#lock = lock;
   }
 
-  through(steps: readonly Step[], ways: readonly Way[], jumps: Jumps): readonly Way[] {
+  through(
+    steps: readonly LockStep[],
+    ways: readonly LockPath[],
+    jumps: Jumps,
+  ): readonly LockPath[] {
     return steps.reduce((before, step) => distinct(this.#step(step, before, jumps)), ways);
   }
 
-  leave(ways: readonly Way[], left: number, by: Leak["by"]): void {
+  leave(ways: readonly LockPath[], left: number, by: Leak["by"]): void {
     for (const { taken, isDeferred } of ways) {
       if (typeof taken !== "number" || (isDeferred && by === "return")) continue;
       this.leaks.push({ taken, left, by });
     }
   }
 
-  #step(step: Step, ways: readonly Way[], jumps: Jumps): readonly Way[] {
+  #step(step: LockStep, ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
     if ("lock" in step && step.lock !== this.#lock) return ways;
     switch (step.kind) {
       case "lock":
@@ -99,16 +103,16 @@ class Walk {
   }
 
   #loop(
-    { body, isEndless }: Extract<Step, { kind: "loop" }>,
-    ways: readonly Way[],
-  ): readonly Way[] {
+    { body, isEndless }: Extract<LockStep, { kind: "loop" }>,
+    ways: readonly LockPath[],
+  ): readonly LockPath[] {
     const jumps: Jumps = { broken: [], continued: [] };
-    const round = (before: readonly Way[]) => {
+    const round = (before: readonly LockPath[]) => {
       const after = this.through(body, before, jumps);
       return distinct([...after, ...jumps.continued.flatMap((jump) => jump.ways)]);
     };
     const first = round(ways);
-    const isFree = ({ taken }: Way) => taken === null;
+    const isFree = ({ taken }: LockPath) => taken === null;
     const beganFree = ways.every(isFree);
     if (beganFree) for (const jump of jumps.continued) this.leave(jump.ways, jump.at, "continue");
     // A second round matters only if the first has left the lock taken.
@@ -117,6 +121,6 @@ class Walk {
   }
 }
 
-function distinct(ways: readonly Way[]): readonly Way[] {
+function distinct(ways: readonly LockPath[]): readonly LockPath[] {
   return [...new Map(ways.map((way) => [`${way.taken} ${way.isDeferred}`, way])).values()];
 }

@@ -1,17 +1,17 @@
 /** What a piece of Go does with locks, and how control flows through it. `at` is an offset in the file. */
-export type Step =
+export type LockStep =
   | { readonly kind: "lock" | "unlock" | "deferUnlock"; readonly lock: string; readonly at: number }
   /** `stop` ends the program, or jumps to a place that we do not follow. */
   | { readonly kind: "return" | "break" | "continue" | "stop"; readonly at: number }
   /** The place that the caller has asked about. */
   | { readonly kind: "mark" }
   /** One of the branches runs. `break` leaves a `switch`, but not an `if`. */
-  | { readonly kind: "if" | "switch"; readonly branches: readonly (readonly Step[])[] }
-  | { readonly kind: "loop"; readonly body: readonly Step[]; readonly isEndless: boolean };
+  | { readonly kind: "if" | "switch"; readonly branches: readonly (readonly LockStep[])[] }
+  | { readonly kind: "loop"; readonly body: readonly LockStep[]; readonly isEndless: boolean };
 
 /** The body of a function, or of a function literal in it. */
 export interface Body {
-  readonly steps: readonly Step[];
+  readonly steps: readonly LockStep[];
   readonly end: number;
   readonly isLiteral: boolean;
 }
@@ -23,7 +23,7 @@ export interface LockCall {
 }
 
 /** What the names in the student's code stand for. */
-export interface Names {
+export interface CodeNames {
   /** The type of each receiver, such as `Raft` for `rf`. */
   readonly types: ReadonlyMap<string, string>;
   /** Functions that take or release a lock for their caller, such as `Raft.lock`. */
@@ -31,13 +31,13 @@ export interface Names {
 }
 
 /** The calls in a piece of code that take or release a lock. */
-export function lockCallsIn(code: string, names: Names): readonly LockCall[] {
+export function lockCallsIn(code: string, names: CodeNames): readonly LockCall[] {
   return [...code.matchAll(words)].flatMap(([word]) => lockCallOf(word, names) ?? []);
 }
 
 const words = /[\w.]+\(?|[{}]/g;
 
-function lockCallOf(word: string, names: Names): LockCall | undefined {
+function lockCallOf(word: string, names: CodeNames): LockCall | undefined {
   if (!word.endsWith("(")) return undefined;
   const [first = "", ...rest] = word.slice(0, -1).split(".");
   const parts = [names.types.get(first) ?? first, ...rest];
@@ -55,7 +55,7 @@ function lockCallOf(word: string, names: Names): LockCall | undefined {
 export function bodiesOf(
   code: string,
   { body, end }: { readonly body: number; readonly end: number },
-  names: Names,
+  names: CodeNames,
   mark = Number.POSITIVE_INFINITY,
 ): readonly Body[] {
   const tokens = [...code.slice(body + 1, end).matchAll(words)].map((found) => {
@@ -83,24 +83,24 @@ class StepReader {
   readonly literals: Body[] = [];
   readonly #code: string;
   readonly #tokens: readonly Token[];
-  readonly #names: Names;
+  readonly #names: CodeNames;
   #next = 0;
 
-  constructor(code: string, tokens: readonly Token[], names: Names) {
+  constructor(code: string, tokens: readonly Token[], names: CodeNames) {
     this.#code = code;
     this.#tokens = tokens;
     this.#names = names;
   }
 
   /** Reads up to the closing brace, and past it. */
-  block(): readonly Step[] {
+  block(): readonly LockStep[] {
     const steps = this.#until(({ word }) => word === "}");
     this.#next++;
     return steps;
   }
 
-  #until(isEnd: (token: Token) => boolean): readonly Step[] {
-    const steps: Step[] = [];
+  #until(isEnd: (token: Token) => boolean): readonly LockStep[] {
+    const steps: LockStep[] = [];
     for (let token = this.#peek(); token !== undefined && !isEnd(token); token = this.#peek()) {
       this.#next++;
       steps.push(...this.#statement(token));
@@ -112,7 +112,7 @@ class StepReader {
     return this.#tokens[this.#next];
   }
 
-  #statement({ word, at }: Token): readonly Step[] {
+  #statement({ word, at }: Token): readonly LockStep[] {
     switch (word) {
       case "":
         return [{ kind: "mark" }];
@@ -147,7 +147,7 @@ class StepReader {
   }
 
   /** Reads up to the brace that opens the block, and past it. */
-  #header(): readonly Step[] {
+  #header(): readonly LockStep[] {
     const steps = this.#until(({ word, at }) => word === "{" && this.#opensBlock(at));
     this.#next++;
     return steps;
@@ -159,13 +159,13 @@ class StepReader {
     return !/[\w\]}]/.test(this.#code.charAt(at - 1)) || !rest.includes("}");
   }
 
-  #if(): readonly Step[] {
+  #if(): readonly LockStep[] {
     const header = this.#header();
     const branches = [this.block(), this.#else()];
     return [...header, { kind: "if", branches }];
   }
 
-  #else(): readonly Step[] {
+  #else(): readonly LockStep[] {
     if (this.#peek()?.word !== "else") return [];
     this.#next++;
     const mark = this.#until(({ word }) => word !== "");
@@ -174,8 +174,8 @@ class StepReader {
     return [...mark, ...(isIf ? this.#if() : this.block())];
   }
 
-  #cases(isSelect: boolean): Step {
-    const branches: (readonly Step[])[] = [];
+  #cases(isSelect: boolean): LockStep {
+    const branches: (readonly LockStep[])[] = [];
     let isTotal = isSelect;
     for (
       let token = this.#peek();
@@ -190,7 +190,7 @@ class StepReader {
     return { kind: "switch", branches: isTotal ? branches : [...branches, []] };
   }
 
-  #literal(at: number): readonly Step[] {
+  #literal(at: number): readonly LockStep[] {
     this.#until(
       (token) => !this.#isOnLine(at) || (token.word === "{" && this.#opensBlock(token.at)),
     );
@@ -202,7 +202,7 @@ class StepReader {
     return steps;
   }
 
-  #defer(at: number): readonly Step[] {
+  #defer(at: number): readonly LockStep[] {
     const isLiteral = this.#peek()?.word === "func";
     if (isLiteral) this.#next++;
     const steps = isLiteral ? this.#literal(at) : this.#restOfLine(at);
@@ -210,7 +210,7 @@ class StepReader {
     return first?.kind === "unlock" ? [{ ...first, kind: "deferUnlock" }] : [];
   }
 
-  #restOfLine(at: number): readonly Step[] {
+  #restOfLine(at: number): readonly LockStep[] {
     return this.#until(({ word }) => word === "}" || !this.#isOnLine(at));
   }
 

@@ -1,14 +1,14 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { ProgramLine, LockLeak } from "../../../rules/observed/index.ts";
-import { closing, codeOnly, functionsIn, type GoFunction } from "../lab/go-source.ts";
-import type { Frame } from "../output/goroutines.ts";
-import type { Lab } from "../lab/lab.ts";
-import { flowOf, type Way } from "./lock-flow.ts";
-import { bodiesOf, lockCallsIn, type LockCall, type Names } from "./lock-steps.ts";
+import { closing, codeOnly, goFunctionsIn, type GoFunction } from "../lab/go-source.ts";
+import type { StackFrame } from "../output/goroutines.ts";
+import type { GoLab } from "../lab/lab.ts";
+import { flowOf, type LockPath } from "./lock-flow.ts";
+import { bodiesOf, lockCallsIn, type LockCall, type CodeNames } from "./lock-steps.ts";
 
 /** Reads the Go files of Raft, and those of the service on top of it. */
-export async function readStackSource({ raftFolder, serviceFolders }: Lab): Promise<StackSource> {
+export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Promise<StackSource> {
   const texts = new Map<string, string>();
   for (const each of [raftFolder, ...serviceFolders]) {
     for (const name of await readdir(each).catch(() => [])) {
@@ -31,7 +31,7 @@ export interface Loop {
   readonly isCounted: boolean;
 }
 
-export interface GoFile {
+export interface GoSourceFile {
   readonly path: string;
   readonly text: string;
   /** The text without comments and strings. */
@@ -61,21 +61,21 @@ export class StackSource {
     return (this.#read ??= read(this.#texts));
   }
 
-  get files(): readonly GoFile[] {
+  get files(): readonly GoSourceFile[] {
     return [...this.#source.files.values()];
   }
 
   /** The frames in the student's own code. */
-  own(frames: readonly Frame[]): readonly Frame[] {
+  own(frames: readonly StackFrame[]): readonly StackFrame[] {
     return frames.filter((frame) => this.#fileOf(frame)?.isStudents === true);
   }
 
   /** Whether the frame is in the service on top of Raft. */
-  isInService(frame: Frame): boolean {
+  isInService(frame: StackFrame): boolean {
     return (this.#fileOf(frame)?.packageName ?? "raft") !== "raft";
   }
 
-  lineOf(frame: Frame): ProgramLine {
+  lineOf(frame: StackFrame): ProgramLine {
     const file = this.#fileOf(frame);
     if (file !== undefined) return lineAt(file, endOfLine(file, frame.line));
     return {
@@ -86,20 +86,20 @@ export class StackSource {
   }
 
   /** The code in the frame's line; empty if we do not have the file. */
-  statementOf(frame: Frame): string {
+  statementOf(frame: StackFrame): string {
     const file = this.#fileOf(frame);
     return file?.code.slice(file.lines[frame.line - 1], endOfLine(file, frame.line)) ?? "";
   }
 
   /** The code of the frame's function; empty if we do not have the file. */
-  functionOf(frame: Frame): string {
+  functionOf(frame: StackFrame): string {
     const file = this.#fileOf(frame);
     const found = file && functionAt(file, endOfLine(file, frame.line));
     return found === undefined ? "" : (file?.code.slice(found.body, found.end) ?? "");
   }
 
   /** Like `functionOf`, but if the frame is of a function literal, only the code of that literal. */
-  bodyOf(frame: Frame): string {
+  bodyOf(frame: StackFrame): string {
     const file = this.#fileOf(frame);
     if (file === undefined || !isOfLiteral(frame)) return this.functionOf(frame);
     const key = `${file.path}:${frame.line}`;
@@ -109,7 +109,7 @@ export class StackSource {
   }
 
   /** The loops of the frame's function, in the order in which they begin. */
-  loopsOf(frame: Frame): readonly Loop[] {
+  loopsOf(frame: StackFrame): readonly Loop[] {
     const file = this.#fileOf(frame);
     const found = file && functionAt(file, endOfLine(file, frame.line));
     if (file === undefined || found === undefined) return [];
@@ -125,25 +125,25 @@ export class StackSource {
   }
 
   /** The lock that the frame's line takes. */
-  lockTakenBy(frame: Frame): string | undefined {
+  lockTakenBy(frame: StackFrame): string | undefined {
     const calls = lockCallsIn(this.statementOf(frame), this.#source.namesIn(this.#fileOf(frame)));
     return calls.find(({ kind }) => kind === "lock")?.lock;
   }
 
   /** Whether the frame's function only takes or releases a lock for its caller. */
-  isWrapper(frame: Frame): boolean {
+  isWrapper(frame: StackFrame): boolean {
     const file = this.#fileOf(frame);
     const found = file && functionAt(file, endOfLine(file, frame.line));
     return found !== undefined && this.#source.namesIn(file).wrappers.has(fullNameOf(found));
   }
 
   /** Whether a goroutine with this stack holds any of the student's locks. */
-  mayHoldLock(frames: readonly Frame[]): boolean {
+  mayHoldLock(frames: readonly StackFrame[]): boolean {
     return this.#source.locks.some((lock) => this.holding(frames, lock).kind !== "free");
   }
 
   /** Whether a goroutine with this stack holds the lock when it begins its innermost line. */
-  holding(frames: readonly Frame[], lock: string): Holding {
+  holding(frames: readonly StackFrame[], lock: string): Holding {
     const own = this.own(frames);
     const key = [lock, ...own.map(({ name, line }) => `${name}:${line}`)].join(" ");
     const holding = this.#holdings.get(key) ?? this.#follow(own, lock);
@@ -151,8 +151,8 @@ export class StackSource {
     return holding;
   }
 
-  #follow(frames: readonly Frame[], lock: string): Holding {
-    let ways: readonly Way[] = [{ taken: null, isDeferred: false }];
+  #follow(frames: readonly StackFrame[], lock: string): Holding {
+    let ways: readonly LockPath[] = [{ taken: null, isDeferred: false }];
     let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
       const file = this.#fileOf(frame);
@@ -183,7 +183,7 @@ export class StackSource {
   /** The places at which the student's code can leave the lock taken. */
   leaksOf(lock: string): readonly LockLeak[] {
     const { namesIn } = this.#source;
-    const leaksIn = (file: GoFile, found: GoFunction) =>
+    const leaksIn = (file: GoSourceFile, found: GoFunction) =>
       bodiesOf(file.code, found, namesIn(file))
         .flatMap((body) => flowOf(body, lock, [{ taken: null, isDeferred: false }]).leaks)
         .filter(({ left }) => !isAfterKill(file, left))
@@ -204,7 +204,7 @@ export class StackSource {
     ];
   }
 
-  #fileOf({ file }: Frame): GoFile | undefined {
+  #fileOf({ file }: StackFrame): GoSourceFile | undefined {
     return this.#source.files.get(keyOf(file));
   }
 }
@@ -217,7 +217,7 @@ function read(texts: ReadonlyMap<string, string>) {
   const names = new Map(
     [...packages].map((name) => [name, namesOf(own.filter((file) => file.packageName === name))]),
   );
-  const namesIn = (file: GoFile | undefined) => names.get(file?.packageName) ?? namesOf([]);
+  const namesIn = (file: GoSourceFile | undefined) => names.get(file?.packageName) ?? namesOf([]);
   const locks = own.flatMap((file) =>
     lockCallsIn(file.code, namesIn(file)).map(({ lock }) => lock),
   );
@@ -225,7 +225,7 @@ function read(texts: ReadonlyMap<string, string>) {
 }
 
 /** `own` has the student's files of one package. */
-function namesOf(own: readonly GoFile[]): Names {
+function namesOf(own: readonly GoSourceFile[]): CodeNames {
   const all = own.flatMap(({ functions }) => functions);
   const types = new Map(all.flatMap(({ self, type }) => (self && type ? [[self, type]] : [])));
   const wrappers = new Map<string, LockCall>();
@@ -245,14 +245,14 @@ function namesOf(own: readonly GoFile[]): Names {
 }
 
 /** Whether only a node that is killed reaches this offset. Many solutions keep the lock then, without harm. */
-function isAfterKill({ code }: GoFile, at: number): boolean {
+function isAfterKill({ code }: GoSourceFile, at: number): boolean {
   const open = code.lastIndexOf("{", at);
   const condition = code.slice(code.lastIndexOf("\n", open), open).trim();
   return /^if \w+\.killed\(\)(?: == true)?$/.test(condition) && !code.slice(open, at).includes("}");
 }
 
 /** Go names a literal after its function: `ticker.func1`, and `ticker.func1.2` inside that. */
-function isOfLiteral({ name }: Frame): boolean {
+function isOfLiteral({ name }: StackFrame): boolean {
   return /\.(?:func|gowrap|deferwrap)?\d+$/.test(name);
 }
 
@@ -265,7 +265,7 @@ function keyOf(path: string): string {
   return path.split(/[\\/]/).slice(-2).join("/");
 }
 
-function fileOf(path: string, text: string): GoFile {
+function fileOf(path: string, text: string): GoSourceFile {
   const code = `${codeOnly(text)}\n`;
   const lines = [0, ...[...code.matchAll(/\n/g)].map(({ index }) => index + 1)];
   // In Raft's own package, only the tester makes nodes.
@@ -279,22 +279,22 @@ function fileOf(path: string, text: string): GoFile {
     code,
     isStudents: !isTesters,
     packageName,
-    functions: functionsIn(code),
+    functions: goFunctionsIn(code),
     lines,
   };
 }
 
-function endOfLine({ lines, code }: GoFile, line: number): number {
+function endOfLine({ lines, code }: GoSourceFile, line: number): number {
   return (lines[line] ?? code.length) - 1;
 }
 
 /** The function that has a part of the line with this offset. */
-function functionAt({ functions, code }: GoFile, at: number): GoFunction | undefined {
+function functionAt({ functions, code }: GoSourceFile, at: number): GoFunction | undefined {
   return functions.find(({ body, end }) => body <= at && at <= code.indexOf("\n", end));
 }
 
 /** The code of the innermost function literal that has a part of this line; empty if there is none. */
-function literalAt(file: GoFile, line: number): string {
+function literalAt(file: GoSourceFile, line: number): string {
   const { code, lines } = file;
   const literals = [...code.slice(0, endOfLine(file, line)).matchAll(/\bfunc\(/g)].map(
     ({ index }) => {
@@ -305,7 +305,7 @@ function literalAt(file: GoFile, line: number): string {
   return found === undefined ? "" : code.slice(found.index, found.end);
 }
 
-export function lineAt(file: GoFile, at: number): ProgramLine {
+export function lineAt(file: GoSourceFile, at: number): ProgramLine {
   const line = file.lines.findLastIndex((begin) => begin <= at) + 1;
   return { name: functionAt(file, at)?.name ?? "the code", file: file.path, line };
 }

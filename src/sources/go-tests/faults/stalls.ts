@@ -5,15 +5,15 @@ import type {
   NodeNumber,
   Wait,
 } from "../../../rules/observed/index.ts";
-import type { Frame, Goroutine } from "../output/goroutines.ts";
+import type { StackFrame, Goroutine } from "../output/goroutines.ts";
 import type { StackSource } from "./stack-source.ts";
 
 /** One life of a node. A restarted node is another one, at another address. */
-export interface Life {
+export interface RecordedLife {
   readonly node: NodeNumber;
 }
 
-export interface Lives<Owner> {
+export interface RecordedLives<Owner> {
   /** The node whose memory has this address. */
   at(address: number): Owner | undefined;
   /** The node that was made last. */
@@ -21,7 +21,7 @@ export interface Lives<Owner> {
 }
 
 /** Goroutines of one node that wait at this moment. Only later looks show whether they hang. */
-export interface Stall<Owner extends Life> {
+export interface Stall<Owner extends RecordedLife> {
   /** Undefined if the stacks do not show the node. */
   readonly life: Owner | undefined;
   readonly blockage: Blockage;
@@ -43,17 +43,17 @@ export interface Stall<Owner extends Life> {
 /** A goroutine that runs the student's code. */
 interface Worker<Owner> extends Goroutine {
   /** Its frames in the student's code, without functions that only wrap a lock. */
-  readonly own: readonly [Frame, ...Frame[]];
+  readonly own: readonly [StackFrame, ...StackFrame[]];
   readonly life: Owner | undefined;
   /** The student's lock that it waits for. */
   readonly wanted: string | undefined;
 }
 
 /** Finds what the goroutines of each node wait for. */
-export function stallsIn<Owner extends Life>(
+export function stallsIn<Owner extends RecordedLife>(
   goroutines: readonly Goroutine[],
   code: StackSource,
-  lives: Lives<Owner>,
+  lives: RecordedLives<Owner>,
 ): readonly Stall<Owner>[] {
   const workers = goroutines.flatMap((goroutine) => workerOf(goroutine, code, lives) ?? []);
   const queues: [Worker<Owner>, ...Worker<Owner>[]][] = [];
@@ -77,7 +77,7 @@ export function stallsIn<Owner extends Life>(
 function workerOf<Owner>(
   goroutine: Goroutine,
   code: StackSource,
-  lives: Lives<Owner>,
+  lives: RecordedLives<Owner>,
 ): Worker<Owner> | undefined {
   const { frames } = goroutine;
   const all = code.own(frames);
@@ -99,7 +99,7 @@ function workerOf<Owner>(
   };
 }
 
-function isMake({ name }: Frame): boolean {
+function isMake({ name }: StackFrame): boolean {
   return name.endsWith(".Make");
 }
 
@@ -119,7 +119,7 @@ function testersCall(worker: Worker<unknown>, code: StackSource): string | undef
   return isTest(worker) || isCalled ? name : undefined;
 }
 
-function lockStall<Owner extends Life>(
+function lockStall<Owner extends RecordedLife>(
   queue: readonly [Worker<Owner>, ...Worker<Owner>[]],
   workers: readonly Worker<Owner>[],
   code: StackSource,
@@ -203,7 +203,7 @@ function blockedReader<Owner>(
 }
 
 /** The service's reader of applyCh sends a result to a handler, which may have given up. */
-function readerStall<Owner extends Life>(
+function readerStall<Owner extends RecordedLife>(
   reader: Worker<Owner>,
   code: StackSource,
 ): Stall<Owner> | undefined {
@@ -329,7 +329,7 @@ function isApplier({ own }: Worker<unknown>): boolean {
 }
 
 /** A call of the tester waits for a channel. Nodes that have an event loop in place of a lock hang this way. */
-function channelStall<Owner extends Life>(
+function channelStall<Owner extends RecordedLife>(
   caller: Worker<Owner>,
   workers: readonly Worker<Owner>[],
   code: StackSource,

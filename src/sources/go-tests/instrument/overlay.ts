@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly } from "../lab/go-source.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import {
   patchHarness,
   patchNetwork,
@@ -24,7 +24,7 @@ export interface Overlay {
  * Copies the lab's own files into `folder` and adds the recorder to the copies. Also writes the overlay
  * file, which tells Go to build the copies. The student's files do not change.
  */
-export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
+export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   const network = join(lab.root, "labrpc", "labrpc.go");
   const patched = new Map<string, Patched>();
   patched.set(network, patchNetwork(await readFile(network, "utf8")));
@@ -60,12 +60,12 @@ export async function writeOverlay(lab: Lab, folder: string): Promise<Overlay> {
 }
 
 /** Writes the overlay with which the lab builds without the recorder; undefined if it needs none. */
-export async function writePlainOverlay(lab: Lab, folder: string): Promise<string | undefined> {
+export async function writePlainOverlay(lab: GoLab, folder: string): Promise<string | undefined> {
   return lab.goMod === undefined ? undefined : await write(new Map(), lab, folder);
 }
 
 /** Adds the files of a lab on top of Raft, and those of its Raft. Returns what the recording lacks. */
-async function addService(patched: Map<string, Patched>, lab: Lab): Promise<readonly string[]> {
+async function addService(patched: Map<string, Patched>, lab: GoLab): Promise<readonly string[]> {
   const field = persisterFieldIn(codeOnly((await readPackage(lab.raftFolder)).text));
   for (const folder of [...lab.serviceFolders, lab.raftFolder]) {
     const ownField = folder === lab.raftFolder ? field : undefined;
@@ -113,7 +113,7 @@ function isOfTester(name: string, text: string): boolean {
 
 async function write(
   patched: ReadonlyMap<string, Patched>,
-  lab: Lab,
+  lab: GoLab,
   folder: string,
 ): Promise<string> {
   const replaced: Record<string, string> = {};

@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { goGroupRecorder } from "./go-group-recorder.ts";
 import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
-import { closing, codeOnly, functionsIn, Insertions } from "../lab/go-source.ts";
+import { closing, codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import { goWatchdog } from "./go-watchdog.ts";
 import { addServiceCalls } from "./service-calls.ts";
 import { addServiceCode } from "./service-code.ts";
@@ -37,7 +37,7 @@ const controls: Readonly<Record<string, string | null>> = {
  */
 export function patchNetwork(text: string): Patched {
   const code = codeOnly(text);
-  const all = functionsIn(code);
+  const all = goFunctionsIn(code);
   const process = all.find(
     ({ type, parameters }) =>
       type === "Network" && parameters.length === 1 && parameters[0]?.type === "reqMsg",
@@ -96,7 +96,7 @@ function endOfValue(code: string, begin: number): number {
 export function patchPersister(text: string, module: string): Patched {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
-  for (const { type, name, self, parameters, body, end } of functionsIn(code)) {
+  for (const { type, name, self, parameters, body, end } of goFunctionsIn(code)) {
     const [state] = parameters;
     if (type !== "Persister" || !name.startsWith("Save")) continue;
     if (self === undefined || state?.type !== "[]byte") continue;
@@ -134,7 +134,7 @@ export function patchHarness(text: string, module: string): Patched {
   const insertions = new Insertions(text);
   addNodes(insertions, code, text);
   addTests(insertions, code);
-  for (const { self, parameters, body, end } of functionsIn(code)) {
+  for (const { self, parameters, body, end } of goFunctionsIn(code)) {
     const channel =
       parameters.find(({ type }) => /^(?:<-[ ]?)?chan .*ApplyMsg$/.test(type))?.name ??
       channelMadeIn(code.slice(body, end));
@@ -159,7 +159,7 @@ export function patchService(text: string, module: string, field: string | undef
   const code = codeOnly(text);
   const insertions = new Insertions(text);
   addTests(insertions, code);
-  for (const { type, name, parameters, body } of functionsIn(code)) {
+  for (const { type, name, parameters, body } of goFunctionsIn(code)) {
     const [ends, me, persister] = parameters;
     if (type !== undefined || name !== "Make" || !persister?.type.endsWith("Persister")) continue;
     const values = `${ends?.name}, ${me?.name}, ${persister.name}`;
@@ -172,7 +172,7 @@ export function patchService(text: string, module: string, field: string | undef
 }
 
 function addTests(insertions: Insertions, code: string): void {
-  for (const { name, parameters, body } of functionsIn(code)) {
+  for (const { name, parameters, body } of goFunctionsIn(code)) {
     const tester = parameters.find(({ type }) => type === "*testing.T");
     if (tester !== undefined && !name.startsWith("Test")) {
       insertions.add(body + 1, ` raftlab.RaftLabTest(${tester.name});`);

@@ -1,4 +1,4 @@
-import { closing, functionsIn, type GoFunction, type Insertions } from "../lab/go-source.ts";
+import { closing, goFunctionsIn, type GoFunction, type Insertions } from "../lab/go-source.ts";
 
 /**
  * Adds the recorder to the functions of the student that the service calls: `Make`, `Start`, `Snapshot` and
@@ -11,7 +11,7 @@ export function addServiceCalls(
   field: string,
   skipped?: string,
 ): void {
-  for (const each of functionsIn(code).filter(({ name }) => name !== skipped)) {
+  for (const each of goFunctionsIn(code).filter(({ name }) => name !== skipped)) {
     const call = callFor(each, field, (types) => resultsOf(each, types, insertions, code));
     if (call !== undefined) insertions.add(each.body + 1, ` ${call};`);
     if (call !== undefined && each.name === "Make") addAddress(each, insertions, code);

@@ -1,4 +1,4 @@
-import { closing, functionsIn, type Insertions } from "../lab/go-source.ts";
+import { closing, goFunctionsIn, type Insertions } from "../lab/go-source.ts";
 import { isPersister } from "./service-calls.ts";
 
 /** Adds the recorder to a file of the student's service: where it is made, and where it reads applyCh. */
@@ -9,7 +9,7 @@ export function addServiceCode(insertions: Insertions, code: string): void {
 
 /** A function that takes the persister and returns a new struct makes the service of that node. */
 function addAddresses(insertions: Insertions, code: string): void {
-  for (const { type, parameters, body, end } of functionsIn(code)) {
+  for (const { type, parameters, body, end } of goFunctionsIn(code)) {
     const persister = parameters.find((each) => isPersister(each.type))?.name ?? "_";
     if (type !== undefined || persister === "_") continue;
     const inside = code.slice(body, end);

@@ -1,6 +1,6 @@
 import { homedir } from "node:os";
 import { basename, delimiter, dirname, join, sep } from "node:path";
-import { textOf } from "./go-package.ts";
+import { goFileText } from "./go-package.ts";
 
 /** How Go finds the packages of a lab. The editions before 2021 have no go.mod, and many copies lost it. */
 export interface GoLayout {
@@ -50,7 +50,7 @@ export async function layoutOf(
 
 async function goModAbove(folder: string): Promise<string> {
   for (let at = folder; ; at = dirname(at)) {
-    const text = await textOf(join(at, "go.mod"));
+    const text = await goFileText(join(at, "go.mod"));
     if (text !== "" || dirname(at) === at) return text;
   }
 }

@@ -17,7 +17,7 @@ export interface GoPackage {
 export async function readPackage(folder: string): Promise<GoPackage> {
   const all = await readdir(folder).catch(() => []);
   const names = all.filter((name) => /^[^._].*\.go$/.test(name));
-  const texts = await Promise.all(names.map((name) => textOf(join(folder, name))));
+  const texts = await Promise.all(names.map((name) => goFileText(join(folder, name))));
   const isTest = (at: number): boolean => names[at]?.endsWith("_test.go") === true;
   return {
     folder,
@@ -28,7 +28,7 @@ export async function readPackage(folder: string): Promise<GoPackage> {
 }
 
 /** The text of a file; empty if it cannot be read. */
-export function textOf(path: string): Promise<string> {
+export function goFileText(path: string): Promise<string> {
   return readFile(path, "utf8").catch(() => "");
 }
 

@@ -63,7 +63,7 @@ export function closing(code: string, open: number): number {
   return code.length;
 }
 
-export function functionsIn(code: string): readonly GoFunction[] {
+export function goFunctionsIn(code: string): readonly GoFunction[] {
   const header = /^func[ \t]*(?:\([ \t]*(\w+)[ \t]+(\*)?(\w+)[ \t]*\)[ \t]*)?(\w+)[ \t]*\(/gm;
   return [...code.matchAll(header)].map((found) => {
     const open = found.index + found[0].length - 1;

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
 import { firstWithOverlays } from "./go-layout.ts";
-import type { Lab } from "./lab.ts";
+import type { GoLab } from "./lab.ts";
 
 export interface Go {
   readonly path: string;
@@ -48,7 +48,7 @@ export type GoForLab =
   /** Each server of the lab is a process of its own, and these processes do not run on Windows itself. */
   | { readonly kind: "windows" };
 
-export async function goFor({ shape, minimumGo }: Lab, hint?: string): Promise<GoForLab> {
+export async function goFor({ shape, minimumGo }: GoLab, hint?: string): Promise<GoForLab> {
   if (shape === "processes" && process.platform === "win32") return { kind: "windows" };
   const go = await findGo(hint);
   if (go === undefined) return { kind: "missing" };

@@ -1,10 +1,10 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve } from "node:path";
 import { layoutOf, type GoLayout } from "./go-layout.ts";
-import { readPackage, textOf, type GoPackage } from "./go-package.ts";
+import { readPackage, goFileText, type GoPackage } from "./go-package.ts";
 
 /** A folder with the tests of MIT 6.5840 (6.824 until 2022): of the Raft lab, or of a lab on top of Raft. */
-export interface Lab extends GoLayout {
+export interface GoLab extends GoLayout {
   /** The year of the lab's tester, as far as its files show: 2018, or 2020 to 2026. */
   readonly edition: number;
   /** The folder of the package that holds the tests, such as …/src/raft. */
@@ -24,13 +24,13 @@ export interface Lab extends GoLayout {
 }
 
 /** Finds the lab whose tests are in the folder; undefined if none can be recorded. It only reads files. */
-export async function findLab(folder: string): Promise<Lab | undefined> {
+export async function findLab(folder: string): Promise<GoLab | undefined> {
   const found = await examine(resolve(folder));
   return typeof found === "string" ? undefined : found;
 }
 
 /** The lab in a folder that is known to hold one. */
-export async function labIn(folder: string): Promise<Lab> {
+export async function labIn(folder: string): Promise<GoLab> {
   const lab = await findLab(folder);
   if (lab === undefined) throw new Error(`${folder} holds no tests of the Raft lab`);
   return lab;
@@ -42,13 +42,13 @@ export async function obstacleIn(folder: string): Promise<string | undefined> {
   return typeof found === "string" ? found : undefined;
 }
 
-async function examine(folder: string): Promise<Lab | string | undefined> {
+async function examine(folder: string): Promise<GoLab | string | undefined> {
   const own = await readPackage(folder);
   if (!/^func Test/m.test(own.tests)) return undefined;
   const network = own.imports.find((path) => posix.basename(path) === "labrpc");
   if (network === undefined) return isRaft(own) ? otherNetwork(own) : undefined;
   const root = await rootAbove(folder);
-  const text = await textOf(join(root, "labrpc", "labrpc.go"));
+  const text = await goFileText(join(root, "labrpc", "labrpc.go"));
   if (text === "") return `they import "${network}", but labrpc/labrpc.go is not in ${root}`;
   if (!/\breqMsg\b/.test(text)) {
     return "their labrpc.go is not the network of MIT's lab: it has no type reqMsg, at which Raft Lab records the messages";

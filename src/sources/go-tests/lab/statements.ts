@@ -2,7 +2,7 @@ import { blockOf, headsAround } from "./code-blocks.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
 
 /** A line of the student's code, written so that one pattern fits many spellings. */
-export interface Statement {
+export interface GoStatement {
   readonly owner: StudentFunction;
   readonly line: StudentLine;
   /** The line as `plainCode` writes it. The receiver of its method is always `rf`. */
@@ -28,20 +28,20 @@ export function plainCode(text: string): string {
     .replaceAll("included", "include");
 }
 
-const known = new WeakMap<StudentFunction, readonly Statement[]>();
+const known = new WeakMap<StudentFunction, readonly GoStatement[]>();
 
 /** The lines of a function, the first with its name. */
-export function statementsOf(owner: StudentFunction): readonly Statement[] {
+export function statementsOf(owner: StudentFunction): readonly GoStatement[] {
   const statements = known.get(owner) ?? owner.lines.map((line) => statementOf(owner, line));
   known.set(owner, statements);
   return statements;
 }
 
-export function goStatementsIn(code: StudentCode): readonly Statement[] {
+export function goStatementsIn(code: StudentCode): readonly GoStatement[] {
   return code.functions.flatMap(statementsOf);
 }
 
-function statementOf(owner: StudentFunction, line: StudentLine): Statement {
+function statementOf(owner: StudentFunction, line: StudentLine): GoStatement {
   const named = line.code.replaceAll(/\b\w+/g, (word) => (word === owner.self ? "rf" : word));
   const words = plainCode(named)
     .trim()
@@ -52,32 +52,32 @@ function statementOf(owner: StudentFunction, line: StudentLine): Statement {
 }
 
 /** The statements that open the blocks around this one, the innermost first, without the function's own. */
-export function conditionsOf({ owner, line }: Statement): readonly Statement[] {
+export function conditionsOf({ owner, line }: GoStatement): readonly GoStatement[] {
   const heads = headsAround(owner, line).slice(0, -1);
   return statementsOf(owner)
     .filter((each) => heads.includes(each.line))
     .toReversed();
 }
 
-export function statementsInside({ owner, line }: Statement): readonly Statement[] {
+export function statementsInside({ owner, line }: GoStatement): readonly GoStatement[] {
   const lines = blockOf(owner, line);
   return statementsOf(owner).filter((each) => lines.includes(each.line));
 }
 
-export function statementsBefore({ owner, line }: Statement): readonly Statement[] {
+export function statementsBefore({ owner, line }: GoStatement): readonly GoStatement[] {
   return statementsOf(owner).filter((each) => each.line.number < line.number);
 }
 
-export function statementsAfter({ owner, line }: Statement): readonly Statement[] {
+export function statementsAfter({ owner, line }: GoStatement): readonly GoStatement[] {
   return statementsOf(owner).filter((each) => each.line.number > line.number);
 }
 
 /** These statements, and those of the functions that they call, up to two calls away. */
 export function withCalled(
-  statements: readonly Statement[],
+  statements: readonly GoStatement[],
   code: StudentCode,
-): readonly Statement[] {
-  const calledBy = (callers: readonly Statement[]) => {
+): readonly GoStatement[] {
+  const calledBy = (callers: readonly GoStatement[]) => {
     const text = callers.map(({ line }) => line.code).join("\n");
     return code.functions.filter(({ name }) => text.includes(`${name}(`)).flatMap(statementsOf);
   };
@@ -85,12 +85,12 @@ export function withCalled(
   return [...new Set([...statements, ...near, ...calledBy(near)])];
 }
 
-export function anyMatches(statements: readonly Statement[], pattern: RegExp): boolean {
+export function anyMatches(statements: readonly GoStatement[], pattern: RegExp): boolean {
   return statements.some(({ words }) => pattern.test(words));
 }
 
 /** Whether the statement changes a variable whose name has this word. */
-export function changesVariable({ words }: Statement, word: string): boolean {
+export function changesVariable({ words }: GoStatement, word: string): boolean {
   if (/^(?:if|for|case|switch|return|func)\b|^\}/.test(words)) return false;
   const change = words.search(/(?<![=!<>:])=(?!=)|\+\+|--/);
   return change !== -1 && words.slice(0, change).includes(word);

@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { closing, codeOnly, functionsIn, type GoFunction } from "./go-source.ts";
+import { closing, codeOnly, goFunctionsIn, type GoFunction } from "./go-source.ts";
 
 /** A function that the student has written. */
 export interface StudentFunction extends Pick<GoFunction, "name" | "self" | "type" | "parameters"> {
@@ -112,7 +112,7 @@ function functionsOf(file: string, text: string): readonly StudentFunction[] {
   const code = withoutPrints(codeOnly(text));
   const [texts, codes] = [text.split("\n"), code.split("\n")];
   const lineAt = (offset: number): number => code.slice(0, offset).split("\n").length - 1;
-  const own = functionsIn(code).filter(({ type }) => !testerTypes.includes(type));
+  const own = goFunctionsIn(code).filter(({ type }) => !testerTypes.includes(type));
   return own.map(({ name, self, type, parameters, body, end }) => {
     const first = lineAt(code.lastIndexOf("\nfunc", body) + 1);
     const lines = codes.slice(first, lineAt(end) + 1).map((line, at) => {

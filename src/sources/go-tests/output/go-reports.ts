@@ -1,13 +1,13 @@
-import { framesIn, goroutineHead, type Frame } from "./goroutines.ts";
+import { framesIn, goroutineHead, type StackFrame } from "./goroutines.ts";
 
 /** What Go's runtime has printed about a fault of the program. */
 export type GoReport =
-  | { readonly kind: "panic"; readonly message: string; readonly frames: readonly Frame[] }
+  | { readonly kind: "panic"; readonly message: string; readonly frames: readonly StackFrame[] }
   | { readonly kind: "race"; readonly accesses: readonly [GoAccess, GoAccess] };
 
 export interface GoAccess {
   readonly isWrite: boolean;
-  readonly frames: readonly Frame[];
+  readonly frames: readonly StackFrame[];
 }
 
 /** A report that is not complete yet. */

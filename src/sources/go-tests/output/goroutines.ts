@@ -4,10 +4,10 @@ export interface Goroutine {
   /** Go's word for what it does, such as `running` or `chan send`. */
   readonly state: string;
   /** The innermost call comes first. */
-  readonly frames: readonly Frame[];
+  readonly frames: readonly StackFrame[];
 }
 
-export interface Frame {
+export interface StackFrame {
   /** The function with its package, such as `6.824/raft.(*Raft).ticker`. */
   readonly name: string;
   readonly file: string;
@@ -31,8 +31,8 @@ export function goroutineHead(line: string): Omit<Goroutine, "frames"> | undefin
 }
 
 /** Each frame has two lines: the call, and its place. Lines that the program printed meanwhile are skipped. */
-export function framesIn(lines: readonly string[]): readonly Frame[] {
-  const frames: Frame[] = [];
+export function framesIn(lines: readonly string[]): readonly StackFrame[] {
+  const frames: StackFrame[] = [];
   let call = "";
   for (const line of lines) {
     if (line.startsWith("created by ")) break;

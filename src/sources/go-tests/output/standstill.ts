@@ -1,4 +1,4 @@
-import { framesIn, type Frame } from "./goroutines.ts";
+import { framesIn, type StackFrame } from "./goroutines.ts";
 
 /** Why virtual time has ended a test that could not go on. `go/runtime/standstill.go` prints it. */
 export interface Standstill {
@@ -6,7 +6,7 @@ export interface Standstill {
   /** Such as `deadlock: the test has waited for 35 s`. */
   readonly words: string;
   /** The stack of the test that waits, or of the goroutine that loops; empty if Go could not get it. */
-  readonly frames: readonly Frame[];
+  readonly frames: readonly StackFrame[];
 }
 
 const kinds = ["deadlock", "endless loop", "too many goroutines"] as const;

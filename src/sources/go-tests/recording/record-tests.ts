@@ -10,9 +10,9 @@ import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
 import { readStackSource } from "../faults/stack-source.ts";
-import { labIn, type Lab } from "../lab/lab.ts";
+import { labIn, type GoLab } from "../lab/lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
-import { recordingName, runTests, type Order, type Ran } from "../running/run-tests.ts";
+import { recordingName, runTests, type TestOrder, type Ran } from "../running/run-tests.ts";
 import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
 import { readerFor } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
@@ -131,11 +131,11 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
 
 /** Builds what can be built in advance, and answers how the tests are started. */
 async function starterFor(
-  lab: Lab,
+  lab: GoLab,
   folder: string,
   options: RecordOptions,
   builds: Builds | undefined,
-): Promise<(order: Order) => Promise<Ran>> {
+): Promise<(order: TestOrder) => Promise<Ran>> {
   const { seed } = options;
   if (seed === undefined) {
     const program = await builds?.programFor(lab, options);

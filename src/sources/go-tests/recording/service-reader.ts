@@ -2,7 +2,7 @@ import type { Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { FaultFinder } from "../faults/fault-finder.ts";
 import { Groups } from "../records/groups.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { isRawInsight } from "../records/insight-records.ts";
 import { RecordingReader, type ReaderOptions } from "./recording-reader.ts";
 import type { RawRecord } from "../records/records.ts";
@@ -12,7 +12,7 @@ const limits =
 
 /** The reader that fits the lab. In a sharded lab, `group` makes the trace; the first one by default. */
 export function readerFor(
-  lab: Lab,
+  lab: GoLab,
   group: string | undefined,
   options: ReaderOptions & { readonly faults: FaultFinder },
 ): RecordingReader {

@@ -7,7 +7,7 @@ type CallRecord = Extract<RawRecord, { readonly kind: "call" }>;
 type LaterRecord = Extract<RawRecord, { readonly kind: "arrived" | "answered" | "returned" }>;
 
 /** Follows the calls that the service on top of a node gets from clients, or from another group. */
-export class ClientCalls {
+export class ServiceClientCalls {
   readonly #gob = new GobDecoder();
   readonly #open = new Map<number, { readonly node: NodeNumber; readonly call: CallRecord }>();
 

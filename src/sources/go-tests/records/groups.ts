@@ -1,5 +1,5 @@
 import type { NodeNumber } from "../../../rules/observed/index.ts";
-import { ClientCalls } from "./client-calls.ts";
+import { ServiceClientCalls } from "./client-calls.ts";
 import type { RawHappening, RawRecord } from "./records.ts";
 
 type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
@@ -46,7 +46,7 @@ export class Groups {
   readonly #servers = new Map<string, Member>();
   readonly #lives = new Map<number, Member>();
   readonly #calls = new Map<number, Group>();
-  readonly #clients = new ClientCalls();
+  readonly #clients = new ServiceClientCalls();
   /** Each group needs the memory of all nodes, to tell its own goroutines from the others. */
   readonly #made: RecordOf<"made">[] = [];
   readonly #groups: Group[] = [];

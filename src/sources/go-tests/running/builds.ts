@@ -1,7 +1,7 @@
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { sourcesOf, stateOf } from "./sources.ts";
 import { buildTests, type TestProgram } from "./test-program.ts";
@@ -28,7 +28,7 @@ export class Builds {
   readonly #virtualFolders: string[] = [];
 
   /** The tests as their source is now. Undefined if `go test` must build and run them itself. */
-  async programFor(lab: Lab, options: RecordOptions): Promise<TestProgram | undefined> {
+  async programFor(lab: GoLab, options: RecordOptions): Promise<TestProgram | undefined> {
     // Without a shell, we cannot keep what Go builds.
     if (process.platform === "win32") return undefined;
     // Runs that begin together wait for the same build.
@@ -41,7 +41,7 @@ export class Builds {
    * The tests for virtual time, as their source was at the first call. A later change must not count: the seed
    * that a search has found fails only in the program of that search.
    */
-  virtualFor(lab: Lab, options: RecordOptions): Promise<VirtualBuild> {
+  virtualFor(lab: GoLab, options: RecordOptions): Promise<VirtualBuild> {
     const key = JSON.stringify([lab.folder, options.go, options.isRace === true]);
     const build = this.#virtual.get(key) ?? this.#buildVirtual(lab, options);
     this.#virtual.set(key, build);
@@ -55,7 +55,7 @@ export class Builds {
     await removeAll(this.#virtualFolders);
   }
 
-  async #buildVirtual(lab: Lab, options: RecordOptions): Promise<VirtualBuild> {
+  async #buildVirtual(lab: GoLab, options: RecordOptions): Promise<VirtualBuild> {
     const folder = await newFolder();
     this.#virtualFolders.push(folder);
     return buildVirtual(lab, folder, options);
@@ -63,7 +63,7 @@ export class Builds {
 
   async #next(
     latest: Build | undefined,
-    lab: Lab,
+    lab: GoLab,
     options: RecordOptions,
   ): Promise<Build | undefined> {
     const { environment = {}, go, isRace, run, signal } = options;

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { BuildErrors } from "../output/build-errors.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess, type ProcessRun } from "../lab/run-process.ts";
@@ -10,7 +10,7 @@ import { prepareServers } from "./server-processes.ts";
 /** The name of the recording, which the tests write into the temporary folder. */
 export const recordingName = "recording";
 
-export type Order = Pick<ProcessRun, "environment" | "signal"> & {
+export type TestOrder = Pick<ProcessRun, "environment" | "signal"> & {
   /** The path of the program `go`. */
   readonly go: string;
   readonly onOutput: (text: string) => void;
@@ -24,10 +24,10 @@ export interface Ran {
 
 /** Runs the tests with the recorder. If they cannot be built with it, runs them again without it. */
 export async function runTests(
-  lab: Lab,
+  lab: GoLab,
   folder: string,
   options: RecordOptions,
-  order: Order,
+  order: TestOrder,
 ): Promise<Ran> {
   const { path: overlay, missing } = await writeOverlay(lab, folder);
   const errors = new BuildErrors(order.onOutput);
@@ -53,11 +53,11 @@ export async function runTests(
 }
 
 async function runOnce(
-  lab: Lab,
+  lab: GoLab,
   folder: string,
   options: RecordOptions,
   overlay: string | undefined,
-  order: Order,
+  order: TestOrder,
 ): Promise<number | null> {
   const flags = buildFlags(options, overlay);
   if (lab.shape === "oneProcess") return goTest(lab, options, flags, order);
@@ -79,10 +79,10 @@ export function buildFlags({ isRace = false }: RecordOptions, overlay: string | 
 
 /** Runs `go test`, and answers its exit code; null if it was stopped. */
 export function goTest(
-  lab: Lab,
+  lab: GoLab,
   { run }: RecordOptions,
   flags: readonly string[],
-  order: Order,
+  order: TestOrder,
 ): Promise<number | null> {
   const environment = { ...order.environment, ...lab.environment };
   // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
@@ -97,7 +97,7 @@ export function goTest(
 export async function runGo(
   parameters: readonly string[],
   folder: string,
-  { go, ...order }: Order,
+  { go, ...order }: TestOrder,
 ): Promise<number | null> {
   const ended = await runProcess({ ...order, program: go, parameters, folder });
   return ended?.code ?? null;

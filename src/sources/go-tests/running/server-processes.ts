@@ -1,6 +1,6 @@
 import { chmod, mkdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 
 /** How the servers' program is built, and how the test finds it. */
 export interface ServerProgram {
@@ -19,7 +19,7 @@ export interface ServerProgram {
  * above the folder in which the test runs. In the student's folder, that is the student's own build,
  * which may be old. So we build the program again into `folder`, and the test runs in a folder beside it.
  */
-export async function prepareServers(lab: Lab, folder: string): Promise<ServerProgram> {
+export async function prepareServers(lab: GoLab, folder: string): Promise<ServerProgram> {
   const testFolder = join(folder, "src", basename(lab.folder));
   const path = join(folder, "src", "main", "raft1d");
   await mkdir(testFolder, { recursive: true });

@@ -1,7 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
-import type { Lab } from "../lab/lab.ts";
-import { runGo, type Order } from "./run-tests.ts";
+import type { GoLab } from "../lab/lab.ts";
+import { runGo, type TestOrder } from "./run-tests.ts";
 
 /** The folders of all packages that Go builds, then the other files that decide what it builds. */
 const listed = `{{if not .Standard}}{{.Dir}}{{range .EmbedFiles}}
@@ -9,7 +9,10 @@ const listed = `{{if not .Standard}}{{.Dir}}{{range .EmbedFiles}}
 {{.GoMod}}{{end}}{{end}}`;
 
 /** The files and folders from which Go builds the tests of a lab; undefined if Go cannot tell. */
-export async function sourcesOf(lab: Lab, order: Order): Promise<readonly string[] | undefined> {
+export async function sourcesOf(
+  lab: GoLab,
+  order: TestOrder,
+): Promise<readonly string[] | undefined> {
   let output = "";
   const list = (folder: string, ...what: readonly string[]) =>
     runGo(["list", "-deps", "-f", listed, ...what], folder, {

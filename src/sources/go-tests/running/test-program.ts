@@ -1,11 +1,11 @@
 import { chmod, link, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess, type Ended } from "../lab/run-process.ts";
-import { buildFlags, goTest, runGo, type Order, type Ran } from "./run-tests.ts";
+import { buildFlags, goTest, runGo, type TestOrder, type Ran } from "./run-tests.ts";
 import { prepareServers } from "./server-processes.ts";
 
 /** Tests that Go has built, and how `go test` starts them. */
@@ -28,10 +28,10 @@ export interface TestProgram {
  * Answers undefined if this fails, for example because the student's code has an error.
  */
 export async function buildTests(
-  lab: Lab,
+  lab: GoLab,
   folder: string,
   options: RecordOptions,
-  order: Order,
+  order: TestOrder,
 ): Promise<TestProgram | undefined> {
   const { path: overlay, missing } = await writeOverlay(lab, folder);
   const flags = buildFlags(options, overlay);
@@ -78,9 +78,9 @@ function quoted(path: string): string {
 /** Runs tests that are already built. The output and the exit code are those of `go test`. */
 export async function runProgram(
   program: TestProgram,
-  lab: Lab,
+  lab: GoLab,
   folder: string,
-  { environment, onOutput, signal }: Omit<Order, "go">,
+  { environment, onOutput, signal }: Omit<TestOrder, "go">,
 ): Promise<Ran> {
   const { path, parameters, searchPath, packageName, servers, missing } = program;
   const longestMillis = longestRun(parameters);
@@ -104,7 +104,7 @@ export async function runProgram(
 }
 
 /** Makes a folder in which the test finds the servers' program. */
-async function folderWith(servers: string, lab: Lab, folder: string): Promise<string> {
+async function folderWith(servers: string, lab: GoLab, folder: string): Promise<string> {
   const { path, testFolder } = await prepareServers(lab, folder);
   await link(servers, path);
   return testFolder;

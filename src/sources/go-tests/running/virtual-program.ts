@@ -1,10 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
-import { buildFlags, runGo, type Order, type Ran } from "./run-tests.ts";
+import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
 import { identityMark, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
@@ -39,7 +39,7 @@ export type VirtualBuild =
 
 /** Builds the tests for virtual time into `folder`. */
 export async function buildVirtual(
-  lab: Lab,
+  lab: GoLab,
   folder: string,
   options: RecordOptions,
 ): Promise<VirtualBuild> {
@@ -60,7 +60,7 @@ export async function buildVirtual(
     folder,
     `${basename(lab.folder)}.test${process.platform === "win32" ? ".exe" : ""}`,
   );
-  const compile = async (overlay: string | undefined, own: Order["environment"]) => {
+  const compile = async (overlay: string | undefined, own: TestOrder["environment"]) => {
     let output = "";
     // `go vet` would examine Go's whole library again. A run in real time still has it.
     const flags = ["-c", "-vet=off", "-o", path, ...buildFlags(options, overlay)];
@@ -104,7 +104,7 @@ export async function buildVirtual(
 
 /** Writes one overlay with the files of the recorder and those of virtual time. */
 async function joined(
-  lab: Lab,
+  lab: GoLab,
   recorder: string | undefined,
   replaced: Readonly<Record<string, string>>,
   folder: string,
@@ -122,7 +122,7 @@ async function joined(
  * The tests that `run` matches, in their order. Go reads the pattern, because its expressions are not ours.
  * Undefined if the pattern is wrong, or if the program fails before its first test.
  */
-export async function testsIn(
+export async function testsMatching(
   program: VirtualProgram,
   { folder, run, environment = {}, signal }: RecordOptions,
 ): Promise<readonly string[] | undefined> {
@@ -159,10 +159,10 @@ export interface RanSeed extends Ran {
 /** Runs the test of a seed in a process of its own. `folder` is an empty folder for this run. */
 export async function runSeed(
   program: VirtualProgram,
-  lab: Lab,
+  lab: GoLab,
   { number, faults, test }: RunnableSeed,
   folder: string,
-  order: Omit<Order, "go">,
+  order: Omit<TestOrder, "go">,
 ): Promise<RanSeed> {
   const path = join(folder, "schedule");
   await writeFile(path, "");

@@ -16,7 +16,7 @@ export interface PastRun {
 const mostRuns = 200;
 
 /** Keeps a run in the user's cache. Without a cache, a later run says that it has nothing to compare with. */
-export async function keepRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
+export async function keepSeedRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
   try {
     const folder = await runsFolder();
     const text = `${run.hasFailed ? "failed" : "passed"}\n${run.schedule}`;

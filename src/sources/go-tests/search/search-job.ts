@@ -1,11 +1,11 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isPresence, type Link } from "../../../platform/node/index.ts";
+import { isPresence, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { findCorrections, type Corrections } from "../../translation/index.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "../recording/follow-file.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { recordingName } from "../running/run-tests.ts";
 import type { RunnableSeed, WholeSeed } from "../request/seed.ts";
 import { hasGivenUp, isReported } from "../diagnosis/seed-verdict.ts";
@@ -16,8 +16,8 @@ import { Turns } from "./turns.ts";
 import { runSeed, wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 
 /** The part of a search that one core does. */
-export interface Lane {
-  readonly lab: Lab;
+export interface SearchLane {
+  readonly lab: GoLab;
   readonly program: VirtualProgram;
   readonly isRace: boolean;
   readonly environment: Readonly<Record<string, string>>;
@@ -69,8 +69,8 @@ const largestRead = 16 * 1024 * 1024;
 
 /** Tries one seed after the other. It reads each recording after its run, so that a lane needs one core. */
 export async function searchJob(
-  lane: Lane,
-  link: Pick<Link<TriedSeed>, "say" | "signal">,
+  lane: SearchLane,
+  link: Pick<ThreadChannel<TriedSeed>, "say" | "signal">,
 ): Promise<void> {
   const { lab, program, isRace, plan } = lane;
   const known = {
@@ -90,7 +90,7 @@ export async function searchJob(
 }
 
 function* seedsOfShare(
-  { tests }: Lane,
+  { tests }: SearchLane,
   { lane, lanes, first, seeds, millis }: Share,
 ): Generator<RunnableSeed, void> {
   const end = performance.now() + millis;
@@ -105,7 +105,7 @@ function* seedsOfShare(
 
 /** The lanes share no memory. So a lane takes a test by making a folder for it, which only one of them can. */
 async function* seedsNotTaken(
-  { tests, folder }: Lane,
+  { tests, folder }: SearchLane,
   { number }: Once,
 ): AsyncGenerator<RunnableSeed, void> {
   for (const [at, test] of tests.entries()) {
@@ -122,7 +122,7 @@ async function* seedsNotTaken(
 /** Undefined if the search was stopped. */
 async function trySeed(
   seed: WholeSeed,
-  { lab, program, folder, environment }: Lane,
+  { lab, program, folder, environment }: SearchLane,
   { code, corrections }: { readonly code: StackSource; readonly corrections: Corrections },
   signal: AbortSignal,
 ): Promise<TriedSeed | undefined> {

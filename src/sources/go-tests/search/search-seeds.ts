@@ -4,10 +4,10 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { runInThread } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
-import { searchJob, type Lane, type TriedSeed } from "./search-job.ts";
+import { searchJob, type SearchLane, type TriedSeed } from "./search-job.ts";
 
 /** What all lanes of a search have in common. */
-export type Ground = Pick<Lane, "environment" | "isRace" | "lab" | "program" | "tests">;
+export type Ground = Pick<SearchLane, "environment" | "isRace" | "lab" | "program" | "tests">;
 
 export interface SearchListener {
   readonly signal: AbortSignal;
@@ -28,7 +28,7 @@ export async function searchSeeds(
 ): Promise<void> {
   const { seeds, millis, first = drawnNumber(), atOnce = availableParallelism() } = search;
   const lanes = Math.min(atOnce, seeds);
-  const plans = Array.from({ length: lanes }, (_, lane): Lane["plan"] => {
+  const plans = Array.from({ length: lanes }, (_, lane): SearchLane["plan"] => {
     return { kind: "share", lane, lanes, first, millis, seeds: Math.ceil((seeds - lane) / lanes) };
   });
   const found = new AbortController();
@@ -59,7 +59,7 @@ export function drawnNumber(): number {
 
 async function runLanes(
   ground: Ground,
-  plans: readonly Lane["plan"][],
+  plans: readonly SearchLane["plan"][],
   thread: Search["thread"],
   listener: SearchListener,
 ): Promise<void> {
@@ -69,8 +69,8 @@ async function runLanes(
   const hear = (tried: TriedSeed): void => {
     if (!signal.aborted) listener.onTried(tried);
   };
-  const work = async (plan: Lane["plan"]): Promise<void> => {
-    const lane: Lane = { ...ground, folder, plan };
+  const work = async (plan: SearchLane["plan"]): Promise<void> => {
+    const lane: SearchLane = { ...ground, folder, plan };
     try {
       await (thread === undefined
         ? searchJob(lane, { signal, say: hear })

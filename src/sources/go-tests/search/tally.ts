@@ -11,7 +11,7 @@ export interface Hinted {
 }
 
 /** Adds up the seeds of a search. Its memory grows with the tests, not with the seeds. */
-export class Tally {
+export class SeedTally {
   readonly #order: readonly string[];
   /** The seed of each test that has failed, or else its last one. */
   readonly #latest = new Map<string, TriedSeed>();

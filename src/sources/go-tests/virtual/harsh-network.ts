@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { codeOnly, functionsIn, Insertions } from "../lab/go-source.ts";
-import type { Lab } from "../lab/lab.ts";
+import { codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { goFile } from "./go-file.ts";
 
 export interface HarshNetwork {
@@ -19,7 +19,7 @@ const noFaults =
  * serves all seeds. `recorder` is the `Replace` of the recorder. The copies are written into `folder`.
  */
 export async function harshNetworkFor(
-  lab: Pick<Lab, "root">,
+  lab: Pick<GoLab, "root">,
   recorder: Readonly<Record<string, string>>,
   folder: string,
 ): Promise<HarshNetwork> {
@@ -42,7 +42,9 @@ const fields = [/\.mu\.Lock\(\)/, /\.enabled\[/, /\.connections\[/, /\.servers\[
  */
 export function withHarshFaults(text: string): string | undefined {
   const code = codeOnly(text);
-  const call = functionsIn(code).find(({ type, name }) => type === "ClientEnd" && name === "Call");
+  const call = goFunctionsIn(code).find(
+    ({ type, name }) => type === "ClientEnd" && name === "Call",
+  );
   const recorded = /\{ raftlabCall\((\w{1,80}), (\w{1,80})\);/.exec(code);
   const reply = "<- raftlabReply(";
   if (call === undefined || recorded === null || !code.includes(reply)) return undefined;

@@ -1,8 +1,8 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { textOf } from "../lab/go-package.ts";
-import { closing, codeOnly, functionsIn, Insertions, type GoFunction } from "../lab/go-source.ts";
-import type { Lab } from "../lab/lab.ts";
+import { goFileText } from "../lab/go-package.ts";
+import { closing, codeOnly, goFunctionsIn, Insertions, type GoFunction } from "../lab/go-source.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { isPersister } from "../instrument/service-calls.ts";
 import { goFile } from "./go-file.ts";
 
@@ -12,7 +12,7 @@ import { goFile } from "./go-file.ts";
  * must be laid over it, with copies in `folder`; none if the lab is not recorded.
  */
 export async function insightFor(
-  lab: Pick<Lab, "root" | "raftFolder" | "module">,
+  lab: Pick<GoLab, "root" | "raftFolder" | "module">,
   replaced: Readonly<Record<string, string>>,
   folder: string,
 ): Promise<Readonly<Record<string, string>>> {
@@ -25,7 +25,7 @@ export async function insightFor(
   for (const name of await readdir(lab.raftFolder)) {
     if (!name.endsWith(".go") || name.endsWith("_test.go")) continue;
     const path = join(lab.raftFolder, name);
-    const text = patchForInsight(await textOf(replaced[path] ?? path), lab.module);
+    const text = patchForInsight(await goFileText(replaced[path] ?? path), lab.module);
     if (text !== undefined) texts.set(path, text);
   }
   const entries: Record<string, string> = {};
@@ -44,7 +44,7 @@ export async function insightFor(
 export function patchForInsight(text: string, module: string): string | undefined {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
-  for (const each of functionsIn(code)) {
+  for (const each of goFunctionsIn(code)) {
     const { self, type, hasPointer, name, body } = each;
     if (code.charAt(body) !== "{") continue;
     if (type === undefined && name === "Make") addToMake(each, insertions, code);

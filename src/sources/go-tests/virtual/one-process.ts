@@ -1,7 +1,7 @@
 import { join, posix } from "node:path";
-import { textOf } from "../lab/go-package.ts";
+import { goFileText } from "../lab/go-package.ts";
 import { codeOnly } from "../lab/go-source.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { goFile } from "./go-file.ts";
 
 /** Each `anchor` in the code of a file becomes `replacement`. Neither has a line break, so lines keep their numbers. */
@@ -39,11 +39,11 @@ const edits: Readonly<Record<string, readonly Edit[]>> = {
  * The files with which the servers of 2026 run inside the test's process: the text of each, by its path in
  * the lab. Answers a sentence if the tester is not the one that we know.
  */
-export async function inOneProcess(lab: Lab): Promise<ReadonlyMap<string, string> | string> {
+export async function inOneProcess(lab: GoLab): Promise<ReadonlyMap<string, string> | string> {
   const files = new Map<string, string>();
   for (const [name, list] of Object.entries(edits)) {
     const path = join(lab.root, name);
-    let text = await textOf(path);
+    let text = await goFileText(path);
     if (text === "") return unknownTester(`it has no file ${name}`);
     for (const edit of list) {
       const changed = edited(text, edit);
@@ -52,7 +52,7 @@ export async function inOneProcess(lab: Lab): Promise<ReadonlyMap<string, string
     }
     files.set(path, text);
   }
-  if (!codeOnly(await textOf(join(lab.root, "main", "raft1d.go"))).includes(".NewRfsrv)")) {
+  if (!codeOnly(await goFileText(join(lab.root, "main", "raft1d.go"))).includes(".NewRfsrv)")) {
     return unknownTester("main/raft1d.go does not start its server with NewRfsrv");
   }
   const added = {

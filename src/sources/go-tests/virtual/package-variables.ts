@@ -1,8 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { readPackage, textOf } from "../lab/go-package.ts";
-import { closing, codeOnly, functionsIn, type GoFunction } from "../lab/go-source.ts";
-import type { Lab } from "../lab/lab.ts";
+import { readPackage, goFileText } from "../lab/go-package.ts";
+import { closing, codeOnly, goFunctionsIn, type GoFunction } from "../lab/go-source.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
 /** A package variable that the student's code changes while a node runs. Places read like `raft.go:12`. */
@@ -19,7 +19,7 @@ const mostNamed = 5;
  * In the edition of 2026 each life of a node has package variables of its own, but not in virtual time.
  * Names those for which that may matter; undefined if there are none.
  */
-export async function sharedVariablesNotice(lab: Lab): Promise<string | undefined> {
+export async function sharedVariablesNotice(lab: GoLab): Promise<string | undefined> {
   const found = changedVariablesIn(await studentFilesOf(lab));
   if (found.length === 0) return undefined;
   const named = found.slice(0, mostNamed).map(({ name, declaredAt, changedAt }) => {
@@ -34,7 +34,7 @@ export async function sharedVariablesNotice(lab: Lab): Promise<string | undefine
 }
 
 /** The files of Raft and of the student's own packages that it imports, by their paths from the tests. */
-async function studentFilesOf(lab: Lab): Promise<ReadonlyMap<string, string>> {
+async function studentFilesOf(lab: GoLab): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const folders = new Set([lab.raftFolder]);
   for (const folder of folders) {
@@ -42,7 +42,7 @@ async function studentFilesOf(lab: Lab): Promise<ReadonlyMap<string, string>> {
     for (const name of names.toSorted()) {
       if (!/^[^._].*\.go$/.test(name) || /(?:^|_)test\.go$/.test(name)) continue;
       const path = join(folder, name);
-      files.set(relative(lab.folder, path).replaceAll(sep, "/"), await textOf(path));
+      files.set(relative(lab.folder, path).replaceAll(sep, "/"), await goFileText(path));
     }
     for (const path of (await readPackage(folder)).imports) {
       const inside = path.startsWith(`${lab.module}/`) ? path.slice(lab.module.length + 1) : "";
@@ -61,7 +61,7 @@ async function studentFilesOf(lab: Lab): Promise<ReadonlyMap<string, string>> {
 export function changedVariablesIn(files: ReadonlyMap<string, string>): readonly ChangedVariable[] {
   const codes = [...files].map(([file, text]) => ({ file, code: codeOnly(text) }));
   const functions = codes.flatMap(({ file, code }) =>
-    functionsIn(code).map((each): PlacedFunction => {
+    goFunctionsIn(code).map((each): PlacedFunction => {
       const begin = code.lastIndexOf("\nfunc", each.body) + 1;
       return { ...each, file, code, begin };
     }),

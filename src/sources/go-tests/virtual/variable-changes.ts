@@ -8,7 +8,7 @@ export interface KnownNames {
   readonly methods: ReadonlySet<string>;
 }
 
-export interface VariableChange {
+export interface GoVariableChange {
   readonly name: string;
   /** The offset in the code. */
   readonly at: number;
@@ -20,10 +20,10 @@ const token = /\w+|(?:<<|>>|&\^|[-+*/%&|^<>=!:])=|<-|\+\+|--|&&|\S|\n/g;
  * The places at which a Go function changes a variable that it has not declared itself. `code` has no
  * comments and strings. A change through another variable, such as a copy of a map, is not found.
  */
-export function variableChangesIn(code: string, known: KnownNames): readonly VariableChange[] {
+export function variableChangesIn(code: string, known: KnownNames): readonly GoVariableChange[] {
   const found = [...code.matchAll(token)];
   const words = found.map(([word]) => word);
-  const changes: VariableChange[] = [];
+  const changes: GoVariableChange[] = [];
   const scopes = new Scopes(words);
   for (const [place, { 0: name, index: at }] of found.entries()) {
     scopes.pass(place);

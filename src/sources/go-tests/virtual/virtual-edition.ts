@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { inOneProcess } from "./one-process.ts";
 import { sharedVariablesNotice } from "./package-variables.ts";
 
@@ -26,7 +26,7 @@ export type VirtualEdition =
  * One scheduler must see all nodes. Until 2025 they run in the test's process anyway. The servers of 2026
  * are brought into it, so no program of the servers is built. The copies for that are written into `folder`.
  */
-export async function virtualEditionFor(lab: Lab, folder: string): Promise<VirtualEdition> {
+export async function virtualEditionFor(lab: GoLab, folder: string): Promise<VirtualEdition> {
   if (lab.shape === "oneProcess") return { kind: "ready", replaced: {}, notices: [] };
   const files = await inOneProcess(lab);
   if (typeof files === "string") return { kind: "unavailable", why: files };

@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
-import type { Lab } from "../lab/lab.ts";
+import type { GoLab } from "../lab/lab.ts";
 import { keepingFolder, keepPatch, linkTo } from "./kept-patch.ts";
 import { MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";
@@ -12,7 +12,7 @@ import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";
 export interface VirtualGoOrder {
   /** The path of the program `go`. */
   readonly go: string;
-  readonly lab: Pick<Lab, "module">;
+  readonly lab: Pick<GoLab, "module">;
   readonly isRace?: boolean | undefined;
   readonly environment?: Readonly<Record<string, string>> | undefined;
   readonly signal?: AbortSignal | undefined;

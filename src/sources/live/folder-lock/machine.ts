@@ -3,7 +3,7 @@ import { hostname, uptime } from "node:os";
 import { isAbsence } from "../../../platform/node/index.ts";
 
 /** Where a process runs. The id of a process has a meaning only for other processes in the same place. */
-export interface Place {
+export interface ProcessHome {
   readonly host: string;
   /**
    * Names one start of one system. On Linux, each container has a name of its own. WSL has another
@@ -13,7 +13,7 @@ export interface Place {
 }
 
 /** What this process knows about itself and about other processes on the same system. */
-export interface Machine extends Place {
+export interface Machine extends ProcessHome {
   readonly processId: number;
   /** The time of the clock, which goes on while a laptop sleeps. */
   now(): number;
@@ -46,7 +46,7 @@ async function look(): Promise<Machine> {
   };
 }
 
-export function isSamePlace(one: Place, other: Place): boolean {
+export function isSamePlace(one: ProcessHome, other: ProcessHome): boolean {
   if (one.host !== other.host) return false;
   if (one.boot === other.boot) return true;
   const [first, second] = [secondsOf(one.boot), secondsOf(other.boot)];

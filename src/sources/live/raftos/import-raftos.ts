@@ -5,7 +5,7 @@ import { sameEntry, type Entry, type LogIndex, type Term } from "../../../raft/i
 import { isAbsence, NotAFile, readRegular } from "../../../platform/node/index.ts";
 import { Pace } from "../../../platform/index.ts";
 import { decodeLogLine, decodeStorage, type Decoded } from "./raftos-decode.ts";
-import type { Storage } from "./raftos-format.ts";
+import type { RaftosStorage } from "./raftos-format.ts";
 import { loopback } from "../sockets/sockets.ts";
 
 /** The files of raftos that we found in a folder, if any. */
@@ -83,7 +83,7 @@ async function namesIn(folder: string): Promise<readonly string[]> {
 interface ReadNode {
   readonly address: string;
   readonly logName: string;
-  readonly storage: Storage;
+  readonly storage: RaftosStorage;
   readonly entries: readonly Entry[];
 }
 
@@ -149,12 +149,12 @@ async function readNode(reading: Reading): Promise<ReadNode> {
  * Reads the term and the vote. If the file is missing or empty, the node has seen no term yet,
  * as in raftos.
  */
-async function readStorage(reading: Reading, name: string): Promise<Storage> {
-  const nothing: Storage = { term: 0, votedFor: null };
+async function readStorage(reading: Reading, name: string): Promise<RaftosStorage> {
+  const nothing: RaftosStorage = { term: 0, votedFor: null };
   const bytes = await readFile(reading, name, storageLimit);
   if (bytes === undefined) return nothing;
   const text = textOf(bytes);
-  const decoded: Decoded<Storage> =
+  const decoded: Decoded<RaftosStorage> =
     text === undefined ? { kind: "bad", reason: binary } : decodeStorage(text);
   if (decoded.kind === "good") return decoded.value;
   reading.problems.push({ file: name, line: 1, reason: decoded.reason });

@@ -1,6 +1,6 @@
 import { isJson, commandLimit, memberTextsOf } from "../../../cluster/index.ts";
 import type { Entry } from "../../../raft/index.ts";
-import type { Storage } from "./raftos-format.ts";
+import type { RaftosStorage } from "./raftos-format.ts";
 
 /** The value that a text holds, or the reason why we cannot use the text. */
 export type Decoded<T> =
@@ -29,7 +29,7 @@ export function decodeLogLine(line: string): Decoded<Entry> {
 }
 
 /** Decodes the text of a `.storage`. An empty file means term 0, as in raftos. */
-export function decodeStorage(text: string): Decoded<Storage> {
+export function decodeStorage(text: string): Decoded<RaftosStorage> {
   if (text.trim() === "") return { kind: "good", value: { term: 0, votedFor: null } };
   const members = readMembers(text);
   if (members.kind === "bad") return members;

@@ -13,7 +13,7 @@ import {
 import type { Notice } from "../../../trace/index.ts";
 import type { OnNotice } from "../derived-file.ts";
 import type { NodePaths } from "../node-paths.ts";
-import { storageText, type Storage } from "./raftos-format.ts";
+import { storageText, type RaftosStorage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
 import { RaftosStateFile, type Applied } from "./raftos-state-file.ts";
 import { openStorage } from "./raftos-storage-file.ts";
@@ -68,9 +68,9 @@ export class RaftosFiles implements WalFollower {
   /** The log that the `.log` held before a write to it failed; undefined if no write has failed. */
   #brokenLog: Log | undefined;
   // The fields from here to `#applied` hold what we write next.
-  #storage: Storage | undefined;
+  #storage: RaftosStorage | undefined;
   /** What we failed to write to the `.storage`. We try again with the next write. */
-  #unwritten: Storage | undefined;
+  #unwritten: RaftosStorage | undefined;
   #log: Lines | undefined;
   #applied: Applied[] = [];
   #isDue = false;
@@ -350,7 +350,10 @@ export class RaftosFiles implements WalFollower {
     }
   }
 
-  #storageOf({ currentTerm, votedFor }: Pick<Persistent, "currentTerm" | "votedFor">): Storage {
+  #storageOf({
+    currentTerm,
+    votedFor,
+  }: Pick<Persistent, "currentTerm" | "votedFor">): RaftosStorage {
     const { addressOf } = this.#options;
     return { term: currentTerm, votedFor: votedFor === null ? null : addressOf(votedFor) };
   }

@@ -13,18 +13,18 @@ export function logLine(entry: Entry): string {
 }
 
 /** The whole text of a `.storage`. */
-export function storageText({ term, votedFor }: Storage): string {
+export function storageText({ term, votedFor }: RaftosStorage): string {
   return `{"term": ${term}, "voted_for": ${votedFor === null ? "null" : JSON.stringify(votedFor)}}`;
 }
 
 /** The term, and the address of the node that got the vote. */
-export interface Storage {
+export interface RaftosStorage {
   readonly term: Term;
   readonly votedFor: string | null;
 }
 
 /** Reads a text that `storageText` has written; undefined for any other text. */
-export function readStorageText(text: string): Storage | undefined {
+export function readStorageText(text: string): RaftosStorage | undefined {
   const match = /^\{"term": (\d{1,16}), "voted_for": (?:null|"([^"\\]*)")\}$/.exec(text);
   if (match === null) return undefined;
   const storage = { term: Number(match[1]), votedFor: match[2] ?? null };

@@ -2,7 +2,7 @@ import { find, readRegular } from "../../../platform/node/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { Notice } from "../../../trace/index.ts";
 import { completed, keepAside } from "../derived-file.ts";
-import { readStorageText, storageText, type Storage } from "./raftos-format.ts";
+import { readStorageText, storageText, type RaftosStorage } from "./raftos-format.ts";
 import { putText } from "./whole-file.ts";
 
 /** In bytes. Our own `.storage` is never this long. */
@@ -12,7 +12,10 @@ const storageLimit = 1024;
  * Makes a node's `.storage` agree with its term and vote. A file that does not just lag behind is kept
  * under another name.
  */
-export async function openStorage(path: string, storage: Storage): Promise<Notice | undefined> {
+export async function openStorage(
+  path: string,
+  storage: RaftosStorage,
+): Promise<Notice | undefined> {
   const found = await find(readRegular(path, storageLimit));
   const text = storageText(storage);
   switch (found.kind) {
@@ -37,7 +40,7 @@ export async function openStorage(path: string, storage: Storage): Promise<Notic
 }
 
 /** Whether `held` may be an older `.storage` of the same node, which only lags behind. */
-export function lags(held: string | undefined, { term, votedFor }: Storage): boolean {
+export function lags(held: string | undefined, { term, votedFor }: RaftosStorage): boolean {
   if (held === undefined) return false;
   // A crash can leave an empty file while we replace it. So an empty file is not a user's change.
   if (held === "") return true;

@@ -4,11 +4,11 @@ import {
   decodeFrame,
   encodeFrame,
   type AnswerFrame,
-  type Frame,
+  type SocketFrame,
   type MessageFrame,
   type Opening,
 } from "./frames.ts";
-import { bufferLimit, closeFollows, end, send } from "./sockets.ts";
+import { bufferLimit, closeFollows, end, sendText } from "./sockets.ts";
 
 /** The frames that a node accepts. */
 export type IncomingFrame = Opening | MessageFrame;
@@ -67,7 +67,7 @@ export class Connection {
       socket.terminate();
       return false;
     }
-    send(socket, encodeFrame(frame));
+    sendText(socket, encodeFrame(frame));
     return true;
   }
 
@@ -107,11 +107,11 @@ export class Connection {
     this.#events.onFrame(this, frame);
   }
 
-  #decode(text: string): Frame | undefined {
+  #decode(text: string): SocketFrame | undefined {
     return this.#events.sentAs?.(text) ?? decodeFrame(text);
   }
 
-  #mayCome(frame: Frame): frame is IncomingFrame {
+  #mayCome(frame: SocketFrame): frame is IncomingFrame {
     const opening = this.#opening;
     switch (frame.kind) {
       case "hello":

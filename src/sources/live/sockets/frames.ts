@@ -12,7 +12,7 @@ import {
 } from "../../../trace/index.ts";
 
 /** Everything that goes over a socket. Each frame is a JSON text of its own. */
-export type Frame = Opening | MessageFrame | AnswerFrame;
+export type SocketFrame = Opening | MessageFrame | AnswerFrame;
 
 /** The first frame of a connection. It shows whether a node or a client has connected. */
 export type Opening = HelloFrame | ClientFrame;
@@ -109,14 +109,14 @@ const schemas = {
   }),
 } as const;
 
-export function encodeFrame(frame: Frame): string {
+export function encodeFrame(frame: SocketFrame): string {
   // This line compiles only if the schemas know every frame.
-  const known: v.InferOutput<(typeof schemas)[Frame["kind"]]> = frame;
+  const known: v.InferOutput<(typeof schemas)[SocketFrame["kind"]]> = frame;
   return JSON.stringify(known);
 }
 
 /** Decodes a frame that we have received; undefined if it is not one. Never throws. */
-export function decodeFrame(raw: string | Buffer): Frame | undefined {
+export function decodeFrame(raw: string | Buffer): SocketFrame | undefined {
   if (raw.length > frameLimit) return undefined;
   const json = readJson(raw.toString(), frameLimit);
   if (json.kind === "bad") return undefined;
@@ -126,13 +126,13 @@ export function decodeFrame(raw: string | Buffer): Frame | undefined {
   return decoded.success ? decoded.output : undefined;
 }
 
-function kindOf(value: unknown): Frame["kind"] | undefined {
+function kindOf(value: unknown): SocketFrame["kind"] | undefined {
   if (typeof value !== "object" || value === null || !("kind" in value)) return undefined;
   const { kind } = value;
   return typeof kind === "string" && isKind(kind) ? kind : undefined;
 }
 
-function isKind(kind: string): kind is Frame["kind"] {
+function isKind(kind: string): kind is SocketFrame["kind"] {
   return Object.hasOwn(schemas, kind);
 }
 

@@ -2,16 +2,16 @@ import type { Message, NodeId } from "../../../raft/index.ts";
 import { PeerConnection, type PeerState } from "./peer-connection.ts";
 import type { MessageFrame } from "./frames.ts";
 import { MessageEncoder } from "./message-encoder.ts";
-import type { Surroundings } from "../surroundings.ts";
+import type { LiveSurroundings } from "../surroundings.ts";
 
 /** A node's connections to all its peers, during one life of the node. */
 export class Peers {
   readonly #self: NodeId;
-  readonly #around: Surroundings;
+  readonly #around: LiveSurroundings;
   readonly #ways = new Map<NodeId, PeerConnection>();
   readonly #encoder = new MessageEncoder();
 
-  constructor(self: NodeId, around: Surroundings) {
+  constructor(self: NodeId, around: LiveSurroundings) {
     this.#self = self;
     this.#around = around;
   }

@@ -56,7 +56,7 @@ export function isCarriedBy(websocket: WebSocket, stream: Duplex): void {
  * Sends a text. All texts that our code sends without a pause leave in one write: with many answers under
  * way, a write for each would take a tenth of the time.
  */
-export function send(websocket: WebSocket, text: string): void {
+export function sendText(websocket: WebSocket, text: string): void {
   const stream = streams.get(websocket);
   if (stream?.writableCorked === 0) {
     stream.cork();

@@ -23,7 +23,7 @@ export type UnusableSnapshot =
  * entries are gone from the wal, only the snapshot still has their effect. If no entries are gone, the wal
  * is enough, and a bad snapshot does no harm.
  */
-export function joined(saved: Persistent, found: ReadSnapshot): Joined | UnusableSnapshot {
+export function walWithSnapshot(saved: Persistent, found: ReadSnapshot): Joined | UnusableSnapshot {
   const { log } = saved;
   if (found.kind !== "snapshot") {
     if (log.start === 0) return { kind: "joined", saved, isRestarted: false };

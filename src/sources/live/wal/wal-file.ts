@@ -33,7 +33,7 @@ import { Looks } from "./looks.ts";
 import { paced } from "../../../platform/index.ts";
 import { readOpen } from "./read-wal.ts";
 import { readSnapshot, writeSnapshot, type ReadSnapshot } from "./snapshot-file.ts";
-import { joined, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
+import { walWithSnapshot, type Joined, type UnusableSnapshot } from "./wal-and-snapshot.ts";
 import {
   walPieces,
   encodingChanges,
@@ -176,7 +176,7 @@ export class WalFile implements FollowedWal {
         return recovery;
       }
       const snapshot = await readSnapshot(snapshotBeside(path), owner);
-      const found = joined(recovery.saved, snapshot);
+      const found = walWithSnapshot(recovery.saved, snapshot);
       if (found.kind !== "joined") {
         await file.close();
         return found;

@@ -18,7 +18,7 @@ import type { LogFileBeginning } from "../wal-follower.ts";
 export type WalRecord = HeaderRecord | VoteRecord | EntryRecord | TruncationRecord | StartRecord;
 
 /** The place of a record in the wal. */
-export interface Place {
+export interface WalPlace {
   /** The number of the record. The header has the number 0. */
   readonly n: number;
   /**
@@ -31,7 +31,7 @@ export interface Place {
 }
 
 /** Says to which node of which cluster the wal belongs, so that no other node uses it. */
-export interface HeaderRecord extends Place {
+export interface HeaderRecord extends WalPlace {
   readonly kind: "header";
   readonly version: number;
   readonly node: NodeId;
@@ -39,7 +39,7 @@ export interface HeaderRecord extends Place {
 }
 
 /** Saves term and vote in one record. If a crash could keep only one of them, the node could vote twice. */
-export interface VoteRecord extends Place {
+export interface VoteRecord extends WalPlace {
   readonly kind: "vote";
   readonly term: Term;
   readonly votedFor: NodeId | null;
@@ -51,7 +51,7 @@ export interface VoteRecord extends Place {
  * A no-op has no command. A configuration (§6) has none either, and a version that does not know
  * configurations refuses to read it.
  */
-export interface EntryRecord extends Place {
+export interface EntryRecord extends WalPlace {
   readonly kind: "entry";
   readonly index: LogIndex;
   readonly term: Term;
@@ -62,7 +62,7 @@ export interface EntryRecord extends Place {
 }
 
 /** Removes the entry at `from` and all later ones. */
-export interface TruncationRecord extends Place {
+export interface TruncationRecord extends WalPlace {
   readonly kind: "truncation";
   readonly from: LogIndex;
 }
@@ -71,7 +71,7 @@ export interface TruncationRecord extends Place {
  * Says that the log begins after this entry, because a snapshot replaces it and all earlier ones (§7). This
  * record comes directly after the header of a wal with `startVersion`, and nowhere else.
  */
-export interface StartRecord extends Place {
+export interface StartRecord extends WalPlace {
   readonly kind: "start";
   readonly index: LogIndex;
   readonly term: Term;

@@ -26,7 +26,7 @@ import {
   walVersion,
   type DecodedLine,
   type EntryRecord,
-  type Place,
+  type WalPlace,
   type StartRecord,
   type VoteRecord,
   type WalRecord,
@@ -79,7 +79,7 @@ export function* encodingChanges(
   let text = "";
   let stepStart = 0;
   let n = firstNumber;
-  const next = (): Place => {
+  const next = (): WalPlace => {
     const write = n === firstNumber ? undefined : firstNumber;
     return { n: n++, write };
   };
@@ -402,7 +402,7 @@ function isStart({ index, term, logFile }: StartRecord): boolean {
   return index > 0 && term > 0 && logFile.after <= index;
 }
 
-function entryRecord({ n, write }: Place, index: number, entry: Entry): EntryRecord {
+function entryRecord({ n, write }: WalPlace, index: number, entry: Entry): EntryRecord {
   const { kind, term } = entry;
   const record = { kind: "entry", n, write, index, term } as const;
   if (kind === "configuration") {

@@ -1,8 +1,8 @@
 import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
-import { writerOf, type LabLog, type LogLine } from "../runs/document.ts";
+import { writerOf, type LabLog, type LabLogLine } from "../runs/document.ts";
 import { placeIn, sendOf, type LabLogs } from "./messages.ts";
 import { leadershipsOf } from "../leaders/leaderships.ts";
-import { lineText } from "../rules/places.ts";
+import { lineReference } from "../rules/places.ts";
 import { statementText } from "../lines/statement-text.ts";
 
 /** Explains what a line means, and links to the line that sent its message. Null if neither is known. */
@@ -17,7 +17,7 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   const found = log.statements.find((each) => each.line === line);
   if (found === undefined) return [];
   const { said, node, ownTerm, isGuess } = found.statement;
-  const isHere = (each: LogLine) => each.line === line && each.log.file === log.file;
+  const isHere = (each: LabLogLine) => each.line === line && each.log.file === log.file;
   const statements = logs.clusters.find((each) => each.statements.some(isHere))?.statements ?? [];
   const writer = statements.find(isHere)?.node ?? node ?? writerOf(log.file);
   const leadership =
@@ -37,11 +37,11 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   return [text, ...notes].map((each) => [{ kind: "text", text: each }]);
 }
 
-function senderOf(at: LogLine, logs: LabLogs): readonly HoverPart[] {
+function senderOf(at: LabLogLine, logs: LabLogs): readonly HoverPart[] {
   const send = sendOf(at, logs);
   if (send === null) return [];
   return [
     { kind: "text", text: "Sender: " },
-    { kind: "place", text: lineText(send, at), place: placeIn(send) },
+    { kind: "place", text: lineReference(send, at), place: placeIn(send) },
   ];
 }

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { boundsOf } from "../../text/index.ts";
-import type { LabLog, LogLine } from "../runs/document.ts";
+import type { LabLog, LabLogLine } from "../runs/document.ts";
 import { isSameMessage, readMessageLine, type MessageLine } from "../programs/message-line.ts";
 import { frameOf } from "../programs/student.ts";
 
@@ -11,7 +11,7 @@ import { frameOf } from "../programs/student.ts";
 const linesSearched = 20_000;
 
 /** Finds the line that sends the message which this line receives: the last one before it that fits. */
-export function sendingLine({ log, line }: LogLine, logs: readonly LabLog[]): LogLine | null {
+export function sendingLine({ log, line }: LabLogLine, logs: readonly LabLog[]): LabLogLine | null {
   const received = messageIn(log, line);
   if (received?.isReceived !== true) return null;
   const isSend = (other: MessageLine) => isSameMessage(received, other);
@@ -27,9 +27,9 @@ export function sendingLine({ log, line }: LogLine, logs: readonly LabLog[]): Lo
 
 /** Finds the lines that may receive the message which this line sends. */
 export function receivingLines(
-  { log, line }: LogLine,
+  { log, line }: LabLogLine,
   logs: readonly LabLog[],
-): readonly LogLine[] {
+): readonly LabLogLine[] {
   const sent = messageIn(log, line);
   if (sent === null || sent.isReceived) return [];
   const isReceive = (other: MessageLine) => isSameMessage(other, sent);
@@ -49,8 +49,8 @@ function search(
   step: 1 | -1,
   isWanted: (message: MessageLine) => boolean,
   most: number,
-): readonly LogLine[] {
-  const found: LogLine[] = [];
+): readonly LabLogLine[] {
+  const found: LabLogLine[] = [];
   const count = log.lines?.lines.length ?? 0;
   for (let done = 0; done < linesSearched && found.length < most; done++) {
     const line = start + done * step;
@@ -62,10 +62,10 @@ function search(
 }
 
 function messageIn(log: LabLog, line: number): MessageLine | null {
-  return readMessageLine(textOf(log, line));
+  return readMessageLine(lineTextOf(log, line));
 }
 
-export function textOf({ lines }: LabLog, line: number): string {
+export function lineTextOf({ lines }: LabLog, line: number): string {
   if (lines === null) return "";
   const [from, to] = boundsOf(lines.text, lines.starts, line);
   return lines.text.slice(from, to);
@@ -78,7 +78,7 @@ function lineBefore(log: LabLog, time: Millis): number {
     const middle = (low + high) >> 1;
     let at = middle;
     let found: Millis | null = null;
-    while (at < high && (found = frameOf(textOf(log, at)).time) === null) at++;
+    while (at < high && (found = frameOf(lineTextOf(log, at)).time) === null) at++;
     if (found === null || found > time) high = middle;
     else low = at + 1;
   }

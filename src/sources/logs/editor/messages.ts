@@ -1,8 +1,8 @@
 import type { Term } from "../../../raft/index.ts";
-import { rangeInLine, type Place } from "../../text/index.ts";
+import { rangeInLine, type TextPlace } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineRange, type LabLog, type LogLine } from "../runs/document.ts";
-import { receivingLines, sendingLine, textOf } from "./message-search.ts";
+import { lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
+import { receivingLines, sendingLine, lineTextOf } from "./message-search.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 
 /** The logs of other programs in a folder, and the clusters that they describe. */
@@ -15,7 +15,7 @@ export interface LabLogs {
  * Finds the line that sends the message which this line receives; null if there is none. For a line in which
  * a node votes, it is the line in which the candidate stands for election: the vote answers its request.
  */
-export function sendOf(at: LogLine, logs: LabLogs): LogLine | null {
+export function sendOf(at: LabLogLine, logs: LabLogs): LabLogLine | null {
   const found = statementAt(at, logs);
   const byStatement = found === null ? null : sendOfStatement(found);
   const isVote = found !== null && found.statement.said.kind !== "appends";
@@ -24,11 +24,11 @@ export function sendOf(at: LogLine, logs: LabLogs): LogLine | null {
 }
 
 /** Finds the lines that receive the message which this line sends. */
-export function receivesOf(at: LogLine, logs: LabLogs): readonly LogLine[] {
+export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
   const answers = found === null ? [] : receivesOfStatement(found);
   const lines = [...answers, ...receivingLines(at, logs.logs)];
-  const isOfThis = (each: LogLine) => {
+  const isOfThis = (each: LabLogLine) => {
     const send = sendOf(each, logs);
     return send?.log === at.log && send.line === at.line;
   };
@@ -46,7 +46,7 @@ interface FoundStatement {
   readonly all: readonly NodeStatement[];
 }
 
-function statementAt({ log, line }: LogLine, { clusters }: LabLogs): FoundStatement | null {
+function statementAt({ log, line }: LabLogLine, { clusters }: LabLogs): FoundStatement | null {
   for (const { statements } of clusters) {
     const place = statements.findIndex((each) => each.line === line && each.log === log);
     const statement = statements[place];
@@ -55,7 +55,7 @@ function statementAt({ log, line }: LogLine, { clusters }: LabLogs): FoundStatem
   return null;
 }
 
-function sendOfStatement({ statement, place, all }: FoundStatement): LogLine | null {
+function sendOfStatement({ statement, place, all }: FoundStatement): LabLogLine | null {
   if (statement.said.kind === "appends") {
     // The leader stores an entry before all other nodes, so the first line about the entry is the leader's.
     const first = all.find((other) => isSendOf(statement, other) || other === statement);
@@ -72,8 +72,8 @@ function sendOfStatement({ statement, place, all }: FoundStatement): LogLine | n
   return only === undefined || later.length > 1 || only.log === statement.log ? null : only;
 }
 
-function receivesOfStatement({ statement, all }: FoundStatement): readonly LogLine[] {
-  const lines: LogLine[] = [];
+function receivesOfStatement({ statement, all }: FoundStatement): readonly LabLogLine[] {
+  const lines: LabLogLine[] = [];
   for (const other of all) {
     if (lines.length === mostReceivers) break;
     if (isSendOf(other, statement)) lines.push(other);
@@ -112,13 +112,13 @@ function termIn({ said, ownTerm }: NodeStatement): Term | null {
 }
 
 /** The place of the whole line. */
-export function placeIn({ log, line }: LogLine): Place {
+export function placeIn({ log, line }: LabLogLine): TextPlace {
   const { file } = log;
   // The text of a log that is not open is not kept, but the lengths of its lines about Raft are.
   if (log.lines === null) return { file, range: lineRange(log, line) };
-  return { file, range: rangeInLine(line, 0, textOf(log, line).length) };
+  return { file, range: rangeInLine(line, 0, lineTextOf(log, line).length) };
 }
 
-function isSameLine(one: LogLine, other: LogLine): boolean {
+function isSameLine(one: LabLogLine, other: LabLogLine): boolean {
   return one.log === other.log && one.line === other.line;
 }

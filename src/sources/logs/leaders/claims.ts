@@ -1,5 +1,10 @@
 import type { Term } from "../../../raft/index.ts";
-import { leaderIn, statementsInStep, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import {
+  leaderNamedIn,
+  statementsInStep,
+  termOf,
+  type NodeStatement,
+} from "../runs/node-statement.ts";
 import type { FormerLeader } from "../lines/statement.ts";
 
 /** What the lines say about one leadership. It may be printed many times, and by several nodes. */
@@ -12,13 +17,13 @@ export interface LeaderClaim {
   /** The best evidence: the leader says that it wins, it acts as leader, or another node names it. */
   basis: "win" | "deeds" | "hearsay";
   /** The first line of the best evidence. */
-  first: Step;
+  first: NumberedStatement;
   /** The last line in which the leader acts as leader. */
-  last: Step;
+  last: NumberedStatement;
   /** True if the leader was a candidate in this term, or got a vote in it. */
   wasElected: boolean;
   /** The leader's own line that shows that it leads no more; null if there is none. */
-  end: (Step & { readonly how: OwnEnd }) | null;
+  end: (NumberedStatement & { readonly how: OwnEnd }) | null;
   /** True if the node acts as leader after that line, without a new election. */
   actsAfterEnd?: boolean;
   /** Why the leader gave up, if its line says so. */
@@ -26,7 +31,7 @@ export interface LeaderClaim {
   /** The node to which the leader began to transfer its leadership. */
   heir?: string;
   /** The first line in which a follower has lost this leader, unless a later line names the leader again. */
-  lost?: Step | undefined;
+  lost?: NumberedStatement | undefined;
   /** The other name by which lines call this leader. */
   alias?: string;
 }
@@ -35,7 +40,7 @@ export interface LeaderClaim {
 export type OwnEnd = "steppedDown" | "lostMajority" | "stopped" | "restarted" | "movedOn";
 
 /** A statement, and its place among the statements of its cluster. */
-export interface Step {
+export interface NumberedStatement {
   readonly at: NodeStatement;
   readonly place: number;
 }
@@ -84,7 +89,7 @@ class Claims {
   /** The last claim of each leader. */
   readonly #byLeader = new Map<string, LeaderClaim>();
 
-  take(step: Step): void {
+  take(step: NumberedStatement): void {
     const { at } = step;
     const { said } = at;
     const node = this.#stateOf(at.node);
@@ -98,7 +103,7 @@ class Claims {
       if (isLate(at, node.claim)) return;
       if (node.claim !== null) noteEnd(node.claim, step);
       this.#campaign(node, at);
-      const leader = leaderIn(at);
+      const leader = leaderNamedIn(at);
       if (leader !== null) {
         node.heard = this.#hear(leader, step);
         if (node.heard !== undefined) node.heard.lost = undefined;
@@ -131,7 +136,7 @@ class Claims {
     else if (said.kind === "votes") raise(this.#stateOf(said.candidate), termOf(at));
   }
 
-  #lead(node: NodeState, step: Step, basis: "win" | "deeds"): void {
+  #lead(node: NodeState, step: NumberedStatement, basis: "win" | "deeds"): void {
     const printed = termOf(step.at);
     const { election } = node;
     // A leader's term never goes back. Such a line shows the term of an entry or of a message.
@@ -192,7 +197,7 @@ class Claims {
   }
 
   /** Returns the leadership that the line is about; undefined if that is unknown. */
-  #hear(leader: string, step: Step): LeaderClaim | undefined {
+  #hear(leader: string, step: NumberedStatement): LeaderClaim | undefined {
     const { said } = step.at;
     const term = ("term" in said ? said.term : null) ?? step.at.ownTerm;
     const newest = this.all.at(-1);
@@ -218,7 +223,7 @@ class Claims {
   }
 
   /** Reads who has led until this line. The log may begin after the win. */
-  #recall(node: NodeState, { leader, term, why }: FormerLeader, step: Step): void {
+  #recall(node: NodeState, { leader, term, why }: FormerLeader, step: NumberedStatement): void {
     const name = leader ?? step.at.node;
     const known = term === null ? this.#byLeader.get(name) : this.#termsOf(name).get(term);
     if (leader === null) {
@@ -243,7 +248,12 @@ class Claims {
     node.heard = claim;
   }
 
-  #add(leader: string, term: Term | null, basis: LeaderClaim["basis"], first: Step): LeaderClaim {
+  #add(
+    leader: string,
+    term: Term | null,
+    basis: LeaderClaim["basis"],
+    first: NumberedStatement,
+  ): LeaderClaim {
     const claim: LeaderClaim = {
       leader,
       term,
@@ -285,7 +295,7 @@ function takesAlias(claim: LeaderClaim, name: string, isNickname: boolean): bool
 }
 
 /** Names each field, because an object that begins with a spread takes several times the memory. */
-function endAt({ at, place }: Step, how: OwnEnd): LeaderClaim["end"] {
+function endAt({ at, place }: NumberedStatement, how: OwnEnd): LeaderClaim["end"] {
   return { at, place, how };
 }
 
@@ -309,7 +319,7 @@ function isLate(at: NodeStatement, claim: LeaderClaim | null): boolean {
   return term === null ? at.time !== null : term === claim.term;
 }
 
-function noteEnd(claim: LeaderClaim, step: Step): void {
+function noteEnd(claim: LeaderClaim, step: NumberedStatement): void {
   const { at } = step;
   if (claim.end === null) {
     const how = endIn(at, claim.term);

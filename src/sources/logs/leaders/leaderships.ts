@@ -1,8 +1,8 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
-import { claimsIn, type LeaderClaim, type OwnEnd, type Step } from "./claims.ts";
+import { claimsIn, type LeaderClaim, type OwnEnd, type NumberedStatement } from "./claims.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
-import { leaderIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The time in which one node led. */
 export interface Leadership {
@@ -97,7 +97,7 @@ interface Course {
   /** The highest term that a node has reached. */
   readonly highest: Term;
   /** The last line of each node in which it stops or becomes a follower. */
-  readonly retreats: ReadonlyMap<string, Step>;
+  readonly retreats: ReadonlyMap<string, NumberedStatement>;
   /** The last line in which a node has no leader; null if a later line names a leader. */
   readonly leaderless: NodeStatement | null;
   readonly logs: readonly LabLog[];
@@ -108,7 +108,7 @@ interface Course {
 function courseOf(statements: readonly NodeStatement[]): Course {
   const lastPlaces = new Map<string, number>();
   const stood = { term: 0, place: -1 };
-  const retreats = new Map<string, Step>();
+  const retreats = new Map<string, NumberedStatement>();
   const logs = new Set<LabLog>();
   let leaderless: NodeStatement | null = null;
   let highest = 0;
@@ -123,7 +123,7 @@ function courseOf(statements: readonly NodeStatement[]): Course {
     // A node that only asks for votes may print the term that it would have.
     if (kind !== "asks") highest = Math.max(highest, termOf(at) ?? 0);
     if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, place });
-    if (leaderIn(at) !== null) leaderless = null;
+    if (leaderNamedIn(at) !== null) leaderless = null;
     else if (kind === "knowsLeader") leaderless = at;
     if (kind === "follows") followed = Math.max(followed, termOf(at) ?? 0);
     if (kind !== "stands") continue;

@@ -1,10 +1,10 @@
+import { grouped } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
-import { grouped } from "./grouped.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 import { valueAt, type Places } from "./places.ts";
 
 /** A line, with its node and its term. */
-export interface Sighting {
+export interface LineOfNode {
   /** The node and its run. */
   readonly writer: string;
   /** False if the line names no node, although several nodes write into its log. */
@@ -18,7 +18,7 @@ export interface Sighting {
 }
 
 /** When the lines of one group come. */
-export type Sightings = ReadonlyMap<LineGroup, readonly Sighting[]>;
+export type Sightings = ReadonlyMap<LineGroup, readonly LineOfNode[]>;
 
 export function* sightingsIn(
   sample: LogSample,
@@ -31,7 +31,7 @@ export function* sightingsIn(
     owners.size > 1 && [...owners.values()].filter(Boolean).length > owners.size / 2;
   const isTimed = sample.lines.filter(({ time }) => time !== null).length > sample.lines.length / 2;
   const lines = hasOwnLogs && isTimed ? byTime(sample.lines) : sample.lines;
-  const sightings = new Map<LineGroup, Sighting[]>();
+  const sightings = new Map<LineGroup, LineOfNode[]>();
   const counts = new Map<string, number>();
   for (const [at, line] of lines.entries()) {
     if (at % 2_000 === 0) yield;
@@ -87,10 +87,10 @@ function byTime(lines: readonly SampledLine[]): readonly SampledLine[] {
 const farLines = 60;
 
 /** Splits lines into stretches with one term. */
-function termsOf(lines: readonly Sighting[]): readonly (readonly Sighting[])[] {
+function termsOf(lines: readonly LineOfNode[]): readonly (readonly LineOfNode[])[] {
   const isOrdered = lines[0]?.at !== null;
   const sorted = isOrdered ? lines : lines.toSorted((a, b) => (a.term ?? 0) - (b.term ?? 0));
-  const terms: Sighting[][] = [];
+  const terms: LineOfNode[][] = [];
   for (const line of sorted) {
     const last = terms.at(-1)?.at(-1);
     const isNear = (line.at ?? 0) - (last?.at ?? 0) < (line.term === null ? 8 : farLines);
@@ -101,14 +101,14 @@ function termsOf(lines: readonly Sighting[]): readonly (readonly Sighting[])[] {
 }
 
 /** The share of terms in which only one node prints these lines. Without terms, lines count that are near. */
-export function aloneShare(lines: readonly Sighting[]): number {
+export function aloneShare(lines: readonly LineOfNode[]): number {
   if (lines[0]?.at === null && lines[0].term === null) return 1;
   return shareOf(termsOf(lines), (term) => term.every(({ writer }) => writer === term[0]?.writer));
 }
 
 /** The share of lines that do not repeat what their node has just printed. */
-export function onceShare(lines: readonly Sighting[]): number {
-  const last = new Map<string, Sighting>();
+export function onceShare(lines: readonly LineOfNode[]): number {
+  const last = new Map<string, LineOfNode>();
   return shareOf(lines, (line) => {
     const before = last.get(line.writer);
     last.set(line.writer, line);
@@ -118,7 +118,7 @@ export function onceShare(lines: readonly Sighting[]): number {
 }
 
 /** The share of lines whose term differs from that of the line before. */
-export function newTermShare(lines: readonly Sighting[]): number {
+export function newTermShare(lines: readonly LineOfNode[]): number {
   return shareOf(
     lines,
     ({ term, run }, at) => term !== lines[at - 1]?.term || run !== lines[at - 1]?.run,
@@ -126,7 +126,7 @@ export function newTermShare(lines: readonly Sighting[]): number {
 }
 
 /** True if the lines come like a leader's heartbeats: again and again, and from one node at a time. */
-export function isLikeHeartbeat(lines: readonly Sighting[]): boolean {
+export function isLikeHeartbeat(lines: readonly LineOfNode[]): boolean {
   const [first] = lines;
   if (first === undefined || lines.length < 2 * openingsOf(lines).length + 3) return false;
   if (first.term !== null) return aloneShare(lines) >= 0.9;
@@ -135,7 +135,7 @@ export function isLikeHeartbeat(lines: readonly Sighting[]): boolean {
 }
 
 /** The first line of each node in each term. */
-export function openingsOf(lines: readonly Sighting[]): readonly Sighting[] {
+export function openingsOf(lines: readonly LineOfNode[]): readonly LineOfNode[] {
   const terms = grouped(lines, ({ writer, term }) => `${writer} ${term}`);
   return [...terms.values()].flatMap((each) => each.slice(0, 1));
 }
@@ -144,17 +144,17 @@ export function openingsOf(lines: readonly Sighting[]): readonly Sighting[] {
 const mostCompared = 100;
 
 /** A line of one group, and the line of another that the same node prints soon before or after it. */
-export interface Pair {
-  readonly line: Sighting;
-  readonly partner: Sighting | undefined;
+export interface LinePair {
+  readonly line: LineOfNode;
+  readonly partner: LineOfNode | undefined;
 }
 
 /** Finds for each line the nearest of `others`, up to `reach` lines of its node later. If negative, earlier. */
 export function pairsOf(
-  lines: readonly Sighting[],
-  others: readonly Sighting[],
+  lines: readonly LineOfNode[],
+  others: readonly LineOfNode[],
   reach: number,
-): readonly Pair[] {
+): readonly LinePair[] {
   const byWriter = ofWriters.get(others) ?? grouped(others, ({ writer }) => writer);
   ofWriters.set(others, byWriter);
   return lines.slice(0, mostCompared).map((line) => {
@@ -171,10 +171,10 @@ export function pairsOf(
   });
 }
 
-const ofWriters = new WeakMap<readonly Sighting[], ReadonlyMap<string, readonly Sighting[]>>();
+const ofWriters = new WeakMap<readonly LineOfNode[], ReadonlyMap<string, readonly LineOfNode[]>>();
 
 /** The share of lines that have a partner, and in the same term if both name one. */
-export function pairedShare(pairs: readonly Pair[]): number {
+export function pairedShare(pairs: readonly LinePair[]): number {
   return shareOf(pairs, ({ line, partner }) => {
     if (partner === undefined) return false;
     return line.term === null || partner.term === null || line.term === partner.term;
@@ -182,7 +182,7 @@ export function pairedShare(pairs: readonly Pair[]): number {
 }
 
 /** How many lines of the node lie between the partners, on average. */
-export function distanceOf(pairs: readonly Pair[]): number {
+export function distanceOf(pairs: readonly LinePair[]): number {
   const gaps = pairs.flatMap(({ line, partner }) => (partner ? [partner.own - line.own] : []));
   return Math.abs(gaps.reduce((all, gap) => all + gap, 0)) / Math.max(gaps.length, 1);
 }

@@ -1,4 +1,4 @@
-import type { Meaning } from "../programs/line-form.ts";
+import type { LineMeaning } from "../programs/line-form.ts";
 import {
   aloneShare,
   distanceOf,
@@ -10,7 +10,7 @@ import {
   pairsOf,
   shareOf,
   sightingsIn,
-  type Sighting,
+  type LineOfNode,
 } from "./behaviour.ts";
 import { suggestionIn, type Suggestion } from "./form-words.ts";
 import type { LineGroup, LogSample } from "./log-sample.ts";
@@ -20,7 +20,7 @@ import { placesIn, type Places } from "./places.ts";
 export interface Guess {
   readonly group: LineGroup;
   readonly places: Places;
-  readonly says: Meaning;
+  readonly says: LineMeaning;
   /** True if the log confirms the guess well enough that it may be used without a question. */
   readonly isSure: boolean;
   /** True if the guess matters only when the user rejects the leader's line before it. */
@@ -44,7 +44,7 @@ export type GuessReason =
 interface Studied {
   readonly group: LineGroup;
   readonly places: Places;
-  readonly lines: readonly Sighting[];
+  readonly lines: readonly LineOfNode[];
   readonly words: Suggestion;
   /** True if the lines are of a known program, of the tester, or of a form that the user has described. */
   readonly isCertain: boolean;
@@ -118,7 +118,7 @@ function wordsOf({ read, texts }: LineGroup): Suggestion {
 
 function guessOf(
   { group, places }: Studied,
-  says: Meaning,
+  says: LineMeaning,
   isSure: boolean,
   reasons: readonly (GuessReason | false)[],
 ): Guess {
@@ -226,7 +226,7 @@ function chosenWins(ranked: readonly Win[], taught: readonly Studied[]): readonl
 /** Heartbeats show the leader if no line tells of its win, and they show its term if that line does not. */
 function leaderAtWork(
   beats: readonly Studied[],
-  won: readonly Sighting[],
+  won: readonly LineOfNode[],
   isWinSure: boolean,
 ): readonly Guess[] {
   const isOfWinner = ({ lines }: Studied) =>
@@ -257,7 +257,7 @@ function hearsayAmong(all: readonly Studied[]): readonly Guess[] {
 }
 
 /** Lines that are read as a win today, although their nodes have not won. */
-function misreadAmong(all: readonly Studied[], won: readonly Sighting[]): readonly Guess[] {
+function misreadAmong(all: readonly Studied[], won: readonly LineOfNode[]): readonly Guess[] {
   const misread = all.filter(({ group, lines }) => {
     if (group.read?.said.kind !== "leads" || group.read.node === null) return false;
     const [after, before] = [pairsOf(lines, won, soon), pairsOf(lines, won, -Infinity)];
@@ -272,7 +272,7 @@ function misreadAmong(all: readonly Studied[], won: readonly Sighting[]): readon
 /** A node starts an election once in a term, and before each of its wins. */
 function* electionAmong(
   all: readonly Studied[],
-  won: readonly Sighting[],
+  won: readonly LineOfNode[],
   isWinSure: boolean,
 ): Generator<void, readonly Guess[]> {
   const found: { readonly guess: Guess; readonly score: number }[] = [];
@@ -306,7 +306,7 @@ function* electionAmong(
 /** The line with which a leader becomes a follower. It tells when a leadership ends. */
 function stepDownAmong(
   all: readonly Studied[],
-  won: readonly Sighting[],
+  won: readonly LineOfNode[],
   isWinSure: boolean,
 ): readonly Guess[] {
   const ends = all.filter(({ words, lines }) => {

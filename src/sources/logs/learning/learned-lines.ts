@@ -1,3 +1,4 @@
+import { grouped } from "../../../platform/index.ts";
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
 import { leaderHistoryOf } from "../leaders/leader-history.ts";
@@ -7,7 +8,6 @@ import { readStatement } from "../programs/read-line.ts";
 import type { PlacedStatement, Statement } from "../lines/statement.ts";
 import { runsAndGroups } from "../what-was-read.ts";
 import { statementText } from "../lines/statement-text.ts";
-import { grouped } from "./grouped.ts";
 import { guessesIn, type Guess, type GuessReason } from "./guesses.ts";
 import { LogSample } from "./log-sample.ts";
 import { namesAmong } from "./node-names.ts";

@@ -1,6 +1,6 @@
 /** A line of a log, with named places for the parts that change: `peer {node} 当选 term={term}`. */
 export interface Template {
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly TemplatePiece[];
   /** The longest fixed word of the template. A line without this word cannot fit. */
   readonly mark: string;
   /** True if nothing but a clock, a level and the like may stand before the template. */
@@ -8,7 +8,7 @@ export interface Template {
 }
 
 /** A fixed text that the line must contain, or a place that takes its value from the line. */
-export type Piece = string | { readonly place: PlaceName };
+export type TemplatePiece = string | { readonly place: PlaceName };
 
 export const placeNames = ["time", "node", "term", "other", "index", "command", "*"] as const;
 export type PlaceName = (typeof placeNames)[number];
@@ -24,7 +24,7 @@ export interface Fit {
 export type Taken = ReadonlyMap<PlaceName, { readonly text: string; readonly start: number }>;
 
 /** True for `{*}` and `{command}`. They take any text, up to the next fixed text of the template. */
-const isFree = (piece: Piece | undefined): boolean =>
+const isFree = (piece: TemplatePiece | undefined): boolean =>
   typeof piece === "object" && (piece.place === "*" || piece.place === "command");
 
 const mostCharacters = 500;
@@ -38,7 +38,7 @@ export function readTemplate(text: string): Template | string {
   if (line.length > mostCharacters) {
     return `The line is too long. It may have ${mostCharacters} characters.`;
   }
-  const pieces: Piece[] = [];
+  const pieces: TemplatePiece[] = [];
   let end = 0;
   for (const found of line.matchAll(/\{([a-z]{1,20}|\*)\}/g)) {
     const place = placeNames.find((name) => name === found[1]);
@@ -123,7 +123,7 @@ interface FoundRun {
 }
 
 /** Finds the first position where these pieces follow each other. None of them is `{*}` or `{command}`. */
-function findRun(run: readonly Piece[], stretch: Stretch, effort: Effort): FoundRun | null {
+function findRun(run: readonly TemplatePiece[], stretch: Stretch, effort: Effort): FoundRun | null {
   const { line, from, to, isLast } = stretch;
   const [first] = run;
   for (let start = from; start <= to; start++) {
@@ -139,7 +139,7 @@ function findRun(run: readonly Piece[], stretch: Stretch, effort: Effort): Found
 }
 
 function fitRun(
-  run: readonly Piece[],
+  run: readonly TemplatePiece[],
   line: string,
   start: number,
   effort: Effort,

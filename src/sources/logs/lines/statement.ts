@@ -39,7 +39,7 @@ export interface Statement {
    * a form that the user has described is certain.
    */
   readonly isGuess: boolean;
-  readonly said: Said | PartSaid;
+  readonly said: StatementContent | PartSaid;
 }
 
 export interface PlacedStatement {
@@ -49,7 +49,7 @@ export interface PlacedStatement {
   readonly statement: Statement;
 }
 
-export type Said = Event & Aside;
+export type StatementContent = Event & Aside;
 
 /** True for what a node says only of itself. A line about leading or following may name another node. */
 export function isOwnDeed({ kind }: Statement["said"]): boolean {

@@ -2,7 +2,7 @@ import type { Term } from "../../../raft/index.ts";
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { printedLine } from "../lines/printed-line.ts";
 import { refused } from "./refusals.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart, type ShownTime } from "../lines/times.ts";
 
 /** A line from etcd's raft library. `text` is its sentence; the other fields come from the text around it. */
@@ -147,7 +147,7 @@ function cockroachFrame(line: string): Frame | null {
 }
 
 /** Before its version 3.1, etcd wrote "vote" and "voted" in place of the names of messages. */
-function saidIn(text: string, node: string): Said | null {
+function saidIn(text: string, node: string): StatementContent | null {
   const printed = /\bat term (\d{1,15})/.exec(text)?.[1];
   const term = printed === undefined ? null : Number(printed);
   const became = /^became (pre-candidate|candidate|leader|follower) at term /.exec(text)?.[1];
@@ -174,7 +174,7 @@ function saidIn(text: string, node: string): Said | null {
   return voteIn(text, term) ?? leaderNamedIn(text, node, term);
 }
 
-function voteIn(text: string, term: Term | null): Said | null {
+function voteIn(text: string, term: Term | null): StatementContent | null {
   const voter = /^received (?:MsgVoteResp|vote) from ([\da-f]{1,16})/.exec(text)?.[1];
   if (voter !== undefined) return { kind: "counts", voter, term };
   const chosen = /\] (?:cast (?:MsgVote|vote)|voted) for ([\da-f]{1,16})\b/.exec(text)?.[1];
@@ -196,7 +196,11 @@ function reasonIn(text: string, isPreVote: boolean): string {
   return !isPreVote && /\bvote: [1-9a-f]/.test(text) ? refused.hasVoted : "";
 }
 
-function leaderNamedIn(text: string, node: string | null, term: Term | null): Said | null {
+function leaderNamedIn(
+  text: string,
+  node: string | null,
+  term: Term | null,
+): StatementContent | null {
   const [, before, leader] =
     /^(?:elected leader|changed leader from ([\da-f]{1,16}) to) ([\da-f]{1,16}) at term /.exec(
       text,

@@ -1,6 +1,6 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { refused } from "./refusals.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 /** A line of a program that uses the library. */
@@ -91,7 +91,7 @@ function syslogFrame(line: string): Frame | null {
   return module === undefined ? null : { front: line.slice(0, end), date: "", module, text };
 }
 
-function saidByProgram(module: string, text: string): Said | null {
+function saidByProgram(module: string, text: string): StatementContent | null {
   // After `rpc error`, a client repeats what some server has answered.
   if (/\bNo cluster leader\b/.test(text) && !/\brpc error\b/i.test(text)) {
     return { kind: "knowsLeader", leader: null, term: null };
@@ -111,12 +111,12 @@ function saidByProgram(module: string, text: string): Said | null {
     : { kind: "knowsLeader", leader, term: null, isNickname: true };
 }
 
-function stepsDown(why?: string): Said {
+function stepsDown(why?: string): StatementContent {
   const former = { leader: null, term: null, ...(why !== undefined && { why }) };
   return { kind: "follows", term: null, former };
 }
 
-function saidByLibrary(text: string): Said | null {
+function saidByLibrary(text: string): StatementContent | null {
   const printed = /\bterm[= ](\d{1,15})/.exec(text)?.[1];
   const term = printed === undefined ? null : Number(printed);
   if (/\bentering candidate state\b/i.test(text)) return { kind: "stands", term };
@@ -135,7 +135,7 @@ function saidByLibrary(text: string): Said | null {
   return endIn(text) ?? membersNamedIn(text);
 }
 
-function refusalIn(text: string): Said {
+function refusalIn(text: string): StatementContent {
   const candidate = /\b(?:candidate=|from[= ])"?([\w.:[\]-]{1,100})/.exec(text)?.[1] ?? null;
   const why = /\b(since [^:(]{1,100})/.exec(text)?.[1]?.trimEnd() ?? "";
   const leader =
@@ -146,7 +146,7 @@ function refusalIn(text: string): Said {
 }
 
 /** Reads why a leader gives up. */
-function endIn(text: string): Said | null {
+function endIn(text: string): StatementContent | null {
   if (/^peer .{0,200}has newer term, stopping replication/i.test(text)) {
     const peer = /(?:\{\w{1,20} \S{1,100} |\bAddress=|^peer (?!has |\{))([\w.:[\]-]{1,100})/i.exec(
       text,
@@ -161,7 +161,7 @@ function endIn(text: string): Said | null {
  * The nodes that a line names when the node starts, when it has lost its leader, or when it begins to lead.
  * Consul prints the ids, the addresses, or both.
  */
-function membersNamedIn(text: string): Said | null {
+function membersNamedIn(text: string): StatementContent | null {
   const about =
     /^(?:initial configuration|added peer|heartbeat timeout (?:from \S{1,100} )?reached)\b/i;
   if (!about.test(text)) return null;

@@ -1,4 +1,9 @@
-import { unframed, type FormerLeader, type Said, type Statement } from "../lines/statement.ts";
+import {
+  unframed,
+  type FormerLeader,
+  type StatementContent,
+  type Statement,
+} from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 /** The part of a line from the node's id on. Versions before 3.5 write `nodeId`, or the id alone. */
@@ -38,7 +43,7 @@ function nodeOf(id: string): string {
   return `node ${id}`;
 }
 
-function saidIn(text: string, id: string): Said | null {
+function saidIn(text: string, id: string): StatementContent | null {
   const changed = /^Completed transition to (.{1,900})/.exec(text)?.[1];
   if (changed !== undefined) {
     const [state = "", before = ""] = changed.split(") from ", 2);
@@ -63,7 +68,7 @@ function saidIn(text: string, id: string): Said | null {
 }
 
 /** The controller hears from its node's Raft who leads. */
-function saidByController(text: string): Said | null {
+function saidByController(text: string): StatementContent | null {
   const active =
     /^Becoming (?:the )?active (?:controller )?at (?:controller )?epoch (\d{1,15})/.exec(text)?.[1];
   if (active !== undefined) return { kind: "actsAsLeader", term: Number(active) };
@@ -93,7 +98,7 @@ function leaderOf(state: string): string | undefined {
 }
 
 /** Reads the state that a node is in from now on, such as `Leader(localId=1, epoch=5, …`. */
-function saidByState(state: string, before: string, id: string): Said | null {
+function saidByState(state: string, before: string, id: string): StatementContent | null {
   const name = /^[A-Z][a-z]{1,20}/.exec(state)?.[0];
   const term = epochIn(state);
   if (term === null) return null;

@@ -8,7 +8,7 @@ import {
   type Template,
 } from "../lines/line-template.ts";
 import { printedLine, type PrintedLine } from "../lines/printed-line.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { nodesIn } from "./student.ts";
 import { timeAtStart } from "../lines/times.ts";
 
@@ -27,16 +27,16 @@ export const meanings = [
   "applies",
   "nothing",
 ] as const;
-export type Meaning = (typeof meanings)[number];
+export type LineMeaning = (typeof meanings)[number];
 
 /** A line that the user has described: how it looks, and what it means. */
 export interface LineForm {
   readonly template: Template;
-  readonly says: Meaning;
+  readonly says: LineMeaning;
 }
 
 /** The place that a line with this meaning must have. For example, a vote needs `{other}`, the candidate. */
-export const neededPlace: Readonly<Partial<Record<Meaning, PlaceName>>> = {
+export const neededPlace: Readonly<Partial<Record<LineMeaning, PlaceName>>> = {
   votes: "other",
   knowsLeader: "other",
   appends: "index",
@@ -65,7 +65,7 @@ export function readByForm(line: string, forms: readonly LineForm[]): Statement 
 }
 
 function statementOf(
-  says: Exclude<Meaning, "nothing">,
+  says: Exclude<LineMeaning, "nothing">,
   { start, taken }: Fit,
   line: string,
   frame: PrintedLine,
@@ -95,7 +95,11 @@ interface Known {
   readonly line: string;
 }
 
-function saidBy(says: Exclude<Meaning, "nothing">, taken: Taken, known: Known): Said {
+function saidBy(
+  says: Exclude<LineMeaning, "nothing">,
+  taken: Taken,
+  known: Known,
+): StatementContent {
   const { node, term, line } = known;
   const index = numberIn(taken, "index") ?? 0;
   const command = taken.get("command")?.text.trim().slice(0, 200) || null;

@@ -1,6 +1,6 @@
 import { sourceIn } from "../lines/prefix.ts";
 import { refused } from "./refusals.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 /** What a line of MongoDB begins with: `{"t":{"$date":"…"},"s":"I",  "c":"ELECTION", "id":21450,`. */
@@ -98,7 +98,7 @@ function saidIn(id: string, text: string): Statement["said"] | null {
   }
 }
 
-function saidInText(text: string): Said | null {
+function saidInText(text: string): StatementContent | null {
   const printed = /\bterm:? (\d{1,15})/.exec(text)?.[1];
   const term = printed === undefined ? null : Number(printed);
   if (text.startsWith("conducting a dry run election")) return { kind: "asks", term };
@@ -128,15 +128,19 @@ function selfIn(text: string): string | null {
   return /^This node is (\S{1,255}) in the config/.exec(text)?.[1] ?? null;
 }
 
-const stepsDown: Said = { kind: "follows", term: null, former: { leader: null, term: null } };
-const seesNewerTerm: Said = {
+const stepsDown: StatementContent = {
+  kind: "follows",
+  term: null,
+  former: { leader: null, term: null },
+};
+const seesNewerTerm: StatementContent = {
   kind: "follows",
   term: null,
   former: { leader: null, term: null, why: "another node had a newer term" },
 };
 
 /** A member names itself only when it reads its configuration, so its own log may call it by its file. */
-function primary(leader: string | null): Said | null {
+function primary(leader: string | null): StatementContent | null {
   return leader === null ? null : { kind: "knowsLeader", leader, term: null, isNickname: true };
 }
 

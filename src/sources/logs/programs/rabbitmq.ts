@@ -1,6 +1,6 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { refused } from "./refusals.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 /** What a line of RabbitMQ begins with: `2025-03-02 10:15:04.110427+00:00 [info] <0.189.0> `. */
@@ -46,7 +46,7 @@ function frameOf(line: string): Pick<Statement, "time" | "offset" | "source"> {
   return { time: time?.time ?? null, offset: time?.offset ?? 0, source };
 }
 
-function saidIn(text: string): Said | null {
+function saidIn(text: string): StatementContent | null {
   const [, left, state, entered] =
     /^([a-z_]{1,30}) -> ([a-z_]{1,30}) in term: (\d{1,15})\b/.exec(text) ?? [];
   if (state !== undefined) return saidByState(left ?? "", state, Number(entered));
@@ -81,7 +81,7 @@ function saidIn(text: string): Said | null {
   return { kind: "refuses", candidate: node, why };
 }
 
-function saidByState(left: string, state: string, term: number): Said | null {
+function saidByState(left: string, state: string, term: number): StatementContent | null {
   if (state === "leader") return { kind: "leads", term };
   // A node without data is a follower in term 0.
   if (left === "recovered" && term > 0) return { kind: "starts", term };

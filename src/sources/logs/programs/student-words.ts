@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { Said, Statement } from "../lines/statement.ts";
+import type { StatementContent, Statement } from "../lines/statement.ts";
 import { Clause, holds } from "../wording/clause.ts";
 import { entryEventIn } from "../wording/entries.ts";
 import { eventIn } from "../wording/grammar.ts";
@@ -23,7 +23,7 @@ export function readWording(line: string): Pick<Statement, "node" | "ownTerm" | 
 }
 
 /** Only the leader of a term sends AppendEntries. So a message that shows its sender and its term names a leader. */
-function senderIn(sentence: Sentence): Said | null {
+function senderIn(sentence: Sentence): StatementContent | null {
   const { words, terms, writer, role, isOfOutsider } = sentence;
   const at = words.findIndex(({ word }) => word === "appendentries" || word === "heartbeat");
   if (at === -1 || terms.length === 0 || isOfOutsider || role === "leader") return null;
@@ -55,7 +55,14 @@ const doubts = new Set(
 );
 
 /** A line that gives its writer the role of leader, and a term, shows that the writer leads in this term. */
-function stateIn({ writer, role, ownTerm, words, terms, isOfOutsider }: Sentence): Said | null {
+function stateIn({
+  writer,
+  role,
+  ownTerm,
+  words,
+  terms,
+  isOfOutsider,
+}: Sentence): StatementContent | null {
   if (writer === null || role !== "leader" || isOfOutsider) return null;
   const isInDoubt = words.some(({ word }) => doubts.has(word));
   // In a line about an entry, a term after the front is the entry's, unless the line says whose it is.

@@ -1,7 +1,7 @@
-import type { Complaint, Said } from "../lines/statement.ts";
+import type { Complaint, StatementContent } from "../lines/statement.ts";
 
 /** Reads a line that `go test` or the tester of MIT 6.5840 prints between the lines of the nodes. */
-export function readTesterLine(line: string): Said | null {
+export function readTesterLine(line: string): StatementContent | null {
   const test =
     /^Test \(([^)]{1,20})\): (.{1,200})/.exec(line) ??
     // The labs after Raft name no part. Students begin their own lines with `Test:`, too, but without the dots.

@@ -1,5 +1,5 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { unframed, type Said, type Statement } from "../lines/statement.ts";
+import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 /** Why a node refuses all messages of another one, not only its requests for votes. */
@@ -33,7 +33,7 @@ export function readTroubleLine(line: string): Statement | null {
   };
 }
 
-function lifeIn(line: string): Said | null {
+function lifeIn(line: string): StatementContent | null {
   if (/"(?:re)?starting local member"|starting member [\da-f]{12,16} in cluster /.test(line)) {
     return { kind: "starts", term: null };
   }
@@ -47,7 +47,7 @@ function lifeIn(line: string): Said | null {
   return name === undefined || name === "default" ? null : { kind: "isCalled", name };
 }
 
-function saidIn(line: string): Said | null {
+function saidIn(line: string): StatementContent | null {
   const [, committed, last] =
     /tocommit\((\d{1,15})\) is out of range \[lastIndex\((\d{1,15})\)\]/.exec(line) ?? [];
   if (committed !== undefined) {

@@ -2,8 +2,8 @@ import type { LogIndex } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { isStatementOf, statementsInStep, type NodeStatementOf } from "../runs/node-statement.ts";
-import { lineText, related } from "./places.ts";
-import type { Breach, Verdicts } from "./verdicts.ts";
+import { lineReference, related } from "./places.ts";
+import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 type Applied = NodeStatementOf<"applies">;
 
@@ -18,7 +18,10 @@ const outOfOrder: ProblemKind = {
 const fewestInOrder = 3;
 
 /** §5.4.3: all nodes apply the same command at an index, and each node applies the indexes in order. */
-export function* judgeApplied(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+export function* judgeApplied(
+  cluster: LoggedCluster,
+  verdicts: LogVerdicts,
+): Generator<void, void> {
   const first = new Map<LogIndex, Applied>();
   const last = new Map<string, { readonly at: Applied; readonly inOrder: number }>();
   const conflicts: (readonly [Applied, Applied])[] = [];
@@ -65,7 +68,7 @@ function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
     claim,
     doubt: known.node === at.node ? "the lines may be of different runs" : doubt,
     details: () => ({
-      text: `${claim} (${lineText(known, at)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
+      text: `${claim} (${lineReference(known, at)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
       because: [related(known, `What ${known.node} applied there.`)],
     }),
   };

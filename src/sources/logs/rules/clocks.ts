@@ -2,7 +2,7 @@ import { type Findings, type ProblemKind, shownText } from "../../text/index.ts"
 import { clockText } from "../runs/clocks.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { secondsText, statementText } from "../lines/statement-text.ts";
-import { placeOf, related } from "./places.ts";
+import { placeOfLine, related } from "./places.ts";
 
 const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
@@ -13,7 +13,7 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     if (text === null) continue;
     const { at, proof } = wrong;
     found.add(at.log.file, clocks, () => ({
-      range: placeOf(at).range,
+      range: placeOfLine(at).range,
       text: `Messages seem to arrive before they are sent. So ${text}. Raft Lab compares the logs by corrected times.`,
       because: [proof?.sent, proof?.received].flatMap((each) => {
         return each ? related(each, statementText(each.said, shownText(each.node), null)) : [];
@@ -28,7 +28,7 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     if (told.has(pair)) continue;
     told.add(pair);
     found.add(log.file, clocks, () => ({
-      range: placeOf(statement).range,
+      range: placeOfLine(statement).range,
       text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).`,
     }));
   }

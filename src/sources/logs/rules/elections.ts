@@ -3,11 +3,11 @@ import { type Findings, type ProblemKind, shownText } from "../../text/index.ts"
 import { claimsIn } from "../leaders/claims.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
-import { leaderIn, type NodeStatement } from "../runs/node-statement.ts";
+import { leaderNamedIn, type NodeStatement } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import type { PlacedStatement } from "../lines/statement.ts";
 import { judgeLonelyCandidates, longestPause } from "./lonely-candidates.ts";
-import { lineText, placeOf, related } from "./places.ts";
+import { lineReference, placeOfLine, related } from "./places.ts";
 
 const storm: ProblemKind = { rule: "election-storm", severity: "information" };
 const noLeader: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
@@ -38,7 +38,7 @@ export function* judgeElections(cluster: LoggedCluster, found: Findings): Genera
   for (const statement of cluster.statements) {
     if (statement.said.kind !== "losesQuorum") continue;
     found.add(statement.log.file, quorum, () => ({
-      range: placeOf(statement).range,
+      range: placeOfLine(statement).range,
       text: `${statement.node} no longer leads, because it does not hear from a majority. Look for a cut network or stopped nodes at this time.`,
     }));
   }
@@ -83,7 +83,8 @@ function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election
     // A candidate may print its term before the increment, and a follower may name no term.
     const tried = tries.get(node);
     if (winners.has(at) && tried !== undefined && tried >= term - 1) led.add(tried);
-    if (leaderIn(at) !== null) led.add((said.kind === "knowsLeader" ? said.term : null) ?? term);
+    if (leaderNamedIn(at) !== null)
+      led.add((said.kind === "knowsLeader" ? said.term : null) ?? term);
   });
   for (const each of elections.values()) each.hasLeader = led.has(each.term);
   return [...elections.values()];
@@ -151,8 +152,8 @@ function tell(
     const every =
       millis <= 0 ? " in each term" : ` every ${Math.round(millis / (elections.length - 1))} ms`;
     return {
-      range: placeOf(first.at).range,
-      text: textOf(every, lineText(last.at, first.at)),
+      range: placeOfLine(first.at).range,
+      text: textOf(every, lineReference(last.at, first.at)),
       because: [
         ...elections.slice(1, mostLines),
         ...(elections.length > mostLines ? [last] : []),

@@ -10,7 +10,7 @@ import { judgeLostEntries } from "./lost-entries.ts";
 import { tellOfSeveralClusters } from "./several-clusters.ts";
 import { judgeSlowness } from "./slowness.ts";
 import { judgeTerms } from "./terms.ts";
-import { Verdicts } from "./verdicts.ts";
+import { LogVerdicts } from "./verdicts.ts";
 import { judgeVotes } from "./votes.ts";
 
 const unread: ProblemKind = { rule: "unknown-lines", severity: "information" };
@@ -35,7 +35,7 @@ export function* judgeLabLogs(
     }));
   }
   tellOfSeveralClusters(clusters, found);
-  const verdicts = new Verdicts(found, clusters);
+  const verdicts = new LogVerdicts(found, clusters);
   for (const cluster of clusters) {
     for (const judge of weighedRules) {
       yield* judge(cluster, verdicts);

@@ -10,8 +10,8 @@ import {
 } from "../runs/node-statement.ts";
 import { followInSteps, type KnownNode } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
-import { lineText, related } from "./places.ts";
-import type { Breach, Verdicts } from "./verdicts.ts";
+import { lineReference, related } from "./places.ts";
+import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const twoLeaders: ProblemKind = { rule: "election-safety", severity: "error" };
 const oldVotes: ProblemKind = { rule: "votes-of-old-term", severity: "error" };
@@ -23,7 +23,10 @@ interface Leader {
 }
 
 /** §5.2: a term has at most one leader, and this leader was a candidate in the same term. */
-export function* judgeLeaders(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+export function* judgeLeaders(
+  cluster: LoggedCluster,
+  verdicts: LogVerdicts,
+): Generator<void, void> {
   const claims = new Map<NodeStatement, LeaderClaim>();
   const isContested = new Map<Term | null, boolean>();
   for (const claim of yield* claimsIn(cluster.statements)) {
@@ -152,10 +155,10 @@ function oldVotesText({ statement, before: { stood, since } }: Leader, term: Ter
   if (stood === null) return "";
   const came =
     since?.said.kind === "votes"
-      ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineText(since, statement)})`
+      ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineReference(since, statement)})`
       : "";
   return (
-    `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineText(stood.at, statement)})${came}. ` +
+    `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineReference(stood.at, statement)})${came}. ` +
     `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`
   );
 }
@@ -187,5 +190,5 @@ function twiceText(twice: readonly NodeStatement[] | undefined, at: NodeStatemen
   if (first === undefined || second === undefined) {
     return "Two majorities share a node, and a node votes once in a term. So a vote was given twice, or counted twice, or a node counted too few votes as a majority.";
   }
-  return `${first.node} voted for both (${lineText(first, at)} and ${lineText(second, at)}), but a node votes once in a term. Its votedFor must stay until its term grows.`;
+  return `${first.node} voted for both (${lineReference(first, at)} and ${lineReference(second, at)}), but a node votes once in a term. Its votedFor must stay until its term grows.`;
 }

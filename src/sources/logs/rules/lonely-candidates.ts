@@ -2,9 +2,14 @@ import type { Millis } from "../../../raft/index.ts";
 import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
-import { isStatementOf, leaderIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import {
+  isStatementOf,
+  leaderNamedIn,
+  termOf,
+  type NodeStatement,
+} from "../runs/node-statement.ts";
 import { secondsText } from "../lines/statement-text.ts";
-import { lineText, placeOf, related } from "./places.ts";
+import { lineReference, placeOfLine, related } from "./places.ts";
 
 const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning" };
 
@@ -46,8 +51,8 @@ export function judgeLonelyCandidates(
       const isAlone = cluster.statements.every(({ node }) => node === first.node);
       const refusals = refusalsOf(first.node, cluster, first.time, last.time);
       return {
-        range: placeOf(first).range,
-        text: `${first.node} tries ${tries.length} times to become leader from here to ${lineText(last, first)}${every}, and ${first.isGuess ? "no line that was understood shows that it wins" : "gets no majority"}. ${reasonIn(refusals, first, isAlone)}`,
+        range: placeOfLine(first).range,
+        text: `${first.node} tries ${tries.length} times to become leader from here to ${lineReference(last, first)}${every}, and ${first.isGuess ? "no line that was understood shows that it wins" : "gets no majority"}. ${reasonIn(refusals, first, isAlone)}`,
         because: refusals
           .slice(0, mostRefusals)
           .map((each) => related(each, `${shownText(each.node)} refuses it.`)),
@@ -69,7 +74,7 @@ function seriesIn({ statements }: LoggedCluster): readonly Series[] {
     if (said.kind === "names" || said.kind === "starts") led.delete(node);
     // Few students print that a node has found a leader. But only such a node gets new entries.
     const hasEntries = statement.isGuess && /^(?:appends|commits|applies)$/.test(said.kind);
-    if (leaderIn(statement) !== null || hasEntries) {
+    if (leaderNamedIn(statement) !== null || hasEntries) {
       led.add(node);
       const series = open.get(node);
       if (series !== undefined) series.hasLeader = true;

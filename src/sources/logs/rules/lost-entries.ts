@@ -3,7 +3,7 @@ import type { LoggedCluster } from "../runs/clusters.ts";
 import { isStatementOf } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import { isStart } from "../runs/starts.ts";
-import { lineText, placeOf, related } from "./places.ts";
+import { lineReference, placeOfLine, related } from "./places.ts";
 
 const lost: ProblemKind = { rule: "entries-lost", severity: "error" };
 const empty: ProblemKind = { rule: "began-empty", severity: "warning" };
@@ -24,7 +24,7 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
       told.add(node);
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
-        range: placeOf(statement).range,
+        range: placeOfLine(statement).range,
         text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
       }));
     }
@@ -35,8 +35,8 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
     if (lacking.has(node)) return;
     told.add(node);
     found.add(log.file, empty, () => ({
-      range: placeOf(statement).range,
-      text: `${node} starts without data, though it was in term ${term} before (${lineText(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
+      range: placeOfLine(statement).range,
+      text: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
       because: [related(since, `${node} is in term ${term}.`)],
     }));
   });

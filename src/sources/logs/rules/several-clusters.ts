@@ -3,7 +3,7 @@ import { type Findings, type ProblemKind, shownText } from "../../text/index.ts"
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { isStatementOf, type NodeStatementOf } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
-import { placeOf, related } from "./places.ts";
+import { placeOfLine, related } from "./places.ts";
 
 const kind: ProblemKind = { rule: "several-clusters", severity: "information" };
 
@@ -20,7 +20,7 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       if (other === undefined) leaders.set(key, { leader, cluster });
       if (other === undefined || other.cluster.group === cluster.group) continue;
       found.add(leader.log.file, kind, () => ({
-        range: placeOf(leader).range,
+        range: placeOfLine(leader).range,
         text: `These logs are of clusters that have no node in common, so they were checked separately: ${shownText(other.cluster.group, 100)}; ${shownText(cluster.group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
         because: [related(other.leader, `${other.leader.node} leads in term ${term}, too.`)],
       }));

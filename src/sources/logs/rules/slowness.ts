@@ -1,7 +1,8 @@
-import { type Findings, type ProblemKind, counted } from "../../text/index.ts";
+import { counted } from "../../../cluster/index.ts";
+import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { isStatementOf, type NodeStatement } from "../runs/node-statement.ts";
-import { lineText, placeOf } from "./places.ts";
+import { lineReference, placeOfLine } from "./places.ts";
 
 const slow: ProblemKind = { rule: "slow-node", severity: "information" };
 const slowWithElections: ProblemKind = { ...slow, severity: "warning" };
@@ -39,8 +40,8 @@ function tellSlow(
   if (first === undefined || last === undefined || lines.length < fewestSlow) return;
   const caused = electionsAfter(lines, elections);
   found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
-    range: placeOf(first).range,
-    text: `${node} says ${lines.length} times, up to ${lineText(last, first)}, that it was too slow, most likely because of its disk. ${
+    range: placeOfLine(first).range,
+    text: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk. ${
       caused === 0
         ? "If it gets worse, the others will miss its heartbeats and elect another leader."
         : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`

@@ -3,7 +3,7 @@ import type { ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import { related } from "./places.ts";
-import type { Breach, Verdicts } from "./verdicts.ts";
+import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", certainty: "likely" };
 
@@ -11,7 +11,7 @@ const kind: ProblemKind = { rule: "terms-never-go-back", severity: "warning", ce
  * §5.1: a node's term never falls, not even by a restart. Only lines that begin with the node's own term
  * are judged: a term within a sentence may be that of a message.
  */
-export function* judgeTerms(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+export function* judgeTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
   const falls = new Map<string, Breach>();
   /** For each node whose last line shows a fall, the term before the fall. */
   const highest = new Map<string, Term>();

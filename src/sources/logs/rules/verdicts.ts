@@ -1,15 +1,10 @@
-import {
-  type Details,
-  type Findings,
-  type ProblemKind,
-  counted,
-  shownText,
-} from "../../text/index.ts";
+import { counted } from "../../../cluster/index.ts";
+import { type Details, type Findings, type ProblemKind, shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { statementText } from "../lines/statement-text.ts";
-import { placeOf, related } from "./places.ts";
+import { placeOfLine, related } from "./places.ts";
 
 /** Lines that break a rule, if they mean what they were read as. */
 export interface Breach {
@@ -41,7 +36,7 @@ interface Hint {
  * Weighs the evidence of all rules in the same way. A finding needs certain lines, or guesses that other lines
  * confirm. Weaker evidence gives a hint, once for each file and rule.
  */
-export class Verdicts {
+export class LogVerdicts {
   readonly #found: Findings;
   readonly #hints = new Map<string, Hint>();
   /** The logs in which runs may be mixed. Then the other runs of the log may be split wrongly, too. */
@@ -69,7 +64,7 @@ export class Verdicts {
       const doubt = mayBeMixed
         ? "these lines may be of different runs"
         : doubtAbout(breach, kind, cluster, isMisread);
-      const { file, range } = placeOf(breach.at);
+      const { file, range } = placeOfLine(breach.at);
       if (doubt === null) {
         this.#found.add(file, kind, () => ({ range, ...breach.details() }));
         continue;
@@ -88,7 +83,7 @@ export class Verdicts {
     for (const hint of this.#hints.values()) {
       const { at, others } = hint.breach;
       this.#found.add(at.log.file, hint.kind, () => ({
-        range: placeOf(at).range,
+        range: placeOfLine(at).range,
         text: hintText(hint),
         because: others.map((each) => related(each, readingText(each))),
       }));

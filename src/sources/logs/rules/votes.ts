@@ -10,8 +10,8 @@ import {
 } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import { Candidacies } from "./candidacies.ts";
-import { lineText, related } from "./places.ts";
-import type { Breach, Verdicts } from "./verdicts.ts";
+import { lineReference, related } from "./places.ts";
+import type { Breach, LogVerdicts } from "./verdicts.ts";
 
 const kind: ProblemKind = { rule: "one-vote-per-term", severity: "error" };
 
@@ -20,7 +20,7 @@ const ownVoteDoubt = "a candidate may print its term before it increments it";
 type Vote = NodeStatementOf<"votes">;
 
 /** §5.2: a node votes for at most one candidate in a term. Votes without a term prove nothing. */
-export function* judgeVotes(cluster: LoggedCluster, verdicts: Verdicts): Generator<void, void> {
+export function* judgeVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Generator<void, void> {
   const votes = new TermVotes<Vote>();
   const candidacies = new Candidacies(cluster.statements);
   const twice: (readonly [first: Vote, second: Vote, term: Term])[] = [];
@@ -44,7 +44,7 @@ export function* judgeVotes(cluster: LoggedCluster, verdicts: Verdicts): Generat
         doubtAbout(before, term, candidacies) ??
         candidacies.doubtAboutRun(before, vote),
       details: () => ({
-        text: `${claim} (${lineText(before, vote)}). A node votes once in a term, or two candidates could both get a majority.`,
+        text: `${claim} (${lineReference(before, vote)}). A node votes once in a term, or two candidates could both get a majority.`,
         because: [related(before, "Its first vote in this term.")],
       }),
     };

@@ -18,7 +18,7 @@ import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import { splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { withOwnNames } from "./own-names.ts";
+import { withRabbitNames } from "./own-names.ts";
 import { isReused, splitByReuse } from "./reused-names.ts";
 import { wholeLogs } from "./rotated.ts";
 import { withOneSpelling } from "./spellings.ts";
@@ -94,7 +94,7 @@ export function* clustersInSteps(
     }
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
-  for (const [group, ofLogs] of withOwnNames(outside)) {
+  for (const [group, ofLogs] of withRabbitNames(outside)) {
     const areSplit = group === "" || ofLogs.some(isOfStudent);
     const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];
     for (const set of sets) {

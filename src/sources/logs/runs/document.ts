@@ -1,4 +1,4 @@
-import { nodeOf, boundsOf, type Lines, type Range } from "../../text/index.ts";
+import { nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
 import { KeptStatements } from "../lines/kept-statements.ts";
 import { lineCountsIn, noLineCounts, type LineCounts } from "../lines/line-counts.ts";
 import type { LineForm } from "../programs/line-form.ts";
@@ -34,7 +34,7 @@ export function lineCountsOf(log: LabLog): LineCounts {
 }
 
 /** A line of one of the logs of a folder. */
-export interface LogLine {
+export interface LabLogLine {
   readonly log: LabLog;
   readonly line: number;
 }
@@ -94,13 +94,13 @@ export function isLogOfRaft({ file, statements, unread, counts }: LabLog): boole
 }
 
 /** The range of a line with a statement. For other lines the range is empty. */
-export function lineRange(log: LabLog, line: number): Range {
+export function lineRange(log: LabLog, line: number): TextRange {
   const length = placedAt(log, line)?.length ?? 0;
   return { start: { line, character: 0 }, end: { line, character: length } };
 }
 
 /** The text of a line with a statement; null if it was not kept. */
-export function lineQuote({ log, line }: LogLine): string | null {
+export function lineQuote({ log, line }: LabLogLine): string | null {
   if (log.lines === null) return log.quotes?.get(line) ?? null;
   return log.lines.text.slice(...boundsOf(log.lines.text, log.lines.starts, line));
 }

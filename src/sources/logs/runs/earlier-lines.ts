@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { PartSaid, Said, Statement } from "../lines/statement.ts";
+import type { PartSaid, StatementContent, Statement } from "../lines/statement.ts";
 
 /**
  * Completes what a line says only in part. NATS names the candidate and the term when a node is asked for its
@@ -14,7 +14,7 @@ export class EarlierLines {
   readonly #members = new Map<string, readonly string[]>();
 
   /** Returns null if the earlier line is missing: then the term would be a guess. */
-  complete({ node, group, source, said }: Statement): Said | null {
+  complete({ node, group, source, said }: Statement): StatementContent | null {
     const key = `${node} ${group}`;
     switch (said.kind) {
       case "stands":

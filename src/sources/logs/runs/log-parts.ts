@@ -1,12 +1,12 @@
 import type { Term } from "../../../raft/index.ts";
-import type { LabLog, LogLine } from "./document.ts";
+import type { LabLog, LabLogLine } from "./document.ts";
 import { EarlierLines } from "./earlier-lines.ts";
 import { statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
 import type { Complaint, Statement } from "../lines/statement.ts";
 import { Writers } from "./writers.ts";
 import type { Years } from "./years.ts";
 
-export interface Test extends LogLine {
+export interface Test extends LabLogLine {
   readonly name: string;
   /** Null if the log does not say how the test ended. */
   hasPassed: boolean | null;

@@ -1,9 +1,11 @@
 import type { Term } from "../../../raft/index.ts";
-import type { LogLine } from "./document.ts";
-import type { Said, Statement } from "../lines/statement.ts";
+import type { LabLogLine } from "./document.ts";
+import type { StatementContent, Statement } from "../lines/statement.ts";
 
 /** A statement about Raft, with its line and the node that printed it. */
-export interface NodeStatement<Words extends Said = Said> extends LogLine {
+export interface NodeStatement<
+  Words extends StatementContent = StatementContent,
+> extends LabLogLine {
   readonly node: string;
   readonly time: Statement["time"];
   readonly offset: Statement["offset"];
@@ -12,14 +14,14 @@ export interface NodeStatement<Words extends Said = Said> extends LogLine {
   readonly said: Words;
 }
 
-export type NodeStatementOf<Kind extends Said["kind"]> = NodeStatement<
-  Extract<Said, { readonly kind: Kind }>
+export type NodeStatementOf<Kind extends StatementContent["kind"]> = NodeStatement<
+  Extract<StatementContent, { readonly kind: Kind }>
 >;
 
 /** Long work on statements pauses after this many. */
 export const statementsInStep = 10_000;
 
-export function isStatementOf<Kind extends Said["kind"]>(
+export function isStatementOf<Kind extends StatementContent["kind"]>(
   statement: NodeStatement,
   kind: Kind,
 ): statement is NodeStatementOf<Kind> {
@@ -43,7 +45,7 @@ export function termOf({ said, ownTerm }: NodeStatement): Term | null {
 }
 
 /** The leader that the line names: the node itself, or the one that it follows. Null if there is none. */
-export function leaderIn({ node, said }: NodeStatement): string | null {
+export function leaderNamedIn({ node, said }: NodeStatement): string | null {
   switch (said.kind) {
     case "leads":
     case "actsAsLeader":

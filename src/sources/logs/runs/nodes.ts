@@ -13,7 +13,7 @@ export interface KnownNode {
 }
 
 /** Called for each line, with the term of the line and with what the lines before it say about its node. */
-export type Look = (statement: NodeStatement, term: Term, before: KnownNode) => void;
+export type LineVisitor = (statement: NodeStatement, term: Term, before: KnownNode) => void;
 
 const unknown: KnownNode = { term: 0, since: null, stood: null };
 
@@ -23,12 +23,12 @@ interface Lines {
 }
 
 /** Calls `look` for each line of a cluster, in order. */
-export function follow(cluster: Lines, look: Look): void {
+export function follow(cluster: Lines, look: LineVisitor): void {
   resultOf(followInSteps(cluster, look));
 }
 
 /** Does the same as `follow`, in steps of a few milliseconds. */
-export function* followInSteps({ statements }: Lines, look: Look): Generator<void, void> {
+export function* followInSteps({ statements }: Lines, look: LineVisitor): Generator<void, void> {
   const nodes = new KnownNodes();
   for (const [at, each] of statements.entries()) {
     const { term, before } = nodes.take(each);

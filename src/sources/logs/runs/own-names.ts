@@ -9,7 +9,7 @@ type Groups = ReadonlyMap<string, readonly (readonly NodeStatement[])[]>;
  * by its file, host or container. But the other nodes name the leader of each term, and the node that becomes
  * leader in this term must be the one. If that leaves several names, the node keeps the first one.
  */
-export function withOwnNames(groups: Groups): Groups {
+export function withRabbitNames(groups: Groups): Groups {
   const names = ownNames(groups);
   if (names.size === 0) return groups;
   const rename = (each: NodeStatement) => ({ ...each, node: names.get(each.node) ?? each.node });

@@ -1,5 +1,5 @@
 import type { NodeStatement } from "./node-statement.ts";
-import type { Said } from "../lines/statement.ts";
+import type { StatementContent } from "../lines/statement.ts";
 
 /** The statement with another name for each node in it. It is the same object if no name changes. */
 export function renamed(statement: NodeStatement, nameOf: (name: string) => string): NodeStatement {
@@ -12,13 +12,13 @@ export function renamed(statement: NodeStatement, nameOf: (name: string) => stri
     : { ...statement, node, said };
 }
 
-function withFormer(said: Said, nameOf: (name: string) => string): Said {
+function withFormer(said: StatementContent, nameOf: (name: string) => string): StatementContent {
   const { former } = said;
   if (former === undefined || former.leader === null) return said;
   return { ...said, former: { ...former, leader: nameOf(former.leader) } };
 }
 
-function renamedIn(said: Said, nameOf: (name: string) => string): Said {
+function renamedIn(said: StatementContent, nameOf: (name: string) => string): StatementContent {
   switch (said.kind) {
     case "votes":
     case "refuses": {

@@ -3,12 +3,12 @@ import { writerOf, type LabLog } from "./document.ts";
 import { statementsInStep } from "./node-statement.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { nodeIdentityOf, isSmallNumber } from "./spellings.ts";
-import { isOwnDeed, type Said, type Statement } from "../lines/statement.ts";
+import { isOwnDeed, type StatementContent, type Statement } from "../lines/statement.ts";
 
 /** What a line says, and the node that printed it. */
 interface Written {
   readonly node: string;
-  readonly said: Said;
+  readonly said: StatementContent;
   readonly isGuess: boolean;
   readonly ownTerm: Term | null;
 }
@@ -83,7 +83,7 @@ export class Writers {
    * Reads the next line. Returns null if several nodes print here, and nothing shows which one it was.
    * Also returns null for a guess, if the guesses take something else for the nodes.
    */
-  of(statement: Statement, said: Said): Written | null {
+  of(statement: Statement, said: StatementContent): Written | null {
     const { node, source, isGuess, ownTerm } = statement;
     if (isGuess && this.#guessedLeaders.size > mostLeaders) return null;
     const stream = this.#streams.get(source) ?? newStream();
@@ -125,7 +125,7 @@ export class Writers {
    * Only a candidate counts votes and wins. So such a line is from the only candidate of its term, or else from
    * the one that has just counted a vote.
    */
-  #candidateFor(said: Said, ownTerm: Term | null): string | null {
+  #candidateFor(said: StatementContent, ownTerm: Term | null): string | null {
     if (said.kind !== "leads" && said.kind !== "counts") return null;
     const term = said.term ?? ownTerm;
     const [first, ...others] = [...this.#candidates].filter(([, each]) => {
@@ -185,7 +185,7 @@ function newStream(): Stream {
 
 function isLeading(
   said: Statement["said"],
-): said is Extract<Said, { kind: "leads" | "actsAsLeader" }> {
+): said is Extract<StatementContent, { kind: "leads" | "actsAsLeader" }> {
   return said.kind === "leads" || said.kind === "actsAsLeader";
 }
 

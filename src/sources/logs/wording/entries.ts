@@ -1,5 +1,5 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
-import type { Said } from "../lines/statement.ts";
+import type { StatementContent } from "../lines/statement.ts";
 import { holds } from "./clause.ts";
 import type { Sentence } from "./sentence.ts";
 
@@ -7,7 +7,13 @@ import type { Sentence } from "./sentence.ts";
  * Reads what a sentence says about entries. A command is any text, so the line itself is read here, and not its
  * tokens.
  */
-export function entryEventIn({ writer, words, terms, rest, isOfOutsider }: Sentence): Said | null {
+export function entryEventIn({
+  writer,
+  words,
+  terms,
+  rest,
+  isOfOutsider,
+}: Sentence): StatementContent | null {
   if (isOfOutsider || holds(words, "not", "refuse", "fail", "if")) return null;
   // Databases and build tools commit and apply things, too.
   const isEvent = /^(?:updat|advanc|committed|applied|appended)/.test(words[0]?.text ?? "");
@@ -23,7 +29,7 @@ export function entryEventIn({ writer, words, terms, rest, isOfOutsider }: Sente
   );
 }
 
-function appliedIn(words: string): Said | null {
+function appliedIn(words: string): StatementContent | null {
   const rest = after(/\bappl(?:y|ies|ied|ying)\b/i, words);
   // `commit=1 applied=1` only shows how far the node is. It does not say that the node applies an entry now.
   if (rest === null || /^ {0,2}=/.test(rest)) return null;
@@ -43,7 +49,7 @@ function appliedIn(words: string): Said | null {
   };
 }
 
-function committedIn(words: string): Said | null {
+function committedIn(words: string): StatementContent | null {
   const rest = after(/\bcommit/i, words) ?? "";
   const found =
     /^\D{0,20}\d{1,9} {0,2}-> {0,2}(\d{1,9})/.exec(rest) ??
@@ -51,7 +57,7 @@ function committedIn(words: string): Said | null {
   return found === null ? null : { kind: "commits", index: Number(found[1]) };
 }
 
-function appendedIn(words: string, term: Term | null): Said | null {
+function appendedIn(words: string, term: Term | null): StatementContent | null {
   const found =
     /\bindex {0,2}[:=]? {0,2}(\d{1,9})/i.exec(words) ??
     /\b(?:entry|at|up to) (\d{1,9})\b/i.exec(words) ??

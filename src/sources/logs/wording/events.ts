@@ -1,14 +1,14 @@
-import type { Said } from "../lines/statement.ts";
+import type { StatementContent } from "../lines/statement.ts";
 import { holds, type Clause } from "./clause.ts";
 
 /** What a sentence says. `node` is set if the sentence is not about the node at its start. */
 export interface ReadEvent {
-  readonly said: Said;
+  readonly said: StatementContent;
   readonly node?: string | null;
 }
 
 /** An event of the writer. What a line says about other nodes in this way is left unread. */
-export function ownEvent(clause: Clause, said: Said): ReadEvent | null {
+export function ownEvent(clause: Clause, said: StatementContent): ReadEvent | null {
   const isOwn = clause.otherSubject === null && !clause.sentence.isOfOutsider;
   return isOwn && clause.hasHappened ? { said } : null;
 }

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import { commandText, type Corrections } from "../../translation/index.ts";
+import { studentCommandText, type Corrections } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { byName, integerOf, parsed, type Payload } from "./payload.ts";
 
@@ -78,7 +78,7 @@ function isEmpty(value: unknown): boolean {
 
 /** Nodes may send the fields of one command in different orders. */
 function textOf(value: unknown): string {
-  return commandText(typeof value === "string" ? value : sortedJson(value, 0));
+  return studentCommandText(typeof value === "string" ? value : sortedJson(value, 0));
 }
 
 function sortedJson(value: unknown, depth: number): string {

@@ -1,6 +1,6 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
 import type { Call, UntimedFact, NodeNumber, Reply } from "../../../rules/observed/index.ts";
-import type { Asked, Pair, Pairs } from "./pairs.ts";
+import type { OpenRequest, RequestWithReply, Pairs } from "./pairs.ts";
 
 /** After this time the rules stop waiting for a reply. It still counts if it comes. */
 const longestWait: Millis = 2000;
@@ -14,11 +14,11 @@ export class Exchanges {
   readonly #members: number;
   readonly #tell: (happened: UntimedFact) => void;
   /** The requests for whose replies the rules wait, oldest first. */
-  readonly #open = new Set<Asked>();
+  readonly #open = new Set<OpenRequest>();
   /** For each node: the last index that it has sent, or has got and not surely refused. */
   readonly #held = new Map<NodeNumber, LogIndex>();
   /** For each node: the furthest request of its newest leader that it may have accepted without a word. */
-  readonly #silent = new Map<NodeNumber, Asked>();
+  readonly #silent = new Map<NodeNumber, OpenRequest>();
 
   constructor(pairs: Pairs, members: number, tell: (happened: UntimedFact) => void) {
     this.#pairs = pairs;
@@ -35,12 +35,12 @@ export class Exchanges {
     return held.toSorted((one, other) => other - one)[majorityOf(this.#members) - 2] ?? 0;
   }
 
-  send(asked: Asked): void {
+  send(asked: OpenRequest): void {
     this.#hold(asked.call.from, asked);
     this.#tell({ kind: "called", call: asked.call });
   }
 
-  arrive(asked: Asked, time: Millis): void {
+  arrive(asked: OpenRequest, time: Millis): void {
     asked.arrived = time;
     for (const oldest of this.#open) {
       if (this.#open.size < mostOpen && time - (oldest.arrived ?? 0) < longestWait) break;
@@ -53,7 +53,7 @@ export class Exchanges {
   }
 
   /** The caller gets no reply. */
-  fail(asked: Asked, time: Millis): void {
+  fail(asked: OpenRequest, time: Millis): void {
     this.#open.delete(asked);
     this.return(asked.call, false, time);
   }
@@ -69,7 +69,7 @@ export class Exchanges {
   }
 
   /** The call with this reply, as the rules may know it. `isSure` is false if the answer is a guess. */
-  replied({ asked, tie, rivals }: Pair, said: Reply, isSure: boolean): Call {
+  replied({ asked, tie, rivals }: RequestWithReply, said: Reply, isSure: boolean): Call {
     const { from, to } = asked.call;
     const isGranted = isSure && tie !== "unsure" ? said.isGranted : undefined;
     if (isGranted !== false) this.#mayAccept(asked);
@@ -91,7 +91,7 @@ export class Exchanges {
     return Math.max(this.#held.get(node) ?? 0, ...ends);
   }
 
-  #mayAccept(asked: Asked): void {
+  #mayAccept(asked: OpenRequest): void {
     const { to } = asked.call;
     this.#hold(to, asked);
     const before = this.#silent.get(to);
@@ -100,12 +100,12 @@ export class Exchanges {
     if (furthest !== undefined) this.#silent.set(to, furthest);
   }
 
-  #hold(node: NodeNumber, { end = 0 }: Asked): void {
+  #hold(node: NodeNumber, { end = 0 }: OpenRequest): void {
     this.#held.set(node, Math.max(end, this.#held.get(node) ?? 0));
   }
 }
 
-function furthestOf(requests: readonly Asked[]): Asked | undefined {
+function furthestOf(requests: readonly OpenRequest[]): OpenRequest | undefined {
   let furthest = requests[0];
   for (const each of requests) {
     const terms = each.shown.term - (furthest?.shown.term ?? 0);

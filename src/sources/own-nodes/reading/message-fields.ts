@@ -7,7 +7,7 @@ import {
   type NumberMeaning,
 } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
-import { byName, integerOf, parsed, unwrapped, type Payload } from "./payload.ts";
+import { byName, integerOf, parsed, withoutWrappers, type Payload } from "./payload.ts";
 
 /** What the fields of a message mean. The numbers count as the program counts. */
 export interface MessageFields {
@@ -51,7 +51,7 @@ const meaningsOf = byName((name) => {
 
 /** `named` is the student's word on which field has which meaning. */
 export function fieldsOfMessage(values: unknown, named: FieldNames = {}): MessageFields {
-  const payload = unwrapped(values);
+  const payload = withoutWrappers(values);
   const numbers = new Map<NumberMeaning, number | undefined>();
   const answers = new Map<AnswerMeaning, boolean>();
   const texts = new Map<TextMeaning, string>();

@@ -23,15 +23,15 @@ import {
   kindOfMessage,
   type RequestKind,
 } from "./message-kind.ts";
-import { Pairs, type Asked, type Pair } from "./pairs.ts";
+import { Pairs, type OpenRequest, type RequestWithReply } from "./pairs.ts";
 import { shortPayload } from "./payload.ts";
 import { Pings } from "./pings.ts";
 import { ProjectCode } from "./project-code.ts";
 import { indexLimit, Requests } from "./requests.ts";
-import type { ReadRun, SeenMessage } from "./seen.ts";
+import type { ReadingContext, SeenMessage } from "./seen.ts";
 import { Senders } from "./senders.ts";
 import { ShownNodes } from "./shown-nodes.ts";
-import { Verdicts } from "./verdicts.ts";
+import { MessageVerdicts } from "./verdicts.ts";
 
 /** A message with its fields. Its name includes the type in its fields, if one call serves for several jobs. */
 interface Opened extends SeenMessage {
@@ -41,7 +41,7 @@ interface Opened extends SeenMessage {
 
 /** What happens when a message arrives or is lost. */
 type UnderWay =
-  | { readonly kind: "request"; readonly asked: Asked }
+  | { readonly kind: "request"; readonly asked: OpenRequest }
   | { readonly kind: "reply"; readonly call: Call; readonly isShown: boolean };
 
 /** So many requests are remembered for a reply that names its request. */
@@ -53,7 +53,7 @@ const allKinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] 
 
 /** Reads the messages of a student's nodes, on any wire. It adds them to the trace, and has the rules judge them. */
 export class MessageReader {
-  readonly #run: ReadRun;
+  readonly #run: ReadingContext;
   readonly #corrections: Corrections;
   readonly #gaps = new Gaps();
   readonly #guesses = new Guesses();
@@ -65,9 +65,9 @@ export class MessageReader {
   readonly #requests: Requests;
   readonly #exchanges: Exchanges;
   readonly #nodes: ShownNodes;
-  readonly #verdicts: Verdicts;
+  readonly #verdicts: MessageVerdicts;
   readonly #underWay = new Map<MessageId, UnderWay>();
-  readonly #asked = new Recent<MessageId, Asked>(mostRemembered, ({ shown }) => {
+  readonly #asked = new Recent<MessageId, OpenRequest>(mostRemembered, ({ shown }) => {
     return "entries" in shown ? 1 + shown.entries.length / 100 : 1;
   });
   readonly #voteNames = new Map<RequestKind, string>();
@@ -79,11 +79,11 @@ export class MessageReader {
   /** Whether a message with a term was not read. A reply that names no subject may then be for it. */
   #hasUnread = false;
 
-  constructor(run: ReadRun, corrections: Corrections, code = new ProjectCode([])) {
+  constructor(run: ReadingContext, corrections: Corrections, code = new ProjectCode([])) {
     this.#run = run;
     this.#corrections = corrections;
     this.#nodes = new ShownNodes(run);
-    this.#verdicts = new Verdicts(run, code, this.#gaps, (node) => this.#nodes.logOf(node));
+    this.#verdicts = new MessageVerdicts(run, code, this.#gaps, (node) => this.#nodes.logOf(node));
     const tell = this.#verdicts.take.bind(this.#verdicts);
     this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, tell);
     this.#requests = new Requests(corrections, this.#gaps, (leader) => {
@@ -179,7 +179,7 @@ export class MessageReader {
     return this.#verdicts.end(others, this.#requests.isPlain && !this.#hasUnread);
   }
 
-  #opened(seen: SeenMessage, asked: Asked | undefined): Opened {
+  #opened(seen: SeenMessage, asked: OpenRequest | undefined): Opened {
     const own = seen.name.slice(0, longestName);
     const guessed = fieldsOfMessage(seen.values);
     const type = guessed.texts.get("type");
@@ -198,7 +198,7 @@ export class MessageReader {
     seen: SeenMessage,
     name: string,
     guessed: MessageFields,
-    asked: Asked | undefined,
+    asked: OpenRequest | undefined,
   ): MethodCorrection | undefined {
     const { methods } = this.#corrections;
     const own = methods.get(name) ?? methods.get(seen.name.slice(0, longestName));
@@ -263,7 +263,7 @@ export class MessageReader {
     return true;
   }
 
-  #pairOf(message: Opened, subject: RequestKind | undefined): Pair | undefined {
+  #pairOf(message: Opened, subject: RequestKind | undefined): RequestWithReply | undefined {
     const { from, to, name, fields, correction } = message;
     this.#namesTrials ||= subject === "PreVote" || fields.isTrial;
     const mayBeTrial = subject === "RequestVote" && !this.#namesTrials;
@@ -287,7 +287,7 @@ export class MessageReader {
     return { ...pair, tie };
   }
 
-  #reply(message: Opened, pair: Pair): boolean {
+  #reply(message: Opened, pair: RequestWithReply): boolean {
     const { id, to, name, fields, correction, replyTo } = message;
     const { shown, call: request } = pair.asked;
     const { isYes, isSure } = this.#answers.answerOf(name, fields, shown.kind, correction?.answer);
@@ -366,7 +366,7 @@ export class MessageReader {
   }
 }
 
-function endOf(request: Asked["shown"]): number | undefined {
+function endOf(request: OpenRequest["shown"]): number | undefined {
   if (request.kind === "InstallSnapshot")
     return Math.min((request.lastIncludedIndex ?? 0) + 1, indexLimit);
   if (request.kind !== "AppendEntries" || request.prevLogIndex === undefined) return undefined;

@@ -3,7 +3,7 @@ import type { Call, NodeNumber, Request } from "../../../rules/observed/index.ts
 import type { RequestKind } from "./message-kind.ts";
 
 /** A request on its way, or waiting for its reply. */
-export interface Asked {
+export interface OpenRequest {
   readonly call: Call;
   readonly shown: Request;
   /** The last index of its entries, or of the entry before them. Undefined if it says nothing about the log. */
@@ -22,15 +22,15 @@ export interface ReplySigns {
   readonly match: number | undefined;
 }
 
-export interface Pair {
-  readonly asked: Asked;
+export interface RequestWithReply {
+  readonly asked: OpenRequest;
   /**
    * `exact`: the reply is for this request, or for one that says the same. `implied`: the node has accepted
    * this request, or a later one that brings at least as much. `unsure`: the pair is only our best guess.
    */
   readonly tie: "exact" | "implied" | "unsure";
   /** The other requests for which the reply may be. */
-  readonly rivals: readonly Asked[];
+  readonly rivals: readonly OpenRequest[];
 }
 
 /** A link keeps so many requests without a reply. Many programs never answer a heartbeat. */
@@ -48,12 +48,12 @@ export class Pairs {
   #matchOffset: number | null | undefined;
 
   /** The requests that `to` has got from `from`, and has not answered. The oldest is the first. */
-  waiting(from: NodeNumber, to: NodeNumber): readonly Asked[] {
+  waiting(from: NodeNumber, to: NodeNumber): readonly OpenRequest[] {
     return this.#link(from, to).waiting;
   }
 
   /** Answers the request that is forgotten to make room. */
-  add(asked: Asked): Asked | undefined {
+  add(asked: OpenRequest): OpenRequest | undefined {
     const { waiting } = this.#link(asked.call.from, asked.call.to);
     waiting.push(asked);
     if (waiting.length <= mostWaiting) return undefined;
@@ -62,22 +62,22 @@ export class Pairs {
     return waiting.splice(Math.max(repeated, 0), 1)[0];
   }
 
-  remove(asked: Asked): void {
+  remove(asked: OpenRequest): void {
     const { waiting } = this.#link(asked.call.from, asked.call.to);
     const at = waiting.indexOf(asked);
     if (at !== -1) waiting.splice(at, 1);
   }
 
   /** The node has restarted, so it answers nothing that it got before. Answers these requests. */
-  clear(node: NodeNumber): readonly Asked[] {
+  clear(node: NodeNumber): readonly OpenRequest[] {
     const links = [...this.#links.values()].filter(({ to }) => to === node);
     return links.flatMap(({ waiting }) => waiting.splice(0));
   }
 
   /** Finds the request for a reply from `to`; undefined if `from` has asked nothing of that kind. */
-  find(from: NodeNumber, to: NodeNumber, signs: ReplySigns): Pair | undefined {
+  find(from: NodeNumber, to: NodeNumber, signs: ReplySigns): RequestWithReply | undefined {
     const link = this.#link(from, to);
-    const isOfKind = ({ call }: Asked) => signs.kinds.includes(call.request.kind);
+    const isOfKind = ({ call }: OpenRequest) => signs.kinds.includes(call.request.kind);
     const all = link.waiting.filter(isOfKind);
     const { fitting, isNarrowed } = this.#fitting(all, signs);
     const [oldest, ...others] = fitting;
@@ -106,9 +106,9 @@ export class Pairs {
   }
 
   /** `isNarrowed` is false if the reply may also be for a request that is not among `fitting`. */
-  #fitting(all: readonly Asked[], { term, isYes, match }: ReplySigns) {
+  #fitting(all: readonly OpenRequest[], { term, isYes, match }: ReplySigns) {
     let fitting = all;
-    const narrow = (fits: (asked: Asked) => boolean): void => {
+    const narrow = (fits: (asked: OpenRequest) => boolean): void => {
       const left = fitting.filter(fits);
       if (left.length > 0) fitting = left;
     };
@@ -132,11 +132,11 @@ export class Pairs {
     return { fitting, isNarrowed };
   }
 
-  #mayHaveTerm({ call }: Asked, { term }: ReplySigns): boolean {
+  #mayHaveTerm({ call }: OpenRequest, { term }: ReplySigns): boolean {
     return term === undefined || this.#isTermTrue !== true || call.request.term === term;
   }
 
-  #learn({ call: { request }, end }: Asked, { term, isYes, match }: ReplySigns): void {
+  #learn({ call: { request }, end }: OpenRequest, { term, isYes, match }: ReplySigns): void {
     if (!isYes || request.kind === "PreVote") return;
     if (term !== undefined && term < request.term) this.#isTermTrue = false;
     else if (term !== undefined && request.kind === "RequestVote") this.#isTermTrue ??= true;
@@ -155,23 +155,23 @@ export class Pairs {
 
 interface Link {
   readonly to: NodeNumber;
-  readonly waiting: Asked[];
+  readonly waiting: OpenRequest[];
   /** The last requests to which we have given a reply. */
-  answered: readonly Asked[];
+  answered: readonly OpenRequest[];
 }
 
-function isOvertaken({ shown, arrived = 0 }: Asked, newest: Asked): boolean {
+function isOvertaken({ shown, arrived = 0 }: OpenRequest, newest: OpenRequest): boolean {
   return shown.term < newest.shown.term && (newest.arrived ?? 0) - arrived >= longestThought;
 }
 
-function isAlike(one: Asked, other: Asked | undefined): boolean {
+function isAlike(one: OpenRequest, other: OpenRequest | undefined): boolean {
   const [own, theirs] = [one.shown, other?.shown];
   if (own.kind !== theirs?.kind || own.term !== theirs.term || one.end !== other?.end) return false;
   return !("entries" in own && "entries" in theirs) || own.entries.length === theirs.entries.length;
 }
 
 /** A leader only appends, so a node that holds the entries of `one` holds those of `other`, too. */
-function bringsMore(one: Asked, other: Asked): boolean {
+function bringsMore(one: OpenRequest, other: OpenRequest): boolean {
   const [own, theirs] = [one.shown, other.shown];
   if (own.kind !== "AppendEntries" || theirs.kind !== "AppendEntries") return false;
   if (own.term !== theirs.term) return false;

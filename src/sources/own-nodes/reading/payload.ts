@@ -14,7 +14,7 @@ const entryLike = /entr|^logs?$|command|suffix/i;
  * The fields of a message without its wrappers, such as `payload`, or JSON inside a text. The places of a
  * list are named by their numbers.
  */
-export function unwrapped(values: unknown, depth = 0): Payload {
+export function withoutWrappers(values: unknown, depth = 0): Payload {
   const value = parsed(values);
   if (Array.isArray(value)) return Object.fromEntries(value.slice(0, 16).entries());
   if (!isJsonObject(value)) return value === undefined || value === null ? {} : { 0: value };
@@ -29,7 +29,7 @@ export function unwrapped(values: unknown, depth = 0): Payload {
       fields = { ...outer, ...Object.fromEntries(named) };
       continue;
     }
-    const own = unwrapped(inner, depth + 1);
+    const own = withoutWrappers(inner, depth + 1);
     // Where both have a field of one name, the one beside the term counts.
     if (hasTerm(own) && !hasTerm(outer)) fields = { ...outer, ...own };
     else if (wrappers.test(name)) fields = { ...own, ...outer };

@@ -4,7 +4,7 @@ import type { Clue, SourcePlace } from "../../../rules/index.ts";
 import { holdsPackages } from "../setup/index.ts";
 import { hintsOfName, isNamedAfter } from "./message-kind.ts";
 import { wordsOfIdentifier } from "./payload.ts";
-import { functionsIn, type SourceFunction } from "./source-functions.ts";
+import { sourceFunctionsIn, type SourceFunction } from "./source-functions.ts";
 
 const limits = { folders: 200, files: 200, fileBytes: 200_000, depth: 8 };
 const sourceFile = /\.(?:py|go|js|mjs|cjs|ts|rb|java|kt|scala|rs|c|cc|cpp|cs|ex|swift)$/;
@@ -35,7 +35,7 @@ export async function readProjectCode(
       const text = await smallText(path);
       const isCode = !mayBeScript || text.startsWith("#!");
       if (isCode && !isBesideNode(file, text, isStarted(file)))
-        functions.push(...functionsIn(file, text));
+        functions.push(...sourceFunctionsIn(file, text));
     }
   }
   // A project may keep several versions of its node. The one that is started comes first.

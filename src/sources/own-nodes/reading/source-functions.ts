@@ -22,7 +22,7 @@ const beginnings = [
   /^(?!(?:if|else|for|while|switch|catch|return|new|with|case)\b)(?:[\w:<>[\]*&]{1,60} ){0,5}(?:\w{1,60}::)?(\w{1,60})\([^;()]{0,160}\)[^;=(){]{0,60}\{$/,
 ];
 
-export function functionsIn(file: string, text: string): readonly SourceFunction[] {
+export function sourceFunctionsIn(file: string, text: string): readonly SourceFunction[] {
   const lines = text.split("\n").map((line) => line.trim().slice(0, longestLine));
   const starts = lines.flatMap((line, at) => {
     if (/^(?:#|\/\/|\*)/.test(line) || !/\(|^def /.test(line)) return [];

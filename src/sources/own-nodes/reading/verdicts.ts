@@ -23,7 +23,7 @@ import { withOwnNames } from "./own-names.ts";
 import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
-import type { ReadRun } from "./seen.ts";
+import type { ReadingContext } from "./seen.ts";
 
 type Rules = readonly (BookRuleId | null)[];
 
@@ -41,10 +41,10 @@ const afterLostLog: Rules = ["committed-stays", "log-matching"];
 const termLimit = 10_000;
 
 /** Has the rules judge the facts, and passes on a finding unless something that was not read may excuse it. */
-export class Verdicts {
+export class MessageVerdicts {
   readonly elections: SeenElections;
   readonly replies = new SeenReplies();
-  readonly #run: ReadRun;
+  readonly #run: ReadingContext;
   readonly #code: ProjectCode;
   readonly #gaps: Gaps;
   readonly #checker: ObservedChecker;
@@ -60,7 +60,7 @@ export class Verdicts {
   #hasEntryField = false;
   #doubted: string | undefined;
 
-  constructor(run: ReadRun, code: ProjectCode, gaps: Gaps, logOf: LogOf) {
+  constructor(run: ReadingContext, code: ProjectCode, gaps: Gaps, logOf: LogOf) {
     this.elections = new SeenElections(run.nodes.length);
     this.#run = run;
     this.#code = code;

@@ -34,7 +34,7 @@ export interface LivesOptions {
 const failTogetherMillis = 2000;
 
 /** Starts and ends the process of each node, and notices when one ends by itself. */
-export class Lives {
+export class NodeProcesses {
   readonly #options: LivesOptions;
   /** The processes of the nodes that are up. */
   readonly #running = new Map<number, RunningNode>();

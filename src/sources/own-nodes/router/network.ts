@@ -14,7 +14,7 @@ import type { WireMessage } from "../wire.ts";
 import type { Backlog } from "./backlog.ts";
 import { megabytes, type RouterLimits } from "./limits.ts";
 
-export interface NetworkOptions {
+export interface RouterNetworkOptions {
   readonly nodes: readonly NodeId[];
   readonly seed: number;
   readonly limits: RouterLimits;
@@ -36,15 +36,15 @@ interface Flight {
 }
 
 /** Decides the fate of each message between the nodes: it arrives at once, later, or never. */
-export class Network {
-  readonly #options: NetworkOptions;
+export class RouterNetwork {
+  readonly #options: RouterNetworkOptions;
   readonly #flights = new Map<MessageId, Flight>();
   #flightBytes = 0;
   #links: Links = wholeLinks;
   #generator: number;
   #count = 0;
 
-  constructor(options: NetworkOptions) {
+  constructor(options: RouterNetworkOptions) {
     this.#options = options;
     this.#generator = options.seed;
   }

@@ -6,10 +6,10 @@ import {
   type Situation,
 } from "../../../cluster/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { Outcomes, stopped, type Outcome, type RunInput } from "../../../run/index.ts";
+import { Outcomes, stopped, type ActionOutcome, type RunInput } from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
-import type { MessageGuess, MessageReader, ReadRun } from "../reading/index.ts";
+import type { MessageGuess, MessageReader, ReadingContext } from "../reading/index.ts";
 import type {
   ClientOperation,
   ClientOutcome,
@@ -22,15 +22,15 @@ import type {
 import { Backlog } from "./backlog.ts";
 import { Clients, operationOf, type ClientAction } from "./clients.ts";
 import type { RouterLimits } from "./limits.ts";
-import { Lives, type Launcher } from "./lives.ts";
-import { Network } from "./network.ts";
+import { NodeProcesses, type Launcher } from "./lives.ts";
+import { RouterNetwork } from "./network.ts";
 import { RunWriter } from "./run-writer.ts";
 import type { Warnings } from "./warnings.ts";
 
 export interface RouterOptions {
   readonly wire: Wire;
   readonly launcher: Launcher;
-  readonly readerFor: (run: ReadRun) => MessageReader;
+  readonly readerFor: (run: ReadingContext) => MessageReader;
   readonly warnings: Warnings;
   readonly seed: number;
   readonly limits: RouterLimits;
@@ -62,8 +62,8 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #options: RouterOptions;
   readonly #ids: readonly NodeId[];
   readonly #backlog: Backlog;
-  readonly #network: Network;
-  readonly #lives: Lives;
+  readonly #network: RouterNetwork;
+  readonly #lives: NodeProcesses;
   readonly #clients: Clients | undefined;
   readonly #writer: RunWriter;
   readonly #outcomes = new Outcomes();
@@ -88,9 +88,9 @@ export class Router implements Switchboard, OwnNodesControl {
     this.#options = options;
     this.#ids = nodes;
     this.#backlog = backlog;
-    this.#network = new Network({ nodes, seed, limits, backlog, now, isUp, onLimit });
+    this.#network = new RouterNetwork({ nodes, seed, limits, backlog, now, isUp, onLimit });
     this.#clients = wire.client && new Clients(wire.client, backlog, isUp);
-    this.#lives = new Lives({
+    this.#lives = new NodeProcesses({
       members,
       wire,
       launcher,
@@ -179,7 +179,7 @@ export class Router implements Switchboard, OwnNodesControl {
     else this.#refuse(id, reason);
   }
 
-  perform(action: Action): Promise<Outcome> {
+  perform(action: Action): Promise<ActionOutcome> {
     const id = this.#newId();
     const outcome = this.#outcomes.of(id, new AbortController().signal);
     this.act(id, action);

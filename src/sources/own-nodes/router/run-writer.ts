@@ -7,7 +7,7 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../trace/index.ts";
-import type { MessageReader, ReadRun } from "../reading/index.ts";
+import type { MessageReader, ReadingContext } from "../reading/index.ts";
 import { askedHappening, toldHappening } from "./client-events.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
 
@@ -36,7 +36,7 @@ export class RunWriter {
   constructor(
     nodes: readonly NodeId[],
     output: RunOutput,
-    readerFor: (run: ReadRun) => MessageReader,
+    readerFor: (run: ReadingContext) => MessageReader,
   ) {
     this.#nodes = nodes;
     this.#output = output;

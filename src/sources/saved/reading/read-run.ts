@@ -1,11 +1,16 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import { Run, type Bookmark } from "../../../run/index.ts";
-import { savedSource, type ReadRun, type RunFile, type RunProblem } from "./saved-source.ts";
+import {
+  savedSource,
+  type SavedRunReading,
+  type RunFile,
+  type RunProblem,
+} from "./saved-source.ts";
 
 /** The result of opening a file: the run, or the reason why there is none. */
 export type OpenedRun =
-  | (Extract<ReadRun, { readonly kind: "run" }> & {
+  | (Extract<SavedRunReading, { readonly kind: "run" }> & {
       readonly run: Run;
       /** The members of the cluster before the first event. */
       readonly members: readonly Member[];

@@ -1,6 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import { InvariantViolation, type NodeId, type Timing } from "../../../raft/index.ts";
-import { Checker, checks, observedKinds, type Verdict } from "../../../rules/checks/index.ts";
+import { Checker, checks, observedKinds, type RuleVerdict } from "../../../rules/checks/index.ts";
 import { cite, importedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
 import type { Bookmark, RunInput, RunSource } from "../../../run/index.ts";
 import {
@@ -26,13 +26,13 @@ export interface RunFile {
 }
 
 /** The header of the file and the verdicts of the checks, or the reason why it holds no run. */
-export type ReadRun =
+export type SavedRunReading =
   | {
       readonly kind: "run";
       /** What the run is about. Traces of version 1 and of seeds do not say it. */
       readonly about: TraceAbout | null;
       /** The verdict of each check, by the id of the check. */
-      readonly verdicts: ReadonlyMap<string, Verdict>;
+      readonly verdicts: ReadonlyMap<string, RuleVerdict>;
       /** What is wrong with the file, such as why the run ends early; null if nothing is. */
       readonly problem: RunProblem | null;
     }
@@ -50,7 +50,10 @@ export interface RunProblem {
 }
 
 /** The run in a `.rafttrace`, up to its end or to the first damaged line. */
-export function savedSource(file: RunFile, progress: (share: number) => void): RunSource<ReadRun> {
+export function savedSource(
+  file: RunFile,
+  progress: (share: number) => void,
+): RunSource<SavedRunReading> {
   return {
     description: { about: null, recorded: "everything" },
     // Only the file tells which events the checks can rely on, so they run here.
@@ -87,7 +90,10 @@ class Reading {
     this.#signal = signal;
   }
 
-  async read({ name, size, read }: RunFile, progress: (share: number) => void): Promise<ReadRun> {
+  async read(
+    { name, size, read }: RunFile,
+    progress: (share: number) => void,
+  ): Promise<SavedRunReading> {
     const chunk = new Uint8Array(chunkBytes);
     // A byte order mark stays in the text: the decoder of the trace judges it.
     const characters = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -215,7 +221,7 @@ class Reading {
     return new Checker(checks, note, recorded, from);
   }
 
-  #end(name: string): ReadRun {
+  #end(name: string): SavedRunReading {
     this.#decoder.end();
     const [first] = this.#decoder.problems;
     let problem = this.#problem ?? (first && this.#told(first)) ?? null;

@@ -17,7 +17,7 @@ import {
   type Task,
 } from "../../marking/index.ts";
 import { asAsked, mostPageBytes, readSource, typedIn } from "../../report/index.ts";
-import type { Progress, ReportProgress } from "../progress.ts";
+import type { LabProgress, ReportProgress } from "../progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
 export interface LabPlaces {
@@ -33,7 +33,7 @@ export interface LabPlaces {
 }
 
 /** Judges a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
-export async function judgeLab(places: LabPlaces): Promise<Progress> {
+export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   const { task, taskFile } = await taskIn(places.workspace);
   const { isOwnProgram = false } = places;
   const lab = isOwnProgram ? null : await labIn(places.folder);
@@ -67,7 +67,7 @@ async function labIn(folder: string): Promise<LabFolder | null> {
   return found.kind === "source" && found.lab.judged.length > 0 ? found.lab : null;
 }
 
-async function taskIn(workspace: string | null): Promise<Pick<Progress, "task" | "taskFile">> {
+async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task" | "taskFile">> {
   const file = workspace === null ? undefined : await findTask(workspace);
   if (file === undefined) return { task: usualTask, taskFile: null };
   const { path } = file;

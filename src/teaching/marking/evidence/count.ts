@@ -1,7 +1,7 @@
-import { met, partly, type Found, type FoundPlace } from "./found.ts";
+import { met, partly, type RequirementEvidence, type FoundPlace } from "./found.ts";
 
 /** The nodes that lack an entry of the most up-to-date log. It is the first such entry from a client. */
-export interface Lacking {
+export interface LackingNodes {
   readonly index: number;
   readonly nodes: readonly { readonly name: string; readonly isDown: boolean }[];
 }
@@ -9,11 +9,15 @@ export interface Lacking {
 /** How many entries from clients are on every node, and who lacks the next. */
 export interface Counted {
   readonly count: number;
-  readonly lacking: Lacking | undefined;
+  readonly lacking: LackingNodes | undefined;
 }
 
 /** Compares the count with the task: `No entry is committed on every node: node1 is still down, so …`. */
-export function countFound({ count, lacking }: Counted, wanted: number, place: FoundPlace): Found {
+export function countFound(
+  { count, lacking }: Counted,
+  wanted: number,
+  place: FoundPlace,
+): RequirementEvidence {
   const text = `${countText(count, wanted)} committed on every node`;
   if (count >= wanted) return met(`${text}.`, place);
   const [first] = lacking?.nodes ?? [];

@@ -1,6 +1,6 @@
 import { type FolderView, type LogDocument } from "../../../sources/files/index.ts";
-import { countFound, type Lacking } from "./count.ts";
-import { partly, untold, type Found } from "./found.ts";
+import { countFound, type LackingNodes } from "./count.ts";
+import { partly, untold, type RequirementEvidence } from "./found.ts";
 
 /** The least numbers of nodes and entries that a task requires. */
 export interface Wanted {
@@ -12,7 +12,7 @@ export interface Wanted {
  * Checks whether every node holds the required number of entries from clients. An entry that every node holds
  * is committed for good, because every later leader has it.
  */
-export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Found {
+export function entriesIn(view: FolderView, { nodes, entries }: Wanted): RequirementEvidence {
   const gone = goneFrom(view);
   const logs = view.logs.filter(({ node }) => !gone.has(node));
   const packed = packedIn(view);
@@ -33,7 +33,7 @@ export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Found {
  * Says that the logs cannot be read, because raftos wrote them in its default format; undefined for other
  * logs.
  */
-export function packedIn({ logs }: FolderView): Found | undefined {
+export function packedIn({ logs }: FolderView): RequirementEvidence | undefined {
   const packed = logs.find(({ shape }) => shape.isPacked);
   if (packed === undefined) return undefined;
   const { file } = packed;
@@ -49,7 +49,7 @@ function missingLogs(
   { logs, logOf, members, states, storages }: FolderView,
   gone: ReadonlySet<string>,
   nodes: number,
-): Found | undefined {
+): RequirementEvidence | undefined {
   const known = [...storages, ...states].map(({ node }) => node);
   for (const address of members?.addresses.values() ?? []) known.push(fileStem(address));
   const without = known.find((node) => !logOf.has(node) && !gone.has(node));
@@ -97,7 +97,7 @@ function entriesOnAll(logs: readonly LogDocument[]): number {
   return count;
 }
 
-function lackingIn(logs: readonly LogDocument[], view: FolderView): Lacking | undefined {
+function lackingIn(logs: readonly LogDocument[], view: FolderView): LackingNodes | undefined {
   const { shape: newest } = logs.reduce((one, other) =>
     (other.shape.lastTerm - one.shape.lastTerm || endOf(other) - endOf(one)) > 0 ? other : one,
   );
@@ -114,7 +114,7 @@ function lackingIn(logs: readonly LogDocument[], view: FolderView): Lacking | un
 }
 
 /** A node is down if its output ends with its crash. The output of raftos never says so. */
-function ownerOf(log: LogDocument, { names, accounts }: FolderView): Lacking["nodes"][number] {
+function ownerOf(log: LogDocument, { names, accounts }: FolderView): LackingNodes["nodes"][number] {
   const [name = log.node] = [...names].flatMap(([address, known]) =>
     fileStem(address) === log.node ? known : [],
   );

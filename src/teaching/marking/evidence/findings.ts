@@ -2,7 +2,7 @@ import { leaderHistoriesIn } from "../../../sources/logs/index.ts";
 import type { FolderView } from "../../../sources/files/index.ts";
 import type { Problem } from "../../../sources/text/index.ts";
 import { packedIn } from "./entries.ts";
-import { met, missed, untold, type Found } from "./found.ts";
+import { met, missed, untold, type RequirementEvidence } from "./found.ts";
 
 /** Which requirement loses its points because of a problem, and when the problem does not count. */
 interface Counting {
@@ -40,7 +40,7 @@ export const countedProblems: Partial<Record<Problem["rule"], Counting>> = {
 };
 
 /** Whether the files of the nodes agree with each other. */
-export function agreementIn(view: FolderView, problems: readonly Problem[]): Found {
+export function agreementIn(view: FolderView, problems: readonly Problem[]): RequirementEvidence {
   const found = countedIn(view, problems, "agree") ?? packedIn(view);
   if (found !== undefined) return found;
   const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
@@ -50,7 +50,7 @@ export function agreementIn(view: FolderView, problems: readonly Problem[]): Fou
 }
 
 /** Whether the files show that a rule of Raft was broken. */
-export function rulesIn(view: FolderView, problems: readonly Problem[]): Found {
+export function rulesIn(view: FolderView, problems: readonly Problem[]): RequirementEvidence {
   const found = countedIn(view, problems, "rules") ?? packedIn(view);
   if (found !== undefined) return found;
   const hint = problems.find(({ rule, at }) => {
@@ -82,7 +82,7 @@ function countedIn(
   view: FolderView,
   problems: readonly Problem[],
   against: Counting["against"],
-): Found | undefined {
+): RequirementEvidence | undefined {
   // If the logs hold different versions of an entry, the version on the fewest nodes is usually the wrong
   // one.
   const [first] = problems

@@ -1,7 +1,7 @@
 import type { Shortfall } from "../marked.ts";
 
 /** What the node files, or a saved run, show about one requirement. */
-export interface Found {
+export interface RequirementEvidence {
   /** How much of the requirement is met, from 0 to 1; null if the source does not show it. */
   readonly share: number | null;
   /** A sentence that explains `share`. */
@@ -16,23 +16,27 @@ export interface FoundPlace {
   readonly line: number | null;
 }
 
-export function met(reason: string, place: FoundPlace | null = null): Found {
+export function met(reason: string, place: FoundPlace | null = null): RequirementEvidence {
   return { share: 1, reason, place };
 }
 
-export function partly(share: number, reason: string, place: FoundPlace | null = null): Found {
+export function partly(
+  share: number,
+  reason: string,
+  place: FoundPlace | null = null,
+): RequirementEvidence {
   return { share, reason, place };
 }
 
-export function missed(reason: string, place: FoundPlace | null = null): Found {
+export function missed(reason: string, place: FoundPlace | null = null): RequirementEvidence {
   return { share: 0, reason, place };
 }
 
-export function untold(reason: string, place: FoundPlace | null = null): Found {
+export function untold(reason: string, place: FoundPlace | null = null): RequirementEvidence {
   return { share: null, reason, place };
 }
 
 /** Returns the one with the larger share. If both are equal, it is the first. */
-export function better(one: Found, other: Found): Found {
+export function better(one: RequirementEvidence, other: RequirementEvidence): RequirementEvidence {
   return (other.share ?? -1) > (one.share ?? -1) ? other : one;
 }

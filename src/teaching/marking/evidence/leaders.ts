@@ -1,6 +1,6 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { AccountDocument, FolderView } from "../../../sources/files/index.ts";
-import { met, missed, partly, untold, type Found, type FoundPlace } from "./found.ts";
+import { met, missed, partly, untold, type RequirementEvidence, type FoundPlace } from "./found.ts";
 
 /** A node became leader, or crashed while it was leader. */
 interface Turn {
@@ -15,7 +15,7 @@ const noAccounts =
   "No file shows who was leader: the node output is missing, such as node1.log or task2_node1.txt.";
 
 /** Whether a leader was elected. */
-export function leaderIn(view: FolderView): Found {
+export function leaderEvidenceIn(view: FolderView): RequirementEvidence {
   const [first] = turnsIn(view);
   if (first !== undefined) return met(`${first.node} was leader.`, first.place);
   const [change] = changesIn(view);
@@ -35,7 +35,7 @@ export function leaderIn(view: FolderView): Found {
 }
 
 /** Whether a leader crashed, and another node became leader after it. */
-export function crashIn(view: FolderView): Found {
+export function crashIn(view: FolderView): RequirementEvidence {
   const own = crashToldIn(view);
   if (own !== undefined) return own;
   const changes = changesIn(view);
@@ -66,7 +66,7 @@ export function crashIn(view: FolderView): Found {
 }
 
 /** Judges the logs of other programs. They tell which nodes led, but not why a leader was replaced. */
-function changeToldIn(view: FolderView): Found | undefined {
+function changeToldIn(view: FolderView): RequirementEvidence | undefined {
   const leaderships = leadershipsIn(view);
   const [first] = leaderships;
   if (first === undefined) return undefined;
@@ -96,7 +96,7 @@ function placeOf({ file, line }: Leadership): FoundPlace {
  * Judges the accounts that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
  * a leader.
  */
-function crashToldIn(view: FolderView): Found | undefined {
+function crashToldIn(view: FolderView): RequirementEvidence | undefined {
   const turns = turnsIn(view);
   const [first] = turns;
   if (first === undefined) return undefined;

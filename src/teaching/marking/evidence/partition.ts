@@ -1,12 +1,12 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { linkName, linksAfter, wholeLinks, type Links } from "../../../trace/index.ts";
-import { met, missed, partly, type Found } from "./found.ts";
+import { met, missed, partly, type RequirementEvidence } from "./found.ts";
 
 type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
 
 /** Whether the nodes were once split into sides without a link between them, and were then joined again. */
-export function partitionIn(history: History): Found {
+export function partitionIn(history: History): RequirementEvidence {
   const { start, count } = history;
   const { view } = history.moment(start.seq);
   const nodes = new Set(view.nodes.keys());

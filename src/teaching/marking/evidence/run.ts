@@ -3,9 +3,9 @@ import type { BookRuleId } from "../../../rules/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
-import { countFound, type Lacking } from "./count.ts";
+import { countFound, type LackingNodes } from "./count.ts";
 import type { Wanted } from "./entries.ts";
-import { met, missed, partly, untold, type Found } from "./found.ts";
+import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
 import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
@@ -15,14 +15,17 @@ export function foundInRun(
   run: Run,
   file: string,
   wanted: Wanted,
-): Readonly<Record<ClusterRequirementId, Found>> {
+): Readonly<Record<ClusterRequirementId, RequirementEvidence>> {
   const place = { file, line: null };
   const named = (node: NodeId): string => {
     return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
   };
   const leaders = leadersOf(run);
   const broken = brokenIn(run);
-  const rule = (isAbout: (id: string) => boolean, otherwise: Found): Found => {
+  const rule = (
+    isAbout: (id: string) => boolean,
+    otherwise: RequirementEvidence,
+  ): RequirementEvidence => {
     const found = broken.find(({ id }) => isAbout(id));
     return { ...(found === undefined ? otherwise : missed(found.text)), place };
   };
@@ -55,14 +58,14 @@ function brokenIn(run: Run): readonly { readonly id: string; readonly text: stri
   );
 }
 
-function unbrokenAgreement(run: Run): Found {
+function unbrokenAgreement(run: Run): RequirementEvidence {
   if (!isOfOwnNodes(run)) return met("The logs agree in the saved run.");
   return nodesAtEnd(run).filter(({ log }) => lastIndex(log) > 0).length < 2
     ? untold("The messages of the saved run show fewer than two logs to compare.")
     : met("The logs agree, as far as the messages of the saved run show them.");
 }
 
-function unbrokenRules(run: Run, { first }: Leaders): Found {
+function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
   if (!isOfOwnNodes(run)) return met("The saved run breaks no rule.");
   return first === null
     ? untold("No leader was seen in the saved run, so the rules cannot be judged.")
@@ -122,7 +125,7 @@ function crashFound(
   { first, other, crashed, next }: Leaders,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
-): Found {
+): RequirementEvidence {
   if (crashed !== null) {
     const begins = `${named(crashed)} crashed as leader in the saved run`;
     if (next !== null) return met(`${begins}, and ${named(next)} was elected next.`, place);
@@ -140,7 +143,7 @@ function entriesFound(
   { nodes: least, entries }: Wanted,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
-): Found {
+): RequirementEvidence {
   const nodes = nodesAtEnd(run);
   if (run.history.isObserved && !isOfOwnNodes(run)) {
     return untold("A recorded test does not show the whole log of each node.", place);
@@ -170,7 +173,7 @@ function entriesFound(
 function lackingIn(
   nodes: readonly NodeView[],
   named: (node: NodeId) => string,
-): Lacking | undefined {
+): LackingNodes | undefined {
   const lastTermOf = ({ log }: NodeView) => entryAt(log, lastIndex(log))?.term ?? 0;
   const { log: newest } = nodes.reduce((one, other) =>
     (lastTermOf(other) - lastTermOf(one) || lastIndex(other.log) - lastIndex(one.log)) > 0

@@ -6,7 +6,7 @@ import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
-import { isJson } from "../file-types.ts";
+import { isJsonName } from "../file-types.ts";
 import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
 import { peopleListed } from "../person.ts";
 import { siteNamesIn } from "../site-names.ts";
@@ -51,7 +51,7 @@ export async function readClassFolder(
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
 async function hasAnswers(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
-  if (kind !== "file" || !isJson(name)) return false;
+  if (kind !== "file" || !isJsonName(name)) return false;
   if (isAnswersFile(name)) return true;
   const reading = readRegular(join(folder, name), answerLimits.fileBytes);
   const content = await reading.catch(() => undefined);

@@ -1,15 +1,15 @@
 import { textOfBytes } from "../../../cluster/index.ts";
 import { nodeOf } from "../../../sources/text/index.ts";
 import { isDocument } from "../file-types.ts";
-import { nameOf, Unreadable, type HeldFile } from "./held-file.ts";
-import { listed, type Listing, type Stored } from "./listing.ts";
+import { heldFileName, UnreadableSubmission, type HeldFile } from "./held-file.ts";
+import { withSubmission, type Listing, type StoredSubmission } from "./listing.ts";
 import { filesOfReport, pagesAmong } from "./reports.ts";
 
 /** The paths of all files of a submission, with those that its reports carry. Node files come first. */
-export function pathsIn(stored: Stored): Promise<readonly string[]> {
-  return listed(stored, async (listing) => {
+export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
+  return withSubmission(stored, async (listing) => {
     const files = [...listing.files, ...(await carriedIn(listing, () => true))];
-    const isOfNode = (file: HeldFile) => nodeOf(nameOf(file)) !== null;
+    const isOfNode = (file: HeldFile) => nodeOf(heldFileName(file)) !== null;
     const inOrder = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
     return [...inOrder.filter(isOfNode), ...inOrder.filter((file) => !isOfNode(file))].map(
       (file) => file.path,
@@ -18,8 +18,11 @@ export function pathsIn(stored: Stored): Promise<readonly string[]> {
 }
 
 /** Where a file of a submission is on disk; null if it is inside a zip or a report, or is gone. */
-export function pathOnDisk(stored: Stored, file: string): Promise<string | null> {
-  return listed(stored, ({ files }) => files.find(({ path }) => path === file)?.onDisk ?? null);
+export function pathOnDisk(stored: StoredSubmission, file: string): Promise<string | null> {
+  return withSubmission(
+    stored,
+    ({ files }) => files.find(({ path }) => path === file)?.onDisk ?? null,
+  );
 }
 
 /**
@@ -27,12 +30,12 @@ export function pathOnDisk(stored: Stored, file: string): Promise<string | null>
  *
  * @throws Unreadable
  */
-export function readFileIn(stored: Stored, file: string): Promise<string> {
-  return listed(stored, async (listing) => {
+export function readFileIn(stored: StoredSubmission, file: string): Promise<string> {
+  return withSubmission(stored, async (listing) => {
     const carried = await carriedIn(listing, ({ path }) => file.startsWith(`${path}/`));
     const found = [...listing.files, ...carried].find(({ path }) => path === file);
-    if (found === undefined) throw new Unreadable(`${file} is no longer there.`);
-    if (isDocument(file)) throw new Unreadable(`Unpack the zip to open ${file}.`);
+    if (found === undefined) throw new UnreadableSubmission(`${file} is no longer there.`);
+    if (isDocument(file)) throw new UnreadableSubmission(`Unpack the zip to open ${file}.`);
     return textOfBytes(await found.read());
   });
 }
@@ -47,7 +50,7 @@ async function carriedIn(
       carried.push(...(await filesOfReport(page, budget)));
     } catch (error) {
       // The marks say why this page cannot be read.
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableSubmission)) throw error;
     }
   }
   return carried;

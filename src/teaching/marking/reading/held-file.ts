@@ -10,7 +10,7 @@ export interface HeldFile {
 }
 
 /** Why a submission or one of its files cannot be read, as a sentence for the teacher. */
-export class Unreadable extends Error {
+export class UnreadableSubmission extends Error {
   override readonly name = "Unreadable";
 }
 
@@ -44,9 +44,11 @@ export class Budget {
   #files = 0;
 
   take(path: string, bytes: number): void {
-    if (bytes > limits.fileBytes) throw new Unreadable(`${path} is larger than 50 MB.`);
+    if (bytes > limits.fileBytes) throw new UnreadableSubmission(`${path} is larger than 50 MB.`);
     if (this.#bytes + bytes > limits.submissionBytes) {
-      throw new Unreadable(`${path} was not read: the limit for one submission is 200 MB.`);
+      throw new UnreadableSubmission(
+        `${path} was not read: the limit for one submission is 200 MB.`,
+      );
     }
     this.#bytes += bytes;
   }
@@ -55,7 +57,7 @@ export class Budget {
     let lines = this.#lines;
     for (let at = text.indexOf(newline); at !== -1; at = text.indexOf(newline, at + 1)) {
       if (++lines <= limits.lines) continue;
-      throw new Unreadable(
+      throw new UnreadableSubmission(
         `${path} was not read: the limit for one submission is 1,000,000 lines.`,
       );
     }
@@ -65,7 +67,7 @@ export class Budget {
   /** `holder` is the zip or folder with these files. */
   takeFiles(holder: string, count: number): void {
     if (count > limits.files) {
-      throw new Unreadable(`${holder} holds more than ${limits.files} files.`);
+      throw new UnreadableSubmission(`${holder} holds more than ${limits.files} files.`);
     }
     if (this.#files + count > limits.files) {
       throw new TooManyFiles(`The submission holds more than ${limits.files} files.`);
@@ -75,15 +77,15 @@ export class Budget {
 }
 
 /** The files of a submission exceed the limit together, so it is no use to list more of them. */
-export class TooManyFiles extends Unreadable {}
+export class TooManyFiles extends UnreadableSubmission {}
 
 const newline = 0x0a;
 
 export function folderOf(file: HeldFile): string {
-  return file.path.slice(0, Math.max(0, file.path.length - nameOf(file).length - 1));
+  return file.path.slice(0, Math.max(0, file.path.length - heldFileName(file).length - 1));
 }
 
-export function nameOf({ path }: HeldFile): string {
+export function heldFileName({ path }: HeldFile): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 

@@ -2,11 +2,18 @@ import { isPassedOver } from "../../../sources/text/index.ts";
 import { isZip } from "../file-types.ts";
 import type { Upload } from "../marked.ts";
 import { uploadedFiles, type PassedOver } from "./node/folder-files.ts";
-import { Budget, limits, nameOf, TooManyFiles, Unreadable, type HeldFile } from "./held-file.ts";
+import {
+  Budget,
+  limits,
+  heldFileName,
+  TooManyFiles,
+  UnreadableSubmission,
+  type HeldFile,
+} from "./held-file.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
 
 /** Where a submission is on disk. */
-export interface Stored {
+export interface StoredSubmission {
   /** The folder that holds the uploads. */
   readonly root: string;
   readonly uploads: readonly Upload[];
@@ -27,8 +34,8 @@ export interface Listing {
  *
  * @throws Unreadable if its folders hold too many files
  */
-export async function listed<Result>(
-  stored: Stored,
+export async function withSubmission<Result>(
+  stored: StoredSubmission,
   use: (listing: Listing) => Promise<Result> | Result,
 ): Promise<Result> {
   const listing = new OpenListing();
@@ -48,7 +55,7 @@ class OpenListing implements Listing {
   readonly #zips: OpenZip[] = [];
   #triedZips = 0;
 
-  async fill({ root, uploads }: Stored): Promise<void> {
+  async fill({ root, uploads }: StoredSubmission): Promise<void> {
     const onDisk = await uploadedFiles(root, uploads, this.budget);
     this.problems.push(...onDisk.problems);
     this.passedOver.push(...onDisk.passedOver);
@@ -70,7 +77,7 @@ class OpenListing implements Listing {
       const { path } = file;
       if (depth > 0 && path.split("/").some(isPassedOver)) {
         this.passedOver.push({ path, why: "name" });
-      } else if (path === "" || isZip(nameOf(file))) zips.push(file);
+      } else if (path === "" || isZip(heldFileName(file))) zips.push(file);
       else this.files.push(file);
     }
     const inside: HeldFile[] = [];
@@ -82,7 +89,7 @@ class OpenListing implements Listing {
       try {
         inside.push(...(await this.#open(zip, depth)));
       } catch (error) {
-        if (!(error instanceof Unreadable)) throw error;
+        if (!(error instanceof UnreadableSubmission)) throw error;
         if (error instanceof TooManyFiles) {
           this.problems.unshift(error.message);
           break;
@@ -96,7 +103,7 @@ class OpenListing implements Listing {
   async #open(file: HeldFile, depth: number): Promise<readonly HeldFile[]> {
     const { path, onDisk } = file;
     if (depth === limits.zips) {
-      throw new Unreadable(`${path} was not opened: it is a zip in a zip in a zip.`);
+      throw new UnreadableSubmission(`${path} was not opened: it is a zip in a zip in a zip.`);
     }
     const zip = await openZip(onDisk ?? Buffer.from(await file.read()), path, this.budget);
     this.#zips.push(zip);

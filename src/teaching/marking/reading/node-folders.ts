@@ -7,7 +7,7 @@ import {
 } from "../../../sources/text/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../hand-ins.ts";
-import { folderOf, nameOf, type HeldFile } from "./held-file.ts";
+import { folderOf, heldFileName, type HeldFile } from "./held-file.ts";
 
 export interface NodeFolder {
   readonly path: string;
@@ -21,7 +21,7 @@ export interface NodeFolder {
 export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolder[] {
   const isOfNode = (name: string) => nodeOf(name) !== null;
   const found = foldersBy(files, (name) => isOfNode(name) || isMembersFile(name));
-  return found.filter((folder) => folder.files.some((file) => isOfNode(nameOf(file))));
+  return found.filter((folder) => folder.files.some((file) => isOfNode(heldFileName(file))));
 }
 
 /**
@@ -30,7 +30,7 @@ export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolde
  */
 export function foldersWithLogs(files: readonly HeldFile[]): readonly NodeFolder[] {
   const small = files.filter(
-    (file) => file.bytes <= mostBytesOfOtherName || isNamedAsLog(nameOf(file)),
+    (file) => file.bytes <= mostBytesOfOtherName || isNamedAsLog(heldFileName(file)),
   );
   const rankOf = (folder: NodeFolder) =>
     folder.files.some(({ path }) => /\.(?:log|out)(?:\.gz)?$/i.test(path)) ? 0 : 1;
@@ -47,7 +47,7 @@ function foldersBy(
 ): readonly NodeFolder[] {
   const folders = new Map<string, HeldFile[]>();
   for (const file of files) {
-    const name = nameOf(file);
+    const name = heldFileName(file);
     if (!isWanted(name)) continue;
     const folder = folderOf(file);
     const held = folders.get(folder) ?? [];
@@ -55,7 +55,7 @@ function foldersBy(
     held.push(file);
   }
   const countOf = (folder: NodeFolder) =>
-    folder.files.filter((file) => nodeOf(nameOf(file)) !== null).length;
+    folder.files.filter((file) => nodeOf(heldFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);
   const ageOf = ({ path }: NodeFolder) => (isOfEarlierAttempt(path) ? 1 : 0);
   // The top counts as deep as its subfolders, because a student may keep the final work in one of them.

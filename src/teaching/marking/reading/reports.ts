@@ -1,6 +1,6 @@
 import { CannotUnpack, carriedFiles } from "../../../sources/saved/index.ts";
 import { isPage } from "../file-types.ts";
-import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
+import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 
 /** The web pages that may be lab reports. The largest come first, because a report that carries a run is large. */
 export function pagesAmong(files: readonly HeldFile[]): readonly HeldFile[] {
@@ -25,7 +25,7 @@ export async function filesOfReport(page: HeldFile, budget: Budget): Promise<rea
       try {
         return await unpack();
       } catch (error) {
-        throw error instanceof CannotUnpack ? new Unreadable(error.message) : error;
+        throw error instanceof CannotUnpack ? new UnreadableSubmission(error.message) : error;
       }
     };
     return { path, bytes, onDisk: null, read };

@@ -7,11 +7,18 @@ import {
   sideBySide,
   type LineForm,
 } from "../../../sources/logs/index.ts";
-import { isOfLab, linesFileName, readLines } from "../../../sources/files/node/index.ts";
+import { isOfLab, linesFileName, readLineForms } from "../../../sources/files/node/index.ts";
 import { openRunIn } from "../../../sources/saved/index.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../judge.ts";
-import { folderOf, nameOf, pathIn, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
+import {
+  folderOf,
+  heldFileName,
+  pathIn,
+  UnreadableSubmission,
+  type Budget,
+  type HeldFile,
+} from "./held-file.ts";
 import { foldersWithLogs, foldersWithNodes, type NodeFolder } from "./node-folders.ts";
 import { unpackedLog } from "./unpacked-log.ts";
 import { someOf } from "./why-nothing.ts";
@@ -114,7 +121,9 @@ async function printedLogs(reading: Reading): Promise<readonly ReadFolder[]> {
   );
   const packed = reading.files.filter(
     (file) =>
-      isOtherArchive(file.path) && isNamedAsLog(nameOf(file)) && !isGzippedLog(nameOf(file)),
+      isOtherArchive(file.path) &&
+      isNamedAsLog(heldFileName(file)) &&
+      !isGzippedLog(heldFileName(file)),
   );
   const unpacked =
     packed.length === 0
@@ -176,17 +185,17 @@ async function ownLinesFor(
   files: readonly HeldFile[],
 ): Promise<OwnLines | undefined> {
   const [nearest] = files
-    .filter((file) => nameOf(file) === linesFileName && isAbove(folderOf(file), path))
+    .filter((file) => heldFileName(file) === linesFileName && isAbove(folderOf(file), path))
     .toSorted((one, other) => other.path.length - one.path.length);
   if (nearest === undefined) return undefined;
   try {
-    const { forms, problems } = readLines(textOfUserFile(await nearest.read()));
+    const { forms, problems } = readLineForms(textOfUserFile(await nearest.read()));
     const mistakes = problems
       .slice(0, 1)
       .map(({ range, message }) => `${nearest.path}:${range.start.line + 1}: ${message}`);
     return { file: nearest.path, forms, mistakes };
   } catch (error) {
-    if (error instanceof Unreadable) return undefined;
+    if (error instanceof UnreadableSubmission) return undefined;
     throw error;
   }
 }
@@ -207,10 +216,10 @@ async function textsOf(
   if (files.length > mostNodeFiles) {
     problems.push(`Only ${mostNodeFiles} of the ${files.length} node files were read.`);
   }
-  const copies = copiesAmong(files.map(nameOf));
+  const copies = copiesAmong(files.map(heldFileName));
   const texts = new Map<string, string>();
   for (const file of files.slice(0, mostNodeFiles)) {
-    const name = nameOf(file);
+    const name = heldFileName(file);
     if (copies.has(name)) continue;
     try {
       if (!known.has(file)) {
@@ -223,7 +232,7 @@ async function textsOf(
       }
       texts.set(name, known.get(file) ?? "");
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableSubmission)) throw error;
       problems.push(error.message);
     }
   }
@@ -248,7 +257,7 @@ async function readRun(files: readonly HeldFile[], problems: string[]): Promise<
       if (opened.problem !== null) problems.push(`${file.path}: ${opened.problem.text}`);
       if (opened.kind === "run") return { file: file.path, opened };
     } catch (error) {
-      if (!(error instanceof Unreadable)) throw error;
+      if (!(error instanceof UnreadableSubmission)) throw error;
       problems.push(error.message);
     }
   }

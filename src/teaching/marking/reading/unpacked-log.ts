@@ -1,5 +1,5 @@
-import { damageOf, gunzipped, noticeText } from "../../../sources/files/node/index.ts";
-import { limits, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
+import { damageOf, gunzipped, fileNoticeText } from "../../../sources/files/node/index.ts";
+import { limits, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 
 /**
  * The text of a log that was compressed with gzip. If the file is damaged, a sentence is added to `problems`,
@@ -22,15 +22,15 @@ export async function unpackedLog(
     for await (const piece of gunzipped(read, pieceBytes)) {
       bytes += piece.length;
       if (bytes > limits.fileBytes)
-        throw new Unreadable(`${file.path} is larger than 50 MB when it is unpacked.`);
+        throw new UnreadableSubmission(`${file.path} is larger than 50 MB when it is unpacked.`);
       // Each piece counts at once. Otherwise many small files could each be unpacked up to the limit.
       budget.take(file.path, piece.length);
       pieces.push(piece);
     }
     return Buffer.concat(pieces);
   } catch (error) {
-    if (error instanceof Unreadable) throw error;
-    problems.push(`${file.path}: ${noticeText(damageOf(error))}`);
+    if (error instanceof UnreadableSubmission) throw error;
+    problems.push(`${file.path}: ${fileNoticeText(damageOf(error))}`);
     const text = Buffer.concat(pieces);
     return text.subarray(0, text.lastIndexOf("\n") + 1);
   }

@@ -1,7 +1,7 @@
 import { exampleNames, nodeOf } from "../../../sources/text/index.ts";
 import { answersFileName } from "../../answers/index.ts";
 import { isDocument, isGzippedLog, isOtherArchive, isPage, isRun, isZip } from "../file-types.ts";
-import { nameOf, type HeldFile } from "./held-file.ts";
+import { heldFileName, type HeldFile } from "./held-file.ts";
 import type { Listing } from "./listing.ts";
 
 export interface WhyNothing {
@@ -23,7 +23,9 @@ export function whyNothing(
 ): WhyNothing {
   const { readable, example } = wantedTexts[wanted];
   const { files, passedOver } = listing;
-  const archives = files.filter((file) => isOtherArchive(file.path) && !isGzippedLog(nameOf(file)));
+  const archives = files.filter(
+    (file) => isOtherArchive(file.path) && !isGzippedLog(heldFileName(file)),
+  );
   const causes = [...problems, ...archives.map(({ path }) => archiveText(path))];
   const documents = files.filter(isForPeople).map(({ path }) => path);
   if (documents.length > 0) {
@@ -56,7 +58,7 @@ export function linkProblems({ passedOver }: Listing): readonly string[] {
 
 /** A report can be in Markdown. But a README may come with the teacher's template, so it is no report. */
 function isForPeople(file: HeldFile): boolean {
-  const name = nameOf(file);
+  const name = heldFileName(file);
   return isDocument(name) || isPage(name) || /^(?!readme\.).*\.md$/i.test(name);
 }
 

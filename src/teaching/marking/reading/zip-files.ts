@@ -1,5 +1,5 @@
 import yauzl from "yauzl";
-import { pathIn, Unreadable, type Budget, type HeldFile } from "./held-file.ts";
+import { pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 import { pathInZip } from "./zip-names.ts";
 
 /** The path of a zip on disk, or the bytes of a zip that lies in another zip. */
@@ -52,9 +52,9 @@ async function unpacked(
   path: string,
   budget: Budget,
 ): Promise<Uint8Array> {
-  if (entry.isEncrypted()) throw new Unreadable(`${path} is encrypted with a password.`);
+  if (entry.isEncrypted()) throw new UnreadableSubmission(`${path} is encrypted with a password.`);
   if (!entry.canDecodeFileData()) {
-    throw new Unreadable(`${path} uses a compression method that Raft Lab cannot read.`);
+    throw new UnreadableSubmission(`${path} uses a compression method that Raft Lab cannot read.`);
   }
   budget.take(path, entry.uncompressedSize);
   return asked(path, async () => {
@@ -69,7 +69,7 @@ async function asked<Result>(at: string, work: () => Promise<Result>): Promise<R
   try {
     return await work();
   } catch (error) {
-    if (error instanceof Unreadable) throw error;
-    throw new Unreadable(`${at} is damaged, incomplete, or not a zip.`, { cause: error });
+    if (error instanceof UnreadableSubmission) throw error;
+    throw new UnreadableSubmission(`${at} is damaged, incomplete, or not a zip.`, { cause: error });
   }
 }

@@ -34,12 +34,12 @@ export function gradescopeText(submission: MarkedSubmission, task: Task): string
 const byHandName = "To be marked by hand";
 
 /** The environment variables in which Classroom 50 describes a submission to an autograder. */
-export type Surroundings = Readonly<Record<string, string | undefined>>;
+export type AutograderEnvironment = Readonly<Record<string, string | undefined>>;
 
 const needed = ["CLASSROOM", "ASSIGNMENT", "SUBMISSION_TAG", "COMMIT_URL", "RELEASE_URL"] as const;
 
 /** The needed variables that are missing. Without them `result.json` cannot be written. */
-export function missingForClassroom50(environment: Surroundings): readonly string[] {
+export function missingForClassroom50(environment: AutograderEnvironment): readonly string[] {
   return needed.filter((name) => (environment[name] ?? "") === "");
 }
 
@@ -50,7 +50,7 @@ export function missingForClassroom50(environment: Surroundings): readonly strin
 export function classroom50Text(
   submission: MarkedSubmission,
   task: Task,
-  environment: Surroundings,
+  environment: AutograderEnvironment,
   now: Date,
 ): string {
   const owner = environment["OWNER"] ?? environment["USERNAME"];

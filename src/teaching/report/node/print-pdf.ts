@@ -16,7 +16,7 @@ export interface PrintOptions {
   readonly limitMillis?: number;
 }
 
-export type Printed =
+export type PdfResult =
   /** `keptAs` is the copy of a file that had this name and was not printed by a browser. */
   | { readonly kind: "printed"; readonly keptAs: string | null }
   /** `reason` is a whole sentence. */
@@ -30,7 +30,11 @@ const usualLimitMillis = 60_000;
  * Prints the HTML of a report to a PDF file. The browser gets only the harmless part of the page, no network,
  * and a profile of its own. The promise rejects only if `signal` is aborted.
  */
-export async function printPdf(html: string, out: string, options: PrintOptions): Promise<Printed> {
+export async function printPdf(
+  html: string,
+  out: string,
+  options: PrintOptions,
+): Promise<PdfResult> {
   const { say, signal, browser } = options;
   let pdf: Buffer | string;
   try {

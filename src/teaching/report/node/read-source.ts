@@ -6,9 +6,9 @@ import {
   findInFolder,
   labFilesIn,
   linesFileName,
-  noticeText,
+  fileNoticeText,
   readLabFile,
-  visible,
+  oneLine,
   type FoundFiles,
 } from "../../../sources/files/node/index.ts";
 import {
@@ -163,16 +163,16 @@ async function readFolder(path: string, options: ReadingOptions): Promise<Report
 
 function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {
   const mistakes = (lines?.problems ?? []).map(({ range, message }) => {
-    return `${linesFileName}:${range.start.line + 1}: ${visible(message)}`;
+    return `${linesFileName}:${range.start.line + 1}: ${oneLine(message)}`;
   });
   const unread = notices.filter(({ notice }) => notice.kind !== "utf16");
   return [
     ...mistakes,
-    ...unread.map(({ name, notice }) => `${visible(name)}: ${noticeText(notice)}`),
+    ...unread.map(({ name, notice }) => `${oneLine(name)}: ${fileNoticeText(notice)}`),
     ...skipped
       .filter(({ missed }) => missed > 0)
       .map(
-        ({ file }) => `${visible(file)}: The wording of this log is unknown, so it was left out.`,
+        ({ file }) => `${oneLine(file)}: The wording of this log is unknown, so it was left out.`,
       ),
   ];
 }

@@ -7,7 +7,7 @@ import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
-import { fieldsIn, isAnswer, type Field } from "../page/fields.ts";
+import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
 import { practicePart } from "../practice-section.ts";
@@ -198,7 +198,7 @@ interface NewPage {
   readonly report: Report;
   readonly carried: readonly string[];
   /** The fields of the source, if that is a report. */
-  readonly fields: readonly Field[];
+  readonly fields: readonly ReportField[];
 }
 
 async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOutcome> {

@@ -5,10 +5,10 @@ import { decoded, hasClass, htmlTokens, type HtmlToken } from "./html-tokens.ts"
 export interface Typed {
   readonly name: string;
   /** Every question of the report, in order. An open one has the answer "". */
-  readonly answers: readonly Answer[];
+  readonly answers: readonly TypedAnswer[];
 }
 
-export interface Answer {
+export interface TypedAnswer {
   readonly question: string;
   readonly answer: string;
 }
@@ -36,7 +36,7 @@ export interface FieldKey {
 }
 
 /** A place in a report into which the student types. The file keeps the text there, and nowhere else. */
-export interface Field extends FieldKey {
+export interface ReportField extends FieldKey {
   readonly text: string;
   /** The HTML of each picture that was pasted into the field in a browser. */
   readonly pictures: readonly string[];
@@ -68,8 +68,8 @@ export function questionHtml(question: string, answer: string): string {
  * The fields of a report, in order; empty if it is no report of ours. Every release has written them in the
  * same way.
  */
-export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Field[] {
-  const fields: Field[] = [];
+export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly ReportField[] {
+  const fields: ReportField[] = [];
   const counts = new Map<string, number>();
   let list: "answer" | "earlierAnswer" | undefined;
   for (let at = 0; at < tokens.length; at++) {

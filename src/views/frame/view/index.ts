@@ -1,1 +1,2 @@
 export { connectToHost } from "./page-host.ts";
+export { termClass } from "./term-class.ts";

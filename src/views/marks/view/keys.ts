@@ -1,5 +1,5 @@
 /** The arrows, Home and End go from one submission to the next. */
-export function listenToKeys(main: HTMLElement): void {
+export function listenToMarksKeys(main: HTMLElement): void {
   main.addEventListener("keydown", (event) => {
     const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event;
     if (!(target instanceof HTMLElement) || ctrlKey || metaKey || altKey || shiftKey) return;

@@ -1,9 +1,9 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Say } from "../../wording/index.ts";
-import type { MarkedCell, Marks, RequirementId } from "../protocol.ts";
+import type { MarkedCell, Marks, MarksColumnId } from "../protocol.ts";
 
 /** The head of a requirement's column. */
-export function headOf(id: RequirementId, say: Say): string {
+export function headOf(id: MarksColumnId, say: Say): string {
   switch (id) {
     case "leader":
       return say("Leader");
@@ -25,7 +25,7 @@ export function headOf(id: RequirementId, say: Say): string {
 }
 
 /** What a requirement asks for. */
-export function requirementOf(id: RequirementId, { entries }: Marks, say: Say): string {
+export function requirementOf(id: MarksColumnId, { entries }: Marks, say: Say): string {
   switch (id) {
     case "leader":
       return say("A leader was elected");

@@ -1,5 +1,5 @@
 /** Goes from line to line with the arrows, Home, End and the page keys; Enter does what a click does. */
-export function listenToKeys(grid: HTMLElement, choose: (line: HTMLElement) => void): void {
+export function listenToGridKeys(grid: HTMLElement, choose: (line: HTMLElement) => void): void {
   grid.addEventListener("keydown", (event) => {
     const here =
       event.target instanceof Element ? event.target.closest<HTMLElement>(".line") : null;

@@ -1,9 +1,10 @@
 import { html, type TemplateResult } from "lit";
 import { unreachable, type NodeId } from "../../../raft/index.ts";
+import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement } from "../model.ts";
-import type { ShownNode, Surroundings } from "../protocol.ts";
+import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
 import type { Say } from "../../wording/index.ts";
-import { iconOfNode, termClass } from "./line-look.ts";
+import { iconOfNode } from "./line-look.ts";
 
 export interface HeadActions {
   readonly arrange: (arrangement: Arrangement) => void;
@@ -12,7 +13,7 @@ export interface HeadActions {
 
 /** The head of the columns, with the name and state of each node. A click opens the node's output. */
 export function headRow(
-  { nodes, hasFiles }: Surroundings,
+  { nodes, hasFiles }: NodeOutputHeading,
   arrangement: Arrangement,
   say: Say,
   { arrange, open }: HeadActions,

@@ -26,8 +26,3 @@ const roleIcons: Readonly<Record<ShownNode["what"], string>> = {
 export function iconOfNode({ what }: ShownNode): string {
   return roleIcons[what];
 }
-
-/** The CSS class with the colour of a term. The cluster panel has the same colours. */
-export function termClass(term: number): string {
-  return term === 0 ? "of-no-term" : `of-term${((term - 1) % 6) + 1}`;
-}

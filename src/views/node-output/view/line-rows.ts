@@ -2,12 +2,20 @@ import { html, nothing, type TemplateResult } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import type { NodeId } from "../../../raft/index.ts";
+import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement, OpenModel } from "../model.ts";
 import type { NumberedLine } from "../protocol.ts";
-import { rowsByTime, rowsOf, type Cell, type Lane, type Row, type ToldLine } from "../rows.ts";
+import {
+  rowsByTime,
+  rowsOf,
+  type Cell,
+  type NodeAfterLine,
+  type Row,
+  type LineInColumn,
+} from "../rows.ts";
 import { bareTimeText, sayIn, timeText, type Say } from "../../wording/index.ts";
 import { roleOf } from "./head-row.ts";
-import { iconOfLine, termClass } from "./line-look.ts";
+import { iconOfLine } from "./line-look.ts";
 
 interface Surrounding {
   readonly say: Say;
@@ -73,13 +81,13 @@ function cellOf({ node, lines, lane }: Cell, around: Surrounding): TemplateResul
   </div>`;
 }
 
-function lookOf(lane: Lane | null): string {
+function lookOf(lane: NodeAfterLine | null): string {
   return lane === null ? "" : `lane-${lane.what} ${termClass(lane.term)}`;
 }
 
 function lineOf(
   node: NodeId,
-  { line, lane, isNewTerm }: ToldLine,
+  { line, lane, isNewTerm }: LineInColumn,
   around: Surrounding,
 ): TemplateResult {
   const { moment, now, say, isMerged, nodes } = around;

@@ -3,7 +3,7 @@ import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type Arrangement, type OpenModel } from "../model.ts";
 import { travelKeys, type NodeOutputCommand, type NodeOutputRequest } from "../protocol.ts";
 import { bareTimeText, sayIn } from "../../wording/index.ts";
-import { listenToKeys, makeReachable } from "./grid-keys.ts";
+import { listenToGridKeys, makeReachable } from "./grid-keys.ts";
 import { headRow } from "./head-row.ts";
 import { lineRows } from "./line-rows.ts";
 import { selectedLines, selectWithinColumns } from "./selecting.ts";
@@ -66,7 +66,7 @@ export class NodeOutputGrid {
       if (line !== null && document.getSelection()?.isCollapsed !== false) this.#travel(line);
     });
     this.#grid.addEventListener("copy", (event) => this.#copy(event));
-    listenToKeys(this.#grid, (line) => this.#travel(line));
+    listenToGridKeys(this.#grid, (line) => this.#travel(line));
     document.addEventListener("keydown", (event) => this.#travelByKey(event));
     selectWithinColumns(this.#grid);
     new ResizeObserver(() => this.#redraw()).observe(this.#scroller);

@@ -14,7 +14,7 @@ export interface Ends {
 }
 
 /** How messages travel from one node to another. */
-export interface Way {
+export interface LinkDirection {
   readonly isCut: boolean;
   /** How many milliseconds longer than usual messages take. */
   readonly delay: { readonly min: number; readonly max: number };
@@ -24,7 +24,7 @@ export interface Way {
 
 type Network = Pick<Picture, "cutLinks" | "disturbances">;
 
-export function wayOf(picture: Network, { from, to }: Ends): Way {
+export function wayOf(picture: Network, { from, to }: Ends): LinkDirection {
   const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
   const { delay, loss } = disturbanceOf(picture, from, to) ?? usual;
   return { isCut, delay, loss };
@@ -61,7 +61,7 @@ function troublesText({ disturbances }: Network, say: Say): string {
  * Class names for the style sheet: `is-slow is-lossy`. If the direction is cut, the name is only
  * `is-cut`.
  */
-export function lookOfWay({ isCut, delay, loss }: Way): string {
+export function lookOfWay({ isCut, delay, loss }: LinkDirection): string {
   if (isCut) return "is-cut";
   return [...(delay.max > 0 ? ["is-slow"] : []), ...(loss > 0 ? ["is-lossy"] : [])].join(" ");
 }
@@ -77,7 +77,7 @@ export function linkState(picture: Network, { from, to }: Ends): LinkState {
 }
 
 /** What happens to messages in this direction, in a few words. */
-export function wayText({ isCut, delay, loss }: Way, say: Say): string {
+export function wayText({ isCut, delay, loss }: LinkDirection, say: Say): string {
   if (isCut) return say("cut: no messages get through");
   const told = [
     ...(delay.max === 0

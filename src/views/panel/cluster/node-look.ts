@@ -7,7 +7,7 @@ import {
   ownConfiguration,
   standingIn,
   talliesOf,
-  type Tally,
+  type VoterCount,
 } from "./voting.ts";
 
 /**
@@ -54,7 +54,7 @@ export function isLagging({ life, lastLogIndex }: NodePicture, leader: NodePictu
 export function ballotTallies(
   node: NodePicture,
   picture: Pick<Picture, "members" | "nodes">,
-): readonly [Tally, ...Tally[]] {
+): readonly [VoterCount, ...VoterCount[]] {
   const configuration = ownConfiguration(node, picture);
   return talliesOf(configuration, (voter) => node.ballots?.[voter] === "granted");
 }
@@ -85,7 +85,7 @@ export function timerOf(
   return { part: Math.min(1, millis / Math.max(1, whole)), millis };
 }
 
-export function roleText(node: NodePicture, picture: Picture, say: Say): string {
+export function shownRoleText(node: NodePicture, picture: Picture, say: Say): string {
   if (node.life === "failed") return say("failed");
   if (node.life === "crashed") return say("crashed");
   if (isHanging(node, picture)) return say("hangs");
@@ -124,14 +124,14 @@ function candidateText(node: NodePicture, picture: Picture, say: Say): string {
   return say("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
 }
 
-export function entriesText(count: number, say: Say): string {
+export function entryCountText(count: number, say: Say): string {
   return count === 1 ? say("1 entry") : say("{0} entries", count);
 }
 
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
 export function timerText(node: NodePicture, picture: Picture, time: number, say: Say): string {
   if (node.life !== "running") {
-    const entries = entriesText(node.lastLogIndex, say);
+    const entries = entryCountText(node.lastLogIndex, say);
     // We do not know what a student's own node has saved.
     return isOfOwnNodes(picture.source)
       ? say("was: t{0}, {1}", node.currentTerm, entries)
@@ -155,7 +155,7 @@ export function roundedMillis(millis: number): string {
  */
 export function nodeLabel(node: NodePicture, picture: Picture, say: Say): string {
   const name = nameIn(picture)(node.id);
-  const role = roleText(node, picture, say);
+  const role = shownRoleText(node, picture, say);
   if (node.life !== "running") {
     const { currentTerm, lastLogIndex } = node;
     return isOfOwnNodes(picture.source)

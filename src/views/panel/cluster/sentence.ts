@@ -10,10 +10,16 @@ import {
   strandingOf,
 } from "./network-words.ts";
 import { joined, type Say } from "../../wording/index.ts";
-import { configurationOf, isMajorityKnown, leaderIn, standingIn, talliesOf } from "./voting.ts";
+import {
+  configurationOf,
+  isMajorityKnown,
+  shownLeaderIn,
+  standingIn,
+  talliesOf,
+} from "./voting.ts";
 
 /** A piece of the sentence that describes the cluster. */
-export type Piece =
+export type SentencePiece =
   /** The most important words. */
   | { readonly kind: "strong"; readonly text: string }
   | { readonly kind: "plain"; readonly text: string }
@@ -23,9 +29,9 @@ export type Piece =
   | { readonly kind: "muted"; readonly text: string };
 
 /** Describes the cluster at this moment, in a sentence or two. */
-export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
+export function sentenceOf(picture: Picture, say: Say): readonly SentencePiece[] {
   const nameOf = nameIn(picture);
-  const leader = leaderIn(picture);
+  const leader = shownLeaderIn(picture);
   const broken = brokenOf(picture, say);
   if (
     picture.source.hasControl &&
@@ -45,7 +51,7 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
     leader === undefined ? withoutLeader(picture, say) : withLeader(picture, leader, say);
   const stale = picture.nodes
     .filter((node) => node !== leader && isStaleLeader(node, picture))
-    .flatMap((node): readonly Piece[] => [
+    .flatMap((node): readonly SentencePiece[] => [
       strong(say("{0} still believes it leads", nameOf(node.id))),
       { kind: "term", term: node.currentTerm },
       plain(staleText(node, picture, say)),
@@ -54,7 +60,7 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
   const troubles = disturbedText(picture, say);
   const muted = [asides, troubles]
     .filter((text) => text !== "")
-    .map((text): Piece => ({ kind: "muted", text }));
+    .map((text): SentencePiece => ({ kind: "muted", text }));
   const replaced = picture.replaced === "" ? [] : [strong(picture.replaced)];
   return [...broken, ...said, ...stale, ...replaced, ...muted];
 }
@@ -63,7 +69,7 @@ export function sentenceOf(picture: Picture, say: Say): readonly Piece[] {
  * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
  * run before it.
  */
-function brokenOf({ findings, clock, source }: Picture, say: Say): readonly Piece[] {
+function brokenOf({ findings, clock, source }: Picture, say: Say): readonly SentencePiece[] {
   const finding =
     findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
   if (finding === undefined) return [];
@@ -86,7 +92,10 @@ function ended(text: string): string {
 }
 
 /** What happened at the moment shown; null if the sentence already tells it. */
-export function happenedNow({ event, source }: Picture, pieces: readonly Piece[]): string | null {
+export function happenedNow(
+  { event, source }: Picture,
+  pieces: readonly SentencePiece[],
+): string | null {
   if (event === null || event.text === causeAbove(source)) return null;
   const text = ended(event.text);
   const isTold = pieces.some((piece) => piece.kind !== "term" && ended(piece.text) === text);
@@ -94,7 +103,7 @@ export function happenedNow({ event, source }: Picture, pieces: readonly Piece[]
 }
 
 /** The sentence as text, for a screen reader. */
-export function sentenceText(pieces: readonly Piece[], say: Say): string {
+export function sentenceText(pieces: readonly SentencePiece[], say: Say): string {
   return pieces
     .map((piece, at) => {
       if (piece.kind !== "term") return piece.text;
@@ -105,7 +114,7 @@ export function sentenceText(pieces: readonly Piece[], say: Say): string {
     .join(" ");
 }
 
-function withLeader(picture: Picture, leader: NodePicture, say: Say): readonly Piece[] {
+function withLeader(picture: Picture, leader: NodePicture, say: Say): readonly SentencePiece[] {
   const committed = Math.max(0, ...picture.nodes.map(({ commitIndex }) => commitIndex));
   const last = Math.max(leader.lastLogIndex, committed);
   const isKnown = isMajorityKnown(picture);
@@ -123,7 +132,7 @@ function withLeader(picture: Picture, leader: NodePicture, say: Say): readonly P
 }
 
 /** Says how many nodes the cluster can lose, and what keeps its leader from a majority. */
-function majorityPieces(picture: Picture, leader: NodePicture, say: Say): readonly Piece[] {
+function majorityPieces(picture: Picture, leader: NodePicture, say: Say): readonly SentencePiece[] {
   const configuration = configurationOf(picture);
   const spare = spareNodes(picture, configuration);
   const stranding = strandingOf(leader, picture);
@@ -157,7 +166,7 @@ function successionText(spare: number, say: Say): string {
     : say("The others can elect another leader.");
 }
 
-function withoutLeader(picture: Picture, say: Say): readonly Piece[] {
+function withoutLeader(picture: Picture, say: Say): readonly SentencePiece[] {
   const running = picture.nodes.filter(({ life }) => life === "running");
   const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, say) : null;
   if (lacking !== null) return [strong(say("No leader.")), plain(lacking)];
@@ -181,7 +190,7 @@ function electionPieces(
   term: number,
   picture: Picture,
   say: Say,
-): readonly Piece[] {
+): readonly SentencePiece[] {
   const nameOf = nameIn(picture);
   const names = joined(
     candidates.map(({ id }) => nameOf(id)),
@@ -315,10 +324,10 @@ function laggardsOf(picture: Picture, leader: NodePicture, say: Say): readonly s
   });
 }
 
-function strong(text: string): Piece {
+function strong(text: string): SentencePiece {
   return { kind: "strong", text };
 }
 
-function plain(text: string): Piece {
+function plain(text: string): SentencePiece {
   return { kind: "plain", text };
 }

@@ -9,7 +9,7 @@ import {
 import type { NodePicture, Picture } from "../protocol/protocol.ts";
 
 /** The leader: the node in the newest term among those that say they lead. */
-export function leaderIn({ nodes }: Pick<Picture, "nodes">): NodePicture | undefined {
+export function shownLeaderIn({ nodes }: Pick<Picture, "nodes">): NodePicture | undefined {
   let leader: NodePicture | undefined;
   for (const node of nodes) {
     if (node.life !== "running" || node.role !== "leader") continue;
@@ -34,7 +34,7 @@ export function isMajorityKnown({ source, nodes }: Pick<Picture, "source" | "nod
  * first one starts.
  */
 export function configurationOf({ members, nodes }: Cluster): Configuration {
-  const leader = leaderIn({ nodes });
+  const leader = shownLeaderIn({ nodes });
   if (leader !== undefined && hasVoters(leader)) return leader.configuration;
   let newest: NodePicture | undefined;
   for (const node of nodes) {
@@ -50,7 +50,7 @@ export function ownConfiguration(node: NodePicture, cluster: Cluster): Configura
 }
 
 /** How many voters of one configuration are counted, and how many are needed for a majority. */
-export interface Tally {
+export interface VoterCount {
   readonly counted: number;
   readonly of: number;
   readonly needed: number;
@@ -64,8 +64,8 @@ export interface Tally {
 export function talliesOf(
   { voters, outgoing }: Configuration,
   isCounted: (node: NodeId) => boolean,
-): readonly [Tally, ...Tally[]] {
-  const tally = (nodes: readonly NodeId[]): Tally => ({
+): readonly [VoterCount, ...VoterCount[]] {
+  const tally = (nodes: readonly NodeId[]): VoterCount => ({
     counted: nodes.filter(isCounted).length,
     of: nodes.length,
     needed: majorityOf(nodes.length),

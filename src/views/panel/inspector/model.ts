@@ -1,5 +1,5 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
-import type { Model } from "../model.ts";
+import type { PanelModel } from "../model.ts";
 import { nodeFaults } from "../cluster/fault-actions.ts";
 import { offeredBy } from "../cluster/offered.ts";
 import type { PanelAction } from "../cluster/panel-action.ts";
@@ -12,14 +12,14 @@ import {
   type Picture,
 } from "../protocol/protocol.ts";
 import type { Say } from "../../wording/index.ts";
-import { leaderIn } from "../cluster/voting.ts";
+import { shownLeaderIn } from "../cluster/voting.ts";
 
 export type InspectorTab = "node" | "entry" | "message" | "findings" | "rules";
 
 export const inspectorTabs = ["node", "entry", "message", "findings", "rules"] as const;
 
 /** The tab that shows the selected thing. */
-export function tabOf(selection: Model["selection"]): InspectorTab {
+export function tabOf(selection: PanelModel["selection"]): InspectorTab {
   switch (selection?.kind) {
     case "entry":
       return "entry";
@@ -41,11 +41,11 @@ export function tabOf(selection: Model["selection"]): InspectorTab {
 /** The node that the inspector shows: the selected one, else the leader, else the first. */
 export function inspectedNode(
   picture: Picture,
-  selection: Model["selection"],
+  selection: PanelModel["selection"],
 ): NodePicture | undefined {
   const wanted = selection?.kind === "node" ? selection.node : undefined;
   const found = picture.nodes.find(({ id }) => id === wanted);
-  return found ?? leaderIn(picture) ?? picture.nodes[0];
+  return found ?? shownLeaderIn(picture) ?? picture.nodes[0];
 }
 
 /**
@@ -65,7 +65,7 @@ export function nodeActions(node: NodePicture, picture: Picture, say: Say): read
   if (isOnlyWatched(source)) return [];
   const canAct = isLive(source);
   const isUp = canAct && node.life === "running";
-  const leader = leaderIn(picture);
+  const leader = shownLeaderIn(picture);
   const hasFiles = isWithFiles(source);
   const life: PanelAction =
     node.life === "running"

@@ -12,7 +12,7 @@ import { isSavingKnown } from "../cluster/node-look.ts";
 import {
   configurationOf,
   isMajorityKnown,
-  leaderIn,
+  shownLeaderIn,
   talliesOf,
   votersIn,
 } from "../cluster/voting.ts";
@@ -116,7 +116,7 @@ const mostDownRows = 8;
 export function logTableModel(picture: Picture, selected: NodeId | null = null): LogTableModel {
   const { logTable, nodes } = picture;
   const reference = referenceIn(picture);
-  const leader = leaderIn(picture) ?? null;
+  const leader = shownLeaderIn(picture) ?? null;
   const commitIndex = Math.max(0, ...nodes.map((node) => node.commitIndex));
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
@@ -144,7 +144,7 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
  * of a newer term, because another node has led since.
  */
 export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | undefined {
-  const leader = leaderIn(picture);
+  const leader = shownLeaderIn(picture);
   const { nodes } = picture;
   if (leader !== undefined && nodes.every((node) => node.lastLogTerm <= leader.currentTerm)) {
     return leader;

@@ -210,14 +210,14 @@ export interface NodePicture {
   /** When a leader sends its next heartbeats; null for all other nodes. */
   readonly heartbeatDeadline: Millis | null;
   /** What each peer answered a candidate, and the candidate's own vote; null for all other nodes. */
-  readonly ballots: Readonly<Record<NodeId, Ballot>> | null;
+  readonly ballots: Readonly<Record<NodeId, BallotPicture>> | null;
   /** The leader's nextIndex and matchIndex for each peer; null for all other nodes. */
   readonly peers: Readonly<Record<NodeId, PeerPicture>> | null;
   /** The members as this node knows them (§6). There are no voters if it knows no member yet. */
   readonly configuration: Configuration;
 }
 
-export type Ballot = "granted" | "refused" | "none";
+export type BallotPicture = "granted" | "refused" | "none";
 
 export interface PeerPicture {
   readonly nextIndex: LogIndex;
@@ -284,13 +284,13 @@ export interface TimelinePicture {
   readonly forgotten: number;
   readonly end: Millis;
   /** Oldest first; a term lasts until the next begins. */
-  readonly terms: readonly TermSpan[];
+  readonly terms: readonly TermPicture[];
   /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
-  readonly marks: readonly Mark[];
+  readonly marks: readonly MarkPicture[];
   /** The stretches of each node, oldest first. Each one lasts until the next begins. */
-  readonly lanes: Readonly<Record<NodeId, readonly Stretch[]>>;
+  readonly lanes: Readonly<Record<NodeId, readonly StretchPicture[]>>;
   /** The tests of a recording, oldest first. */
-  readonly chapters?: readonly Chapter[];
+  readonly chapters?: readonly ChapterPicture[];
 }
 
 /** What is new at the end of the timeline. `start` may have moved on. */
@@ -298,15 +298,15 @@ export interface TimelineChange {
   readonly start: Millis;
   readonly forgotten: number;
   readonly end: Millis;
-  readonly terms?: readonly TermSpan[];
-  readonly marks?: readonly Mark[];
-  readonly lanes?: Readonly<Record<NodeId, readonly Stretch[]>>;
+  readonly terms?: readonly TermPicture[];
+  readonly marks?: readonly MarkPicture[];
+  readonly lanes?: Readonly<Record<NodeId, readonly StretchPicture[]>>;
   /** All tests, not only the new ones. */
-  readonly chapters?: readonly Chapter[];
+  readonly chapters?: readonly ChapterPicture[];
 }
 
 /** One test of a recording. Each test has its own cluster. */
-export interface Chapter {
+export interface ChapterPicture {
   readonly name: string;
   readonly from: Millis;
   /** The moment at which the test begins. */
@@ -319,19 +319,19 @@ export interface Chapter {
   } | null;
 }
 
-export interface TermSpan {
+export interface TermPicture {
   readonly term: Term;
   readonly from: Millis;
 }
 
-export interface Stretch {
+export interface StretchPicture {
   readonly from: Millis;
   readonly what: Role["kind"] | "down";
   readonly term: Term;
 }
 
-export interface Mark {
-  readonly kind: MarkKind;
+export interface MarkPicture {
+  readonly kind: MarkPictureKind;
   readonly time: Millis;
   /** How many events have happened at this mark. The user travels there to see it. */
   readonly seq: number;
@@ -339,7 +339,7 @@ export interface Mark {
   readonly text: string;
 }
 
-export type MarkKind =
+export type MarkPictureKind =
   | "election"
   | "leader"
   | "crash"

@@ -1,6 +1,6 @@
 import type { Millis, Timing } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { About } from "../../../trace/index.ts";
+import { lostShownMillis, type About } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 
 /** What the panel knows about the source of its run. `about` decides only texts, and whether the nodes have files. */
@@ -116,9 +116,6 @@ export function virtualSeedOf(about: About | null): string | undefined {
 export function isGoingOn({ state }: Source): boolean {
   return state !== "ended";
 }
-
-/** How long a lost message stays visible at the place where it was lost. */
-export const lostShownMillis = 700;
 
 /**
  * Lost messages must not cover the others. A student's program sends much faster than ours. A scenario plays

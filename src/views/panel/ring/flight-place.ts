@@ -1,5 +1,6 @@
 import { unreachable, type Millis } from "../../../raft/index.ts";
-import { lostShownMillis, type FlightPicture } from "../protocol/protocol.ts";
+import { lostShownMillis } from "../../../trace/index.ts";
+import type { FlightPicture } from "../protocol/protocol.ts";
 
 /** Where a message is at a given time. */
 export interface FlightPlace {

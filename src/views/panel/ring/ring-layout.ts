@@ -14,11 +14,11 @@ export interface RingLayout {
   readonly centre: Point;
   readonly places: ReadonlyMap<NodeId, Point>;
   /** The field of each node's side of a partition. Empty while all nodes stand in one ring. */
-  readonly fields: ReadonlyMap<NodeId, Field>;
+  readonly fields: ReadonlyMap<NodeId, SideArea>;
 }
 
 /** The space of one side of a partition. */
-export interface Field {
+export interface SideArea {
   readonly box: Box;
   readonly centre: Point;
 }
@@ -112,7 +112,7 @@ export function leastDistance(places: readonly Point[]): number {
  * One direction of a link. It is drawn a little to the right of travel, so that the two directions
  * do not overlap.
  */
-export interface Lane {
+export interface LinkLane {
   readonly from: Point;
   readonly to: Point;
   /** The direction in degrees from the x axis, clockwise. */
@@ -120,7 +120,7 @@ export interface Lane {
   readonly along: Point;
 }
 
-export function laneOf(from: Point, to: Point, radius: number, aside: number): Lane {
+export function laneOf(from: Point, to: Point, radius: number, aside: number): LinkLane {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const along = { x: dx / length, y: dy / length };
@@ -134,7 +134,7 @@ export function laneOf(from: Point, to: Point, radius: number, aside: number): L
   };
 }
 
-export function pointOn({ from, to }: Lane, part: number): Point {
+export function pointOn({ from, to }: LinkLane, part: number): Point {
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
 }
 

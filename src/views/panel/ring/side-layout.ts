@@ -6,8 +6,8 @@ import {
   mostInRing,
   nodeSize,
   type Box,
-  type Field,
-  type Lane,
+  type SideArea,
+  type LinkLane,
   type Point,
   type RingLayout,
 } from "./ring-layout.ts";
@@ -110,7 +110,7 @@ function filled(
   kind: RingLayout["kind"],
 ): Pick<RingLayout, "places" | "fields"> {
   const places = new Map<NodeId, Point>();
-  const fields = new Map<NodeId, Field>();
+  const fields = new Map<NodeId, SideArea>();
   for (const { nodes, box } of boxes) {
     const count = nodes.length;
     // The name of the side reaches into the top of its box.
@@ -156,7 +156,7 @@ function fits({ places, fields, radius, kind }: RingLayout): boolean {
  * The part of a lane at which a cut link is drawn as cut. Between two sides, that is the line beside the
  * field in which the lane begins.
  */
-export function cutOn({ from, to }: Lane, ends: Ends, { fields }: RingLayout): number {
+export function cutOn({ from, to }: LinkLane, ends: Ends, { fields }: RingLayout): number {
   const field = fields.get(ends.from);
   if (field === undefined || field === fields.get(ends.to)) return cutPart;
   const { left, top, width, height } = field.box;

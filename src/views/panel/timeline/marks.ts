@@ -1,4 +1,4 @@
-import type { Mark, MarkKind, Picture } from "../protocol/protocol.ts";
+import type { MarkPicture, MarkPictureKind, Picture } from "../protocol/protocol.ts";
 import { timeText, type Say } from "../../wording/index.ts";
 
 /** If there is no room for all marks, the kinds that come first in this list are kept. */
@@ -13,10 +13,10 @@ export const markOrder = [
   "heal",
   "submit",
   "commit",
-] as const satisfies readonly MarkKind[];
+] as const satisfies readonly MarkPictureKind[];
 
 export interface PlacedMark {
-  readonly mark: Mark;
+  readonly mark: MarkPicture;
   readonly x: number;
 }
 
@@ -25,7 +25,7 @@ export interface PlacedMark {
  * neighbours. A mark never covers a bookmark.
  */
 export function thinned(
-  marks: readonly Mark[],
+  marks: readonly MarkPicture[],
   at: (time: number) => number,
   { left, right, apart, bookmarks = [] }: Room,
 ): readonly PlacedMark[] {
@@ -51,9 +51,9 @@ export function thinned(
  * Marks for the branches that continue from the shown run. If the shown run is a branch itself, its
  * beginning is marked too.
  */
-export function branchMarks(runs: Picture["runs"], say: Say): readonly Mark[] {
+export function branchMarks(runs: Picture["runs"], say: Say): readonly MarkPicture[] {
   const shown = runs.find(({ isShown }) => isShown);
-  return runs.flatMap(({ name, from }): readonly Mark[] => {
+  return runs.flatMap(({ name, from }): readonly MarkPicture[] => {
     if (from === null || shown === undefined) return [];
     const isBeginning = shown.name === name;
     if (from.id !== shown.id && !isBeginning) return [];
@@ -72,10 +72,10 @@ interface Room {
 
 /** The nearest mark after a moment, or before it. */
 export function markBeside(
-  marks: readonly Mark[],
+  marks: readonly MarkPicture[],
   seq: number,
   direction: 1 | -1,
-): Mark | undefined {
+): MarkPicture | undefined {
   return direction === 1
     ? marks.find((mark) => mark.seq > seq)
     : marks.findLast((mark) => mark.seq < seq);

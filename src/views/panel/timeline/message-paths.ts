@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { FlightPicture } from "../protocol/protocol.ts";
-import type { Scale, Span } from "./model.ts";
+import type { Scale, TimeSpan } from "./model.ts";
 
 /** A message between two lanes, as a line with a sign at its end. */
 export interface TimelineMessage {
@@ -15,7 +15,7 @@ export type MessageLook = "entries" | "heartbeat" | "request" | "reply";
 
 interface MessageScene {
   readonly scale: Scale;
-  readonly window: Span;
+  readonly window: TimeSpan;
   /** The middle of a node's lane; undefined if we do not know the node. */
   readonly laneOf: (id: string) => number | undefined;
   /** How far the messages still under way have come. */

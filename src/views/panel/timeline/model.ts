@@ -3,13 +3,13 @@ import {
   isGoingOn,
   type ClockPicture,
   type Picture,
-  type Stretch,
+  type StretchPicture,
   type TimelinePicture,
-  type TermSpan,
+  type TermPicture,
 } from "../protocol/protocol.ts";
 
 /** A part of the run. */
-export interface Span {
+export interface TimeSpan {
   readonly from: Millis;
   readonly to: Millis;
 }
@@ -21,7 +21,7 @@ export interface Span {
 export function wholeSpan(
   timeline: TimelinePicture,
   { clock, source }: Pick<Picture, "clock" | "source">,
-): Span {
+): TimeSpan {
   const from = timeline.start;
   const end = Math.max(timeline.end, clock.end, from + 1);
   if (!isGoingOn(source)) return { from, to: end };
@@ -68,7 +68,7 @@ export function zoomAfter(
   zoom: Zoom,
   time: Millis,
   position: ClockPicture["position"],
-  whole: Span,
+  whole: TimeSpan,
 ): Zoom {
   const most = zoom.isHeld ? mostLength : Math.min(mostLength, whole.to - whole.from);
   const length = Math.max(
@@ -109,12 +109,12 @@ export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
 }
 
 /** Moves the visible part of the timeline to `to`, but not beyond the ends of the run. */
-export function zoomedTo(zoom: Zoom, to: Millis, whole: Span): Zoom {
+export function zoomedTo(zoom: Zoom, to: Millis, whole: TimeSpan): Zoom {
   const most = Math.max(whole.to, whole.from + zoom.length);
   return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(most, to)), isHeld: true };
 }
 
-export function spanOf({ length, to }: Zoom): Span {
+export function spanOf({ length, to }: Zoom): TimeSpan {
   return { from: to - length, to };
 }
 
@@ -124,7 +124,7 @@ export interface Scale {
   readonly timeAt: (x: number) => Millis;
 }
 
-export function scaleOf({ from, to }: Span, left: number, right: number): Scale {
+export function scaleOf({ from, to }: TimeSpan, left: number, right: number): Scale {
   const length = Math.max(to - from, 1e-6);
   const width = Math.max(right - left, 1e-6);
   return {
@@ -151,7 +151,7 @@ export function roundStep(least: Millis): Millis {
 }
 
 /** The round times to write below the lanes, at least `apart` pixels from each other. */
-export function ticksIn({ from, to }: Span, width: number, apart: number): readonly Millis[] {
+export function ticksIn({ from, to }: TimeSpan, width: number, apart: number): readonly Millis[] {
   const step = roundStep(((to - from) * apart) / Math.max(width, 1));
   const first = Math.ceil(from / step);
   const count = Math.max(0, Math.min(100, Math.floor(to / step) - first + 1));
@@ -159,8 +159,8 @@ export function ticksIn({ from, to }: Span, width: number, apart: number): reado
 }
 
 /** The part of a stretch that lies within the visible time. */
-export interface LanePiece extends Span {
-  readonly what: Stretch["what"];
+export interface LanePiece extends TimeSpan {
+  readonly what: StretchPicture["what"];
   readonly term: number;
   /** The stretch begins within the visible time. */
   readonly hasStart: boolean;
@@ -169,8 +169,8 @@ export interface LanePiece extends Span {
 }
 
 export function lanePieces(
-  stretches: readonly Stretch[],
-  { from, to }: Span,
+  stretches: readonly StretchPicture[],
+  { from, to }: TimeSpan,
 ): readonly LanePiece[] {
   const first = Math.max(
     0,
@@ -194,11 +194,14 @@ export function lanePieces(
   return pieces;
 }
 
-export interface TermBand extends Span {
+export interface TermBand extends TimeSpan {
   readonly term: number;
 }
 
-export function termBands(terms: readonly TermSpan[], { from, to }: Span): readonly TermBand[] {
+export function termBands(
+  terms: readonly TermPicture[],
+  { from, to }: TimeSpan,
+): readonly TermBand[] {
   return terms.flatMap((span, at): readonly TermBand[] => {
     const end = terms[at + 1]?.from ?? to;
     return span.term === 0 || end <= from || span.from >= to

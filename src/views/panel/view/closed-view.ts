@@ -1,27 +1,27 @@
 import { unreachable } from "../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
-import type { Model } from "../model.ts";
+import type { PanelModel } from "../model.ts";
 import type { ClosedBecause } from "../protocol/protocol.ts";
 import { sayIn, type Say } from "../../wording/index.ts";
 import { html } from "../drawing/view/html.ts";
 import { circle } from "../drawing/view/shapes.ts";
 import { svg } from "../drawing/view/svg.ts";
-import type { Surroundings, View } from "../drawing/view/view.ts";
+import type { ViewContext, View } from "../drawing/view/view.ts";
 
 /** What the page shows while there is no run. */
 export class ClosedView implements View {
   readonly element = html("main", "closed");
-  readonly #send: Surroundings["send"];
-  #drawn: Model | null = null;
+  readonly #send: ViewContext["send"];
+  #drawn: PanelModel | null = null;
 
-  constructor({ send }: Surroundings) {
+  constructor({ send }: ViewContext) {
     this.#send = send;
     this.element.addEventListener("keydown", (event) => {
       if (event.key === " " || event.key === "Enter") event.stopPropagation();
     });
   }
 
-  draw(model: Model): void {
+  draw(model: PanelModel): void {
     if (model === this.#drawn) return;
     this.#drawn = model;
     const say = sayIn(model.strings);
@@ -31,7 +31,7 @@ export class ClosedView implements View {
 
   #content(
     why: ClosedBecause,
-    { refusal, hadCluster, hasLastRun }: Model,
+    { refusal, hadCluster, hasLastRun }: PanelModel,
     say: Say,
   ): TemplateResult {
     const isIdle = why === "noCluster";

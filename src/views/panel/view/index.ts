@@ -3,7 +3,7 @@
 export { sayIn, timeText, type Say } from "../../wording/index.ts";
 export { characterWidth, columnsThatFit, commandSize } from "../log-table/columns.ts";
 export { logTableShape } from "../log-table/shape.ts";
-export { loading, modelAfter, type Model } from "../model.ts";
+export { loading, modelAfter, type PanelModel } from "../model.ts";
 export { messagesAround } from "../protocol/protocol.ts";
 export { nodeLabel } from "../cluster/node-look.ts";
 export { mostInRing } from "../ring/ring-layout.ts";
@@ -17,7 +17,7 @@ export {
   zoomAfter,
   type LanePiece,
   type Scale,
-  type Span,
+  type TimeSpan,
 } from "../timeline/model.ts";
 export { hatchPatterns } from "../drawing/view/hatch.ts";
 export { CellMark, logTableHatch, type CellSize } from "../log-table/view/cell.ts";
@@ -40,4 +40,4 @@ export type { LanesScene } from "../timeline/view/scene.ts";
 export { laneY, type TimelineShape } from "../timeline/view/shape.ts";
 export { MessageLayer, timelineMessagesOf } from "../timeline/view/message-layer.ts";
 export { cutToFit, textWidth } from "../drawing/view/text-size.ts";
-export type { Surroundings } from "../drawing/view/view.ts";
+export type { ViewContext } from "../drawing/view/view.ts";

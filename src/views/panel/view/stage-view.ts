@@ -1,4 +1,4 @@
-import type { Model } from "../model.ts";
+import type { PanelModel } from "../model.ts";
 import { narrowBelow, stagePlan, type StagePlan } from "../stage-plan.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
@@ -7,7 +7,7 @@ import { InspectorView } from "../inspector/view/inspector-view.ts";
 import { LogTableView } from "../log-table/view/log-table-view.ts";
 import { LegendView } from "../ring/view/legend-view.ts";
 import { RingView } from "../ring/view/ring-view.ts";
-import { say as tell } from "../drawing/view/svg.ts";
+import { setText } from "../drawing/view/svg.ts";
 import { sayIn } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
 import { TimelineLegend } from "../timeline/view/legend.ts";
@@ -15,7 +15,7 @@ import { loadOf, timelineShape } from "../timeline/view/shape.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
 import { TourView } from "../heads/view/tour-view.ts";
-import type { Surroundings, View } from "../drawing/view/view.ts";
+import type { ViewContext, View } from "../drawing/view/view.ts";
 
 /** The least height of the picture in pixels, however low the page is. */
 const leastPicture = 60;
@@ -35,14 +35,14 @@ export class StageView implements View {
   readonly #resized: ResizeObserver;
   /** The parts above the picture. The plan is made for the height that they leave. */
   readonly #heads: readonly HTMLElement[];
-  #model: Model | null = null;
+  #model: PanelModel | null = null;
   #plan: StagePlan | null = null;
   #planned = "";
   #height = 0;
   #legendHeight = 0;
   #headHeight = { width: 0, height: 0 };
 
-  constructor(surroundings: Surroundings, changed: () => void) {
+  constructor(surroundings: ViewContext, changed: () => void) {
     this.#ring = new RingView(surroundings);
     this.#logTable = new LogTableView(surroundings);
     this.#timeline = new TimelineView(surroundings);
@@ -110,12 +110,12 @@ export class StageView implements View {
     this.element.replaceWith(element);
   }
 
-  draw(model: Model, time: number): void {
+  draw(model: PanelModel, time: number): void {
     const { picture } = model;
     if (picture === null) return;
     if (model !== this.#model) {
       this.#model = model;
-      tell(this.#heading, sayIn(model.strings)("Raft cluster"));
+      setText(this.#heading, sayIn(model.strings)("Raft cluster"));
       const focus = picture.tour?.focus ?? null;
       for (const [name, region] of Object.entries(this.#regions)) {
         region.classList.toggle("is-pointed-at", name === focus);
@@ -129,7 +129,7 @@ export class StageView implements View {
   }
 
   /** Moves the messages on the ring, and leaves the rest of the page as it is. */
-  drawMessages(model: Model, time: number): void {
+  drawMessages(model: PanelModel, time: number): void {
     this.#ring.drawMessages(model, time);
   }
 

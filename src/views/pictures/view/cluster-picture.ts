@@ -2,16 +2,16 @@ import {
   LegendView,
   RingView,
   svg,
-  type Model,
-  type Surroundings,
+  type PanelModel,
+  type ViewContext,
 } from "../../panel/view/index.ts";
-import type { Sheet } from "./sheet.ts";
-import { itemOf, legendRows } from "./legend-rows.ts";
+import type { PictureSheet } from "./sheet.ts";
+import { legendItemOf, legendRows } from "./legend-rows.ts";
 
-type Picture = NonNullable<Model["picture"]>;
+type Picture = NonNullable<PanelModel["picture"]>;
 
 /** A picture has no user, so nothing can be selected or sent. */
-export const nobody: Surroundings = { send: () => {}, select: () => {}, choose: () => {} };
+export const nobody: ViewContext = { send: () => {}, select: () => {}, choose: () => {} };
 
 /** The height at which the nodes of a ring stand well apart. */
 function heightOf(nodes: number, width: number): number {
@@ -20,14 +20,14 @@ function heightOf(nodes: number, width: number): number {
 }
 
 /** The nodes in a ring, the messages between them, and what the signs mean. */
-export function clusterPicture(model: Model, picture: Picture, width: number): Sheet {
+export function clusterPicture(model: PanelModel, picture: Picture, width: number): PictureSheet {
   const height = heightOf(picture.members.length, width);
   const ring = new RingView(nobody);
   ring.resize(width, height);
   ring.draw(model, picture.clock.time);
   const legend = new LegendView();
   legend.draw(model);
-  const items = [...legend.element.children].map((row) => [...row.children].map(itemOf));
+  const items = [...legend.element.children].map((row) => [...row.children].map(legendItemOf));
   const rows = legendRows(items, { top: height, width });
   const [drawn] = ring.element.children;
   const inside = svg(

@@ -5,10 +5,10 @@ import { PageElement } from "../page.ts";
 import { svgText } from "../svg-text.ts";
 import { clusterPicture } from "./cluster-picture.ts";
 import { logsPicture } from "./logs-picture.ts";
-import type { Sheet } from "./sheet.ts";
+import type { PictureSheet } from "./sheet.ts";
 import { timePicture } from "./time-picture.ts";
 
-export const draw: Drawing["draw"] = (request) => {
+export const drawPicture: Drawing["draw"] = (request) => {
   const { element, height, description = nodesOf(request) } = sheetOf(request);
   const { title } = request;
   const width = Math.round(request.width);
@@ -22,7 +22,7 @@ function nodesOf({ opened }: PictureRequest): string {
   return picture.nodes.map((node) => nodeLabel(node, picture, sayIn(strings))).join(". ");
 }
 
-function sheetOf({ kind, opened, width, span }: PictureRequest): Sheet {
+function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
   const { picture, strings } = opened;
   // Time stands still in a picture, even if the cluster runs.
   const still = { ...picture, clock: { ...picture.clock, runs: false } };

@@ -1,3 +1,3 @@
 import type { Drawing } from "../drawing.ts";
 
-export declare const draw: Drawing["draw"];
+export declare const drawPicture: Drawing["draw"];

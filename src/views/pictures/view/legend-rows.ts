@@ -11,7 +11,7 @@ export interface LegendItem {
 }
 
 /** Reads an item from a legend of the page: a little picture, then its text. */
-export function itemOf(item: Element): LegendItem {
+export function legendItemOf(item: Element): LegendItem {
   const [sign] = item.children;
   const [signWidth = 12, signHeight = 12] = (sign?.getAttribute("viewBox") ?? "0 0 12 12")
     .split(" ")

@@ -3,18 +3,18 @@ import {
   logTableShape,
   LogTableView,
   svg,
-  type Model,
+  type PanelModel,
 } from "../../panel/view/index.ts";
-import type { Sheet } from "./sheet.ts";
-import { itemOf, legendRows } from "./legend-rows.ts";
+import type { PictureSheet } from "./sheet.ts";
+import { legendItemOf, legendRows } from "./legend-rows.ts";
 import { nobody } from "./cluster-picture.ts";
 
-type Picture = NonNullable<Model["picture"]>;
+type Picture = NonNullable<PanelModel["picture"]>;
 
 const room = { isNarrow: false, isLow: false, isPaper: true };
 
 /** A row for each node and a column for each index, as far as there is room. */
-export function logsPicture(model: Model, picture: Picture, width: number): Sheet {
+export function logsPicture(model: PanelModel, picture: Picture, width: number): PictureSheet {
   const view = new LogTableView(nobody);
   view.resize(width, room);
   view.draw({ ...model, picture: fitting(picture, width) }, 0);
@@ -23,7 +23,10 @@ export function logsPicture(model: Model, picture: Picture, width: number): Shee
     ({ className }) => className === "log-table-legend",
   );
   const height = Number(drawn?.getAttribute("height") ?? 0) + 8;
-  const rows = legendRows([[...(legend?.children ?? [])].map(itemOf)], { top: height, width });
+  const rows = legendRows([[...(legend?.children ?? [])].map(legendItemOf)], {
+    top: height,
+    width,
+  });
   // The colours of the terms that the legend shows.
   for (const name of ["--leader", "--term"]) {
     const colour = legend instanceof HTMLElement ? legend.style.getPropertyValue(name) : "";

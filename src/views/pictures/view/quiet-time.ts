@@ -4,10 +4,10 @@ import {
   svg,
   timeText,
   type LanesScene,
-  type Model,
+  type PanelModel,
   type Say,
   type Scale,
-  type Span,
+  type TimeSpan,
   type TimelineShape,
 } from "../../panel/view/index.ts";
 
@@ -24,9 +24,9 @@ const tickGap = 90;
 
 /** The longest time in which nothing happened, if it fills a large part of the window; else null. */
 export function quietIn(
-  { timeline, messages }: NonNullable<Model["picture"]>,
-  { from, to }: Span,
-): Span | null {
+  { timeline, messages }: NonNullable<PanelModel["picture"]>,
+  { from, to }: TimeSpan,
+): TimeSpan | null {
   const changes = Object.values(timeline.lanes).flatMap((lane) =>
     lane.map((stretch) => stretch.from),
   );
@@ -51,7 +51,11 @@ export function quietIn(
 }
 
 /** The scale of a diagram whose quiet time is cut short. */
-export function scaleAround(window: Span, quiet: Span, { left, right }: TimelineShape): Scale {
+export function scaleAround(
+  window: TimeSpan,
+  quiet: TimeSpan,
+  { left, right }: TimelineShape,
+): Scale {
   const length = quiet.to - quiet.from;
   const perMilli = (right - left - cutWidth) / (window.to - window.from - length);
   const start = left + (quiet.from - window.from) * perMilli;
@@ -71,8 +75,8 @@ export function scaleAround(window: Span, quiet: Span, { left, right }: Timeline
  * time is left out.
  */
 export function ticksAround(
-  { from, to }: Span,
-  quiet: Span,
+  { from, to }: TimeSpan,
+  quiet: TimeSpan,
   { scale, shape }: Pick<LanesScene, "scale" | "shape">,
 ): NonNullable<LanesScene["ticks"]> {
   const length = to - from - (quiet.to - quiet.from);
@@ -87,7 +91,11 @@ export function ticksAround(
 }
 
 /** Two strokes through each lane at the cut, and a text that says how much time is left out. */
-export function cutMark({ scale, shape, picture }: LanesScene, quiet: Span, say: Say): SVGElement {
+export function cutMark(
+  { scale, shape, picture }: LanesScene,
+  quiet: TimeSpan,
+  say: Say,
+): SVGElement {
   const middle = (scale.at(quiet.from) + scale.at(quiet.to)) / 2;
   const strokes = picture.nodes.map((_, place) => {
     const [x, y] = [middle, laneY(shape, place)];

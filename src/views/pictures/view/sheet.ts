@@ -1,5 +1,5 @@
 /** The elements of a picture, and its height. */
-export interface Sheet {
+export interface PictureSheet {
   readonly element: SVGElement;
   readonly height: number;
   /** The text alternative. By default it says what each node is. */

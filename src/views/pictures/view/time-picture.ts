@@ -14,20 +14,20 @@ import {
   timeText,
   zoomAfter,
   type LanesScene,
-  type Model,
+  type PanelModel,
   type Say,
-  type Span,
+  type TimeSpan,
   type TimelineMessage,
   type TimelineShape,
 } from "../../panel/view/index.ts";
 import { stoppedSource } from "../../panel/index.ts";
 import type { PictureRequest } from "../drawing.ts";
-import type { Sheet } from "./sheet.ts";
+import type { PictureSheet } from "./sheet.ts";
 import { laneNotes } from "./lane-notes.ts";
 import { cutMark, quietIn, scaleAround, ticksAround } from "./quiet-time.ts";
 import { legendRows, type LegendItem } from "./legend-rows.ts";
 
-type Picture = NonNullable<Model["picture"]>;
+type Picture = NonNullable<PanelModel["picture"]>;
 
 /**
  * The height of a lane, its height if there are many lanes, and the space for text above the first
@@ -44,7 +44,7 @@ export function timePicture(
   say: Say,
   width: number,
   span: PictureRequest["span"],
-): Sheet {
+): PictureSheet {
   const { start, end } = picture.timeline;
   const { from, to } = span ?? usualSpan(picture);
   // After the end of the run, there is room for a text about the last event.
@@ -88,7 +88,7 @@ export function timePicture(
 }
 
 /** What happened in this part of the run. Commands and commits are left out, because there are many. */
-function toldOf({ timeline }: Picture, { from, to }: Span): string {
+function toldOf({ timeline }: Picture, { from, to }: TimeSpan): string {
   return timeline.marks
     .filter(
       ({ kind, time }) => kind !== "submit" && kind !== "commit" && time >= from && time <= to,
@@ -102,14 +102,14 @@ function toldOf({ timeline }: Picture, { from, to }: Span): string {
  * True if the panel has all messages of a part of the run. A picture with only some of them would
  * mislead.
  */
-function areKnown({ messages, clock }: Picture, { from, to }: Span): boolean {
+function areKnown({ messages, clock }: Picture, { from, to }: TimeSpan): boolean {
   const { before, after, limit } = messagesAround;
   const isNear = from >= clock.time - before && to <= clock.time + after;
   return isNear && (messages.length < limit || (messages[0]?.sent ?? to) <= from);
 }
 
 /** The part of the run that the panel's lanes show at first, around the moment. */
-function usualSpan({ timeline, timing, clock }: Picture): Span {
+function usualSpan({ timeline, timing, clock }: Picture): TimeSpan {
   const zoom = firstZoom(timing.heartbeatMillis);
   const whole = { from: timeline.start, to: Number.POSITIVE_INFINITY };
   return spanOf(zoomAfter(zoom, clock.time, clock.position, whole));

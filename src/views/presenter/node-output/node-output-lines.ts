@@ -1,4 +1,4 @@
-import { Account, type AccountLine } from "../../../run/node-output/index.ts";
+import { Account, type NodeOutputLine } from "../../../run/node-output/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { NumberedLine } from "../../node-output/index.ts";
@@ -144,7 +144,7 @@ export class NodeOutputLines {
     this.#writers.set(id, new Account(id, members));
   }
 
-  #keepAll(told: readonly AccountLine[]): void {
+  #keepAll(told: readonly NodeOutputLine[]): void {
     for (const line of told) this.#lines.push({ ...line, at: this.#end++ });
     if (this.#lines.length > this.#keep * 1.1) this.#lines = this.#lines.slice(-this.#keep);
   }

@@ -5,7 +5,7 @@ import type {
   NodeOutputRequest,
   NodeOutputUpdate,
   Strings,
-  Surroundings,
+  NodeOutputHeading,
 } from "../../node-output/index.ts";
 import { paperTiming } from "../../../raft/index.ts";
 import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
@@ -115,7 +115,7 @@ export class NodeOutputSession {
     return { kind: "opened", surroundings, lines: found, before, strings };
   }
 
-  #surroundingsAt(seq: number): Surroundings {
+  #surroundingsAt(seq: number): NodeOutputHeading {
     const { history, hasFiles } = this.#options;
     const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;

@@ -2,7 +2,7 @@ import type { History } from "../../../run/history/index.ts";
 import { isSameHappening, type TraceEvent } from "../../../trace/index.ts";
 
 /** The first event that is different in two runs. */
-export interface Difference {
+export interface RunDifference {
   readonly here: TraceEvent;
   /** What happened in the other run instead. */
   readonly there: TraceEvent;
@@ -19,7 +19,7 @@ const atOnce = 1000;
 export class DifferenceSearch {
   readonly #here: Side;
   readonly #there: Side;
-  #found: Difference | undefined;
+  #found: RunDifference | undefined;
 
   constructor(here: History, there: History, from: number) {
     const start = Math.max(from, here.start.seq, there.start.seq);
@@ -28,7 +28,7 @@ export class DifferenceSearch {
   }
 
   /** Compares some more events. Undefined while no difference is found. */
-  look(): Difference | undefined {
+  look(): RunDifference | undefined {
     for (let i = 0; i < atOnce && this.#found === undefined; i++) {
       const [here, there] = [this.#here.next(), this.#there.next()];
       if (here === undefined || there === undefined) return undefined;

@@ -24,7 +24,7 @@ const quotedLength = 120;
  * An event as a line of the list of events. It is shorter than elsewhere, because the list has many
  * lines.
  */
-export function lineText(event: TraceEvent, messageOf: MessageOf, words: Words): string {
+export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Words): string {
   switch (event.kind) {
     case "sent":
       return messageLine(event.message, words);

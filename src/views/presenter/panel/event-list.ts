@@ -4,7 +4,7 @@ import { keptEvents, type EventLine } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import { inNames, replacementText, type Words } from "../../wording/sentences/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
-import { iconOfRoutine, lineText, lookOf } from "./event-line.ts";
+import { iconOfRoutine, eventLineText, lookOf } from "./event-line.ts";
 import type { ListedEvents } from "./print-feed.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
@@ -78,7 +78,7 @@ export class EventList {
     this.#readFindings();
     const [line] = this.#line(event);
     if (line !== undefined) return line;
-    const text = lineText(event, this.#messageOf, this.#words);
+    const text = eventLineText(event, this.#messageOf, this.#words);
     return { seq, time: event.time, icon: iconOfRoutine(event), text, section: "" };
   }
 
@@ -149,7 +149,7 @@ export class EventList {
     const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && isOfLinks(links)
       ? linksText(links, this.#words)
-      : lineText(event, this.#messageOf, this.#words);
+      : eventLineText(event, this.#messageOf, this.#words);
   }
 
   /**

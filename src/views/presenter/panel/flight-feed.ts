@@ -1,12 +1,7 @@
-import {
-  lostShownMillis,
-  type History,
-  type Journey,
-  type Moment,
-} from "../../../run/history/index.ts";
+import type { History, Journey, Moment } from "../../../run/history/index.ts";
 import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
-import type { MessageId } from "../../../trace/index.ts";
+import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
 import { messageLabel, type Words } from "../../wording/sentences/index.ts";
 
 /**

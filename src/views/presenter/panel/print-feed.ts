@@ -1,6 +1,11 @@
 import { shortened } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { placeOf, printedBy, type History, type Print } from "../../../run/history/index.ts";
+import {
+  firstIndexAfter,
+  printedBy,
+  type History,
+  type Print,
+} from "../../../run/history/index.ts";
 import {
   everyPrint,
   type PrintChoice,
@@ -151,12 +156,12 @@ function bunches(
 ): readonly { readonly first: Print; readonly count: number }[] {
   const length = Math.max(0, to - from) / most;
   const found = [];
-  for (let at = placeOf(prints, ({ time }) => time >= from); ;) {
+  for (let at = firstIndexAfter(prints, ({ time }) => time >= from); ;) {
     const first = prints[at];
     if (first === undefined || first.time > to) return found;
     const next = Math.max(
       at + 1,
-      placeOf(prints, ({ time }) => time > first.time + length),
+      firstIndexAfter(prints, ({ time }) => time > first.time + length),
     );
     found.push({ first, count: next - at });
     at = next;

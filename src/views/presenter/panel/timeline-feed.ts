@@ -1,5 +1,5 @@
 import type { History, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
-import type { Mark as MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
+import type { MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
 

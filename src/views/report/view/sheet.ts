@@ -6,7 +6,7 @@ interface Box {
 }
 
 /** The report itself, with a text box in the place of each field. */
-export class Sheet {
+export class ReportSheet {
   readonly element = document.createElement("div");
   readonly #styles = new CSSStyleSheet();
   readonly #typed: (key: FieldName, text: string) => void;

@@ -1,10 +1,15 @@
-import type { Copy, HowCommitted, Standing, Verdict } from "../../../run/history/index.ts";
+import type {
+  Copy,
+  HowCommitted,
+  EntryStanding,
+  CommitVerdict,
+} from "../../../run/history/index.ts";
 import { unreachable, type LogIndex, type NodeId, type Term } from "../../../raft/index.ts";
 import { joined, type CitedSentence } from "../index.ts";
 import type { Words } from "./words.ts";
 
 /** Why an entry is committed or not, and what would change it. */
-export function whyTexts(standing: Standing, words: Words): readonly CitedSentence[] {
+export function whyTexts(standing: EntryStanding, words: Words): readonly CitedSentence[] {
   const { verdict, copies, isObserved } = standing;
   if (isObserved) return observedTexts(standing, words);
   return [
@@ -19,7 +24,7 @@ export function whyTexts(standing: Standing, words: Words): readonly CitedSenten
  * counted, or whether the program follows the paper. So these texts draw no conclusions.
  */
 function observedTexts(
-  { index, entry, copies, verdict }: Standing,
+  { index, entry, copies, verdict }: EntryStanding,
   words: Words,
 ): readonly CitedSentence[] {
   if (entry === null) return [{ text: words.say("No log has an entry {0}.", index), section: "" }];
@@ -47,7 +52,7 @@ function observedTexts(
   ];
 }
 
-function whereTexts(standing: Standing, words: Words): readonly CitedSentence[] {
+function whereTexts(standing: EntryStanding, words: Words): readonly CitedSentence[] {
   const { index, entry, copies, needed, joint } = standing;
   if (entry === null) return [];
   const holders = copies.filter(({ what }) => what.kind === "saved").map(({ node }) => node);
@@ -88,7 +93,7 @@ function whereTexts(standing: Standing, words: Words): readonly CitedSentence[] 
 function jointText(
   index: LogIndex,
   term: Term,
-  { incoming, outgoing }: NonNullable<Standing["joint"]>,
+  { incoming, outgoing }: NonNullable<EntryStanding["joint"]>,
   names: string,
   words: Words,
 ): CitedSentence {
@@ -117,8 +122,8 @@ function jointVerdict(leader: NodeId, words: Words): readonly CitedSentence[] {
 }
 
 function verdictTexts(
-  verdict: Verdict,
-  standing: Standing,
+  verdict: CommitVerdict,
+  standing: EntryStanding,
   words: Words,
 ): readonly CitedSentence[] {
   switch (verdict.kind) {

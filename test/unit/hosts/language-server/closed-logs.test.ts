@@ -19,7 +19,7 @@ import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/chec
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { folderFor } from "../../sources/live/folders.ts";
-import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
 import { quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
 
 // An open log of another program is compared with the other logs of its folder, which are not open.
@@ -41,7 +41,7 @@ class Folder {
   }
 
   /** A folder with these files. None of them is open. */
-  static async with(t: TestContext, files: Files, timing?: Timing): Promise<Folder> {
+  static async with(t: TestContext, files: Files, timing?: LabTiming): Promise<Folder> {
     const folder = new Folder(await TestEditor.open(t, timing), await folderFor(t));
     for (const [name, text] of Object.entries(files)) await folder.write(name, text);
     return folder;

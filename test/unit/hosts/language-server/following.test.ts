@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { promisify } from "node:util";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
-import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
 
@@ -18,7 +18,7 @@ const other = log("1: 1:x=1 2:x=9");
  * With this timing a file that is being written always counts as unfinished, however slow the
  * machine is.
  */
-const unhurried: Timing = { ...testTiming, patience: 60_000 };
+const unhurried: LabTiming = { ...testTiming, patience: 60_000 };
 const names = [1, 2, 3].map((node) => `127.0.0.1_800${node}.log`);
 
 const onlyUnix = {
@@ -44,7 +44,7 @@ class Lab {
     return Lab.at(testTiming, t, logs);
   }
 
-  static async at(timing: Timing, t: TestContext, logs: readonly string[]): Promise<Lab> {
+  static async at(timing: LabTiming, t: TestContext, logs: readonly string[]): Promise<Lab> {
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-server-"));
     t.after(() => rm(folder, { recursive: true, force: true }));
     const lab = new Lab(await TestEditor.open(t, timing), folder);

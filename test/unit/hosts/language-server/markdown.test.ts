@@ -3,7 +3,7 @@ import { test } from "node:test";
 import * as fc from "fast-check";
 import type { HoverPart } from "../../../../src/sources/text/index.ts";
 import { markdownOf, plainTextOf } from "../../../../src/hosts/language-server/markdown.ts";
-import { messageOf, visible } from "../../../../src/sources/files/node/texts.ts";
+import { messageOf, oneLine } from "../../../../src/sources/files/node/texts.ts";
 import { codePoint } from "../../../support/code-point.ts";
 
 /** Texts that have a special meaning in Markdown, in HTML or in VS Code's own notation. */
@@ -32,7 +32,7 @@ test("text is nothing but its own characters", () => {
   for (const text of hostile) {
     const markdown = shown("text", text);
     assert.doesNotMatch(markdown.replaceAll(/\\[!-/:-@[-`{-~]/g, ""), /[!-/:-@[-`{-~]|\n/, text);
-    assert.equal(markdown.replaceAll(/\\([!-/:-@[-`{-~])/g, "$1"), visible(text));
+    assert.equal(markdown.replaceAll(/\\([!-/:-@[-`{-~])/g, "$1"), oneLine(text));
   }
 });
 
@@ -43,7 +43,7 @@ test("code stands in one span, whose fence nothing within can close", () => {
     assert(fence.length > 0 && markdown.endsWith(fence), text);
     const inner = markdown.slice(fence.length, -fence.length);
     for (const [run] of inner.matchAll(/`+/g)) assert.notEqual(run.length, fence.length, text);
-    assert.equal(inner.slice(1, -1), visible(text));
+    assert.equal(inner.slice(1, -1), oneLine(text));
   }
 });
 
@@ -52,7 +52,7 @@ test("that holds for any text", () => {
   fc.assert(
     fc.property(fc.string({ unit: codePoint }), (text) => {
       const markdown = shown("text", text);
-      assert.equal(markdown.replaceAll(/\\([!-/:-@[-`{-~])/g, "$1"), visible(text));
+      assert.equal(markdown.replaceAll(/\\([!-/:-@[-`{-~])/g, "$1"), oneLine(text));
       const code = shown("code", text);
       const fence = /^`+/.exec(code)?.[0].length ?? 0;
       const runs = [...code.slice(fence, -fence).matchAll(/`+/g)].map(([run]) => run.length);
@@ -64,11 +64,11 @@ test("that holds for any text", () => {
 
 test("what cannot be seen is written out", () => {
   assert.equal(
-    visible("a\u0000b\u001b[31m\u202ec\u2028\ud800"),
+    oneLine("a\u0000b\u001b[31m\u202ec\u2028\ud800"),
     ["a\\u{0000}b\\u{001b}[31m\\u{202e}c\\u{2028}\\u{d800}"][0],
   );
-  assert.equal(visible("ä 漢 🙂"), "ä 漢 🙂");
-  assert.equal(visible("x".repeat(5_000)).length, 1_001);
+  assert.equal(oneLine("ä 漢 🙂"), "ä 漢 🙂");
+  assert.equal(oneLine("x".repeat(5_000)).length, 1_001);
 });
 
 test("a problem tells its section", () => {

@@ -13,11 +13,11 @@ import {
   type ProtocolConnection,
   type TextDocumentContentChangeEvent,
 } from "vscode-languageserver/node";
-import type { Timing } from "../../../../src/hosts/language-server/followed-lab.ts";
+import type { LabTiming } from "../../../../src/hosts/language-server/followed-lab.ts";
 import { serve } from "../../../../src/hosts/language-server/serve.ts";
 
 /** Fast enough for tests, and slow enough for a machine that is shared. */
-export const testTiming: Timing = { quiet: 10, most: 50, patience: 400 };
+export const testTiming: LabTiming = { quiet: 10, most: 50, patience: 400 };
 
 /** Something that ends the editor when it ends itself: a test or a measurement. */
 export interface Endable {
@@ -53,7 +53,7 @@ export class TestEditor {
     connection.onRequest("workspace/semanticTokens/refresh", () => {});
   }
 
-  static async open(test: Endable, timing: Timing = testTiming): Promise<TestEditor> {
+  static async open(test: Endable, timing: LabTiming = testTiming): Promise<TestEditor> {
     const there = new PassThrough();
     const back = new PassThrough();
     const server = createConnection(
@@ -151,7 +151,7 @@ export async function until(holds: () => boolean, what: () => string): Promise<v
 }
 
 /** Waits long enough for anything that could still come, to prove that nothing comes. */
-export function quiet({ most, patience }: Timing = testTiming): Promise<void> {
+export function quiet({ most, patience }: LabTiming = testTiming): Promise<void> {
   return setTimeout(patience + 4 * most);
 }
 

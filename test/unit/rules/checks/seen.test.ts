@@ -11,7 +11,7 @@ import {
   truncateFrom,
 } from "../../../../src/raft/index.ts";
 import { hasLost, lastAgreement } from "../../../../src/rules/checks/agreement.ts";
-import { firstNew } from "../../../../src/rules/checks/seen-node.ts";
+import { firstChangedAtStart } from "../../../../src/rules/checks/seen-node.ts";
 import { Seen } from "../../../../src/rules/checks/seen.ts";
 import { entriesOf, n1, n2, trace, type Line } from "./traces.ts";
 
@@ -155,9 +155,9 @@ test("where a node starts with a part of the log that it had, only what is diffe
   const seen = after(n1.starts({ log: "1 1:x 1:y" }));
   const before = seen.nodes.get("n1");
   const kept = truncateFrom(before?.log ?? logOf([]), 3);
-  assert.equal(firstNew(before, kept), 3);
-  assert.equal(firstNew(before, append(kept, entriesOf("2:z 2"))), 3);
-  assert.equal(firstNew(undefined, append(logAfter(4, 1), entriesOf("1 1"))), 5);
+  assert.equal(firstChangedAtStart(before, kept), 3);
+  assert.equal(firstChangedAtStart(before, append(kept, entriesOf("2:z 2"))), 3);
+  assert.equal(firstChangedAtStart(undefined, append(logAfter(4, 1), entriesOf("1 1"))), 5);
 });
 
 test("of many committed entries the old ones are forgotten, also in the logs of those that hold them", () => {

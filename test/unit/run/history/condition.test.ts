@@ -3,7 +3,7 @@ import { test } from "node:test";
 import {
   Awaited,
   holdsAlready,
-  type Condition,
+  type WaitCondition,
   type History,
 } from "../../../../src/run/history/index.ts";
 import { historyOf, runOf } from "./runs.ts";
@@ -14,7 +14,7 @@ import { historyOf, runOf } from "./runs.ts";
 const histories = [1, 2, 3, 4, 5].map((seed) => historyOf(runOf(seed).events));
 
 /** All moments at which the condition is reported, if the search goes on from there each time. */
-function moments(condition: Condition, history: History): readonly number[] {
+function moments(condition: WaitCondition, history: History): readonly number[] {
   const found: number[] = [];
   let awaited = new Awaited(condition, history.moment(0));
   for (const event of history.events(0, history.count)) {
@@ -26,7 +26,7 @@ function moments(condition: Condition, history: History): readonly number[] {
 }
 
 /** For each condition, the difference between a moment and the one before it. */
-const changes: readonly (readonly [Condition, (here: Seen, before: Seen) => boolean])[] = [
+const changes: readonly (readonly [WaitCondition, (here: Seen, before: Seen) => boolean])[] = [
   [{ kind: "election" }, (here) => here.candidates > 0],
   [{ kind: "leader" }, (here, before) => here.leaders > before.leaders],
   [{ kind: "commit", index: null }, (here, before) => here.commit > before.commit],

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { entriesThatCount, type Moment, type Standing } from "../../../../src/run/history/index.ts";
+import {
+  entriesThatCount,
+  type Moment,
+  type EntryStanding,
+} from "../../../../src/run/history/index.ts";
 import { standingOf } from "../../../../src/run/history/standing.ts";
 import {
   logOf,
@@ -203,7 +207,7 @@ test("§6: who counts is told by the configuration: learners do not, and of join
   });
 });
 
-function kindsOf(standing: Standing): readonly string[] {
+function kindsOf(standing: EntryStanding): readonly string[] {
   return standing.copies.map(({ what }) => what.kind);
 }
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Verdict } from "../../../../src/rules/checks/index.ts";
+import type { RuleVerdict } from "../../../../src/rules/checks/index.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Rule } from "../../../../src/raft/index.ts";
@@ -13,14 +13,14 @@ import { writeRun } from "../../../logs/written-runs.ts";
 import { lab, log, one, two } from "./lab.ts";
 
 /** The results of the checks for these files, grouped by their kind. */
-function told(folder: LabFolder): Readonly<Record<Verdict["kind"], readonly string[]>> {
+function told(folder: LabFolder): Readonly<Record<RuleVerdict["kind"], readonly string[]>> {
   const all = checksOn(folder);
-  const of = (kind: Verdict["kind"]) =>
+  const of = (kind: RuleVerdict["kind"]) =>
     all.filter(({ verdict }) => verdict.kind === kind).map(({ id }) => id);
   return { holds: of("holds"), broken: of("broken"), notJudged: of("notJudged") };
 }
 
-function verdictOf(folder: LabFolder, check: string): Verdict | undefined {
+function verdictOf(folder: LabFolder, check: string): RuleVerdict | undefined {
   return checksOn(folder).find(({ id }) => id === check)?.verdict;
 }
 

@@ -7,7 +7,7 @@ import {
   decodeFrame,
   encodeFrame,
   frameLimit,
-  type Frame,
+  type SocketFrame,
 } from "../../../../src/sources/live/sockets/frames.ts";
 import { codePoint } from "../../../support/code-point.ts";
 
@@ -66,10 +66,10 @@ const answers: readonly ClientAnswer[] = [
   { kind: "refused", reason: { kind: "noLeader" } },
 ];
 
-const hello: Frame = { kind: "hello", node: "n1", cluster: "a-cluster" };
-const frames: readonly Frame[] = [
+const hello: SocketFrame = { kind: "hello", node: "n1", cluster: "a-cluster" };
+const frames: readonly SocketFrame[] = [
   hello,
-  ...messages.map((message): Frame => ({ kind: "message", id: 12, message })),
+  ...messages.map((message): SocketFrame => ({ kind: "message", id: 12, message })),
   { kind: "request", id: "r1", command: "x=1\ud800\u0000" },
   {
     kind: "request",
@@ -79,7 +79,7 @@ const frames: readonly Frame[] = [
   },
   { kind: "read", id: "r2", name: "x\u0000" },
   { kind: "read", id: "r3", name: null },
-  ...answers.map((answer): Frame => ({ kind: "answer", id: "r1", answer })),
+  ...answers.map((answer): SocketFrame => ({ kind: "answer", id: "r1", answer })),
   { kind: "answer", id: "r1", answer: { kind: "notLeader", leaderId: "n3" }, leaderPort: 8002 },
 ];
 
@@ -87,7 +87,7 @@ function withEntries(...entries: readonly Entry[]): Message {
   return { ...heartbeat, entries };
 }
 
-function messageFrame(message: Message): Frame {
+function messageFrame(message: Message): SocketFrame {
   return { kind: "message", id: 1, message };
 }
 
@@ -193,7 +193,7 @@ test("a message has at most 1024 entries", () => {
 
 test("names are short and not empty", () => {
   const long = "n".repeat(65);
-  const bad: readonly Frame[] = [
+  const bad: readonly SocketFrame[] = [
     { kind: "hello", node: long, cluster: "c" },
     { kind: "hello", node: "", cluster: "c" },
     { kind: "hello", node: "n1", cluster: long },

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import {
   parseScenario,
   runScenario,
-  type Outcome,
+  type ScenarioOutcome,
 } from "../../../../src/sources/scenario/index.ts";
 import type { TraceEvent } from "../../../../src/trace/index.ts";
 
@@ -22,7 +22,7 @@ export function problemsIn(whole: string): readonly string[] {
 }
 
 /** Runs the steps with a cluster of three. */
-export function outcomeOf(steps: string, listener?: (event: TraceEvent) => void): Outcome {
+export function outcomeOf(steps: string, listener?: (event: TraceEvent) => void): ScenarioOutcome {
   const parsed = parseScenario(text(steps));
   assert(parsed.kind === "scenario", problemsIn(text(steps)).join("\n"));
   return runScenario(parsed.scenario, listener);

@@ -1,19 +1,22 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fieldsOfMessage } from "../../../../src/sources/own-nodes/reading/message-fields.ts";
-import { numberOf, type Fields } from "../../../../src/sources/translation/figure-names.ts";
+import { numberFieldOf, type Fields } from "../../../../src/sources/translation/figure-names.ts";
 
 const append = { Term: 2, PrevLogTerm: 1, Entries: [], LeaderCommit: 3 };
 
 /** The prevLogIndex that is read in a recorded Go test, and the one that is read on a wire. */
 function read(fields: Fields): readonly (number | undefined)[] {
-  return [numberOf(fields, "prevLogIndex"), fieldsOfMessage(fields).numbers.get("prevLogIndex")];
+  return [
+    numberFieldOf(fields, "prevLogIndex"),
+    fieldsOfMessage(fields).numbers.get("prevLogIndex"),
+  ];
 }
 
 test("both readers know PrevLogInd and IndexBefore", () => {
   assert.deepEqual(read({ ...append, PrevLogInd: 7 }), [7, 7]);
   assert.deepEqual(read({ ...append, IndexBefore: 7 }), [7, 7]);
-  assert.equal(numberOf({ Term: 2, LastLogInd: 7, LastLogTerm: 1 }, "lastLogIndex"), 7);
+  assert.equal(numberFieldOf({ Term: 2, LastLogInd: 7, LastLogTerm: 1 }, "lastLogIndex"), 7);
 });
 
 test("a reader prefers its own spelling to that of the other", () => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
-import { checklistOf, type Situation } from "../../../../src/teaching/checklist/index.ts";
+import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
@@ -30,7 +30,7 @@ async function student(files: Readonly<Record<string, string>> = {}) {
     report: at("lab-report.html"),
   };
   for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
-  let cluster: Situation["cluster"] = "none";
+  let cluster: WindowSituation["cluster"] = "none";
   return {
     places,
     /** Does the lab from its beginning, with these steps of a scenario. */
@@ -48,7 +48,7 @@ async function student(files: Readonly<Record<string, string>> = {}) {
       assert.equal((await writeReport(request)).kind, "written");
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
-    async sees(situation: Partial<Situation> = {}) {
+    async sees(situation: Partial<WindowSituation> = {}) {
       const now = { isTourTaken: true, cluster, ...situation };
       const { note, items } = checklistOf(await judgeLab(places), now, sayIn({})).checklist;
       const lines = [...(note ? [{ id: "note", state: "", ...note }] : []), ...items].flatMap(
@@ -130,7 +130,8 @@ longTest(
       leader: "node2",
       down: [],
     };
-    const offer = async (cluster: Situation["cluster"]) => (await one.sees({ cluster })).lines[0];
+    const offer = async (cluster: WindowSituation["cluster"]) =>
+      (await one.sees({ cluster })).lines[0];
     assert.match((await offer("none")) ?? "", /^entries: .*\[Start Raft Cluster\]!$/);
     assert.match((await offer("hidden")) ?? "", /\[Close the Simulation\]!$/);
     assert.match((await offer({ ...running, isPaused: true })) ?? "", /\[Resume the Cluster\]!$/);

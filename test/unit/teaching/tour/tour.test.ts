@@ -9,10 +9,10 @@ import {
   stopsOf,
   tourPredictions,
   type RecordedTour,
-  type Say,
   type StopId,
   type TourStop,
 } from "../../../../src/teaching/tour/index.ts";
+import type { Say } from "../../../../src/views/wording/index.ts";
 
 function recorded(): RecordedTour {
   const steps = recordTour();

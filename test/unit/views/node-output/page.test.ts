@@ -4,16 +4,16 @@ import { copiedText } from "../../../../src/views/node-output/copied-text.ts";
 import { decodeNodeOutputRequest } from "../../../../src/views/node-output/decode-request.ts";
 import {
   arrangementFor,
-  modelAfter,
+  nodeOutputModelAfter,
   readArrangement,
 } from "../../../../src/views/node-output/model.ts";
 import type {
   NumberedLine,
   NodeOutputRequest,
-  Surroundings,
+  NodeOutputHeading,
 } from "../../../../src/views/node-output/protocol.ts";
 
-const surroundings: Surroundings = {
+const surroundings: NodeOutputHeading = {
   nodes: [{ id: "n1", name: "node1", address: "127.0.0.1:8000", what: "leader", term: 2 }],
   moment: null,
   closeMillis: 300,
@@ -58,9 +58,9 @@ test("the page may ask for what it knows, and for nothing else", () => {
 
 test("lines that follow come to those that are there; other lines replace them", () => {
   const opened = { kind: "opened", surroundings, before: [], strings: {} } as const;
-  const first = modelAfter({ kind: "loading" }, { ...opened, lines: [line(0)] });
-  const second = modelAfter(first, { kind: "changed", surroundings, lines: [line(1)] });
-  const third = modelAfter(second, { ...opened, lines: [line(9)] });
+  const first = nodeOutputModelAfter({ kind: "loading" }, { ...opened, lines: [line(0)] });
+  const second = nodeOutputModelAfter(first, { kind: "changed", surroundings, lines: [line(1)] });
+  const third = nodeOutputModelAfter(second, { ...opened, lines: [line(9)] });
   const numbers = [first, second, third].map((model) =>
     model.kind === "open" ? model.lines.map(({ at }) => at) : null,
   );

@@ -4,7 +4,7 @@ import {
   loading,
   modelAfter,
   pictureAfter,
-  type Model,
+  type PanelModel,
 } from "../../../../src/views/panel/model.ts";
 import { withEvent } from "../../../../src/views/panel/events/event-filter.ts";
 import type { EventLine, Picture } from "../../../../src/views/panel/protocol/protocol.ts";
@@ -144,7 +144,7 @@ test("a seed that runs again keeps the selected node, or selects the node at fau
     const plain = picture([]);
     return { ...plain, members, source: { ...plain.source, about, diagnoses: [diagnosis] } };
   };
-  const selectedAfter = (selection: Model["selection"], seed: string) =>
+  const selectedAfter = (selection: PanelModel["selection"], seed: string) =>
     modelAfter(
       { ...loading, run: "a", picture: ofSeed("7"), selection },
       { kind: "opened", run: "b", picture: ofSeed(seed), strings: {} },

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { format } from "oxfmt";
 import { plainValue } from "../../../../src/views/pictures/colour.ts";
-import { rules, variables } from "../../../../src/views/pictures/style-rules.ts";
+import { styleRules, variables } from "../../../../src/views/pictures/style-rules.ts";
 import { mono, sans } from "../../../../src/views/pictures/text-width.ts";
 import { themeVariables } from "../../../panel/themes.ts";
 
@@ -107,6 +107,6 @@ export const rules: readonly (readonly [string, Readonly<Record<string, string>>
     writeFileSync(file, code);
     return;
   }
-  assert(rules.length > 100, `only ${rules.length} rules`);
-  assert.deepEqual({ variables, rules }, expected);
+  assert(styleRules.length > 100, `only ${styleRules.length} rules`);
+  assert.deepEqual({ variables, rules: styleRules }, expected);
 });

@@ -1,6 +1,6 @@
 import { connect, type ClientHttp2Session } from "node:http2";
 import type { Switchboard } from "../../wire.ts";
-import { listeningHost, type Place } from "./places.ts";
+import { listeningHost, type ListeningPort } from "./places.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
 const patienceMillis = 15_000;
@@ -8,19 +8,19 @@ const patienceMillis = 15_000;
 /** What is known about one process of a node. */
 interface Life {
   readonly startedAt: number;
-  readonly hosts: Map<Place, string>;
-  readonly sessions: Map<Place, ClientHttp2Session>;
+  readonly hosts: Map<ListeningPort, string>;
+  readonly sessions: Map<ListeningPort, ClientHttp2Session>;
 }
 
 /** The nodes as receivers of calls. A node's port is called only while the process that we started runs. */
 export class Callees {
   readonly ids: readonly string[];
-  readonly places: readonly Place[];
+  readonly places: readonly ListeningPort[];
   readonly #switchboard: Switchboard;
   readonly #lives = new Map<number, Life>();
   readonly #calls = new Map<number, number>();
 
-  constructor(ids: readonly string[], places: readonly Place[], switchboard: Switchboard) {
+  constructor(ids: readonly string[], places: readonly ListeningPort[], switchboard: Switchboard) {
     this.ids = ids;
     this.places = places;
     this.#switchboard = switchboard;
@@ -46,7 +46,7 @@ export class Callees {
   }
 
   /** Finds out whether the node listens by now, so that a message to a closed port counts as lost. */
-  async look(place: Place): Promise<void> {
+  async look(place: ListeningPort): Promise<void> {
     const life = this.#lives.get(place.node);
     if (life === undefined || life.hosts.has(place)) return;
     const host = await listeningHost(place);
@@ -61,17 +61,17 @@ export class Callees {
   }
 
   /** The address of loopback on which the place was found. Undefined if its node is down or not ready. */
-  hostOf(place: Place): string | undefined {
+  hostOf(place: ListeningPort): string | undefined {
     return this.#lives.get(place.node)?.hosts.get(place);
   }
 
   /** Forgets a port that refused a connection. The next call looks for it again. */
-  refused(place: Place): void {
+  refused(place: ListeningPort): void {
     this.#lives.get(place.node)?.hosts.delete(place);
   }
 
   /** The connection for gRPC, which all callers share. */
-  sessionTo(place: Place): ClientHttp2Session | undefined {
+  sessionTo(place: ListeningPort): ClientHttp2Session | undefined {
     const life = this.#lives.get(place.node);
     const host = life?.hosts.get(place);
     if (life === undefined || host === undefined) return undefined;

@@ -1,13 +1,13 @@
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
 import {
-  answerText,
+  quotedAnswer,
   leaderNamesIn,
   saysNoSuchKey,
   saysNotLeader,
   successIn,
   valueIn,
-  type ClientAnswer,
+  type WireAnswer,
 } from "./client-answer.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
 import {
@@ -18,7 +18,7 @@ import {
   type KeyAndValue,
 } from "./client-request.ts";
 import type { Doors } from "./doors.ts";
-import type { Place } from "./places.ts";
+import type { ListeningPort } from "./places.ts";
 
 const rememberedWrites = 50_000;
 
@@ -32,7 +32,7 @@ const nothing: readonly unknown[] = [null, "", "None", "null", "nil"];
 export class CallsClient implements WireClient {
   readonly operations: readonly ClientOperation["kind"][];
   readonly #calls: ClientCalls;
-  readonly #nodes: readonly { readonly place: Place; readonly port2: number }[];
+  readonly #nodes: readonly { readonly place: ListeningPort; readonly port2: number }[];
   readonly #callees: Callees;
   readonly #doors: Doors;
   /** The newest keys and values that we have sent. Any other text in an answer may be a remark. */
@@ -41,7 +41,7 @@ export class CallsClient implements WireClient {
 
   constructor(
     calls: ClientCalls,
-    nodes: readonly { readonly place: Place; readonly port2: number }[],
+    nodes: readonly { readonly place: ListeningPort; readonly port2: number }[],
     callees: Callees,
     doors: Doors,
   ) {
@@ -84,7 +84,7 @@ export class CallsClient implements WireClient {
     const { answer } = result;
     const success = successIn(answer, call);
     const leader = this.#leaderIn(answer, node);
-    const reason = `The node answered: ${answerText(answer.values)}`;
+    const reason = `The node answered: ${quotedAnswer(answer.values)}`;
     const isSentAway = success !== true && (saysNotLeader(answer) || leader !== undefined);
     const refusal = { kind: "refused", reason, ...(leader !== undefined && { leader }) } as const;
     if (operation.kind === "read") {
@@ -131,7 +131,7 @@ export class CallsClient implements WireClient {
   /** Null if the key has no value, and undefined if the answer is not understood. */
   #valueRead(
     key: string,
-    answer: ClientAnswer,
+    answer: WireAnswer,
     call: ClientCall,
     success: boolean | undefined,
   ): string | null | undefined {
@@ -153,7 +153,7 @@ export class CallsClient implements WireClient {
   }
 
   /** The other node that the answer names as the leader. */
-  #leaderIn(answer: ClientAnswer, asked: number): number | undefined {
+  #leaderIn(answer: WireAnswer, asked: number): number | undefined {
     const { ids } = this.#callees;
     const nodes = leaderNamesIn(answer).map((name) => {
       const address = name.replace(/^http:\/\//, "").split("/")[0] ?? "";

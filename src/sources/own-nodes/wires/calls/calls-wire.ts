@@ -7,7 +7,7 @@ import { clientCallsOf, portOfCall } from "./client-calls.ts";
 import { Detours, followsDetours } from "./detours.ts";
 import { Doors } from "./doors.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
-import { HeldPorts, type Place } from "./places.ts";
+import { HeldPorts, type ListeningPort } from "./places.ts";
 
 export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
 
@@ -15,7 +15,7 @@ export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "c
 interface Resident {
   readonly setup: NodeSetup;
   readonly id: string;
-  readonly place: Place;
+  readonly place: ListeningPort;
   readonly port2: number;
 }
 
@@ -102,18 +102,18 @@ async function residentsOf({ nodes }: CallsSetup, held: HeldPorts): Promise<read
 async function wiredNode(
   own: Resident,
   residents: readonly Resident[],
-  places: readonly Place[],
+  places: readonly ListeningPort[],
   doors: Doors,
   detours: Detours,
 ): Promise<WireNode> {
   const from = own.place.node;
-  const doorTo = new Map<Place, number>();
+  const doorTo = new Map<ListeningPort, number>();
   for (const place of places) {
     if (place.node !== from) doorTo.set(place, await doors.open(from, place));
   }
   // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
   const getsDoors = !followsDetours(own.setup.command);
-  const addressOf = ({ host, port }: Place) => `${host}:${port}`;
+  const addressOf = ({ host, port }: ListeningPort) => `${host}:${port}`;
   return {
     id: own.id,
     address: addressOf(own.place),

@@ -2,7 +2,7 @@ import type { ClientCallSetup } from "../../setup/index.ts";
 import { isJsonObject } from "../../is-json-object.ts";
 
 /** What a node has answered to a client. */
-export interface ClientAnswer {
+export interface WireAnswer {
   /** The fields of the reply, or its text. */
   readonly values: unknown;
   /** `failed` is a status of failure of gRPC or HTTP. With `accepted`, the node says that it is not done yet. */
@@ -18,7 +18,7 @@ const successWords = /^(?:ok|true|success|successful|succeeded|committed|stored|
 
 /** Whether the answer says that the call has succeeded. Undefined if it says neither. */
 export function successIn(
-  answer: ClientAnswer,
+  answer: WireAnswer,
   call: Pick<ClientCallSetup, "ok">,
 ): boolean | undefined {
   const { values, status } = answer;
@@ -44,7 +44,7 @@ export function successIn(
 }
 
 /** The value in the answer to a read. Undefined if the answer has no such field. */
-export function valueIn({ values }: ClientAnswer, call: Pick<ClientCallSetup, "value">): unknown {
+export function valueIn({ values }: WireAnswer, call: Pick<ClientCallSetup, "value">): unknown {
   if (call.value !== undefined) return fieldAt(values, call.value);
   if (!isJsonObject(values)) return values;
   const fields = fieldsOf(values);
@@ -52,14 +52,14 @@ export function valueIn({ values }: ClientAnswer, call: Pick<ClientCallSetup, "v
 }
 
 /** Whether the answer says in words that the key does not exist. A bare 404 may mean a wrong path. */
-export function saysNoSuchKey({ values }: ClientAnswer): boolean {
+export function saysNoSuchKey({ values }: WireAnswer): boolean {
   return /key[ _]not[ _]found|no[ _]such[ _]key|key does not exist|ErrNoKey/i.test(
-    answerText(values),
+    quotedAnswer(values),
   );
 }
 
 /** Whether the answer sends the client to another node. */
-export function saysNotLeader(answer: ClientAnswer): boolean {
+export function saysNotLeader(answer: WireAnswer): boolean {
   const fields = fieldsOf(answer.values);
   const words = /(?:not|no|wrong)[ _]?(?:the |a )?leader/i;
   const texts = isJsonObject(answer.values) ? [...fields.values()] : [answer.values];
@@ -71,7 +71,7 @@ export function saysNotLeader(answer: ClientAnswer): boolean {
 }
 
 /** The ids and addresses by which the answer names the leader. */
-export function leaderNamesIn({ values, location }: ClientAnswer): readonly string[] {
+export function leaderNamesIn({ values, location }: WireAnswer): readonly string[] {
   const named = [...fieldsOf(values)].filter(
     ([name]) => /leader|redirect/.test(name) && !name.includes("term"),
   );
@@ -81,7 +81,7 @@ export function leaderNamesIn({ values, location }: ClientAnswer): readonly stri
 }
 
 /** The beginning of an answer, for a sentence. */
-export function answerText(values: unknown): string {
+export function quotedAnswer(values: unknown): string {
   return (typeof values === "string" ? values : (JSON.stringify(values) ?? "")).slice(0, 200);
 }
 

@@ -2,7 +2,7 @@ import { fillText, type ClientCallSetup, type ClientSetup } from "../../setup/in
 import { isJsonObject } from "../../is-json-object.ts";
 import { StartFailure } from "../../wire.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
-import type { Place } from "./places.ts";
+import type { ListeningPort } from "./places.ts";
 
 /** How a client writes and reads. */
 export interface ClientCalls {
@@ -36,7 +36,11 @@ export function clientCallsOf(
 }
 
 /** The port of a node that a call goes to. */
-export function portOfCall({ port: text }: ClientCall, place: Place, port2: number): number {
+export function portOfCall(
+  { port: text }: ClientCall,
+  place: ListeningPort,
+  port2: number,
+): number {
   if (text === undefined) return place.port;
   const own = { index: place.node, id: "", host: place.host, port: place.port, port2 };
   const port = Number(fillText(text, { own, all: [], folder: "", project: "" }));

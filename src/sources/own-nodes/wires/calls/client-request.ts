@@ -1,7 +1,7 @@
 import { constants, type ClientHttp2Session, type IncomingHttpHeaders } from "node:http2";
 import { unescape } from "node:querystring";
 import { isJsonObject } from "../../is-json-object.ts";
-import type { ClientAnswer } from "./client-answer.ts";
+import type { WireAnswer } from "./client-answer.ts";
 import type { ClientCall } from "./client-calls.ts";
 import { GrpcFrames, grpcFrameOf, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod } from "./grpc-methods.ts";
@@ -15,7 +15,7 @@ export interface KeyAndValue {
 }
 
 export type ClientResult =
-  | { readonly kind: "answered"; readonly answer: ClientAnswer }
+  | { readonly kind: "answered"; readonly answer: WireAnswer }
   | { readonly kind: "notSent"; readonly reason: string }
   | { readonly kind: "unanswered" };
 
@@ -52,7 +52,7 @@ export async function askByHttp(
   };
 }
 
-function statusOf(status: number): ClientAnswer["status"] {
+function statusOf(status: number): WireAnswer["status"] {
   if (status === 202) return "accepted";
   if (status < 300) return "ok";
   // After 303, and often after 302, the request has been carried out.

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { WireName } from "../../setup/index.ts";
-import { bareHost, isOwnLoopback, localHosts, type Place } from "./places.ts";
+import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./places.ts";
 
 /** Python runs a module of this name at its start. Its `http.client`, `xmlrpc` and aiohttp use no proxy. */
 const forPython = `# Raft Lab leads this node's connections to the other nodes through its router.
@@ -72,7 +72,7 @@ export class Detours {
    */
   async environment(
     proxyPort: number,
-    doorTo: ReadonlyMap<Place, number>,
+    doorTo: ReadonlyMap<ListeningPort, number>,
     own: Readonly<Record<string, string>>,
   ): Promise<Readonly<Record<string, string>>> {
     const folder = await this.#written();

@@ -6,13 +6,13 @@ import type { Callees } from "./callees.ts";
 import { carryGrpcCall } from "./grpc-call.ts";
 import type { GrpcMethods } from "./grpc-methods.ts";
 import { carryHttpCall } from "./http-call.ts";
-import { listenOn, placeAt, stopListening, type Place } from "./places.ts";
+import { listenOn, listeningPortAt, stopListening, type ListeningPort } from "./places.ts";
 import type { CallRoute } from "./route.ts";
 
 /** Where a connection came in. `to` is missing at a node's proxy, where each request names its receiver. */
 interface Entrance {
   readonly from: number;
-  readonly to: Place | undefined;
+  readonly to: ListeningPort | undefined;
 }
 
 const firstByteOfTls = 0x16;
@@ -31,7 +31,7 @@ export class Doors {
   readonly #http: Server;
   readonly #grpc = new Map<string, Http2Server>();
   /** The doors that lead to a place, as places of their own: a node may name one to its proxy. */
-  readonly #leadsTo = new Map<Place, Place>();
+  readonly #leadsTo = new Map<ListeningPort, ListeningPort>();
 
   constructor(callees: Callees, methods: GrpcMethods, switchboard: Switchboard) {
     this.#callees = callees;
@@ -53,7 +53,7 @@ export class Doors {
   }
 
   /** Opens a door for a node, and answers its port. Without `to` it is the node's proxy. */
-  async open(from: number, to?: Place): Promise<number> {
+  async open(from: number, to?: ListeningPort): Promise<number> {
     const listener = createServer({ noDelay: true }, (socket) => {
       socket.on("error", () => socket.destroy());
       socket.on("close", () => this.#entrances.delete(socket));
@@ -66,8 +66,8 @@ export class Doors {
   }
 
   /** The place that an address means: a port of a node, or a door to one. */
-  placeAt(address: string): Place | undefined {
-    const place = placeAt([...this.#callees.places, ...this.#leadsTo.keys()], address);
+  placeAt(address: string): ListeningPort | undefined {
+    const place = listeningPortAt([...this.#callees.places, ...this.#leadsTo.keys()], address);
     return place && (this.#leadsTo.get(place) ?? place);
   }
 
@@ -97,7 +97,7 @@ export class Doors {
     socket.on("readable", look);
   }
 
-  #grpcServer(from: number, to: Place): Http2Server {
+  #grpcServer(from: number, to: ListeningPort): Http2Server {
     const key = `${from} ${to.node} ${to.port}`;
     const known = this.#grpc.get(key);
     if (known !== undefined) return known;
@@ -144,7 +144,7 @@ export class Doors {
     return to && { route: this.#route(from, to), path: path.startsWith("/") ? path : `/${path}` };
   }
 
-  #receiver(from: number, address: string): Place | undefined {
+  #receiver(from: number, address: string): ListeningPort | undefined {
     const place = this.placeAt(address);
     if (place !== undefined) return place;
     const ports = this.#callees.places.map(({ port }) => port).join(", ");
@@ -166,7 +166,7 @@ export class Doors {
     );
   }
 
-  #route(from: number, to: Place): CallRoute {
+  #route(from: number, to: ListeningPort): CallRoute {
     return { from, to, callees: this.#callees, switchboard: this.#switchboard };
   }
 }

@@ -3,7 +3,7 @@ import { portForNode } from "../../setup/index.ts";
 import { StartFailure } from "../../wire.ts";
 
 /** A port on which a node listens. The wire connects to nothing else. */
-export interface Place {
+export interface ListeningPort {
   readonly node: number;
   /** As the setup spells it. */
   readonly host: string;
@@ -24,7 +24,10 @@ export function isOwnLoopback(host: string): boolean {
 }
 
 /** The place that `host:port` means, if it is one of these. */
-export function placeAt(places: readonly Place[], address: string): Place | undefined {
+export function listeningPortAt(
+  places: readonly ListeningPort[],
+  address: string,
+): ListeningPort | undefined {
   const colon = address.lastIndexOf(":");
   if (colon === -1) return undefined;
   const host = bareHost(address.slice(0, colon));
@@ -42,7 +45,7 @@ function loopbacksOf(host: string): readonly string[] {
 }
 
 /** The address of loopback on which the place accepts a connection now, if there is one. */
-export async function listeningHost({ host, port }: Place): Promise<string | undefined> {
+export async function listeningHost({ host, port }: ListeningPort): Promise<string | undefined> {
   for (const loopback of loopbacksOf(host)) {
     const accepts = await new Promise<boolean>((resolve) => {
       const socket = connect(port, loopback);

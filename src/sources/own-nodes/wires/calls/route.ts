@@ -1,12 +1,12 @@
 import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit, type Switchboard, type WireMessage } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
-import type { Place } from "./places.ts";
+import type { ListeningPort } from "./places.ts";
 
 /** Who calls whom, and what carries the call. */
 export interface CallRoute {
   readonly from: number;
-  readonly to: Place;
+  readonly to: ListeningPort;
   readonly callees: Callees;
   readonly switchboard: Switchboard;
 }

@@ -1,2 +1,2 @@
-export { excerptOf, jsonObjectOf, tooDeepText, type JsonObject } from "./json-object.ts";
+export { quotedStartOf, jsonObjectOf, tooDeepText, type JsonObject } from "./json-object.ts";
 export { OpenQuestions } from "./open-questions.ts";

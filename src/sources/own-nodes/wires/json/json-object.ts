@@ -12,7 +12,7 @@ export function jsonObjectOf(value: unknown): JsonObject | undefined {
 const excerptLength = 80;
 
 /** The beginning of something that a node has sent, in quotes, for a sentence. */
-export function excerptOf(text: string): string {
+export function quotedStartOf(text: string): string {
   const shown = text.slice(0, excerptLength).replaceAll(/\p{Cc}/gu, " ");
   return `“${shown}${text.length > excerptLength ? "…" : ""}”`;
 }

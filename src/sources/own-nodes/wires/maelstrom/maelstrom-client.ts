@@ -1,6 +1,6 @@
 import { unreachable } from "../../../../raft/index.ts";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
-import { excerptOf, OpenQuestions, type JsonObject } from "../json/index.ts";
+import { quotedStartOf, OpenQuestions, type JsonObject } from "../json/index.ts";
 import type { Envelope } from "./envelopes.ts";
 
 /** The clients of Maelstrom's workload `lin-kv`. They are called c1, c2 and so on. */
@@ -66,10 +66,11 @@ function outcomeOf(kind: ClientOperation["kind"], { type, body }: Envelope): Cli
   if (type === `${kind}_ok`) {
     return kind === "read" ? { kind: "ok", value: storedText(body["value"]) } : { kind: "ok" };
   }
-  if (type !== "error") return { kind: "unknown", reason: `The node answered ${excerptOf(type)}.` };
+  if (type !== "error")
+    return { kind: "unknown", reason: `The node answered ${quotedStartOf(type)}.` };
   const { code, text } = body;
   if (kind === "read" && code === keyDoesNotExist) return { kind: "ok", value: null };
   const error = typeof code === "number" ? `error ${code}` : "an error";
-  const reason = `The node answered with ${error}${typeof text === "string" ? `: ${excerptOf(text)}` : ""}.`;
+  const reason = `The node answered with ${error}${typeof text === "string" ? `: ${quotedStartOf(text)}` : ""}.`;
   return { kind: definiteErrors.has(code) ? "refused" : "unknown", reason };
 }

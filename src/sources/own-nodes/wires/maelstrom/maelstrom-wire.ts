@@ -1,6 +1,6 @@
 import type { Setup } from "../../setup/index.ts";
 import type { NodePipes, Switchboard, Wire, WireNode } from "../../wire.ts";
-import { excerptOf, tooDeepText, type JsonObject } from "../json/index.ts";
+import { quotedStartOf, tooDeepText, type JsonObject } from "../json/index.ts";
 import { envelopesOn, type Envelope } from "./envelopes.ts";
 import { MaelstromClient } from "./maelstrom-client.ts";
 import { UnansweredRequests } from "./unanswered-requests.ts";
@@ -75,11 +75,11 @@ class MaelstromWire implements Wire {
     this.#switchboard.print(node, rest);
     const tooDeep = tooDeepText(rest);
     if (tooDeep !== undefined)
-      return this.#warn(node, "depth", `printed ${excerptOf(rest)} to stdout. ${tooDeep}`);
+      return this.#warn(node, "depth", `printed ${quotedStartOf(rest)} to stdout. ${tooDeep}`);
     this.#warn(
       node,
       "garbage",
-      `printed ${excerptOf(rest)} to stdout, and that is not a message. A message is one line of JSON with src, dest and a body that has a type. Print everything else to stderr.`,
+      `printed ${quotedStartOf(rest)} to stdout, and that is not a message. A message is one line of JSON with src, dest and a body that has a type. Print everything else to stderr.`,
     );
   }
 
@@ -95,7 +95,7 @@ class MaelstromWire implements Wire {
       this.#warn(
         from,
         "receiver",
-        `sent a message to ${excerptOf(dest)}, which is neither a node nor a client. The nodes are ${this.#ids.join(", ")}.`,
+        `sent a message to ${quotedStartOf(dest)}, which is neither a node nor a client. The nodes are ${this.#ids.join(", ")}.`,
       );
     }
   }

@@ -14,7 +14,7 @@ import {
   type Wire,
   type WireNode,
 } from "../../wire.ts";
-import { excerptOf } from "../json/index.ts";
+import { quotedStartOf } from "../json/index.ts";
 import { hostAsSeen, raftosAddresses, raftosLoopback } from "./raftos-addresses.ts";
 import { shimGreetingOf, shimSendingOf } from "./shim-lines.ts";
 import { shimText } from "./shim-text.ts";
@@ -159,7 +159,11 @@ class RaftosWire implements Wire {
   #read(from: Shim, line: string): void {
     const sending = shimSendingOf(line);
     if (sending === undefined) {
-      this.#warn(from, "garbage", `sent ${excerptOf(line)}, and that is not a message of raftos.`);
+      this.#warn(
+        from,
+        "garbage",
+        `sent ${quotedStartOf(line)}, and that is not a message of raftos.`,
+      );
       return;
     }
     const { host, port, packed, replyTo } = sending;
@@ -170,7 +174,7 @@ class RaftosWire implements Wire {
       this.#warn(
         from,
         "receiver",
-        `sent a message to ${excerptOf(`${host}:${port}`)}, where none of the ${this.#shims.length} nodes has registered. Check the cluster that it passes to raftos.register, and the number of nodes.`,
+        `sent a message to ${quotedStartOf(`${host}:${port}`)}, where none of the ${this.#shims.length} nodes has registered. Check the cluster that it passes to raftos.register, and the number of nodes.`,
       );
       return;
     }

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
-import { excerptOf, OpenQuestions } from "../json/index.ts";
+import { quotedStartOf, OpenQuestions } from "../json/index.ts";
 import { everybody, fourDigitId, type Datagram } from "./datagram.ts";
 
 interface Question {
@@ -92,7 +92,7 @@ export class UdpClient implements WireClient {
       // programs also answer [], null or -1. Clients write only texts.
       return { kind: "ok", value: typeof value === "string" && value !== "" ? value : null };
     }
-    const reason = `The node answered ${excerptOf(type)}.`;
+    const reason = `The node answered ${quotedStartOf(type)}.`;
     const isUntouched = type === "redirect" && node === question.node && !question.mayBeLogged;
     // The course lets a node answer `fail` for a write that is committed later.
     if (!isUntouched && !isRead) return { kind: "unknown", reason };

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { errorText } from "../../../../platform/node/index.ts";
 import type { Setup } from "../../setup/index.ts";
 import { StartFailure, type Switchboard, type Wire, type WireNode } from "../../wire.ts";
-import { excerptOf, tooDeepText } from "../json/index.ts";
+import { quotedStartOf, tooDeepText } from "../json/index.ts";
 import { datagramOf, everybody, fourDigitId, type Datagram } from "./datagram.ts";
 import { UdpClient } from "./udp-client.ts";
 
@@ -117,21 +117,21 @@ class UdpWire implements Wire {
       if (isSameSender(sender, port.formerProcess)) return;
       warn(
         "sender",
-        `The port for ${port.id} got ${excerptOf(text)} from a socket that is not known as ${port.id}, and ignored it. A node must first send hello with its id as src, and then send everything from the same socket.`,
+        `The port for ${port.id} got ${quotedStartOf(text)} from a socket that is not known as ${port.id}, and ignored it. A node must first send hello with its id as src, and then send everything from the same socket.`,
       );
     } else if (datagram === undefined) {
       const tooDeep = tooDeepText(text);
       if (tooDeep !== undefined)
-        return warn("depth", `${port.id} sent ${excerptOf(text)}. ${tooDeep}`);
+        return warn("depth", `${port.id} sent ${quotedStartOf(text)}. ${tooDeep}`);
       warn(
         "garbage",
-        `${port.id} sent ${excerptOf(text)}, and that is not a message. A message is one JSON object with src, dst, leader and type.`,
+        `${port.id} sent ${quotedStartOf(text)}, and that is not a message. A message is one JSON object with src, dst, leader and type.`,
       );
     } else if (!isHello && !this.#route(node, datagram, bytes)) {
       const ids = this.nodes.map(({ id }) => id).join(", ");
       warn(
         "receiver",
-        `${port.id} sent a message to ${excerptOf(datagram.dst)}, which is neither a node nor a client. The nodes are ${ids}.`,
+        `${port.id} sent a message to ${quotedStartOf(datagram.dst)}, which is neither a node nor a client. The nodes are ${ids}.`,
       );
     }
   }

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { errorName } from "../../../../cluster/index.ts";
 import { isPassedOver } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked.ts";
-import { limits, pathIn, Unreadable, type Budget, type HeldFile } from "../held-file.ts";
+import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "../held-file.ts";
 
 /** The files of a submission on disk, and what was left out. */
 export interface FilesOnDisk {
@@ -57,7 +57,7 @@ export async function uploadedFiles(
         }
       }
     } catch (error) {
-      if (error instanceof Unreadable) throw error;
+      if (error instanceof UnreadableSubmission) throw error;
       problems.push(`${shown} cannot be read (${errorName(error)}).`);
     }
   };
@@ -86,7 +86,7 @@ async function readFrom(onDisk: string, path: string, budget: Budget): Promise<U
       await file.close();
     }
   } catch (error) {
-    if (error instanceof Unreadable) throw error;
-    throw new Unreadable(`${path} cannot be read (${errorName(error)}).`);
+    if (error instanceof UnreadableSubmission) throw error;
+    throw new UnreadableSubmission(`${path} cannot be read (${errorName(error)}).`);
   }
 }

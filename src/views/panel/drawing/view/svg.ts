@@ -30,7 +30,7 @@ export function set(element: Element, attributes: Attributes): void {
 }
 
 /** Sets the text of an element if it differs. */
-export function say(element: Element, text: string): void {
+export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 

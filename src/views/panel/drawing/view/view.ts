@@ -1,4 +1,4 @@
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import type { PanelRequest } from "../../protocol/protocol.ts";
 
 /** One part of the page. */
@@ -8,16 +8,16 @@ export interface View {
    * Called whenever the model or the time has changed. `time` is the cluster's, as DisplayClock
    * tells it.
    */
-  draw(model: Model, time: number): void;
+  draw(model: PanelModel, time: number): void;
 }
 
 export type Send = (request: PanelRequest) => void;
 
 /** The functions that every view gets. */
-export interface Surroundings {
+export interface ViewContext {
   readonly send: Send;
   /** Selects something, in the page and at the host. */
-  readonly select: (selection: Model["selection"]) => void;
+  readonly select: (selection: PanelModel["selection"]) => void;
   /** Chooses several nodes together. An empty group ends the choice. */
-  readonly choose: (group: Model["group"]) => void;
+  readonly choose: (group: PanelModel["group"]) => void;
 }

@@ -1,4 +1,4 @@
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { listLines, type ListLine } from "../print-list.ts";
 import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
 import { bareTimeText, sayIn, type Say } from "../../../wording/index.ts";
@@ -6,7 +6,7 @@ import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
-import type { Send, Surroundings, View } from "../../drawing/view/view.ts";
+import type { Send, ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The list counts as scrolled to its end if it is at most this many pixels away from it. */
 const endSlack = 30;
@@ -36,14 +36,14 @@ export class EventsView implements View {
     readonly reason: Picture["reason"];
     readonly prints: Picture["prints"];
   } | null = null;
-  #last: Model | null = null;
+  #last: PanelModel | null = null;
   #clicked: { readonly seq: number; readonly top: number; readonly hasFocus: boolean } | null =
     null;
   #isAtEnd = true;
   #isLive = true;
   #isSeen = false;
 
-  constructor({ send }: Surroundings) {
+  constructor({ send }: ViewContext) {
     this.#send = send;
     this.#switch = new PrintSwitch(send, () => this.#redraw());
     this.#filter.type = "search";
@@ -89,7 +89,7 @@ export class EventsView implements View {
     for (const each of [this.#list, this.#lines]) resized.observe(each);
   }
 
-  draw(model: Model): void {
+  draw(model: PanelModel): void {
     const { picture } = model;
     if (picture === null) return;
     this.#last = model;

@@ -1,6 +1,6 @@
 import { html as template, nothing, render } from "lit";
 import { sayIn } from "../../../wording/index.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { html } from "../../drawing/view/html.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
@@ -25,7 +25,7 @@ export class PrintSwitch {
   }
 
   /** Also asks the host for other prints if the choice, the selection or the filter has changed. */
-  draw({ picture, selection, strings }: Model, filter: string): void {
+  draw({ picture, selection, strings }: PanelModel, filter: string): void {
     if (picture?.prints == null) return;
     const selected = selection?.kind === "node" ? selection.node : null;
     const shown = this.#wanted === "node" && selected === null ? "prints" : this.#wanted;

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import type { Diagnosis, SourcePlace } from "../../../../rules/index.ts";
 import { causeLabel, causeText, endingText, placeText, type Say } from "../../../wording/index.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 /**
  * Says why the tests have failed. Only the first diagnosis is open, so that the picture keeps its room. A
@@ -11,7 +11,7 @@ export function diagnosesHead(
   [first, ...others]: readonly Diagnosis[],
   title: string,
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult | null {
   if (first === undefined) return null;
   const more =
@@ -31,7 +31,7 @@ function diagnosisPart(
   diagnosis: Diagnosis,
   title: string,
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult {
   const { test, cause, lastEvents } = diagnosis;
   const ending = endingText(diagnosis, say);
@@ -57,7 +57,7 @@ function diagnosisPart(
   </div>`;
 }
 
-function placeLine(place: SourcePlace, say: Say, { send }: Surroundings): TemplateResult {
+function placeLine(place: SourcePlace, say: Say, { send }: ViewContext): TemplateResult {
   const { file, line, precision, code } = place;
   return html`<p class="diagnosis-place">
     <button

@@ -2,14 +2,14 @@ import { html, nothing, type TemplateResult } from "lit";
 import { unseenText, type Say } from "../../../wording/index.ts";
 import type { GuessPicture, Source, WarningPicture } from "../../protocol/protocol.ts";
 import { diagnosesHead } from "./diagnosis-head.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says whose nodes run, how their messages are read, what is not judged, and what went wrong. */
 export function ownNodesHead(
   source: Source,
   { name, wire }: { readonly name: string; readonly wire: string },
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult {
   const { guesses = [], missing = [], warnings = [], diagnoses = [] } = source;
   const openFile = () => surroundings.send({ kind: "run", command: "openNodesFile" });

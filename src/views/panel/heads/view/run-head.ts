@@ -11,7 +11,7 @@ import {
 import { diagnosesHead } from "./diagnosis-head.ts";
 import { missingPart } from "./own-nodes-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 /**
  * The head of a saved run: its name, what kind of run it is, when it took place, and what is
@@ -21,7 +21,7 @@ export function runHead(
   { about: of, without, isObserved, diagnoses = [], missing = [] }: Source,
   { name, date, problem }: FilePicture,
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult {
   const about = [
     ...(of === null ? [] : [ofText(of, say)]),
@@ -51,7 +51,7 @@ export function recordingHead(
   { about, group, diagnoses = [], remarks = [] }: Source,
   { outcome, complaint }: VerdictPicture,
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult {
   const name = about?.kind === "recording" ? about.test : "";
   const told =
@@ -72,7 +72,7 @@ interface Head {
   readonly close: string;
 }
 
-function headOf({ label, name, words, close }: Head, { send }: Surroundings): TemplateResult {
+function headOf({ label, name, words, close }: Head, { send }: ViewContext): TemplateResult {
   return html`<section class="scenario" aria-label=${label}>
     <div class="scenario-words">
       <h2>${name}</h2>
@@ -104,7 +104,7 @@ function remarkLine(remark: string): TemplateResult {
   </p>`;
 }
 
-function againButton(of: About | null, say: Say, { send }: Surroundings): TemplateResult | null {
+function againButton(of: About | null, say: Say, { send }: ViewContext): TemplateResult | null {
   if (virtualSeedOf(of) === undefined) return null;
   return html`<button
     class="link-button seed-again"

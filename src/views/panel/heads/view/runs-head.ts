@@ -1,13 +1,13 @@
 import { html, type TemplateResult } from "lit";
 import type { Picture, RunPicture } from "../../protocol/protocol.ts";
 import { timeText, type Say } from "../../../wording/index.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** The runs that can be shown, as a list of buttons; null if there is only one. */
 export function runsHead(
   runs: Picture["runs"],
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult | null {
   if (runs.length < 2) return null;
   const { send } = surroundings;
@@ -39,7 +39,7 @@ export function runsHead(
 export function differenceLine(
   runs: Picture["runs"],
   say: Say,
-  { send }: Surroundings,
+  { send }: ViewContext,
 ): TemplateResult | null {
   const shown = runs.find(({ isShown }) => isShown);
   const differing = runs.filter(({ difference }) => difference !== null);

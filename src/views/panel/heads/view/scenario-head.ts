@@ -3,14 +3,14 @@ import type { LessonPicture, Picture } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import { predictionBox } from "./prediction-box.ts";
-import type { Send, Surroundings } from "../../drawing/view/view.ts";
+import type { Send, ViewContext } from "../../drawing/view/view.ts";
 
 /** The name of the scenario that is played, and what the user can learn from it. */
 export function scenarioHead(
   { source: { about, without }, prediction, clock, findings }: Picture,
   lesson: LessonPicture,
   say: Say,
-  { send }: Surroundings,
+  { send }: ViewContext,
 ): TemplateResult {
   const { shows, total } = lesson;
   const close = say("Close the Scenario");

@@ -3,7 +3,7 @@ import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
 import { timeText, type Say } from "../../../wording/index.ts";
 import { differenceLine } from "./runs-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says that the user acts on a simulated cluster, and on which one. */
 export function simulationHead(
@@ -11,7 +11,7 @@ export function simulationHead(
   seed: number,
   runs: Picture["runs"],
   say: Say,
-  surroundings: Surroundings,
+  surroundings: ViewContext,
 ): TemplateResult {
   const branch = runs.find(({ isShown, from }) => isShown && from !== null);
   const close = branch === undefined ? say("Close the Simulation") : say("Close the Branch");

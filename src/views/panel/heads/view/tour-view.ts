@@ -1,26 +1,26 @@
 import { html as template, render } from "lit";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import type { PanelCommand } from "../../protocol/protocol.ts";
 import { sayIn } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { predictionBox } from "./prediction-box.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The card of the guided tour: what to see at this stop, and the way to the next one. */
 export class TourView implements View {
   readonly element = html("section", "tour");
-  readonly #send: Surroundings["send"];
+  readonly #send: ViewContext["send"];
   #drawn = "";
   #stop = -1;
 
-  constructor({ send }: Surroundings) {
+  constructor({ send }: ViewContext) {
     this.#send = send;
     this.element.addEventListener("keydown", (event) => {
       if (event.key === " " || event.key === "Enter") event.stopPropagation();
     });
   }
 
-  draw({ picture, strings }: Model): void {
+  draw({ picture, strings }: PanelModel): void {
     const tour = picture?.tour ?? null;
     this.element.hidden = tour === null;
     const isPlaying = picture?.clock.runs === true;

@@ -2,7 +2,7 @@ import { html as template, nothing, render, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
 import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
 import { isReplaced } from "../../log-table/model.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
@@ -15,7 +15,7 @@ import { messagePart } from "./message.ts";
 import type { InspectorScene } from "./parts.ts";
 import { rulesPart } from "./rules.ts";
 import { used } from "../../drawing/view/rove.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
  * While time goes on by itself, the inspector is drawn at this interval of real time. Nobody can
@@ -26,17 +26,18 @@ const redrawMillis = 150;
 /** Shows all that is known about the selected thing. */
 export class InspectorView implements View {
   readonly element = html("div", "inspector");
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: ViewContext;
   #tab: InspectorTab = "node";
-  #selection: Model["selection"] = null;
-  #drawn: { readonly model: Model; readonly tab: InspectorTab; readonly at: number } | null = null;
-  #last: { readonly model: Model; readonly time: number } | null = null;
+  #selection: PanelModel["selection"] = null;
+  #drawn: { readonly model: PanelModel; readonly tab: InspectorTab; readonly at: number } | null =
+    null;
+  #last: { readonly model: PanelModel; readonly time: number } | null = null;
   #asked = "";
   #followed = "";
   #variable: string | undefined;
   #isSeen = false;
 
-  constructor(surroundings: Surroundings) {
+  constructor(surroundings: ViewContext) {
     this.#surroundings = surroundings;
     const resized = new ResizeObserver(() => {
       this.#isSeen = this.element.clientHeight > 0;
@@ -45,7 +46,7 @@ export class InspectorView implements View {
     resized.observe(this.element);
   }
 
-  draw(model: Model, time: number): void {
+  draw(model: PanelModel, time: number): void {
     const { picture, selection } = model;
     if (picture === null) return;
     this.#last = { model, time };
@@ -78,7 +79,7 @@ export class InspectorView implements View {
    * While nothing is selected, the inspector shows the leader, and must ask the host for the
    * leader's log.
    */
-  #askForNode({ picture, selection }: Model): void {
+  #askForNode({ picture, selection }: PanelModel): void {
     if (picture === null || selection !== null) return;
     const node = inspectedNode(picture, null);
     if (node === undefined || this.#asked === node.id) return;
@@ -102,7 +103,7 @@ export class InspectorView implements View {
     this.element.querySelector("li:has(> .changes)")?.scrollIntoView({ block: "nearest" });
   }
 
-  #page(model: Model, scene: InspectorScene): TemplateResult {
+  #page(model: PanelModel, scene: InspectorScene): TemplateResult {
     const { say } = scene;
     const tab = this.#tab;
     return template`<div class="tabs">
@@ -127,7 +128,7 @@ export class InspectorView implements View {
       </div>`;
   }
 
-  #pane({ selection }: Model, scene: InspectorScene): TemplateResult {
+  #pane({ selection }: PanelModel, scene: InspectorScene): TemplateResult {
     const { picture } = scene;
     const { detail } = picture;
     switch (this.#tab) {
@@ -172,7 +173,7 @@ export class InspectorView implements View {
   }
 }
 
-function tabText(tab: InspectorTab, selection: Model["selection"], say: Say): string {
+function tabText(tab: InspectorTab, selection: PanelModel["selection"], say: Say): string {
   switch (tab) {
     case "node":
       return say("Node");

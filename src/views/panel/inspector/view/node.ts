@@ -2,9 +2,9 @@ import { html, nothing, type TemplateResult } from "lit";
 import { nodeActions, peersOf } from "../model.ts";
 import {
   ballotTallies,
-  entriesText,
+  entryCountText,
   isSavingKnown,
-  roleText,
+  shownRoleText,
   roundedMillis,
 } from "../../cluster/node-look.ts";
 import type { Detail, NodePicture } from "../../protocol/protocol.ts";
@@ -37,7 +37,7 @@ export function nodePart(
   const member = picture.members.find(({ id }) => id === node.id);
   const isUp = node.life === "running";
   return html`<h2>
-      ${nameOf(node.id)} <span class="lighter">${roleText(node, picture, say)}</span>
+      ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, say)}</span>
     </h2>
     ${member?.address ? html`<p class="lead">${member.address}</p>` : nothing}
     ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to see its details.")}</p>`}
@@ -98,7 +98,7 @@ function logText(
   { picture, say }: InspectorScene,
 ): string {
   if (lastLogIndex === 0) return say("empty");
-  const entries = entriesText(lastLogIndex, say);
+  const entries = entryCountText(lastLogIndex, say);
   if (!isSavingKnown(picture)) return entries;
   return savedIndex >= lastLogIndex
     ? say("{0}, durable", entries)
@@ -174,7 +174,9 @@ function peersTable(node: NodePicture, scene: InspectorScene): TemplateResult {
 function besideFigure2(node: NodePicture, scene: InspectorScene): readonly Fact[] {
   const { picture, say, time } = scene;
   const isRunning = node.life === "running";
-  const facts: Fact[] = [{ name: say("role"), value: roleText(node, picture, say), isCode: false }];
+  const facts: Fact[] = [
+    { name: say("role"), value: shownRoleText(node, picture, say), isCode: false },
+  ];
   if (node.leaderId !== null) {
     facts.push({ name: say("follows"), value: nodeLink(node.leaderId, scene), isCode: false });
   }

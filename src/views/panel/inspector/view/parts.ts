@@ -1,12 +1,13 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { termClass } from "../../../frame/view/index.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import type { Picture, Target } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 
 /** What the parts of the inspector need to draw themselves. */
-export interface InspectorScene extends Surroundings {
+export interface InspectorScene extends ViewContext {
   readonly picture: Picture;
   readonly time: number;
   readonly nameOf: (id: string) => string;
@@ -19,10 +20,6 @@ export interface InspectorScene extends Surroundings {
  */
 export function termChip(term: number): TemplateResult {
   return html`<span class=${`term-chip ${termClass(term)}`}>t${term}</span>`;
-}
-
-export function termClass(term: number): string {
-  return term === 0 ? "of-no-term" : `of-term${((term - 1) % 6) + 1}`;
 }
 
 /** Sentences that build on one another. The sentence `deciding` stands out, if there is one. */

@@ -2,7 +2,7 @@ import { characterWidth, commandSize, smallTermSize } from "../columns.ts";
 import { isEmpty, type LogTableCell } from "../model.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { circle } from "../../drawing/view/shapes.ts";
-import { move, say as tell, set, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, setText, set, svg, termColour } from "../../drawing/view/svg.ts";
 import { textSize } from "../../drawing/view/text-size.ts";
 
 export const logTableHatch = "log-table-hatch-";
@@ -112,10 +112,10 @@ export class CellMark {
     const gap = isPlain ? 0 : 4;
     const wide = termWidth + gap + command.length * commandSize * characterWidth;
     const left = (width - wide) / 2;
-    tell(this.#text, text);
+    setText(this.#text, text);
     set(this.#text, { x: left + termWidth / 2, y: height / 2 + (isPlain ? size * 0.36 : 4) });
     textSize(this.#text, size);
-    tell(this.#command, command);
+    setText(this.#command, command);
     set(this.#command, { x: left + termWidth + gap, y: height / 2 + 4 });
     const isStriped = kind === "uncommitted" || kind === "conflicting";
     const plate = Math.min(wide + 7, width - 5);

@@ -6,7 +6,7 @@ import { isOnlyWatched, type Source } from "../../protocol/protocol.ts";
 import type { Say } from "../../../wording/index.ts";
 import { stackHeight, stackTop } from "./head.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
-import { say as tell, set, show, svg } from "../../drawing/view/svg.ts";
+import { setText, set, show, svg } from "../../drawing/view/svg.ts";
 
 interface FrameScene {
   readonly model: LogTableModel;
@@ -69,7 +69,7 @@ export class LogTableFrame {
     for (const [at, line] of [first, second].entries()) {
       const element = this.#empty[at];
       if (element === undefined) continue;
-      tell(element, line);
+      setText(element, line);
       set(element, { x: left, y: top + at * 14 });
     }
   }
@@ -96,11 +96,11 @@ export class LogTableFrame {
     for (const caption of [index, majority, copies]) show(caption, model.columns.length > 0);
     const isNarrow = shape.density === "narrow";
     const anchor = { "text-anchor": isNarrow ? "start" : "end", x: isNarrow ? 12 : shape.left - 6 };
-    tell(index, say("index"));
+    setText(index, say("index"));
     set(index, { ...anchor, y: isNarrow ? 14 : 18 });
-    tell(copies, isNarrow ? say("copies of {0}", model.count) : say("copies"));
+    setText(copies, isNarrow ? say("copies of {0}", model.count) : say("copies"));
     set(copies, { ...anchor, y: isNarrow ? 26 : stackTop + stackHeight + 12 });
-    tell(
+    setText(
       majority,
       isNarrow || model.quorum === null
         ? ""

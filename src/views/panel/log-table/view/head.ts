@@ -2,7 +2,7 @@ import type { LogTableColumn, LogTableModel } from "../model.ts";
 import type { LogTableShape } from "../shape.ts";
 import { withCommand } from "../words.ts";
 import type { Say } from "../../../wording/index.ts";
-import { move, say as tell, set, show, svg } from "../../drawing/view/svg.ts";
+import { move, setText, set, show, svg } from "../../drawing/view/svg.ts";
 import { textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface HeadScene {
@@ -82,7 +82,7 @@ export class ColumnHead {
     set(this.#area, { x: 0, y: 4, width, height: shape.top - 10 });
     this.#drawWords(column, scene);
     this.#drawStack(column, scene);
-    tell(this.#title, headLabel(column, scene));
+    setText(this.#title, headLabel(column, scene));
   }
 
   #drawWords(column: LogTableColumn, scene: HeadScene): void {
@@ -100,15 +100,15 @@ export class ColumnHead {
     const why = !isOpen ? "" : left > 28 ? scene.say("why?") : left > 9 ? "?" : "";
     const whyWidth = why === "" ? 0 : textWidth(why, `${whySize}px`) + 4;
     const start = (width - number - whyWidth + (isBeside ? 11 : 0)) / 2;
-    tell(this.#index, String(index));
+    setText(this.#index, String(index));
     set(this.#index, { x: start + number / 2, y: isNarrow ? 14 : 18 });
     textSize(this.#index, size);
-    tell(this.#why, why);
+    setText(this.#why, why);
     set(this.#why, { x: start + number + 4, y: isNarrow ? 14 : 18 });
     textSize(this.#copies, shape.density === "full" ? 9.5 : 9);
     const full = `${copies}/${model.count}`;
     const isFull = shape.density === "full" && full.length * 5.9 < width;
-    tell(this.#copies, isNarrow && hasSign ? "" : isFull ? full : String(copies));
+    setText(this.#copies, isNarrow && hasSign ? "" : isFull ? full : String(copies));
     set(this.#copies, { x: width / 2, y: isNarrow ? 26 : stackTop + stackHeight + 12 });
     show(this.#sign, hasSign);
     if (!hasSign) return;

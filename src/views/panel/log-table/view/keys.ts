@@ -2,14 +2,14 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import type { LogTableModel } from "../model.ts";
 import { placeAfter, type LogTablePlace } from "../scrolling.ts";
 import { used } from "../../drawing/view/rove.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 interface LogTable {
   readonly model: () => LogTableModel | null;
   /** Row -1 holds the heads of the columns; place -1 is the label of a row. */
   readonly elementAt: (row: number, at: number) => SVGElement | undefined;
   readonly scrollTo: (index: LogIndex) => void;
-  readonly select: Surroundings["select"];
+  readonly select: ViewContext["select"];
 }
 
 /**

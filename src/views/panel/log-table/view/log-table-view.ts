@@ -3,7 +3,7 @@ import { logTableModel, type LogTableModel, type LogTableRow } from "../model.ts
 import { columnsThatFit, commandWidths, placeColumns } from "../columns.ts";
 import { logTableHeight, logTableShape, type LogTableRoom } from "../shape.ts";
 import { cellLabel } from "../words.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
@@ -18,7 +18,7 @@ import { RowMark, type RowScene } from "./row.ts";
 import { LogTableScroll } from "./scroll.ts";
 import { ReadableTable } from "./readable-table.ts";
 import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** How often the texts for screen readers are written again. */
 const readableMillis = 1000;
@@ -28,7 +28,7 @@ const mostAtOnce = 400;
 /** What was drawn last. Nothing is drawn again while this stays the same. */
 interface Drawn {
   readonly picture: Picture;
-  readonly selection: Model["selection"];
+  readonly selection: PanelModel["selection"];
   readonly width: number;
   readonly room: LogTableRoom;
   readonly model: LogTableModel;
@@ -51,7 +51,7 @@ export class LogTableView implements View {
   #drawn: Drawn | null = null;
   #isWaiting = false;
 
-  constructor({ send, select }: Surroundings) {
+  constructor({ send, select }: ViewContext) {
     const [heads, rows] = [svg("g"), svg("g")];
     this.#heads = new Pool(heads, () => new ColumnHead());
     this.#rows = new Pool(rows, () => new RowMark());
@@ -72,7 +72,7 @@ export class LogTableView implements View {
     this.#room = room;
   }
 
-  draw({ picture, selection, strings }: Model, time: number): void {
+  draw({ picture, selection, strings }: PanelModel, time: number): void {
     if (picture === null || this.#width <= 0) return;
     const before = this.#drawn;
     if (before === null || !this.#isSame(before, picture, selection)) {
@@ -83,7 +83,7 @@ export class LogTableView implements View {
     for (const row of drawn.model.rows) this.#rows.get(row.key)?.tick(row, drawn.scene, time);
   }
 
-  #isSame(drawn: Drawn, picture: Picture, selection: Model["selection"]): boolean {
+  #isSame(drawn: Drawn, picture: Picture, selection: PanelModel["selection"]): boolean {
     return (
       drawn.picture.nodes === picture.nodes &&
       drawn.picture.logTable === picture.logTable &&
@@ -93,7 +93,7 @@ export class LogTableView implements View {
     );
   }
 
-  #drawAll(picture: Picture, selection: Model["selection"], say: Say): void {
+  #drawAll(picture: Picture, selection: PanelModel["selection"], say: Say): void {
     const before = this.#drawn;
     const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
     const shape = logTableShape(picture.members.length, this.#room);

@@ -1,6 +1,6 @@
 import { cellWord } from "../words.ts";
 import { isEmpty, type LogTableCell, type LogTableModel } from "../model.ts";
-import { roleText } from "../../cluster/node-look.ts";
+import { shownRoleText } from "../../cluster/node-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import type { Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -31,7 +31,7 @@ export class ReadableTable {
     ];
     const rows = model.rows.map(({ node, nodes, cells, commitIndex }) => [
       nodes.map(({ id }) => nameOf(id)).join(", "),
-      roleText(node, picture, say),
+      shownRoleText(node, picture, say),
       String(node.currentTerm),
       node.life === "running" ? String(commitIndex) : say("lost"),
       ...cells.slice(-mostColumns).map((cell) => cellText(cell, say)),

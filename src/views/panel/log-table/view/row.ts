@@ -1,13 +1,13 @@
 import type { LogTableColumns } from "../columns.ts";
 import type { LogTableCell, LogTableModel, LogTableRow } from "../model.ts";
 import type { LogTableShape } from "../shape.ts";
-import { isStaleLeader, nodeLabel, roleText, timerOf } from "../../cluster/node-look.ts";
+import { isStaleLeader, nodeLabel, shownRoleText, timerOf } from "../../cluster/node-look.ts";
 import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Say } from "../../../wording/index.ts";
 import { CellMark } from "./cell.ts";
 import { NodeSign } from "../../drawing/view/shapes.ts";
-import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface RowScene {
@@ -150,7 +150,7 @@ export class RowMark {
         preventDefaultContextMenuItems: true,
       }),
     });
-    tell(this.#title, labelTitle(row, scene));
+    setText(this.#title, labelTitle(row, scene));
     return end;
   }
 
@@ -171,16 +171,16 @@ export class RowMark {
     // A term that would cover the entries is left out. The title of the row has it, too.
     const isCovering = fitting === undefined && !isGroup && scene.model.columns.length > 0;
     const term = isCovering ? "" : wanted;
-    tell(this.#name, name);
+    setText(this.#name, name);
     set(this.#name, { x, y: middle + 4 });
     textSize(this.#name, nameSize);
-    tell(this.#term, term);
+    setText(this.#term, term);
     const termStart = x + textWidth(name, `600 ${nameSize}px`) + 6;
     set(this.#term, { x: termStart, y: middle + 4 });
     textSize(this.#term, termSize);
     const hasNote = !isSmall && !isGroup && shape.row > 30;
     const note = hasNote ? noteOf(row, scene) : "";
-    tell(this.#note, note);
+    setText(this.#note, note);
     set(this.#note, { x: shape.density === "narrow" ? 12 : 33, y: middle + 17 });
     return termStart + textWidth(term, `${termSize}px mono`);
   }
@@ -245,7 +245,7 @@ function labelTitle(
   return say(
     "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
     nodes.map(({ id }) => nameOf(id)).join(", "),
-    roleText(node, picture, say),
+    shownRoleText(node, picture, say),
     node.currentTerm,
     node.lastLogIndex,
     commitIndex,
@@ -275,7 +275,8 @@ function labelTerm({ node, nodes }: LogTableRow, { shape, picture, say }: RowSce
   const [least, most] = [Math.min(...lengths), Math.max(...lengths)];
   if (nodes.length > 1 && shape.density === "narrow") return "";
   if (nodes.length > 1) return say("up to {0}", least === most ? most : `${least}–${most}`);
-  if (shape.density === "grouped") return `${roleText(node, picture, say)} t${node.currentTerm}`;
+  if (shape.density === "grouped")
+    return `${shownRoleText(node, picture, say)} t${node.currentTerm}`;
   return shape.density === "compact" ? "" : `t${node.currentTerm}`;
 }
 

@@ -1,7 +1,7 @@
 import { flightCaption } from "../flight-place.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
 import { freePlace, type Box, type Point } from "../ring-layout.ts";
-import { move, Pool, say as tell, svg } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** While time runs, nobody could read the texts of more messages than this. */
@@ -40,7 +40,7 @@ export class CaptionLayer {
     });
     this.#captions.draw(placed, (caption, { text, box, side }) => {
       caption.side = side;
-      tell(caption.element, text);
+      setText(caption.element, text);
       move(caption.element, box.left + 2, box.top + 11);
     });
   }

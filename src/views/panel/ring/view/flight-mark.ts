@@ -2,14 +2,14 @@ import { unreachable, type Millis } from "../../../../raft/index.ts";
 import { flightPlace, steppedPart } from "../flight-place.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
-import { pointOn, type Lane, type Point } from "../ring-layout.ts";
+import { pointOn, type LinkLane, type Point } from "../ring-layout.ts";
 import type { Say } from "../../../wording/index.ts";
 import { circle, cross } from "../../drawing/view/shapes.ts";
-import { move, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 
 /** How to draw a message. */
 export interface FlightLook {
-  readonly lane: Lane;
+  readonly lane: LinkLane;
   /** The part of the lane at which the link is cut; null if it is whole. */
   readonly cutAt: number | null;
   readonly isSmall: boolean;
@@ -103,7 +103,7 @@ export class FlightMark {
       }),
     });
     this.element.style.setProperty("--term", termColour(flight.term));
-    tell(this.#title, label);
+    setText(this.#title, label);
     const reach = shapeSize(flight, size);
     set(this.#tail, { d: `M${isSmall ? -10 : -26} 0H${-reach - 1}` });
     const isPointed = ["RequestVote", "PreVote", "TimeoutNow", "ReadIndex"].includes(flight.kind);

@@ -1,10 +1,10 @@
 import { html as template, render } from "lit";
 import { sayIn } from "../../../wording/index.ts";
 import { canBeParted, groupIn, toggled } from "../group-choice.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
  * Lets the user choose several nodes and cut them off from the others. The user clicks with Shift,
@@ -12,12 +12,12 @@ import type { Surroundings, View } from "../../drawing/view/view.ts";
  */
 export class GroupView implements View {
   readonly element = html("div", "group-bar");
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: ViewContext;
   readonly #stage: HTMLElement;
-  #model: Model | null = null;
+  #model: PanelModel | null = null;
 
   /** `stage` holds all nodes of the page. */
-  constructor(surroundings: Surroundings, stage: HTMLElement) {
+  constructor(surroundings: ViewContext, stage: HTMLElement) {
     this.#surroundings = surroundings;
     this.#stage = stage;
     this.element.hidden = true;
@@ -30,7 +30,7 @@ export class GroupView implements View {
     stage.addEventListener("keydown", (event) => this.#key(event), { capture: true });
   }
 
-  draw(model: Model): void {
+  draw(model: PanelModel): void {
     if (model === this.#model) return;
     this.#model = model;
     const group = this.#group();

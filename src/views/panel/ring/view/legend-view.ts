@@ -1,4 +1,4 @@
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { isPlayedByHand, type FlightPicture } from "../../protocol/protocol.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { FlightMark } from "./flight-mark.ts";
@@ -12,7 +12,7 @@ export class LegendView implements View {
   readonly element = html("div", "legend");
   #drawn = "";
 
-  draw({ picture, strings }: Model): void {
+  draw({ picture, strings }: PanelModel): void {
     if (picture === null) return;
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
     const hasTimers = !picture.source.isObserved && !isPlayedByHand(picture.source);

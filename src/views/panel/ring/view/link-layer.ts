@@ -7,8 +7,8 @@ import type { Say } from "../../../wording/index.ts";
 import { lookOfWay, wayOf, type Ends } from "../../cluster/link-look.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { CutMark, LinkButton, tear, WayMark } from "./link-mark.ts";
-import { Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
-import { configurationOf, leaderIn } from "../../cluster/voting.ts";
+import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
+import { configurationOf, shownLeaderIn } from "../../cluster/voting.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** What was drawn last. */
@@ -68,7 +68,7 @@ export class LinkLayer {
 
   draw(picture: Picture, layout: RingLayout, selection: Selection | null, say: Say): void {
     const { cutLinks, disturbances } = picture;
-    const leader = leaderIn(picture)?.id ?? null;
+    const leader = shownLeaderIn(picture)?.id ?? null;
     const configuration = configurationOf(picture);
     const voting = cutLinks.length === 0 ? "" : JSON.stringify(configuration);
     const selected = selection?.kind === "link" ? `${selection.from} ${selection.to}` : null;
@@ -166,7 +166,7 @@ class HullMark {
     const [middle, width] = [left + size.width / 2, widthOf(text)];
     const box = { left: middle - width / 2, top: top - 10, width, height: 20 };
     set(this.#plate, { x: box.left, y: box.top, width, class: `hull-plate${kind}` });
-    tell(this.#name, text);
+    setText(this.#name, text);
     set(this.#name, { x: middle, y: top + 4 });
     return box;
   }

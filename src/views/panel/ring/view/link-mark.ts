@@ -3,8 +3,8 @@ import type { Say } from "../../../wording/index.ts";
 import { cutPart } from "../flight-place.ts";
 import { linkLabel, linkState, type Ends } from "../../cluster/link-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
-import { pointOn, type Box, type Lane, type Point } from "../ring-layout.ts";
-import { move, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import { pointOn, type Box, type LinkLane, type Point } from "../ring-layout.ts";
+import { move, setText, set, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** The jagged line between the sides of a partition, as an SVG path. */
@@ -24,12 +24,12 @@ export function tear(from: Point, to: Point): string {
 export class WayMark {
   readonly element = svg("path");
 
-  draw(lane: Lane, look: string): void {
+  draw(lane: LinkLane, look: string): void {
     set(this.element, { class: `link ${look}`.trim(), d: lineOf(lane, look) });
   }
 }
 
-function lineOf(lane: Lane, look: string): string {
+function lineOf(lane: LinkLane, look: string): string {
   const { from, to, along } = lane;
   if (!look.includes("is-slow")) return `M${from.x} ${from.y}L${to.x} ${to.y}`;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -60,7 +60,7 @@ export class CutMark {
   }
 
   /** Answers the place of its text. */
-  draw(lane: Lane, name: string): Box {
+  draw(lane: LinkLane, name: string): Box {
     const { from, to, along } = lane;
     const [stop, go] = [pointOn(lane, cutPart), pointOn(lane, cutPart + 0.08)];
     set(this.#line, { d: `M${from.x} ${from.y}L${stop.x} ${stop.y}` });
@@ -70,7 +70,7 @@ export class CutMark {
     set(this.#bar, {
       d: `M${bar.x - side.x * 4} ${bar.y - side.y * 4}L${bar.x + side.x * 10} ${bar.y + side.y * 10}`,
     });
-    tell(this.#name, name);
+    setText(this.#name, name);
     const width = textWidth(name, "10.5px mono");
     const left = bar.x + side.x * 14 - (side.x < 0 ? width : 0);
     const base = bar.y + side.y * 14 + 4;
@@ -89,7 +89,7 @@ export interface LinkScene {
 export class LinkButton {
   readonly element = svg("path", { role: "button", tabindex: -1 });
 
-  draw(ends: Ends, { from, to }: Lane, isSelected: boolean, scene: LinkScene): void {
+  draw(ends: Ends, { from, to }: LinkLane, isSelected: boolean, scene: LinkScene): void {
     const { picture, nameOf, say } = scene;
     set(this.element, {
       class: `link-area${isSelected ? " is-selected" : ""}`,

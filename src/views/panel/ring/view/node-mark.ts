@@ -2,13 +2,13 @@ import {
   isHanging,
   isStaleLeader,
   nodeLabel,
-  roleText,
+  shownRoleText,
   roundedMillis,
   nameIn,
   timerOf,
   timerText,
 } from "../../cluster/node-look.ts";
-import type { Ballot, NodePicture, Picture } from "../../protocol/protocol.ts";
+import type { BallotPicture, NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordSize } from "../word-places.ts";
 import { shortNames } from "../../cluster/short-names.ts";
@@ -23,7 +23,7 @@ import {
   roomForName,
   tick,
 } from "../../drawing/view/shapes.ts";
-import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export interface NodeScene {
@@ -101,7 +101,7 @@ export class NodeMark {
   draw(node: NodePicture, at: Point, scene: NodeScene): void {
     const { picture, layout, isSelected, isFocusable, say } = scene;
     const isStale = isStaleLeader(node, picture);
-    const role = roleText(node, picture, say);
+    const role = shownRoleText(node, picture, say);
     const drawn = { node, layout, isSelected, isFocusable, isStale, role, say };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
@@ -164,7 +164,7 @@ export class NodeMark {
       d: timer === null ? "" : arc(this.#timerRadius(node, layout.radius), timer.part),
       class: `timer${isLow ? " is-low" : ""}`,
     });
-    if (layout.kind === "full") tell(this.#sub, timerText(node, picture, time, say));
+    if (layout.kind === "full") setText(this.#sub, timerText(node, picture, time, say));
   }
 
   /** Puts the text beside the node at its place. Hides the text that found no place. */
@@ -181,7 +181,7 @@ export class NodeMark {
 
   #tellTitle(): void {
     const role = this.#drawn?.role ?? "";
-    tell(this.#title, this.#isShort ? shortOf(role) : role);
+    setText(this.#title, this.#isShort ? shortOf(role) : role);
   }
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
@@ -200,7 +200,7 @@ export class NodeMark {
     move(this.#mark, 0, isDown ? (isTight ? -11.5 : -14) : -radius * 0.48);
     this.#write(node, scene, isTight ? 12 : 13);
     set(this.#name, { y: isCrowned || isDown ? (isTight ? 4 : 5) : 1 });
-    tell(this.#term, `t${node.currentTerm}`);
+    setText(this.#term, `t${node.currentTerm}`);
     set(this.#term, { y: isCrowned || isDown ? (isTight ? 15 : 18) : 15 });
     textSize(this.#term, isTight ? 10 : 11);
   }
@@ -214,7 +214,7 @@ export class NodeMark {
     set(this.#mark, { d: mark === crown ? crown : "", class: "node-mark is-on-top" });
     move(this.#mark, 0, -layout.radius * 0.9 - 5);
     set(this.#name, { y: hasTerm ? 0 : 4 });
-    tell(this.#term, hasTerm ? (node.life === "running" ? `t${node.currentTerm}` : "✕") : "");
+    setText(this.#term, hasTerm ? (node.life === "running" ? `t${node.currentTerm}` : "✕") : "");
     set(this.#term, { y: 10.5 });
   }
 
@@ -222,7 +222,7 @@ export class NodeMark {
     const name = nameIn(picture)(node.id);
     const names = picture.members.map((member) => member.name);
     const { text, size } = fitted(name, names, roomForName(layout.radius), wanted);
-    tell(this.#name, text);
+    setText(this.#name, text);
     textSize(this.#name, size);
     // The label of the button contains the whole name, but not always the short one.
     const holder = text === name ? this.#button : this.element;
@@ -234,7 +234,7 @@ export class NodeMark {
     const isCandidate = node.role === "candidate" && node.life === "running";
     const shown = isCandidate ? Object.entries(node.ballots ?? {}) : [];
     const placed = shown.flatMap(
-      ([peer, ballot]): [string, { ballot: Ballot; x: number; y: number }][] => {
+      ([peer, ballot]): [string, { ballot: BallotPicture; x: number; y: number }][] => {
         const there = layout.places.get(peer);
         if (peer === node.id || there === undefined) return [];
         const [dx, dy] = [there.x - at.x, there.y - at.y];
@@ -272,7 +272,7 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 /** Measures the text beside a node. */
 export function wordSizeOf(node: NodePicture, { picture, layout, say }: NodeScene): WordSize {
   const isRunning = node.life === "running";
-  const role = roleText(node, picture, say);
+  const role = shownRoleText(node, picture, say);
   const title = textWidth(role, "600 12px");
   // This is the width of the longest text that may come while time goes on. Otherwise the texts
   // would jump about.
@@ -311,7 +311,7 @@ export class BallotMark {
     this.element.append(this.#dot, this.#sign);
   }
 
-  draw(ballot: Ballot, x: number, y: number): void {
+  draw(ballot: BallotPicture, x: number, y: number): void {
     set(this.element, { class: `ballot is-${ballot}` });
     set(this.#sign, { d: ballot === "granted" ? tick : ballot === "refused" ? cross(2.2) : "" });
     move(this.element, x, y);

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import { canBeParted } from "../group-choice.ts";
 import { wayOf, type Ends } from "../../cluster/link-look.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { sidesOf } from "../../cluster/partition.ts";
 import {
   lostShownIn,
@@ -29,7 +29,7 @@ import { isMotionReduced } from "../../drawing/view/motion.ts";
 import { NodeMark, wordSizeOf, type NodeScene } from "./node-mark.ts";
 import { rove } from "../../drawing/view/rove.ts";
 import { Pool, set, svg } from "../../drawing/view/svg.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** If there are more messages than this, only the newest ones are drawn. */
 const mostFlights = 500;
@@ -38,7 +38,7 @@ type Way = Pick<FlightLook, "lane" | "cutAt">;
 
 interface Drawn {
   readonly picture: Picture;
-  readonly selection: Model["selection"];
+  readonly selection: PanelModel["selection"];
   readonly layout: RingLayout;
   readonly say: Say;
 }
@@ -56,11 +56,11 @@ export class RingView implements View {
   #ways = new Map<string, Way>();
   #words: ReadonlyMap<NodeId, WordPlace> = new Map();
   #placed = "";
-  #group: Model["group"] = [];
+  #group: PanelModel["group"] = [];
   /** The node that had the focus last. The Tab key leads to it. */
   #focused: string | null = null;
 
-  constructor({ select, choose }: Surroundings) {
+  constructor({ select, choose }: ViewContext) {
     const [flights, nodes] = [svg("g", { class: "flights" }), svg("g", { class: "nodes" })];
     const lasso = new Lasso(this.#svg, {
       layout: () =>
@@ -83,7 +83,7 @@ export class RingView implements View {
     this.#drawn = null;
   }
 
-  draw(model: Model, time: number): void {
+  draw(model: PanelModel, time: number): void {
     const { picture, selection, strings, group } = model;
     if (picture === null) return;
     this.#group = group;
@@ -106,7 +106,7 @@ export class RingView implements View {
   }
 
   /** Moves the messages, and leaves all else as it was drawn last. */
-  drawMessages(model: Model, time: number): void {
+  drawMessages(model: PanelModel, time: number): void {
     if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.say);
   }
 
@@ -127,7 +127,12 @@ export class RingView implements View {
   }
 
   /** Draws what stands still while time goes on. */
-  #drawStill(picture: Picture, layout: RingLayout, selection: Model["selection"], say: Say): void {
+  #drawStill(
+    picture: Picture,
+    layout: RingLayout,
+    selection: PanelModel["selection"],
+    say: Say,
+  ): void {
     this.#svg.setAttribute("aria-label", say("Cluster"));
     this.#links.draw(picture, layout, selection, say);
     const first = picture.nodes[0]?.id;
@@ -160,7 +165,12 @@ export class RingView implements View {
     }
   }
 
-  #drawFlights({ picture, selection }: Model, layout: RingLayout, time: number, say: Say): void {
+  #drawFlights(
+    { picture, selection }: PanelModel,
+    layout: RingLayout,
+    time: number,
+    say: Say,
+  ): void {
     if (picture === null) return;
     const isSmall = layout.kind === "compact";
     const isStepped = isMotionReduced();
@@ -210,7 +220,7 @@ export class RingView implements View {
     return way;
   }
 
-  #listen(select: Surroundings["select"], choose: Surroundings["choose"]): void {
+  #listen(select: ViewContext["select"], choose: ViewContext["choose"]): void {
     this.#svg.addEventListener("click", ({ target }) => {
       if (!(target instanceof Element)) return;
       const node = target.closest("[data-node]")?.getAttribute("data-node") ?? null;

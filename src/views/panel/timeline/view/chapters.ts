@@ -1,6 +1,6 @@
 import { timeText } from "../../../wording/index.ts";
-import type { Chapter } from "../../protocol/protocol.ts";
-import { Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import type { ChapterPicture } from "../../protocol/protocol.ts";
+import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { RunScene } from "./scene.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
@@ -33,17 +33,17 @@ class ChapterMark {
   readonly #sign = svg("text", { class: "timeline-chapter-sign", "text-anchor": "end" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
-  draw({ name, from, end }: Chapter, to: number, { scale, shape, say }: RunScene): void {
+  draw({ name, from, end }: ChapterPicture, to: number, { scale, shape, say }: RunScene): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;
     set(this.element, { class: `timeline-chapter${outcome === null ? "" : ` is-${outcome}`}` });
     set(this.#line, { d: `M${left} ${y + 9}V${y}H${right}` });
     const hasSign = outcome !== null && right - left > signWidth + 2;
-    tell(this.#sign, hasSign ? (outcome === "passed" ? "✓" : "✗") : "");
+    setText(this.#sign, hasSign ? (outcome === "passed" ? "✓" : "✗") : "");
     set(this.#sign, { x: right, y: y + 11 });
     const room = right - left - edge - (hasSign ? signWidth + 2 : 0);
-    tell(this.#name, fitting(name, room));
+    setText(this.#name, fitting(name, room));
     set(this.#name, { x: left + edge, y: y + 11 });
     const verdict =
       outcome === null
@@ -51,7 +51,7 @@ class ChapterMark {
         : outcome === "passed"
           ? say("{0}: passed", name)
           : say("{0}: failed", name);
-    tell(this.#title, `${timeText(from, 1)}: ${verdict}`);
+    setText(this.#title, `${timeText(from, 1)}: ${verdict}`);
   }
 }
 

@@ -5,7 +5,7 @@ import { html } from "../../drawing/view/html.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
 import { Pool, svg } from "../../drawing/view/svg.ts";
 import type { TimelineShape } from "./shape.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 export interface FlagsScene {
   readonly picture: Picture;
@@ -22,7 +22,7 @@ export class TimelineFlags {
   readonly element = html("div", "timeline-flags");
   readonly #flags: Pool<number, Flag>;
 
-  constructor({ send }: Pick<Surroundings, "send">) {
+  constructor({ send }: Pick<ViewContext, "send">) {
     this.#flags = new Pool(this.element, () => new Flag());
     this.element.setAttribute("role", "group");
     this.element.addEventListener("click", ({ target }) => {

@@ -1,4 +1,4 @@
-import type { Mark, Picture, PrintMark } from "../../protocol/protocol.ts";
+import type { MarkPicture, Picture, PrintMark } from "../../protocol/protocol.ts";
 import { markBeside } from "../marks.ts";
 import { shortestZoom, zoomedBy, zoomedTo, type Scale, type Zoom } from "../model.ts";
 import { used } from "../../drawing/view/rove.ts";
@@ -8,8 +8,8 @@ import type { Send } from "../../drawing/view/view.ts";
 interface Timeline {
   readonly scene: () => RunScene | null;
   readonly lanes: () => LanesScene | null;
-  readonly marks: () => readonly Mark[];
-  readonly markNear: (x: number) => Mark | undefined;
+  readonly marks: () => readonly MarkPicture[];
+  readonly markNear: (x: number) => MarkPicture | undefined;
   readonly printNear: (x: number, y: number) => PrintMark | undefined;
   readonly zoom: () => Zoom | null;
   readonly setZoom: (zoom: Zoom) => void;
@@ -133,7 +133,7 @@ export class TimelineHandling {
     this.#drag = { kind: "none" };
   }
 
-  #markAt({ shape }: RunScene, x: number, y: number): Mark | PrintMark | undefined {
+  #markAt({ shape }: RunScene, x: number, y: number): MarkPicture | PrintMark | undefined {
     return y < shape.band - 1 ? this.#timeline.markNear(x) : this.#timeline.printNear(x, y);
   }
 
@@ -231,7 +231,7 @@ export class TimelineHandling {
     }
   }
 
-  #toMark(mark: Mark | undefined): void {
+  #toMark(mark: MarkPicture | undefined): void {
     if (mark !== undefined) this.#send({ kind: "seek", seq: mark.seq });
   }
 

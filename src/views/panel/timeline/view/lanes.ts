@@ -1,13 +1,13 @@
 import { nameIn } from "../../cluster/node-look.ts";
-import { leaderIn } from "../../cluster/voting.ts";
-import { isGoingOn, type Mark, type NodePicture } from "../../protocol/protocol.ts";
+import { shownLeaderIn } from "../../cluster/voting.ts";
+import { isGoingOn, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { placeOn, type TimelineMessage } from "../message-paths.ts";
 import { lanePieces, ticksIn, type LanePiece } from "../model.ts";
 import { timeText } from "../../../wording/index.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
-import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { MessageLayer, timelineMessagesOf } from "./message-layer.ts";
 import type { LanesScene } from "./scene.ts";
 import { laneY, type TimelineShape } from "./shape.ts";
@@ -70,7 +70,7 @@ export class TimelineLanes {
       times.map((time) => [time, time] as const),
       (tick, time) => tick.draw(scale.at(time), timeText(time, step === 0 ? 1000 : step), room),
     );
-    const leader = leaderIn(picture);
+    const leader = shownLeaderIn(picture);
     const nameOf = namesFor(scene);
     const lanes = picture.nodes.map((node, place) => [node.id, { node, place }] as const);
     this.#lanes.draw(lanes, (lane, { node, place }) => {
@@ -107,7 +107,7 @@ export class TimelineLanes {
     set(this.#playhead, { d: `M0 ${lanes - 8}V${height - 18}` });
     move(this.#playhead, x, 0);
     const text = timeText(time, picture.clock.runs ? 100 : 1);
-    tell(this.#now, text);
+    setText(this.#now, text);
     const wide = text.length * 6.6 + 18;
     const middle = Math.max(left + wide / 2 - 6, Math.min(right - wide / 2 + 6, x));
     set(this.#plate, { x: middle - wide / 2, y: height - 19, width: wide });
@@ -171,7 +171,7 @@ function denseHeight(what: LanePiece["what"], { lane }: TimelineShape): number {
   return what === "follower" ? Math.max(1, Math.min(2.4, lane - 1.6)) : Math.min(4, lane - 0.6);
 }
 
-function hasRule(kind: Mark["kind"]): boolean {
+function hasRule(kind: MarkPicture["kind"]): boolean {
   return kind === "cut" || kind === "heal" || kind === "violation";
 }
 
@@ -205,7 +205,7 @@ class Lane {
     const { shape } = scene;
     const y = laneY(shape, place);
     move(this.element, 0, y);
-    tell(this.#name, name);
+    setText(this.#name, name);
     set(this.#name, { x: shape.left - 8, y: 4, class: `lane-name${isLeader ? " is-leader" : ""}` });
     textSize(this.#name, laneNameSize(shape));
     const pieces = piecesOf(node.id, scene);
@@ -264,7 +264,7 @@ class Tick {
     move(this.element, x, 0);
     set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}` });
     const isWhole = x - this.#half >= left - 20 && x + this.#half <= right + 12;
-    tell(this.#text, isWhole ? text : "");
+    setText(this.#text, isWhole ? text : "");
     set(this.#text, { y: height - 7 });
   }
 
@@ -282,7 +282,7 @@ class TermWord {
   readonly element = svg("text", { class: "lane-term mono" });
 
   draw({ term, x, y }: Word): void {
-    tell(this.element, `t${term}`);
+    setText(this.element, `t${term}`);
     move(this.element, x + 3, y - 6.5);
   }
 }
@@ -303,10 +303,10 @@ class Rule {
     this.element.append(this.#title, this.#line);
   }
 
-  draw({ kind, text }: Mark, x: number, { lanes, lanesEnd }: TimelineShape): void {
+  draw({ kind, text }: MarkPicture, x: number, { lanes, lanesEnd }: TimelineShape): void {
     move(this.element, x, 0);
     set(this.#line, { d: `M0 ${lanes - 4}V${lanesEnd + 2}`, class: `timeline-rule is-${kind}` });
-    tell(this.#title, text);
+    setText(this.#title, text);
   }
 }
 

@@ -1,6 +1,6 @@
 import { sayIn, type Say } from "../../../wording/index.ts";
-import type { Model } from "../../model.ts";
-import type { MarkKind, Picture } from "../../protocol/protocol.ts";
+import type { PanelModel } from "../../model.ts";
+import type { MarkPictureKind, Picture } from "../../protocol/protocol.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
 import { markSign } from "./mark-sign.ts";
@@ -15,7 +15,7 @@ export class TimelineLegend implements View {
   readonly element = html("div", "timeline-legend");
   #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["timeline"], "marks">) | null = null;
 
-  draw({ picture, strings }: Model): void {
+  draw({ picture, strings }: PanelModel): void {
     if (picture === null) return;
     const { runs, timeline, printMarks } = picture;
     const drawn = this.#drawn;
@@ -34,7 +34,7 @@ export class TimelineLegend implements View {
   }
 }
 
-function meanings(say: Say): readonly (readonly [MarkKind, string])[] {
+function meanings(say: Say): readonly (readonly [MarkPictureKind, string])[] {
   return [
     ["election", say("election")],
     ["leader", say("new leader")],

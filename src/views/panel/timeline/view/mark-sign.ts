@@ -1,4 +1,4 @@
-import type { MarkKind } from "../../protocol/protocol.ts";
+import type { MarkPictureKind } from "../../protocol/protocol.ts";
 import { crown } from "../../drawing/view/shapes.ts";
 
 interface MarkShape {
@@ -10,7 +10,7 @@ const lines = (d: string): MarkShape => ({ d, isFilled: false });
 const filled = (d: string): MarkShape => ({ d, isFilled: true });
 
 /** The signs of the marks. Each one is about eleven pixels wide, around the origin. */
-const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
+const markShapes: Readonly<Record<MarkPictureKind, MarkShape>> = {
   // The shape of a candidate on the ring.
   election: lines("M0 -4.6L4.6 0L0 4.6L-4.6 0Z"),
   leader: filled(crown),
@@ -25,7 +25,10 @@ const markShapes: Readonly<Record<MarkKind, MarkShape>> = {
 };
 
 /** The path of a mark's sign, and the class names for the group around that path. */
-export function markSign(kind: MarkKind): { readonly className: string; readonly d: string } {
+export function markSign(kind: MarkPictureKind): {
+  readonly className: string;
+  readonly d: string;
+} {
   const { d, isFilled } = markShapes[kind];
   return { className: `timeline-mark is-${kind}${isFilled ? " is-filled" : ""}`, d };
 }

@@ -1,6 +1,6 @@
 import { timeText, type Say } from "../../../wording/index.ts";
 import type { PrintMark, PrintMarks } from "../../protocol/protocol.ts";
-import { move, Pool, say as tell, set, svg } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import { laneY } from "./shape.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -85,6 +85,6 @@ class Sign {
   draw({ mark: { time, text, count }, x, y }: Placed, say: Say): void {
     move(this.element, x, y);
     const all = count === 1 ? text : say("{0} (and {1} more)", text, count - 1);
-    tell(this.#title, `${timeText(time)}: ${all}`);
+    setText(this.#title, `${timeText(time)}: ${all}`);
   }
 }

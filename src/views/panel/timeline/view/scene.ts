@@ -1,15 +1,15 @@
 import type { Millis } from "../../../../raft/index.ts";
 import type { Say } from "../../../wording/index.ts";
 import type { Picture } from "../../protocol/protocol.ts";
-import type { Scale, Span } from "../model.ts";
+import type { Scale, TimeSpan } from "../model.ts";
 import type { TimelineShape } from "./shape.ts";
 
 /** All that is needed to draw the whole run. */
 export interface RunScene {
   readonly picture: Picture;
   readonly shape: TimelineShape;
-  readonly whole: Span;
-  readonly window: Span;
+  readonly whole: TimeSpan;
+  readonly window: TimeSpan;
   readonly scale: Scale;
   readonly say: Say;
 }
@@ -18,7 +18,7 @@ export interface RunScene {
 export interface LanesScene {
   readonly picture: Picture;
   readonly shape: TimelineShape;
-  readonly window: Span;
+  readonly window: TimeSpan;
   readonly scale: Scale;
   /** The times to write below the lanes. If they are left out, round times are written. */
   readonly ticks?: { readonly times: readonly Millis[]; readonly step: Millis };

@@ -1,4 +1,4 @@
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { isGoingOn, type ClockPicture, type Picture } from "../../protocol/protocol.ts";
 import { momentText } from "../marks.ts";
 import {
@@ -8,7 +8,7 @@ import {
   wholeSpan,
   zoomAfter,
   zoomReleased,
-  type Span,
+  type TimeSpan,
   type Zoom,
 } from "../model.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
@@ -22,7 +22,7 @@ import { TimelinePrints } from "./prints.ts";
 import { WholeRun } from "./whole-run.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import { loadOf, timelineShape, type TimelineShape } from "./shape.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
  * While time goes on by itself, the whole timeline is drawn at this interval of real time. Only the
@@ -58,7 +58,7 @@ export class TimelineView implements View {
   #told = "";
   #clock: Pick<ClockPicture, "position" | "time"> | null = null;
 
-  constructor({ send }: Surroundings) {
+  constructor({ send }: ViewContext) {
     const clip = svg("clipPath", { id: "timeline-clip" }, this.#clip);
     this.#svg.append(hatchPatterns(timelineHatch, 2.4), svg("defs", {}, clip));
     this.#prints = new TimelinePrints(send);
@@ -83,7 +83,7 @@ export class TimelineView implements View {
   }
 
   /** The part of the run that the lanes show; null if there is no room for lanes. */
-  get lanes(): Span | null {
+  get lanes(): TimeSpan | null {
     return this.#drawn?.lanes?.window ?? null;
   }
 
@@ -92,7 +92,7 @@ export class TimelineView implements View {
     this.#isNarrow = isNarrow;
   }
 
-  draw(model: Model, time: number): void {
+  draw(model: PanelModel, time: number): void {
     const { picture } = model;
     if (picture === null || this.#width <= 0) return;
     this.#last = { model, time };
@@ -119,7 +119,7 @@ export class TimelineView implements View {
     this.#tell(picture, shown);
   }
 
-  #last: { readonly model: Model; readonly time: number } | null = null;
+  #last: { readonly model: PanelModel; readonly time: number } | null = null;
 
   #redraw(): void {
     if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
@@ -141,7 +141,7 @@ export class TimelineView implements View {
     return isJump || performance.now() - drawn.at >= redrawMillis;
   }
 
-  #drawAll(picture: Picture, zoom: Zoom, whole: Span, say: Say): void {
+  #drawAll(picture: Picture, zoom: Zoom, whole: TimeSpan, say: Say): void {
     const [width, isNarrow] = [this.#width, this.#isNarrow];
     const shape = timelineShape(loadOf(picture), width, isNarrow);
     const { left, right, height } = shape;

@@ -1,9 +1,9 @@
-import { isGoingOn, type Mark, type Picture } from "../../protocol/protocol.ts";
+import { isGoingOn, type MarkPicture, type Picture } from "../../protocol/protocol.ts";
 import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
 import { termBands, type TermBand } from "../model.ts";
 import { timeText } from "../../../wording/index.ts";
 import { markSign } from "./mark-sign.ts";
-import { move, Pool, say as tell, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { TimelineChapters } from "./chapters.ts";
 import type { RunScene } from "./scene.ts";
 import type { TimelineShape } from "./shape.ts";
@@ -39,12 +39,14 @@ export class WholeRun {
   readonly #now = svg("text", { class: "timeline-now mono", "text-anchor": "middle" });
   #endText = "";
   #shown: readonly PlacedMark[] = [];
-  #thinnedFrom: Pick<Picture, "runs"> & { readonly marks: readonly Mark[]; readonly key: string } =
-    {
-      marks: [],
-      runs: [],
-      key: "",
-    };
+  #thinnedFrom: Pick<Picture, "runs"> & {
+    readonly marks: readonly MarkPicture[];
+    readonly key: string;
+  } = {
+    marks: [],
+    runs: [],
+    key: "",
+  };
 
   constructor() {
     const [bands, marks] = [svg("g"), svg("g")];
@@ -65,18 +67,18 @@ export class WholeRun {
   }
 
   /** The marks for which there was room. */
-  get marks(): readonly Mark[] {
+  get marks(): readonly MarkPicture[] {
     return this.#shown.map(({ mark }) => mark);
   }
 
-  markNear(x: number): Mark | undefined {
+  markNear(x: number): MarkPicture | undefined {
     return this.#shown.find((placed) => Math.abs(placed.x - x) <= markGap / 2)?.mark;
   }
 
   draw(scene: RunScene): void {
     const { picture, shape, whole, window, scale, say } = scene;
     const { left, right, band, bandHeight, isNarrow } = shape;
-    tell(this.#caption, isNarrow ? "" : say("run"));
+    setText(this.#caption, isNarrow ? "" : say("run"));
     set(this.#caption, { x: left - 8, y: band + 11.5 });
     this.#drawForgotten(scene);
     this.#chapters.draw(scene);
@@ -111,13 +113,13 @@ export class WholeRun {
     const { start, forgotten } = picture.timeline;
     show(this.#beginning, forgotten > 0);
     if (forgotten === 0) return;
-    tell(this.#start, `…${timeText(start, 1000)}`);
+    setText(this.#start, `…${timeText(start, 1000)}`);
     const place = shape.isNarrow
       ? { x: shape.left, y: shape.height - 3, "text-anchor": "start" }
       : { x: shape.left - 8, y: shape.marks, "text-anchor": "end" };
     set(this.#start, place);
     textSize(this.#start, 10);
-    tell(this.#forgotten, say("The {0} events before this time are no longer kept.", forgotten));
+    setText(this.#forgotten, say("The {0} events before this time are no longer kept.", forgotten));
   }
 
   /**
@@ -159,7 +161,7 @@ export class WholeRun {
     show(this.#now, isNarrow);
     if (!isNarrow) return;
     const text = timeText(time, picture.clock.runs ? 100 : 10);
-    tell(this.#now, text);
+    setText(this.#now, text);
     // The text stands between the times at both ends. The later one of these is the longer.
     const aside = 24 + (this.#endText.length + text.length / 2) * 6.7;
     set(this.#now, { x: Math.max(aside, Math.min(shape.width - aside, x)), y: shape.height - 3 });
@@ -171,11 +173,11 @@ export class WholeRun {
     show(end, shape.isNarrow);
     if (!shape.isNarrow) return;
     const exactness = (whole.to - whole.from) / 10;
-    tell(start, timeText(whole.from, exactness));
+    setText(start, timeText(whole.from, exactness));
     set(start, { x: shape.left, y: shape.height - 3 });
     const last = isGoingOn(picture.source) ? whole.to : picture.timeline.end;
     this.#endText = timeText(last, exactness);
-    tell(end, this.#endText);
+    setText(end, this.#endText);
     set(end, { x: shape.right, y: shape.height - 3 });
   }
 }
@@ -202,7 +204,7 @@ class BandMark {
     const room = scale.at(Math.min(to, picture.timeline.end)) - x;
     const long = say("term {0}", term);
     const text = room > long.length * 6.4 + 10 ? long : `t${term}`;
-    tell(this.#text, room > text.length * 6.4 + 8 ? text : "");
+    setText(this.#text, room > text.length * 6.4 + 8 ? text : "");
     set(this.#text, { x: x + 5, y: shape.band + shape.bandHeight / 2 + 3.8 });
   }
 }
@@ -213,19 +215,19 @@ class MarkSign {
   readonly #area = svg("rect", { class: "head-area", x: -7, y: -8, width: 14, height: 16 });
   readonly #shape = svg("path");
   readonly #title = svg("title");
-  #drawn: Mark | null = null;
+  #drawn: MarkPicture | null = null;
 
   constructor() {
     this.element.append(this.#title, this.#area, this.#shape);
   }
 
-  draw(mark: Mark, x: number, shape: TimelineShape): void {
+  draw(mark: MarkPicture, x: number, shape: TimelineShape): void {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;
     const { className, d } = markSign(mark.kind);
     set(this.element, { class: className });
     set(this.#shape, { d });
-    tell(this.#title, `${timeText(mark.time, 1)}: ${mark.text}`);
+    setText(this.#title, `${timeText(mark.time, 1)}: ${mark.text}`);
   }
 }

@@ -2,7 +2,7 @@ import { html, type TemplateResult } from "lit";
 import type { Say } from "../../../wording/index.ts";
 import { faultsText } from "../../cluster/link-look.ts";
 import { isLive, type Picture } from "../../protocol/protocol.ts";
-import type { Surroundings } from "../../drawing/view/view.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
 
 const heal = { command: "healEverything", key: "Shift+H" } as const;
 
@@ -10,7 +10,7 @@ const heal = { command: "healEverything", key: "Shift+H" } as const;
 export function faultsChip(
   picture: Picture,
   say: Say,
-  { send }: Surroundings,
+  { send }: ViewContext,
 ): readonly TemplateResult[] {
   const text = faultsText(picture, say);
   if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];

@@ -1,7 +1,7 @@
 import { unreachable } from "../../../../raft/index.ts";
 import { html as template, render, type TemplateResult } from "lit";
 import { seedOf } from "../../../../trace/index.ts";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import { faultsText } from "../../cluster/link-look.ts";
 import {
   isGoingOn,
@@ -14,7 +14,7 @@ import {
   happenedNow,
   sentenceOf,
   sentenceText,
-  type Piece,
+  type SentencePiece,
 } from "../../cluster/sentence.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { faultsChip } from "./faults-chip.ts";
@@ -26,7 +26,7 @@ import { recordingHead, runHead } from "../../heads/view/run-head.ts";
 import { scenarioHead } from "../../heads/view/scenario-head.ts";
 import { simulationHead } from "../../heads/view/simulation-head.ts";
 import { termColour } from "../../drawing/view/svg.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** A screen reader gets a new text at most this often. */
 const tellMillis = 1500;
@@ -40,13 +40,13 @@ export class StatusView implements View {
    * entry.
    */
   readonly #spoken = html("div", "visually-hidden");
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: ViewContext;
   #drawn = "";
   #told = "";
   #isWaiting = false;
   #wasAsking = false;
 
-  constructor(surroundings: Surroundings) {
+  constructor(surroundings: ViewContext) {
     this.#surroundings = surroundings;
     this.#spoken.setAttribute("role", "status");
     this.#spoken.setAttribute("aria-live", "polite");
@@ -54,13 +54,13 @@ export class StatusView implements View {
     this.element.addEventListener("keydown", keepForButton);
   }
 
-  draw({ picture, strings, refusal }: Model): void {
+  draw({ picture, strings, refusal }: PanelModel): void {
     if (picture === null) return;
     const say = sayIn(strings);
     const { source, clock, findings, reason, runs, prediction } = picture;
     // The sentence about the cluster may answer a lesson's question.
     const isAsking = prediction?.kind === "asked" && source.lesson !== undefined;
-    const pieces: readonly Piece[] = isAsking
+    const pieces: readonly SentencePiece[] = isAsking
       ? [{ kind: "muted", text: say("The run waits for your guess.") }]
       : sentenceOf(picture, say);
     const event = isAsking ? null : happenedNow(picture, pieces);
@@ -183,7 +183,7 @@ function sourceChip(source: Picture["source"], say: Say): TemplateResult {
   return isGoingOn(source) ? chip("record", say("Recording")) : chip("archive", say("Recorded"));
 }
 
-function pieceOf(piece: Piece): TemplateResult {
+function pieceOf(piece: SentencePiece): TemplateResult {
   switch (piece.kind) {
     case "strong":
       return template`<b>${piece.text}</b> `;

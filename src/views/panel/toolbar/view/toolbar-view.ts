@@ -1,27 +1,27 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Model } from "../../model.ts";
+import type { PanelModel } from "../../model.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
 import { sayIn, timeText, type Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
-import { say as tell } from "../../drawing/view/svg.ts";
-import type { Surroundings, View } from "../../drawing/view/view.ts";
+import { setText } from "../../drawing/view/svg.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The commands of the usual lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
   readonly element = html("div", "toolbar");
-  readonly #send: Surroundings["send"];
-  readonly #select: Surroundings["select"];
+  readonly #send: ViewContext["send"];
+  readonly #select: ViewContext["select"];
   readonly #now = html("b");
   readonly #place = html("span");
   #width = 0;
-  #model: Model | null = null;
+  #model: PanelModel | null = null;
   #drawn = "";
   #isMenuOpen = false;
 
-  constructor({ send, select }: Surroundings) {
+  constructor({ send, select }: ViewContext) {
     this.#send = send;
     this.#select = select;
     this.element.setAttribute("role", "toolbar");
@@ -40,7 +40,7 @@ export class ToolbarView implements View {
     if (this.#isMenuOpen) this.#showMenu(true);
   }
 
-  draw(model: Model, time: number): void {
+  draw(model: PanelModel, time: number): void {
     const { picture } = model;
     if (picture === null) return;
     if (model !== this.#model) {
@@ -79,8 +79,8 @@ export class ToolbarView implements View {
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
   #drawClock({ clock }: Picture, time: number, say: Say): void {
-    tell(this.#now, timeText(time, clock.runs ? 100 : 1));
-    tell(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
+    setText(this.#now, timeText(time, clock.runs ? 100 : 1));
+    setText(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
   }
 
   #buttons(tools: Toolbar["buttons"][number]): TemplateResult {

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { failureOf, Lines, placeIn } from "../../../../../src/hosts/vscode/recording/go-output.ts";
+import {
+  failureOf,
+  WholeLines,
+  failurePlaceIn,
+} from "../../../../../src/hosts/vscode/recording/go-output.ts";
 
 const output = `Test (3B): basic agreement ...
 --- FAIL: TestBasicAgree3B (2.10s)
@@ -29,18 +33,21 @@ test("if the tester has ended the program, the last lines of the output give the
 });
 
 test("a place is a file with a line, as t.Fatalf or the compiler names it", () => {
-  assert.deepEqual(placeIn("    config.go:602: one(100) failed"), { file: "config.go", line: 602 });
+  assert.deepEqual(failurePlaceIn("    config.go:602: one(100) failed"), {
+    file: "config.go",
+    line: 602,
+  });
   for (const line of ["./raft.go:12:5: undefined: x", "raft.go:12:2: no required module"]) {
-    assert.deepEqual(placeIn(line), { file: "raft.go", line: 12 }, line);
+    assert.deepEqual(failurePlaceIn(line), { file: "raft.go", line: 12 }, line);
   }
   for (const line of ["config.go:602: at the start", "  ... Passed --  3.1  3", "  a.go: 7"]) {
-    assert.equal(placeIn(line), undefined, line);
+    assert.equal(failurePlaceIn(line), undefined, line);
   }
 });
 
 test("a text is handed on as whole lines, even if it arrives in pieces", () => {
   const lines: string[] = [];
-  const text = new Lines((line) => void lines.push(line));
+  const text = new WholeLines((line) => void lines.push(line));
   for (const piece of ["Test (3A", "): x ...\r\n  ... Pas", "sed\n", "\nok"]) text.add(piece);
   assert.deepEqual(lines, ["Test (3A): x ...", "  ... Passed", ""]);
   text.end();

@@ -4,7 +4,7 @@ import {
   methodIn,
   partOf,
   runPattern,
-  testsIn,
+  testsOfFile,
 } from "../../../../../src/hosts/vscode/recording/go-tests.ts";
 
 const source = `package raft
@@ -28,7 +28,7 @@ func BenchmarkAgree3B(b *testing.B) {}
 `;
 
 test("the tests of a file are those that go test runs, with the places of their names", () => {
-  assert.deepEqual(testsIn(source), [
+  assert.deepEqual(testsOfFile(source), [
     { name: "TestInitialElection3A", line: 9, character: 5 },
     { name: "TestBasicAgree3B", line: 14, character: 6 },
   ]);

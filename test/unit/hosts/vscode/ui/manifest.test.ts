@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import {
-  checklistView,
+  checklistViewId,
   commandIds,
   contextKeys,
   courseView,
@@ -228,7 +228,7 @@ test("the side bar has the lab as a list, below it the nodes, and then the cours
   assert.deepEqual(
     contributes.views[container.id]?.map(({ id, when }) => [id, when]),
     [
-      [checklistView, undefined],
+      [checklistViewId, undefined],
       [nodesView, `!${practisingKey} || raftLab.running || raftLab.busy`],
       [courseView, undefined],
     ],

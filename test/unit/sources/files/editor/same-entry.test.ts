@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Place } from "../../../../../src/sources/text/index.ts";
+import type { TextPlace } from "../../../../../src/sources/text/index.ts";
 import { account, lab, log, one, three, two } from "../lab.ts";
 
-function text(place: Place | null): string {
+function text(place: TextPlace | null): string {
   return place === null ? "nowhere" : `${place.file}:${place.range.start.line + 1}`;
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { checkFolder } from "../../../../../src/hosts/cli/check/check-folder.ts";
 import { meanings, readTemplate } from "../../../../../src/sources/logs/index.ts";
-import { findLines, readLines } from "../../../../../src/sources/files/node/lines-file.ts";
+import { findLines, readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
 import { folderFor } from "../../live/folders.ts";
 import { TestEditor, until, uriOf } from "../../../hosts/language-server/test-editor.ts";
 
@@ -17,7 +17,7 @@ const log = "peer 1 成为本届领导 term=2\npeer 2 成为本届领导 term=2\
 /** Each mistake with the text at its place. */
 function mistakesIn(text: string): readonly string[] {
   const lines = text.split("\n");
-  return readLines(text).problems.map(({ range: { start, end }, message }) => {
+  return readLineForms(text).problems.map(({ range: { start, end }, message }) => {
     const place = lines[start.line]?.slice(start.character, end.character) ?? "";
     return `${place}: ${message}`;
   });
@@ -39,7 +39,7 @@ test("a mistake in the file is told at its place, and the other lines count", ()
   assert.match(line ?? "", /^\{ "says": "leads" \}: "line" is missing/);
   assert.match(seven ?? "", /^7: "line" is missing/);
   assert.deepEqual(others, []);
-  assert.equal(readLines(text).forms.length, 1);
+  assert.equal(readLineForms(text).forms.length, 1);
 });
 
 test("a text that is no such file has one mistake, however strange it is", () => {
@@ -54,7 +54,7 @@ test("a text that is no such file has one mistake, however strange it is", () =>
     "x".repeat(2e6),
   ];
   for (const text of texts) {
-    const { forms, problems } = readLines(text);
+    const { forms, problems } = readLineForms(text);
     assert.deepEqual([forms.length, problems.length], [0, 1], text.slice(0, 20));
   }
 });

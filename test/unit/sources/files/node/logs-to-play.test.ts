@@ -5,10 +5,12 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
-import { logsToPlay, readLines } from "../../../../../src/sources/files/node/index.ts";
+import { logsToPlay, readLineForms } from "../../../../../src/sources/files/node/index.ts";
 import { folderFor } from "../../live/folders.ts";
 
-const { forms } = readLines('{ "lines": [{ "line": "zq {node} zq {term}", "says": "leads" }] }');
+const { forms } = readLineForms(
+  '{ "lines": [{ "line": "zq {node} zq {term}", "says": "leads" }] }',
+);
 const { signal } = new AbortController();
 
 /** The played files and the codes of the findings, or the refusal. The limit is 1,000 bytes. */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bestFor } from "../../../../../src/sources/files/node/print-of-line.ts";
 import { printsIn, templateOf } from "../../../../../src/sources/files/node/go-prints.ts";
-import { readLines } from "../../../../../src/sources/files/node/lines-file.ts";
+import { readLineForms } from "../../../../../src/sources/files/node/lines-file.ts";
 import { suggestLines } from "../../../../../src/sources/files/node/suggest-lines.ts";
 import { addLines, newLinesFile } from "../../../../../src/sources/files/node/write-lines.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -56,13 +56,13 @@ test("the file that is written can be read, and has the same lines", () => {
     text,
     /\/\/ raft.go:7: peer 1 成为本届领导 term=3\n {4}\/\/ → node 1 becomes leader in term 3/,
   );
-  const { forms, problems } = readLines(text);
+  const { forms, problems } = readLineForms(text);
   assert.deepEqual([forms.length, problems], [2, []]);
   assert.deepEqual(
     suggestLines(prints, forms).map(({ says }) => says),
     [null],
   );
-  assert.deepEqual(readLines(newLinesFile([])).forms.length, 1);
+  assert.deepEqual(readLineForms(newLinesFile([])).forms.length, 1);
 });
 
 test("lines are added to a file without a change to what stands there", () => {
@@ -77,7 +77,7 @@ test("lines are added to a file without a change to what stands there", () => {
   ];
   for (const text of files) {
     const added = addLines(text, suggested) ?? "";
-    const { forms, problems } = readLines(added);
+    const { forms, problems } = readLineForms(added);
     assert.deepEqual(problems, [], added);
     assert.equal(forms.length, text.includes(own) ? 3 : 2, added);
     for (const comment of text.match(/\/\/.*/g) ?? []) assert(added.includes(comment), added);

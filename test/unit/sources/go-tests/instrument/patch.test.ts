@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { codeOnly, functionsIn } from "../../../../../src/sources/go-tests/lab/go-source.ts";
+import { codeOnly, goFunctionsIn } from "../../../../../src/sources/go-tests/lab/go-source.ts";
 import {
   patchHarness,
   patchNetwork,
@@ -23,7 +23,7 @@ func (rn *Network) one(a, b int, c map[string]interface{}) (x interface{}, err e
 func two() interface{} { return 1 }
 `.replaceAll("QUOTE", "`"),
   );
-  const found = functionsIn(code).map(({ self, type, name, parameters, body, end }) => {
+  const found = goFunctionsIn(code).map(({ self, type, name, parameters, body, end }) => {
     const types = parameters.map((parameter) => `${parameter.name} ${parameter.type}`);
     return [self, type, name, types.join(", "), code.charAt(body), code.charAt(end)];
   });

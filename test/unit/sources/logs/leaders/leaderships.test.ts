@@ -4,24 +4,24 @@ import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-h
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import { leadershipsOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
-import type { Said } from "../../../../../src/sources/logs/lines/statement.ts";
+import type { StatementContent } from "../../../../../src/sources/logs/lines/statement.ts";
 import { lab } from "../../files/lab.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 // Tests who led when. The statements are given directly, so that no wording matters.
 
-type Line = readonly [seconds: number | null, node: string, said: Said];
+type Line = readonly [seconds: number | null, node: string, said: StatementContent];
 
-const stands = (term: number | null): Said => ({ kind: "stands", term });
-const leads = (term: number | null): Said => ({ kind: "leads", term });
-const acts = (term: number | null): Said => ({ kind: "actsAsLeader", term });
-const follows = (term: number | null): Said => ({ kind: "follows", term });
-const knows = (leader: string, term: number | null): Said => ({
+const stands = (term: number | null): StatementContent => ({ kind: "stands", term });
+const leads = (term: number | null): StatementContent => ({ kind: "leads", term });
+const acts = (term: number | null): StatementContent => ({ kind: "actsAsLeader", term });
+const follows = (term: number | null): StatementContent => ({ kind: "follows", term });
+const knows = (leader: string, term: number | null): StatementContent => ({
   kind: "knowsLeader",
   leader,
   term,
 });
-const starts: Said = { kind: "starts", term: null };
+const starts: StatementContent = { kind: "starts", term: null };
 
 function logOf(file: string): LabLog {
   const [log] = lab({ [file]: "S0 becomes leader of T1\nS1 becomes leader of T2\n" }).view()

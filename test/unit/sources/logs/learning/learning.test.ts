@@ -5,7 +5,7 @@ import { lineShapeOf } from "../../../../../src/sources/logs/learning/line-shape
 import { LogSample } from "../../../../../src/sources/logs/learning/log-sample.ts";
 import { readByForm } from "../../../../../src/sources/logs/programs/line-form.ts";
 import { learnedLines } from "../../../../../src/sources/logs/index.ts";
-import { inSlices, readLines } from "../../../../../src/sources/files/node/index.ts";
+import { inSlices, readLineForms } from "../../../../../src/sources/files/node/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 /** How a program prints each event. `N` is the node, `O` the other node and `T` the term. */
@@ -173,7 +173,7 @@ test("a long log is sampled, and a rare line at its end is kept", () => {
 });
 
 test("a form fits the message of a line in JSON, and can name a leader or a start", () => {
-  const { forms } = readLines(`{ "lines": [
+  const { forms } = readLineForms(`{ "lines": [
     { "line": "tarok term={term}", "says": "leads" },
     { "line": "S{node} obeys {other}", "says": "knowsLeader" },
     { "line": "{start}{node} wakes", "says": "starts" } ] }`);

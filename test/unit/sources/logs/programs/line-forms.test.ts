@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { LineForm, Meaning } from "../../../../../src/sources/logs/programs/line-form.ts";
+import type { LineForm, LineMeaning } from "../../../../../src/sources/logs/programs/line-form.ts";
 import { readTemplate } from "../../../../../src/sources/logs/lines/line-template.ts";
 import { readStatement } from "../../../../../src/sources/logs/programs/read-line.ts";
 import { processorMillis } from "../../../../support/processor-time.ts";
 import { inShort } from "../log-text.ts";
 
-function form(text: string, says: Meaning): LineForm {
+function form(text: string, says: LineMeaning): LineForm {
   const template = readTemplate(text);
   assert(typeof template === "object", text);
   return { template, says };
@@ -20,7 +20,7 @@ function read(line: string, ...forms: readonly LineForm[]): string | null {
 /** Templates, each with a line and the meaning that the template gives to it. */
 const cases: readonly (readonly [
   template: string,
-  says: Meaning,
+  says: LineMeaning,
   line: string,
   what: string | null,
 ])[] = [

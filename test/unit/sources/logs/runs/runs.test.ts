@@ -3,7 +3,10 @@ import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
 import { termOf } from "../../../../../src/sources/logs/runs/node-statement.ts";
-import { unframed, type Said } from "../../../../../src/sources/logs/lines/statement.ts";
+import {
+  unframed,
+  type StatementContent,
+} from "../../../../../src/sources/logs/lines/statement.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 
 // These tests give statements, and no text, so that they do not depend on how a line is read.
@@ -26,7 +29,12 @@ function statementOf(text: string) {
   };
 }
 
-function saidOf(name: string, kind: string, term: number | null, candidate: string): Said {
+function saidOf(
+  name: string,
+  kind: string,
+  term: number | null,
+  candidate: string,
+): StatementContent {
   switch (kind) {
     case "stands":
     case "leads":

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readSetup } from "../../../../../src/sources/own-nodes/setup/index.ts";
-import { unwrapped } from "../../../../../src/sources/own-nodes/reading/payload.ts";
+import { withoutWrappers } from "../../../../../src/sources/own-nodes/reading/payload.ts";
 import { appendOf, Talk } from "./talk.ts";
 
 type Said = readonly [name: string, values: unknown];
@@ -209,7 +209,7 @@ test("a forwarded call is known by its path, its name or its key, and an unknown
 test("the rows of a large table are not opened as wrappers", () => {
   const rows = Array.from({ length: 100 }, (_, key) => [`k${key}`, { term: 1 }] as const);
   const table = Object.fromEntries(rows);
-  assert.deepEqual(unwrapped(table), table);
+  assert.deepEqual(withoutWrappers(table), table);
 });
 
 function twoVotes(talk: Talk): Talk {

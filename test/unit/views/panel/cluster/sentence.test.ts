@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   nodeLabel,
-  roleText,
+  shownRoleText,
   roundedMillis,
   timerOf,
   timerText,
@@ -190,7 +190,7 @@ test("a leader of an older term is told to be stale", () => {
     sentence(nodes),
     /node1 still believes it leads term 3 but cannot commit anything\./,
   );
-  assert.equal(roleText(nodes[0] ?? node("n1"), picture(nodes), say), "leader (stale)");
+  assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes), say), "leader (stale)");
 });
 
 test("a leader with a majority is not stale, though a node that was cut off is in a newer term", () => {
@@ -200,9 +200,9 @@ test("a leader with a majority is not stale, though a node that was cut off is i
     holding("n3", 2, 1, { role: "candidate", currentTerm: 30 }),
   ];
   const [first = node("n1")] = nodes;
-  assert.equal(roleText(first, picture(nodes), say), "leader");
+  assert.equal(shownRoleText(first, picture(nodes), say), "leader");
   const later = nodes.map((each) => (each.id === "n2" ? { ...each, currentTerm: 30 } : each));
-  assert.equal(roleText(first, picture(later), say), "leader (stale)");
+  assert.equal(shownRoleText(first, picture(later), say), "leader (stale)");
 });
 
 test("a translation takes the place of the English text; places are filled in", () => {
@@ -261,7 +261,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
     "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
-  const roles = nodes.map((each) => roleText(each, whole, say));
+  const roles = nodes.map((each) => shownRoleText(each, whole, say));
   assert.deepEqual(roles, ["leader", "follower", "follower", "learner", "learner"]);
 });
 
@@ -297,7 +297,7 @@ test("§6: the votes of a candidate are counted by its own configuration, of bot
   const candidate = node("n1", { role: "candidate", currentTerm: 4, ballots, configuration });
   const others = ["n2", "n3", "n4", "n5"].map((id) => node(id, { configuration }));
   const whole = picture([candidate, ...others]);
-  assert.equal(roleText(candidate, whole, say), "candidate · 1/2 and 2/2 votes");
+  assert.equal(shownRoleText(candidate, whole, say), "candidate · 1/2 and 2/2 votes");
   assert.match(
     sentenceText(sentenceOf(whole, say), say),
     /with 1 of 2 required votes from the new members and 2 of 2 from the old\./,
@@ -315,7 +315,7 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
     "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node.",
   );
   const [, , , late = node("n4")] = nodes;
-  assert.equal(roleText(late, picture(nodes), say), "not a member");
+  assert.equal(shownRoleText(late, picture(nodes), say), "not a member");
 });
 
 test("what a node kept in memory is lost with it, what is on its disk is told as that", () => {

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Mark, MarkKind } from "../../../../../src/views/panel/protocol/protocol.ts";
+import type {
+  MarkPicture,
+  MarkPictureKind,
+} from "../../../../../src/views/panel/protocol/protocol.ts";
 import {
   placeOn,
   timelineMessageOf,
@@ -168,7 +171,7 @@ test("where marks are dense, a violation is kept before a crash, and a crash bef
 });
 
 test("marks that are kept stand apart, in order, and every kind has its place in it", () => {
-  const kinds: readonly MarkKind[] = [...markOrder];
+  const kinds: readonly MarkPictureKind[] = [...markOrder];
   const marks = Array.from({ length: 3000 }, (_, at) =>
     mark(kinds[at % kinds.length] ?? "commit", at * 0.7),
   );
@@ -178,7 +181,7 @@ test("marks that are kept stand apart, in order, and every kind has its place in
   }
   assert(kept.length > 100);
   // The compiler makes sure that no kind is missing here.
-  const all: Readonly<Record<MarkKind, true>> = {
+  const all: Readonly<Record<MarkPictureKind, true>> = {
     violation: true,
     branch: true,
     crash: true,
@@ -243,7 +246,7 @@ const scene = {
   laneOf: (id: string) => ({ n1: 10, n2: 50 })[id],
 };
 
-function mark(kind: MarkKind, time: number, seq = Math.round(time)): Mark {
+function mark(kind: MarkPictureKind, time: number, seq = Math.round(time)): MarkPicture {
   return { kind, time, seq, text: kind };
 }
 

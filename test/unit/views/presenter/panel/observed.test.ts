@@ -5,7 +5,7 @@ import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
-import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { shownRoleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { observedRun } from "../../../../support/observed-run.ts";
@@ -142,7 +142,7 @@ test("a node is marked from the moment at which it surely hangs until it crashes
     session.seek(seq);
     const picture = pictureOf(session);
     const shown = picture.nodes.filter(({ id }) => id === "n1" || id === "n4");
-    return shown.map((node) => roleText(node, picture, inEnglish)).join();
+    return shown.map((node) => shownRoleText(node, picture, inEnglish)).join();
   };
   assert.deepEqual([crash - 1, crash, crash + 1, crash + 2].map(rolesAt), [
     "follower,follower",
@@ -160,7 +160,9 @@ test("a hang from a saved run marks its node, too", () => {
   history.note({ ...cite("observed", "no-deadlock"), text, at, because: [], certainty: "proved" });
   session.seek(at.seq + 1);
   const picture = pictureOf(session);
-  const hanging = picture.nodes.filter((node) => roleText(node, picture, inEnglish) === "hangs");
+  const hanging = picture.nodes.filter(
+    (node) => shownRoleText(node, picture, inEnglish) === "hangs",
+  );
   assert.equal(hanging.map(({ id }) => id).join(), "n4");
 });
 

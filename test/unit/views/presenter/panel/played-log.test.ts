@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder, runIn } from "../../../../../src/sources/files/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
-import { roleText } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { shownRoleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
@@ -27,7 +27,7 @@ function textsOf(...lines: readonly string[]): readonly string[] {
     const { picture } = update;
     return [
       sentenceText(sentenceOf(picture, say), say),
-      ...picture.nodes.map((node) => roleText(node, picture, say)),
+      ...picture.nodes.map((node) => shownRoleText(node, picture, say)),
       ...picture.outlook.lines.map(({ text }) => text),
       `majority: ${logTableModel(picture).quorum ?? "unknown"}`,
     ].join("\n");

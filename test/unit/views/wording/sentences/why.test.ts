@@ -1,18 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Copy, Standing, Verdict } from "../../../../../src/run/history/index.ts";
+import type { Copy, EntryStanding, CommitVerdict } from "../../../../../src/run/history/index.ts";
 import { whyTexts } from "../../../../../src/views/wording/sentences/why.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/words.ts";
 
 const words = { say: inEnglish, nameOf: (id: string) => id };
 const holding: Copy = { node: "n1", isUp: true, what: { kind: "saved" } };
 
-function standing(verdict: Verdict, copies: readonly Copy[] = [holding]): Standing {
+function standing(verdict: CommitVerdict, copies: readonly Copy[] = [holding]): EntryStanding {
   const entry = { kind: "noOp", term: 2 } as const;
   return { index: 4, entry, copies, needed: 2, joint: null, verdict, isObserved: false };
 }
 
-function why(verdict: Verdict, copies?: readonly Copy[]): string {
+function why(verdict: CommitVerdict, copies?: readonly Copy[]): string {
   return whyTexts(standing(verdict, copies), words)
     .map(({ text, section }) => `${text} ${section}`)
     .join("\n");

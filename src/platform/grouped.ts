@@ -1,8 +1,8 @@
-/** Groups the items by their key. The items of a group keep their order. */
+/** Does what `Map.groupBy` does, which Node 20 lacks. The items of a group keep their order. */
 export function grouped<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,
-): ReadonlyMap<Key, readonly Item[]> {
+): ReadonlyMap<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {
     const key = keyOf(item);

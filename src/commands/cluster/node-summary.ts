@@ -1,7 +1,6 @@
 import { unreachable, type Role } from "../../raft/index.ts";
 import type { NodeView } from "../../trace/index.ts";
-import type { Say } from "../../views/wording/index.ts";
-import { roleText } from "../../views/wording/sentences/index.ts";
+import { roleText, type Say } from "../../views/wording/index.ts";
 
 /** A node in a row of a list: its role or state as a word, an icon and a colour, and its term and commit index. */
 export function nodeSummary(
@@ -38,7 +37,7 @@ function lookOf(node: NodeView | undefined, say: Say): Look {
 }
 
 function runningLook(role: Role["kind"], say: Say): Look {
-  return { word: roleText(role, { say }), ...roleLook(role) };
+  return { word: roleText(role, say), ...roleLook(role) };
 }
 
 /** True if the node's vote counts, by the configuration in its own log (§6). */

@@ -1,8 +1,8 @@
 import type { Member } from "../../cluster/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
-import { roleText, type Words } from "../../views/wording/sentences/index.ts";
-import { bareTimeText } from "../../views/wording/index.ts";
+import type { Words } from "../../views/wording/sentences/index.ts";
+import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { AccountExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
 import type { Story } from "./story.ts";
@@ -43,7 +43,7 @@ export class RunAccounts {
     this.#lines = lines.flatMap((told) => {
       const { seq, time, node, term, role, sign } = told;
       if (seq < from || seq >= to) return [];
-      const standing = words.say("term {0}, {1}", term, roleText(role, words));
+      const standing = words.say("term {0}, {1}", term, roleText(role, words.say));
       const text = sign === "down" ? withoutPaths(told.text) : told.text;
       const line = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };
       return [{ seq, line: { ...line, isImportant: isImportant(told) } }];

@@ -3,8 +3,8 @@ import type { Member } from "../../cluster/index.ts";
 import { clusterCommit } from "../../run/history/index.ts";
 import { lastIndex, type LogIndex } from "../../raft/index.ts";
 import { findingLines } from "../../views/presenter/index.ts";
-import { entryText, roleText, type Words } from "../../views/wording/sentences/index.ts";
-import { timeText } from "../../views/wording/index.ts";
+import { entryText, type Words } from "../../views/wording/sentences/index.ts";
+import { roleText, timeText } from "../../views/wording/index.ts";
 import type { KnownCommits } from "./captions.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
@@ -21,7 +21,7 @@ export function membersTable(story: Story, members: readonly Member[], words: Wo
   const rows = members.slice(0, mostMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
-    const what = node === undefined || !isUp ? say("down") : roleText(node.role, words);
+    const what = node === undefined || !isUp ? say("down") : roleText(node.role, words.say);
     return [
       name,
       address,

@@ -1,10 +1,12 @@
 import * as v from "valibot";
-import type { ChecklistRequest } from "./protocol.ts";
 
 const request = v.variant("kind", [
   v.object({ kind: v.literal("ready") }),
   v.object({ kind: v.literal("press"), key: v.string() }),
 ]);
+
+/** A request from the page to the host. */
+export type ChecklistRequest = Readonly<v.InferOutput<typeof request>>;
 
 /** Reads a request of the page; undefined if it is not one that we know. */
 export function decodeChecklistRequest(raw: unknown): ChecklistRequest | undefined {

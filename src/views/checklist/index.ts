@@ -1,2 +1,2 @@
-export { decodeChecklistRequest } from "./decode-request.ts";
+export { decodeChecklistRequest, type ChecklistRequest } from "./decode-request.ts";
 export type * from "./protocol.ts";

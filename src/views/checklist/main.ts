@@ -1,7 +1,8 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
-import type { Checklist, ChecklistRequest } from "./protocol.ts";
+import type { Checklist } from "./protocol.ts";
 import { checklistView } from "./view/checklist-view.ts";
+import type { ChecklistRequest } from "./decode-request.ts";
 
 const host = connectToHost<ChecklistRequest, Checklist>();
 const main = document.createElement("main");

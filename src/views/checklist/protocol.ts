@@ -30,7 +30,3 @@ export interface Button {
   /** True for the one button that leads on. */
   readonly isPrimary: boolean;
 }
-
-export type ChecklistRequest =
-  | { readonly kind: "ready" }
-  | { readonly kind: "press"; readonly key: string };

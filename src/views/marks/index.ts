@@ -1,2 +1,2 @@
-export { decodeMarksRequest } from "./decode-request.ts";
+export { decodeMarksRequest, type MarksRequest } from "./decode-request.ts";
 export * from "./protocol.ts";

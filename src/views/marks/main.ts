@@ -1,9 +1,10 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
 import { readFilter, type Filter } from "./filter.ts";
-import type { MarksRequest, MarksUpdate } from "./protocol.ts";
+import type { MarksUpdate } from "./protocol.ts";
 import { listenToMarksKeys } from "./view/keys.ts";
 import { marksView } from "./view/marks-view.ts";
+import type { MarksRequest } from "./decode-request.ts";
 
 /** The page: it keeps the marks, and draws them. */
 class Page {

@@ -61,16 +61,3 @@ export interface MarkedCell {
   /** The reason for the practice, as one sentence for each thing that is missing. */
   readonly practice?: { readonly missing: readonly string[] } | undefined;
 }
-
-/** A request from the page to the extension host. */
-export type MarksRequest =
-  /** The page has loaded, and needs everything. */
-  | { readonly kind: "ready" }
-  /** Lets the user choose a file of a submission. */
-  | { readonly kind: "look"; readonly folder: string }
-  /** Opens the file that shows why a requirement has this mark. */
-  | { readonly kind: "open"; readonly folder: string; readonly id: MarksColumnId }
-  /** Opens the task of the class, or begins a new one. */
-  | { readonly kind: "task" }
-  | { readonly kind: "again" }
-  | { readonly kind: "export" };

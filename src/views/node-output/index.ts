@@ -1,2 +1,2 @@
-export { decodeNodeOutputRequest } from "./decode-request.ts";
+export { decodeNodeOutputRequest, type NodeOutputRequest } from "./decode-request.ts";
 export * from "./protocol.ts";

@@ -6,9 +6,10 @@ import {
   type Arrangement,
   type NodeOutputModel,
 } from "./model.ts";
-import type { NodeOutputCommand, NodeOutputRequest, NodeOutputUpdate } from "./protocol.ts";
+import type { NodeOutputCommand, NodeOutputUpdate } from "./protocol.ts";
 import { NodeOutputGrid } from "./view/node-output-grid.ts";
 import { closedPage } from "./view/closed-page.ts";
+import type { NodeOutputRequest } from "./decode-request.ts";
 
 /** The page. It keeps the model, and draws it when it has changed. */
 class Page {

@@ -73,17 +73,3 @@ export const nodeOutputCommands = [
 ] as const;
 
 export type NodeOutputCommand = (typeof nodeOutputCommands)[number];
-
-/** A request from the page to the extension host. */
-export type NodeOutputRequest =
-  /** The page has loaded, and needs everything. */
-  | { readonly kind: "ready" }
-  /** Shows the moment of a line on the panel. */
-  | { readonly kind: "travel"; readonly seq: number }
-  /** Returns to the present, on the panel, too. */
-  | { readonly kind: "newest" }
-  /** Asks for the lines around the one with this number. */
-  | { readonly kind: "look"; readonly at: number }
-  /** Opens the output of a node in an editor. */
-  | { readonly kind: "open"; readonly node: NodeId }
-  | { readonly kind: "run"; readonly command: NodeOutputCommand };

@@ -1,2 +1,2 @@
-export { decodePanelRequest } from "./protocol/decode-request.ts";
+export { decodePanelRequest, type PanelRequest } from "./protocol/decode-request.ts";
 export * from "./protocol/protocol.ts";

@@ -3,7 +3,7 @@ import { Attention } from "./attention.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
-import type { PageOrder, PanelRequest, PanelUpdate, Selection } from "./protocol/protocol.ts";
+import type { PageOrder, PanelUpdate, Selection } from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
 import { keepPlace, tellOfFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
@@ -14,6 +14,7 @@ import { browserScreen } from "./view/screen.ts";
 import { StageView } from "./view/stage-view.ts";
 import { offerTextMenu } from "./view/text-menu.ts";
 import type { ViewContext } from "./drawing/view/view.ts";
+import type { PanelRequest } from "./protocol/decode-request.ts";
 
 /** If the user wants reduced motion, messages hop at this interval of real time. */
 const hopMillis = 400;

@@ -1,5 +1,5 @@
-import { unreachable, type NodeId } from "../../raft/index.ts";
-import { joined, type Say } from "../wording/index.ts";
+import type { NodeId } from "../../raft/index.ts";
+import { joined, roleText, type Say } from "../wording/index.ts";
 import type { Board, BoardNode } from "./board.ts";
 
 export function nameOnBoard({ nodes }: Board, id: NodeId): string {
@@ -9,18 +9,7 @@ export function nameOnBoard({ nodes }: Board, id: NodeId): string {
 /** Empty if the board does not tell the role. */
 export function roleWord({ isUp, role }: BoardNode, say: Say): string {
   if (!isUp) return say("crashed");
-  switch (role) {
-    case null:
-      return "";
-    case "follower":
-      return say("follower");
-    case "candidate":
-      return say("candidate");
-    case "leader":
-      return say("leader");
-    default:
-      return unreachable(role);
-  }
+  return role === null ? "" : roleText(role, say);
 }
 
 /** The role and the term, as far as the board tells them. */

@@ -1,2 +1,2 @@
-export { decodeReportRequest } from "./decode-request.ts";
-export type { ReportAction, ReportPageRequest, ReportUpdate } from "./protocol.ts";
+export { decodeReportRequest, type ReportPageRequest } from "./decode-request.ts";
+export type { ReportAction, ReportUpdate } from "./protocol.ts";

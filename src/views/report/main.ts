@@ -1,9 +1,10 @@
 import { render } from "lit";
 import { unreachable } from "../../raft/index.ts";
 import { connectToHost } from "../frame/view/index.ts";
-import type { ReportPageRequest, ReportUpdate, ShownReport } from "./protocol.ts";
+import type { ReportUpdate, ShownReport } from "./protocol.ts";
 import { barView, type Saving } from "./view/bar.ts";
 import { ReportSheet } from "./view/sheet.ts";
+import type { ReportPageRequest } from "./decode-request.ts";
 
 /** The page of the report's editor. It passes each change on at once; the extension host saves it. */
 class Page {

@@ -42,15 +42,3 @@ export const reportActions = [
 ] as const;
 
 export type ReportAction = (typeof reportActions)[number];
-
-/** A request from the page to the host. */
-export type ReportPageRequest =
-  | { readonly kind: "ready" }
-  /** `turn` counts the changes of all fields. */
-  | {
-      readonly kind: "typed";
-      readonly key: FieldName;
-      readonly text: string;
-      readonly turn: number;
-    }
-  | { readonly kind: "pressed"; readonly action: ReportAction };

@@ -2,7 +2,8 @@ import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { joined, sayIn, type Say } from "../../wording/index.ts";
 import { isShown, type Filter } from "../filter.ts";
-import type { MarkedCell, MarkedRow, Marks, MarksRequest, MarksUpdate } from "../protocol.ts";
+import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
+import type { MarksRequest } from "../decode-request.ts";
 import { headOf, isPartlyMet, requirementOf, verdictOf } from "./words.ts";
 
 export interface MarksTools {

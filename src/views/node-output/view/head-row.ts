@@ -1,9 +1,9 @@
 import { html, type TemplateResult } from "lit";
-import { unreachable, type NodeId } from "../../../raft/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
 import { termClass } from "../../frame/view/index.ts";
 import type { Arrangement } from "../model.ts";
 import type { ShownNode, NodeOutputHeading } from "../protocol.ts";
-import type { Say } from "../../wording/index.ts";
+import { roleText, type Say } from "../../wording/index.ts";
 import { iconOfNode } from "./line-look.ts";
 
 export interface HeadActions {
@@ -57,16 +57,5 @@ function headOf(
 }
 
 export function roleOf(what: ShownNode["what"], say: Say): string {
-  switch (what) {
-    case "leader":
-      return say("leader");
-    case "candidate":
-      return say("candidate");
-    case "follower":
-      return say("follower");
-    case "down":
-      return say("crashed");
-    default:
-      return unreachable(what);
-  }
+  return what === "down" ? say("crashed") : roleText(what, say);
 }

@@ -1,8 +1,9 @@
 import { html, render } from "lit";
 import { copiedText } from "../copied-text.ts";
 import { arrangementFor, type Arrangement, type OpenModel } from "../model.ts";
-import { travelKeys, type NodeOutputCommand, type NodeOutputRequest } from "../protocol.ts";
+import { travelKeys, type NodeOutputCommand } from "../protocol.ts";
 import { bareTimeText, sayIn } from "../../wording/index.ts";
+import type { NodeOutputRequest } from "../decode-request.ts";
 import { listenToGridKeys, makeReachable } from "./grid-keys.ts";
 import { headRow } from "./head-row.ts";
 import { lineRows } from "./line-rows.ts";

@@ -39,7 +39,7 @@ export function configurationOf({ members, nodes }: Cluster): Configuration {
   let newest: NodePicture | undefined;
   for (const node of nodes) {
     if (node.life !== "running" || !hasVoters(node)) continue;
-    if (newest === undefined || isNewer(node, newest)) newest = node;
+    if (newest === undefined || hasNewerLog(node, newest)) newest = node;
   }
   return newest?.configuration ?? simpleConfiguration(members.map(({ id }) => id));
 }
@@ -91,7 +91,7 @@ function hasVoters({ configuration }: NodePicture): boolean {
   return configuration.voters.length > 0;
 }
 
-function isNewer(one: NodePicture, other: NodePicture): boolean {
+export function hasNewerLog(one: NodePicture, other: NodePicture): boolean {
   if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
   return one.lastLogIndex > other.lastLogIndex;
 }

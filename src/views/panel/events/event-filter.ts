@@ -1,4 +1,5 @@
-import type { EventIcon, EventLine, MemberPicture } from "../protocol/protocol.ts";
+import type { Member } from "../../../cluster/index.ts";
+import type { EventIcon, EventLine } from "../protocol/protocol.ts";
 
 /**
  * The lines that contain the text of the filter, in upper or lower case. The name of a node matches
@@ -7,7 +8,7 @@ import type { EventIcon, EventLine, MemberPicture } from "../protocol/protocol.t
 export function filteredEvents(
   lines: readonly EventLine[],
   filter: string,
-  members: readonly MemberPicture[],
+  members: readonly Member[],
 ): readonly EventLine[] {
   const wanted = filter.trim().toLowerCase();
   if (wanted === "") return lines;

@@ -11,6 +11,7 @@ import type { LogTablePicture, NodePicture, Picture } from "../protocol/protocol
 import { isSavingKnown } from "../cluster/node-look.ts";
 import {
   configurationOf,
+  hasNewerLog,
   isMajorityKnown,
   shownLeaderIn,
   talliesOf,
@@ -151,14 +152,9 @@ export function referenceIn(picture: Pick<Picture, "nodes">): NodePicture | unde
   }
   let best: NodePicture | undefined;
   for (const node of nodes) {
-    if (best === undefined || isNewer(node, best)) best = node;
+    if (best === undefined || hasNewerLog(node, best)) best = node;
   }
   return best;
-}
-
-function isNewer(one: NodePicture, other: NodePicture): boolean {
-  if (one.lastLogTerm !== other.lastLogTerm) return one.lastLogTerm > other.lastLogTerm;
-  return one.lastLogIndex > other.lastLogIndex;
 }
 
 interface Scene {

@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { figureRules } from "../../../trace/index.ts";
-import { panelCommands, type PanelRequest } from "./protocol.ts";
+import { panelCommands } from "./protocol.ts";
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const name = v.pipe(v.string(), v.maxLength(200));
@@ -16,14 +16,17 @@ const selection = v.variant("kind", [
 ]);
 
 const request = v.variant("kind", [
+  // The page has loaded or has become visible again, and needs the whole picture.
   v.object({ kind: v.literal("ready") }),
+  // Travels to the moment after `seq` events. Beyond the end of the run, the panel goes live.
   v.object({ kind: v.literal("seek"), seq: count }),
   v.object({ kind: v.literal("seekTime"), time }),
+  // Runs a command, as a key or a menu can do too.
   v.object({
     kind: v.literal("run"),
     command: v.picklist(panelCommands),
     node: v.exactOptional(name),
-    nodes: v.exactOptional(v.pipe(v.array(name), v.maxLength(100))),
+    nodes: v.exactOptional(v.pipe(v.array(name), v.maxLength(100), v.readonly())),
     message: v.exactOptional(count),
     from: v.exactOptional(name),
     to: v.exactOptional(name),
@@ -33,31 +36,44 @@ const request = v.variant("kind", [
     isOneWay: v.exactOptional(v.boolean()),
     isAgain: v.exactOptional(v.boolean()),
   }),
+  // Answers the question with the choice at this place, from 0, and plays on. Null skips it.
   v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
+  // Shows one of the runs.
   v.object({ kind: v.literal("showRun"), id: count }),
   v.object({ kind: v.literal("removeBookmark"), seq: count }),
+  // Travels to the next moment at which this rule was followed.
   v.object({ kind: v.literal("toRule"), rule: v.picklist(figureRules) }),
+  // Which columns of the log table fit. If `first` is null, it follows the end of the logs.
   v.object({
     kind: v.literal("look"),
     first: v.nullable(count),
     columns: v.pipe(count, v.minValue(1), v.maxValue(500)),
   }),
+  // The answer to a PageOrder: a PNG as a URL, or a part of the run. Null if there is none.
   v.object({
     kind: v.literal("answered"),
     ticket: count,
     answer: v.nullable(v.union([v.string(), v.object({ from: time, to: time })])),
   }),
+  // An unattended page needs fewer updates; see `Attention`.
   v.object({ kind: v.literal("attention"), isUnattended: v.boolean() }),
+  // The page got or lost the keyboard focus. The panel's keys work only while it has the focus.
   v.object({ kind: v.literal("focus"), hasFocus: v.boolean() }),
   v.object({ kind: v.literal("select"), selection: v.nullable(selection) }),
+  // The node that the inspector shows while nothing is selected. No key or command acts on it.
   v.object({ kind: v.literal("inspect"), node: name }),
   v.object({
     kind: v.literal("choosePrints"),
     choice: v.object({ isAlone: v.boolean(), node: v.nullable(name), filter: v.string() }),
   }),
+  // Which part of the run the lanes of the timeline show.
   v.object({ kind: v.literal("lookAtLanes"), from: time, to: time }),
+  // The variable whose changes a node's details list.
   v.object({ kind: v.literal("chooseVariable"), name: v.nullable(v.string()) }),
 ]);
+
+/** A request from the page to the host. */
+export type PanelRequest = Readonly<v.InferOutput<typeof request>>;
 
 /**
  * Decodes a request from the panel; undefined if we do not know it. The panel is a web page and may

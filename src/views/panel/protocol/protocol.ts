@@ -9,10 +9,11 @@ import type {
   Timing,
 } from "../../../raft/index.ts";
 import type { SourcePlace } from "../../../rules/index.ts";
+import type { Ballot, Chapter, MarkKind, Stretch, TermSpan } from "../../../run/history/index.ts";
+import type { Member } from "../../../cluster/index.ts";
 import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, OriginalMessage } from "../../../trace/index.ts";
-import type { PanelCommand, Target } from "./commands.ts";
-import type { PrintChoice, PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
+import type { PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
 import type { Source } from "./source.ts";
 
 export { panelCommands, type PanelCommand, type Target } from "./commands.ts";
@@ -77,7 +78,7 @@ export type ClosedBecause = "noCluster" | "starting" | "stopping" | "untrusted";
 /** All that the panel shows of one moment. */
 export interface Picture extends ReadingAids {
   readonly source: Source;
-  readonly members: readonly MemberPicture[];
+  readonly members: readonly Member[];
   readonly timing: Timing;
   readonly clock: ClockPicture;
   /** In the order of the members. */
@@ -114,32 +115,22 @@ export interface Picture extends ReadingAids {
 export type MomentPicture = Omit<Picture, "timeline">;
 
 /** The changed parts of a picture. A part that is left out has not changed. */
-export interface PictureChange extends Partial<ReadingAids> {
-  readonly source?: Source;
+export interface PictureChange extends Partial<Omit<MomentPicture, "timing" | "messages">> {
   /** All members in their new order. `nodes` holds the nodes that are new. */
-  readonly members?: readonly MemberPicture[];
-  readonly clock?: ClockPicture;
+  readonly members?: readonly Member[];
   /** The changed nodes, each one complete. They replace the nodes with the same ids. */
   readonly nodes?: readonly NodePicture[];
   /** Messages that were sent, or whose end became known. They replace those with the same ids. */
   readonly flights?: readonly FlightPicture[];
   /** The ids of messages that are no longer in flight: they arrived, or were lost a while ago. */
   readonly landed?: readonly number[];
-  readonly cutLinks?: Picture["cutLinks"];
-  readonly disturbances?: Picture["disturbances"];
-  readonly logTable?: LogTableChange;
+  /** Replaces the whole log table. The window may have moved. */
+  readonly logTable?: LogTablePicture;
   readonly timeline?: TimelineChange;
   /** New events, oldest first. They follow the events that the page already has. */
   readonly events?: readonly EventLine[];
-  readonly event?: EventLine | null;
-  readonly reason?: Reason | null;
-  readonly prints?: PrintsPicture | null;
-  readonly printMarks?: PrintMarks | null;
   /** All findings, not only the new ones. */
   readonly findings?: readonly FindingLine[];
-  readonly detail?: Detail | null;
-  readonly tour?: TourPicture | null;
-  readonly prediction?: PredictionPicture | null;
   /** All runs, not only the new ones. */
   readonly runs?: readonly RunPicture[];
 }
@@ -160,14 +151,6 @@ export interface RunPicture {
     readonly here: string;
     readonly there: string;
   } | null;
-}
-
-export interface MemberPicture {
-  readonly id: NodeId;
-  /** `node1`: what people read. */
-  readonly name: string;
-  /** `127.0.0.1:8000`. */
-  readonly address: string;
 }
 
 /** The moment that the panel shows. All times are the cluster's. */
@@ -210,14 +193,12 @@ export interface NodePicture {
   /** When a leader sends its next heartbeats; null for all other nodes. */
   readonly heartbeatDeadline: Millis | null;
   /** What each peer answered a candidate, and the candidate's own vote; null for all other nodes. */
-  readonly ballots: Readonly<Record<NodeId, BallotPicture>> | null;
+  readonly ballots: Readonly<Record<NodeId, Ballot>> | null;
   /** The leader's nextIndex and matchIndex for each peer; null for all other nodes. */
   readonly peers: Readonly<Record<NodeId, PeerPicture>> | null;
   /** The members as this node knows them (§6). There are no voters if it knows no member yet. */
   readonly configuration: Configuration;
 }
-
-export type BallotPicture = "granted" | "refused" | "none";
 
 export interface PeerPicture {
   readonly nextIndex: LogIndex;
@@ -274,9 +255,6 @@ export interface OtherCommand {
   readonly command: string;
 }
 
-/** Replaces the whole log table. The window may have moved. */
-export type LogTableChange = LogTablePicture;
-
 /** The part of the run that is kept, from `start` to `end`. */
 export interface TimelinePicture {
   readonly start: Millis;
@@ -284,51 +262,18 @@ export interface TimelinePicture {
   readonly forgotten: number;
   readonly end: Millis;
   /** Oldest first; a term lasts until the next begins. */
-  readonly terms: readonly TermPicture[];
+  readonly terms: readonly TermSpan[];
   /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
   readonly marks: readonly MarkPicture[];
   /** The stretches of each node, oldest first. Each one lasts until the next begins. */
-  readonly lanes: Readonly<Record<NodeId, readonly StretchPicture[]>>;
+  readonly lanes: Readonly<Record<NodeId, readonly Stretch[]>>;
   /** The tests of a recording, oldest first. */
-  readonly chapters?: readonly ChapterPicture[];
+  readonly chapters?: readonly Chapter[];
 }
 
-/** What is new at the end of the timeline. `start` may have moved on. */
-export interface TimelineChange {
-  readonly start: Millis;
-  readonly forgotten: number;
-  readonly end: Millis;
-  readonly terms?: readonly TermPicture[];
-  readonly marks?: readonly MarkPicture[];
-  readonly lanes?: Readonly<Record<NodeId, readonly StretchPicture[]>>;
-  /** All tests, not only the new ones. */
-  readonly chapters?: readonly ChapterPicture[];
-}
-
-/** One test of a recording. Each test has its own cluster. */
-export interface ChapterPicture {
-  readonly name: string;
-  readonly from: Millis;
-  /** The moment at which the test begins. */
-  readonly seq: number;
-  /** The tester's verdict; null while there is none. */
-  readonly end: {
-    readonly time: Millis;
-    readonly seq: number;
-    readonly outcome: "passed" | "failed";
-  } | null;
-}
-
-export interface TermPicture {
-  readonly term: Term;
-  readonly from: Millis;
-}
-
-export interface StretchPicture {
-  readonly from: Millis;
-  readonly what: Role["kind"] | "down";
-  readonly term: Term;
-}
+/** What is new at the end of the timeline. `start` may have moved on. `chapters` has all tests. */
+export type TimelineChange = Pick<TimelinePicture, "start" | "forgotten" | "end"> &
+  Partial<TimelinePicture>;
 
 export interface MarkPicture {
   readonly kind: MarkPictureKind;
@@ -339,18 +284,8 @@ export interface MarkPicture {
   readonly text: string;
 }
 
-export type MarkPictureKind =
-  | "election"
-  | "leader"
-  | "crash"
-  | "restart"
-  | "submit"
-  | "commit"
-  | "cut"
-  | "heal"
-  | "violation"
-  /** A branch continues from here. The page makes these marks itself, from the list of runs. */
-  | "branch";
+/** `branch`: a branch continues from here. The page makes these marks itself, from the list of runs. */
+export type MarkPictureKind = Exclude<MarkKind, "test"> | "branch";
 
 export interface EventLine {
   /** How many events have happened, this one included. */
@@ -541,40 +476,3 @@ export type PredictionPicture =
       readonly answer: string;
       readonly why: string;
     };
-
-/** Requests from the panel to the host. */
-export type PanelRequest =
-  /** The page has loaded or has become visible again, and needs the whole picture. */
-  | { readonly kind: "ready" }
-  /** Travels to the moment after `seq` events. Beyond the end of the run, the panel goes live. */
-  | { readonly kind: "seek"; readonly seq: number }
-  | { readonly kind: "seekTime"; readonly time: Millis }
-  /** Answers the question with the choice at this place, from 0, and plays on. Null skips it. */
-  | { readonly kind: "predict"; readonly choice: number | null }
-  /** Shows one of the runs. */
-  | { readonly kind: "showRun"; readonly id: number }
-  /** Runs a command, as a key or a menu can do too. */
-  | ({ readonly kind: "run"; readonly command: PanelCommand } & Target)
-  /** Which columns of the log table fit. If `first` is null, it follows the end of the logs. */
-  | { readonly kind: "look"; readonly first: LogIndex | null; readonly columns: number }
-  | { readonly kind: "select"; readonly selection: Selection | null }
-  /** The node that the inspector shows while nothing is selected. No key or command acts on it. */
-  | { readonly kind: "inspect"; readonly node: NodeId }
-  | { readonly kind: "choosePrints"; readonly choice: PrintChoice }
-  /** Which part of the run the lanes of the timeline show. */
-  | { readonly kind: "lookAtLanes"; readonly from: Millis; readonly to: Millis }
-  /** The variable whose changes a node's details list. */
-  | { readonly kind: "chooseVariable"; readonly name: string | null }
-  | { readonly kind: "removeBookmark"; readonly seq: number }
-  /** Travels to the next moment at which this rule was followed. */
-  | { readonly kind: "toRule"; readonly rule: FigureRule }
-  /** The answer to a PageOrder: a PNG as a URL, or a part of the run. Null if there is none. */
-  | {
-      readonly kind: "answered";
-      readonly ticket: number;
-      readonly answer: string | { readonly from: Millis; readonly to: Millis } | null;
-    }
-  /** An unattended page needs fewer updates; see `Attention`. */
-  | { readonly kind: "attention"; readonly isUnattended: boolean }
-  /** The page got or lost the keyboard focus. The panel's keys work only while it has the focus. */
-  | { readonly kind: "focus"; readonly hasFocus: boolean };

@@ -1,11 +1,10 @@
 import type { Millis } from "../../../raft/index.ts";
+import type { Stretch, TermSpan } from "../../../run/history/index.ts";
 import {
   isGoingOn,
   type ClockPicture,
   type Picture,
-  type StretchPicture,
   type TimelinePicture,
-  type TermPicture,
 } from "../protocol/protocol.ts";
 
 /** A part of the run. */
@@ -160,7 +159,7 @@ export function ticksIn({ from, to }: TimeSpan, width: number, apart: number): r
 
 /** The part of a stretch that lies within the visible time. */
 export interface LanePiece extends TimeSpan {
-  readonly what: StretchPicture["what"];
+  readonly what: Stretch["what"];
   readonly term: number;
   /** The stretch begins within the visible time. */
   readonly hasStart: boolean;
@@ -169,7 +168,7 @@ export interface LanePiece extends TimeSpan {
 }
 
 export function lanePieces(
-  stretches: readonly StretchPicture[],
+  stretches: readonly Stretch[],
   { from, to }: TimeSpan,
 ): readonly LanePiece[] {
   const first = Math.max(
@@ -198,10 +197,7 @@ export interface TermBand extends TimeSpan {
   readonly term: number;
 }
 
-export function termBands(
-  terms: readonly TermPicture[],
-  { from, to }: TimeSpan,
-): readonly TermBand[] {
+export function termBands(terms: readonly TermSpan[], { from, to }: TimeSpan): readonly TermBand[] {
   return terms.flatMap((span, at): readonly TermBand[] => {
     const end = terms[at + 1]?.from ?? to;
     return span.term === 0 || end <= from || span.from >= to

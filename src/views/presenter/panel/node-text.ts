@@ -1,11 +1,12 @@
 import type { NodePicture } from "../../panel/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { entriesText, roleText, type Words } from "../../wording/sentences/index.ts";
+import { entriesText, type Words } from "../../wording/sentences/index.ts";
+import { roleText } from "../../wording/index.ts";
 
 /** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
 export function nodeText(node: NodePicture, words: Words): string {
   const name = (id: NodeId | null) => (id === null ? words.say("nobody") : words.nameOf(id));
-  const what = node.life === "running" ? roleText(node.role, words) : words.say("down");
+  const what = node.life === "running" ? roleText(node.role, words.say) : words.say("down");
   const peers = Object.entries(node.peers ?? {});
   // A node that goes down loses what it keeps in memory.
   const inMemory = (index: number) => (node.life === "running" ? index : words.say("lost"));

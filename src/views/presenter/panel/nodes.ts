@@ -1,6 +1,5 @@
-import type { Member } from "../../../cluster/index.ts";
 import { ballotsOf, type Moment } from "../../../run/history/index.ts";
-import type { MemberPicture, NodePicture, PeerPicture } from "../../panel/index.ts";
+import type { NodePicture, PeerPicture } from "../../panel/index.ts";
 import {
   emptyLog,
   lastIndex,
@@ -11,10 +10,6 @@ import {
 } from "../../../raft/index.ts";
 import { recogniseVariables, type NodeView } from "../../../trace/index.ts";
 import { failureText, type Words } from "../../wording/sentences/index.ts";
-
-export function memberPicture({ id, name, address }: Member): MemberPicture {
-  return { id, name, address };
-}
 
 /** True if the node may look different at the two moments. */
 export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean {

@@ -43,7 +43,7 @@ import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
 import { logTablePicture, type LogTableWindow } from "./log-table.ts";
-import { isDifferent, memberPicture, nodePicture } from "./nodes.ts";
+import { isDifferent, nodePicture } from "./nodes.ts";
 import { nodeText } from "./node-text.ts";
 import { Playhead } from "./playhead.ts";
 import { Predictions } from "./predictions.ts";
@@ -455,7 +455,7 @@ export class PanelSession {
       ...aids,
       outlook: this.#outlook(aids.outlook),
       source: this.#source(),
-      members: members.map(memberPicture),
+      members,
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
       disturbances: moment.view.disturbances,

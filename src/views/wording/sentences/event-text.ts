@@ -13,6 +13,7 @@ import {
   type Notice,
   type TraceEvent,
 } from "../../../trace/index.ts";
+import { roleText } from "../index.ts";
 import { messageText, dropText } from "./message-text.ts";
 import type { Words } from "./words.ts";
 import { answerText, membershipText, transferText } from "./answer-text.ts";
@@ -20,7 +21,6 @@ import { entriesText, configurationText } from "./entry-text.ts";
 import { failureText } from "./failure-text.ts";
 import { noticeText } from "./notice-text.ts";
 import { refusalText } from "./refusal-text.ts";
-import { roleText } from "./role-text.ts";
 
 /** One event as a sentence. Every kind has one, because findings show the events that prove them. */
 export function eventText(event: TraceEvent, words: Words): string {
@@ -178,7 +178,7 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
       return words.say(
         "{0} becomes {1} in term {2}",
         node,
-        roleText(event.role, words),
+        roleText(event.role, words.say),
         event.term,
       );
     case "leaderKnown":

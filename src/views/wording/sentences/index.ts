@@ -6,6 +6,5 @@ export { dropText, messageFields, messageLabel } from "./message-text.ts";
 export { outlookTexts } from "./outlook-texts.ts";
 export { refusalText } from "./refusal-text.ts";
 export { replacementText } from "./replacement-text.ts";
-export { roleText } from "./role-text.ts";
 export { whyTexts } from "./why.ts";
 export { inEnglish, inNames, namesOf, type NameOf, type Words } from "./words.ts";

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { copiedText } from "../../../../src/views/node-output/copied-text.ts";
-import { decodeNodeOutputRequest } from "../../../../src/views/node-output/decode-request.ts";
+import {
+  decodeNodeOutputRequest,
+  type NodeOutputRequest,
+} from "../../../../src/views/node-output/decode-request.ts";
 import {
   arrangementFor,
   nodeOutputModelAfter,
@@ -9,7 +12,6 @@ import {
 } from "../../../../src/views/node-output/model.ts";
 import type {
   NumberedLine,
-  NodeOutputRequest,
   NodeOutputHeading,
 } from "../../../../src/views/node-output/protocol.ts";
 

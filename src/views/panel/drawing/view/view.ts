@@ -1,5 +1,5 @@
 import type { PanelModel } from "../../model.ts";
-import type { PanelRequest } from "../../protocol/protocol.ts";
+import type { PanelRequest } from "../../protocol/decode-request.ts";
 
 /** One part of the page. */
 export interface View {

@@ -1,3 +1,4 @@
+import type { Ballot } from "../../../../run/history/index.ts";
 import {
   isHanging,
   isStaleLeader,
@@ -8,7 +9,7 @@ import {
   timerOf,
   timerText,
 } from "../../cluster/node-look.ts";
-import type { BallotPicture, NodePicture, Picture } from "../../protocol/protocol.ts";
+import type { NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordSize } from "../word-places.ts";
 import { shortNames } from "../../cluster/short-names.ts";
@@ -234,7 +235,7 @@ export class NodeMark {
     const isCandidate = node.role === "candidate" && node.life === "running";
     const shown = isCandidate ? Object.entries(node.ballots ?? {}) : [];
     const placed = shown.flatMap(
-      ([peer, ballot]): [string, { ballot: BallotPicture; x: number; y: number }][] => {
+      ([peer, ballot]): [string, { ballot: Ballot; x: number; y: number }][] => {
         const there = layout.places.get(peer);
         if (peer === node.id || there === undefined) return [];
         const [dx, dy] = [there.x - at.x, there.y - at.y];
@@ -311,7 +312,7 @@ export class BallotMark {
     this.element.append(this.#dot, this.#sign);
   }
 
-  draw(ballot: BallotPicture, x: number, y: number): void {
+  draw(ballot: Ballot, x: number, y: number): void {
     set(this.element, { class: `ballot is-${ballot}` });
     set(this.#sign, { d: ballot === "granted" ? tick : ballot === "refused" ? cross(2.2) : "" });
     move(this.element, x, y);

@@ -7,18 +7,15 @@ import {
   tabAfter,
   tabOf,
 } from "../../../../../src/views/panel/inspector/model.ts";
-import type {
-  EventLine,
-  MemberPicture,
-  Picture,
-} from "../../../../../src/views/panel/protocol/protocol.ts";
+import type { EventLine, Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
+import type { Member } from "../../../../../src/cluster/index.ts";
 import { liveSource, stoppedSource } from "../../../../support/sources.ts";
 import { flight, holding, picture } from "../pictures.ts";
 
 const sent = flight(1, { sent: 100, arrival: 200 });
 
-const members: readonly MemberPicture[] = ["1", "2", "10"].map((number) => ({
+const members: readonly Member[] = ["1", "2", "10"].map((number) => ({
   id: `127.0.0.1:${number}`,
   name: `node${number}`,
   address: `127.0.0.1:${number}`,

@@ -1,7 +1,7 @@
-import { unreachable, type Role } from "../../../raft/index.ts";
-import type { Words } from "./words.ts";
+import { unreachable, type Role } from "../../raft/index.ts";
+import type { Say } from "./say.ts";
 
-export function roleText(role: Role["kind"], { say }: Pick<Words, "say">): string {
+export function roleText(role: Role["kind"], say: Say): string {
   switch (role) {
     case "follower":
       return say("follower");

@@ -140,7 +140,7 @@ async function tellSizes(): Promise<void> {
 }
 
 /**
- * Builds the web pages of the panel, of the accounts and of the marks, and copies the icons that
+ * Builds the web pages of the panel, of the node output and of the marks, and copies the icons that
  * they show.
  */
 async function buildPages(): Promise<Metafile> {

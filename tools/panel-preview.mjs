@@ -27,7 +27,7 @@ const album = [
     ["normal", theme, 1400, 900],
     ["normal", theme, 400, 900],
   ]),
-  ...["election", "partition", "violation", "apart", "normal-past", "n9", "empty", "tour"].map(
+  ...["election", "partition", "finding", "apart", "normal-past", "n9", "empty", "tour"].map(
     (sample) => [sample, "dark", 1000, 800],
   ),
   ["normal", "dark", 800, 900],

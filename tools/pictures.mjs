@@ -14,7 +14,7 @@ import { root, runQuietly, timed } from "./npm.mjs";
 const pictures = {
   "lab-still-down": "panel",
   "lab-done": "report",
-  "journey-accounts": "node-output",
+  "journey-node-output": "node-output",
   "journey-conflict": "log",
   "recording-finding": "record",
   marks: "marks",
@@ -28,7 +28,7 @@ await timed("Building", () => runQuietly(node, ["build.ts", "--tests"]));
 const tests = [
   "--test",
   "--test-name-pattern",
-  "by clicks|three accounts|planted",
+  "by clicks|of three nodes side by side|planted",
   "test/window/journey.test.ts",
 ];
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));

@@ -1,5 +1,5 @@
 /**
- * A rule says what must hold, however it is detected. The sentence about one violation, with its nodes and
+ * A rule says what must hold, however it is detected. The sentence about one finding, with its nodes and
  * terms, is written by the detector that found it.
  */
 export interface BookRule {

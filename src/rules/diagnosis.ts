@@ -5,7 +5,7 @@ export interface Diagnosis {
   readonly test: string;
   /** What went wrong first; null if no finding explains the failure. */
   readonly cause: Cause | null;
-  /** The moment that shows the cause, else the first violation, else the end of the test, as a number of events. */
+  /** The moment that shows the cause, else the first finding, else the end of the test, as a number of events. */
   readonly seq: number;
   /** Why the test failed in the tester's words; empty if the tester gave no reason. */
   readonly complaint: string;

@@ -13,7 +13,7 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly certainty: Certainty;
   /** Says what happened, with the nodes, terms and entries of this case. */
   readonly text: string;
-  /** The place at which the detector noticed the violation. */
+  /** The place at which the detector noticed that the rule is broken. */
   readonly at: Place;
   /** The other places that prove it. */
   readonly because: readonly Proof[];

@@ -4,13 +4,13 @@
  */
 export const unseen: Readonly<Record<string, string>> = {
   "a vote is sent before it is saved":
-    "an account tells a vote before it is saved, so that one is told and gone after a crash proves nothing; it is told as information",
+    "a node's output tells a vote before it is saved, so that one is told and gone after a crash proves nothing; it is told as information",
   "sessions expire by each node's own clock":
     "no file that the log language reads tells of sessions",
   "votes of an earlier term are counted":
-    "whose votes a leader counted is not told, and two leaders in one term need more bad luck; votes told by all accounts could be counted",
+    "whose votes a leader counted is not told, and two leaders in one term need more bad luck; votes told by all outputs could be counted",
   "a candidate counts its own vote before it is saved":
-    "its account tells its vote before it is saved, too, and the vote is in the file moments later",
+    "its output tells its vote before it is saved, too, and the vote is in the file moments later",
   "a vote is not free again in a newer term":
     "nothing wrong is written: elections fail, and terms rise without a leader, as they do where a majority is down",
   "a candidate must be more up to date than its voters":
@@ -24,7 +24,7 @@ export const unseen: Readonly<Record<string, string>> = {
   "a leader's term does not start with a no-op":
     "nothing wrong is written: raftos has no no-ops at all, and entries of earlier terms commit later",
   "a heartbeat is taken whatever stands before it":
-    "the node notices it by itself and stops before it writes; its account says so in words, for which there is no code",
+    "the node notices it by itself and stops before it writes; its output says so in words, for which there is no code",
   "a follower commits entries that its leader has not sent it":
     "the design keeps it from ever showing in a whole cluster: only a sentence of a unit test sees it",
   "a follower acknowledges all it has, not what it was sent":
@@ -38,9 +38,9 @@ export const unseen: Readonly<Record<string, string>> = {
   "a save counts for whatever stands at its index now (ABA)":
     "the design keeps it from ever showing in a whole cluster: only a sentence of a unit test sees it",
   "a client is told committed when its entry is appended":
-    "the account says that the entry is written, but not at which index; in order, the lines before it could tell",
+    "the output says that the entry is written, but not at which index; in order, the lines before it could tell",
   "a request is answered by its index alone, after another leader's entry came there":
-    "the account says that an entry of this name is written, but not which",
+    "the output says that an entry of this name is written, but not which",
   "a wal does not tell its last write from those before it":
     "the files come from a simulation, which has no wal",
   "damage to what was promised is cut off like a torn write":

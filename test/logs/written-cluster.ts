@@ -13,7 +13,7 @@ import {
   type NodeId,
   type Persistent,
 } from "../../src/raft/index.ts";
-import { Account } from "../../src/run/node-output/index.ts";
+import { NodeOutput } from "../../src/run/node-output/index.ts";
 import { clusterFileName, fileStem } from "../../src/sources/live/cluster-file.ts";
 import { logLine, storageText } from "../../src/sources/live/raftos/raftos-format.ts";
 import type { NodeEvent, TraceEvent } from "../../src/trace/index.ts";
@@ -63,7 +63,7 @@ export class WrittenCluster {
 class WrittenNode {
   readonly #member: Member;
   readonly #addresses: ReadonlyMap<NodeId, string>;
-  readonly #account: Account;
+  readonly #nodeOutput: NodeOutput;
   readonly #begin: number;
   readonly #told: string[] = [];
   readonly #state = new StateFile();
@@ -75,11 +75,11 @@ class WrittenNode {
     this.#member = member;
     this.#begin = begin;
     this.#addresses = new Map(members.map(({ id, address }) => [id, address]));
-    this.#account = new Account(member.id, members);
+    this.#nodeOutput = new NodeOutput(member.id, members);
   }
 
   take(event: NodeEvent): void {
-    this.#told.push(this.#account.lines(event, this.#begin + event.time));
+    this.#told.push(this.#nodeOutput.lines(event, this.#begin + event.time));
     switch (event.kind) {
       case "started":
         this.#saving = [];

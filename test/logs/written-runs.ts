@@ -92,7 +92,7 @@ class Moments {
   }
 }
 
-/** After one of these events, a node's account may be ahead of its other files, or behind them. */
+/** After one of these events, a node's output may be ahead of its other files, or behind them. */
 const turning: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"]>([
   "truncated",
   "committed",

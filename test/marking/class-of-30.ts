@@ -223,7 +223,7 @@ function withEarlier(files: Files, earlier: Files): Files {
   return new Map([...files, ...within("earlier/2026-11-01 09.00", earlier)]);
 }
 
-/** The accounts in UTF-16, as PowerShell copies them. */
+/** The node outputs in UTF-16, as PowerShell copies them. */
 function inUtf16(files: Files): ReadonlyMap<string, string | Buffer> {
   return new Map(
     Array.from(files, ([name, text]): [string, string | Buffer] => {

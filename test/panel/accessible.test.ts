@@ -30,7 +30,7 @@ const looks: readonly Look[] = [
   { sample: "partition", selection: { kind: "entry", index: 9 }, sizes: wide },
   { sample: "partition", sizes: ends },
   { sample: "disturbed", selection: { kind: "link", from: "n1", to: "n2" }, sizes: ends },
-  { sample: "violation", sizes: wide },
+  { sample: "finding", sizes: wide },
   { sample: "scenario-past", sizes: allSizes },
   { sample: "saved", sizes: ends },
   { sample: "recorded", selection: { kind: "entry", index: 2 }, sizes: ends },

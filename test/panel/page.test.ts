@@ -91,7 +91,7 @@ test("over a scenario stand its title and what it shows; from there one goes to 
       head,
       /Left out: A node votes only for a candidate whose log is at least as up-to-date/,
     );
-    await page.locator(".chip.violation").focus();
+    await page.locator(".chip.has-findings").focus();
     await page.keyboard.press("Enter");
     const selected = await lastOf(preview, "select");
     assert.match(JSON.stringify(selected), /"kind":"finding".*"check":"leader-completeness"/);
@@ -220,7 +220,7 @@ test("in the past one chip says so and leads back, and live one says that", asyn
     await withPage(sample, async ({ page }) => {
       const chips = await page.locator(".chip").allInnerTexts();
       const told = chips.map((text) => text.replaceAll(/\s+/g, " ").trim());
-      assert.deepEqual(told, [...first, "checks pass"]);
+      assert.deepEqual(told, [...first, "no findings"]);
     });
   }
 });

@@ -60,7 +60,7 @@ test("the menu opens the rules, and a rule leads to the moments at which it is f
 });
 
 test("the tabs of the inspector have room for the rules where it is narrowest", async () => {
-  await withPage("violation", { kind: "node", node: "n1" }, 1280, async ({ page }) => {
+  await withPage("finding", { kind: "node", node: "n1" }, 1280, async ({ page }) => {
     const tabs = page.locator(".inspector .tabs");
     const [whole, seen] = await tabs.evaluate((each) => [each.scrollWidth, each.clientWidth]);
     assert(whole !== undefined && seen !== undefined && whole <= seen, `${whole} of ${seen}`);

@@ -67,7 +67,7 @@ test("the title of a sharded lab's test names the group that is shown", async ()
   await page.close();
 });
 
-test("a hint is not counted as a violation", async () => {
+test("a hint is not counted as a broken rule", async () => {
   const { opened } = openSample("recorded", null);
   assert(opened.kind === "opened");
   const { picture } = opened;
@@ -76,9 +76,9 @@ test("a hint is not counted as a violation", async () => {
   const { page, tell } = await server.open({ theme: "dark", width: 1600, height: 900 });
   const hint = { ...finding, isHint: true };
   await tell({ ...opened, picture: { ...picture, findings: [hint, finding] } });
-  await page.locator(".chip.violation", { hasText: /^\s*1 violation$/ }).waitFor();
+  await page.locator(".chip.has-findings", { hasText: /^\s*1 finding$/ }).waitFor();
   await tell({ ...opened, picture: { ...picture, findings: [hint, hint, hint] } });
-  await page.locator(".chip.violation", { hasText: /^\s*3 hints$/ }).waitFor();
+  await page.locator(".chip.has-findings", { hasText: /^\s*3 hints$/ }).waitFor();
   await page.close();
 });
 
@@ -117,7 +117,7 @@ test("a message shows the student's own field names, and leads to the method tha
 test("a finding leads to the method that it is about", async () => {
   await withPage("recorded", async (preview, sample) => {
     const { page } = preview;
-    await answering(preview, sample, () => page.locator(".chip.violation").click());
+    await answering(preview, sample, () => page.locator(".chip.has-findings").click());
     assert.match(
       await page.locator(".finding").innerText(),
       /node 4 votes for node 0 and for node 2/,

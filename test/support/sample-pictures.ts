@@ -222,8 +222,8 @@ function disturbed(): SampleCluster {
   return cluster;
 }
 
-/** A run with a violation. The finding is invented, because our core has no real one. */
-function violation(): SampleCluster {
+/** A run with a finding. The finding is invented, because our core has no real one. */
+function withFinding(): SampleCluster {
   const cluster = healthy(5, 31);
   const events = cluster.history.events(0, cluster.history.count);
   const [first, second] = events.filter(({ kind }) => kind === "committed");
@@ -241,9 +241,9 @@ function violation(): SampleCluster {
   return cluster;
 }
 
-/** A lesson while it is played, with a violation. */
+/** A lesson while it is played, with a finding. */
 function scenario(): SampleCluster {
-  const cluster = violation();
+  const cluster = withFinding();
   cluster.source = {
     ...watchedSource,
     about: { kind: "scenario", name: "A leader is elected that lacks what is committed" },
@@ -263,7 +263,7 @@ function scenario(): SampleCluster {
 
 /** The saved run of a lesson. Its name looks like HTML but must stay text, and its last line is torn. */
 function saved(): SampleCluster {
-  const cluster = violation();
+  const cluster = withFinding();
   cluster.source = {
     ...watchedSource,
     about: { kind: "scenario", name: "A leader is elected that lacks what is committed" },
@@ -399,7 +399,7 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
   partition: () => partition(1),
   apart: () => partition(2),
   disturbed,
-  violation,
+  finding: withFinding,
   scenario,
   saved,
   recorded: () => recorded("failed"),

@@ -219,9 +219,9 @@ export class Workbench {
     return await this.#frameWith("main.stage, main.closed", "panel");
   }
 
-  /** Waits until the page of the accounts shows a line. */
-  async accounts(): Promise<Frame> {
-    return await this.#frameWith("main.node-output .line", "accounts");
+  /** Waits until the page of the node output shows a line. */
+  async nodeOutputs(): Promise<Frame> {
+    return await this.#frameWith("main.node-output .line", "node output");
   }
 
   /** Waits until the list of the lab shows its steps. */

@@ -223,7 +223,8 @@ test("a planted second export of a name is found, also under `as`", () => {
     "export interface Run {}",
     'export type { Term as Run } from "./units.ts";',
   ]) {
-    const found = exportedTwice([{ path: "raft/planted.ts", text }, ...files]);
+    const run = files.filter(({ path }) => path === "run/run.ts");
+    const found = exportedTwice([{ path: "raft/planted.ts", text }, ...run]);
     assert.deepEqual(found, ["Run: raft/planted.ts, run/run.ts"]);
   }
 });

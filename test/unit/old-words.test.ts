@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 
-// Users read "node output", "timeline", "logs" and "Branch From Here". Ids, file names and code still have
-// the older words, so these slip back into new sentences.
+// Users read "node output", "timeline", "logs", "finding" and "Branch From Here". Released ids still have
+// older words, so these come back in new sentences.
 
 const root = join(import.meta.dirname, "../..");
 const read = (path: string) => readFileSync(join(root, path), "utf8");
@@ -19,7 +19,7 @@ function filesIn(folder: string, ending: string): readonly string[] {
 /** The texts that have an old word outside of code and of the targets of links. */
 function withOldWords(texts: readonly string[]): readonly string[] {
   return texts.filter((text) =>
-    /(?<!into )\b(?:account|tape|ledger)s?\b|\bgo on from here\b/i.test(
+    /(?<!into )\b(?:account|tape|ledger|violation)s?\b|\bgo on from here\b/i.test(
       text.replace(/`[^`]*`|\]\([^()]*\)/g, ""),
     ),
   );
@@ -31,6 +31,7 @@ test("an old word is found in a sentence, and not in an id, a link or its everyd
     "the nodes' accounts",
     "Drag the tape.",
     "Ledger",
+    "2 violations",
     "Go On From Here",
   ];
   const fine = ["`raft-account`", "[logs](ledger.png)", "It takes delays into account."];

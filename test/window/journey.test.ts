@@ -165,16 +165,16 @@ suite(`a journey in VS Code ${version}`, () => {
     }
   });
 
-  test("three accounts side by side show the crash of their leader and the next election", async () => {
+  test("the outputs of three nodes side by side show the crash of their leader and the next election", async () => {
     const { page } = workbench;
     const panel = await workbench.panel();
     await panel.locator('.toolbar [data-command="followAccounts"]').click();
-    const accounts = await workbench.accounts();
-    assert.equal(await accounts.locator(".head .node").count(), 3);
-    const crash = accounts.locator(".line.down").last();
+    const nodeOutputs = await workbench.nodeOutputs();
+    assert.equal(await nodeOutputs.locator(".head .node").count(), 3);
+    const crash = nodeOutputs.locator(".line.down").last();
     await crash.scrollIntoViewIfNeeded();
     const crashed = await crash.getAttribute("data-node");
-    const elected = accounts.locator(".line.leads").last();
+    const elected = nodeOutputs.locator(".line.leads").last();
     assert.notEqual(await elected.getAttribute("data-node"), crashed);
     assert.equal(
       await elected.locator(".text").innerText(),
@@ -182,7 +182,7 @@ suite(`a journey in VS Code ${version}`, () => {
     );
     const [above, below] = [await crash.boundingBox(), await elected.boundingBox()];
     assert(above && below && above.y < below.y && above.x !== below.x);
-    await workbench.picture("journey-accounts");
+    await workbench.picture("journey-node-output");
 
     // A click on a line shows its moment on the panel, and the panel's moment is marked here.
     await crash.click();
@@ -190,22 +190,22 @@ suite(`a journey in VS Code ${version}`, () => {
     await until("the crash on the panel", async () =>
       (await panel.locator(".ring .node.is-down").count()) === 1 ? true : undefined,
     );
-    assert.match(await accounts.locator(".is-now").innerText(), /crashed/);
+    assert.match(await nodeOutputs.locator(".is-now").innerText(), /crashed/);
     await panel.locator('.toolbar [data-command="previousEvent"]').click();
     await until("the mark to follow", async () =>
-      /crashed/.test(await accounts.locator(".is-now").last().innerText()) ? undefined : true,
+      /crashed/.test(await nodeOutputs.locator(".is-now").last().innerText()) ? undefined : true,
     );
-    await accounts.locator(".newest button").click();
+    await nodeOutputs.locator(".newest button").click();
     await until("live again", async () =>
       (await panel.locator(".chip.past").count()) === 0 ? true : undefined,
     );
 
     for (const name of ["node1", "node2"]) {
-      await accounts.locator(".head button", { hasText: name }).click();
+      await nodeOutputs.locator(".head button", { hasText: name }).click();
       await page.locator(".tab.active", { hasText: `${name}.log` }).waitFor();
     }
     assert.equal(await page.locator(".tab", { hasText: /node[12]\.log/ }).count(), 2);
-    await workbench.picture("journey-account-files");
+    await workbench.picture("journey-output-files");
     await workbench.palette("View: Toggle Panel Visibility");
     await workbench.palette("Raft Lab: Show Cluster Panel");
   });

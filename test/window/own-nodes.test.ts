@@ -49,7 +49,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
     await workbench.answer("x=1");
     for (const id of ["entries", "agree", "rules"]) await isDone(id);
     await panel.locator('.toolbar [data-command="followAccounts"]').click();
-    await (await workbench.accounts()).getByText("is the leader of term").first().waitFor();
+    await (await workbench.nodeOutputs()).getByText("is the leader of term").first().waitFor();
     await workbench.picture("own-nodes");
 
     await offered("Write Lab Report");

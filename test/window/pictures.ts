@@ -25,7 +25,7 @@ const sizes = [
   [1000, 800],
   [1600, 1000],
 ] as const;
-const accountsSizes = [
+const nodeOutputsSizes = [
   [400, 900],
   [800, 900],
   [1000, 800],
@@ -68,7 +68,7 @@ try {
   await practiceScenes();
   await scenarioScenes();
   await runScenes();
-  await accountsScene();
+  await nodeOutputsScene();
   if (["leader", "lagging", "election", "crash", "timeline", "members", "log"].some(isWanted)) {
     await panelScenes();
   }
@@ -174,7 +174,7 @@ async function recordingScenes(): Promise<void> {
       : undefined,
   );
   await take("recording");
-  await panel.locator(".chip.violation").click();
+  await panel.locator(".chip.has-findings").click();
   await take("recording-finding");
   await panel.locator(".ring [data-flight]").first().dispatchEvent("click");
   await panel.locator('.inspector [data-command="goToCode"]').waitFor();
@@ -257,7 +257,7 @@ async function scenarioScenes(): Promise<void> {
   await closeSideBar();
   await workbench.openFile(lesson);
   await take("scenario-text");
-  await workbench.page.locator('.title [aria-label*="Play Scenario"]').click();
+  await workbench.page.locator('.title [aria-label*="Play Lesson"]').click();
   const panel = await workbench.panel();
   await told(panel, /is a candidate in|are candidates in/);
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
@@ -266,7 +266,7 @@ async function scenarioScenes(): Promise<void> {
   await told(panel, /is broken/);
   await take("scenario-lesson");
   await workbench.openFile("failing.raft");
-  await workbench.palette("Raft Lab: Play Scenario");
+  await workbench.palette("Raft Lab: Play Lesson");
   await told(await workbench.panel(), /^The scenario fails/);
   await take("scenario-failing");
 }
@@ -302,7 +302,7 @@ async function runScenes(): Promise<void> {
   await runPanel("torn");
   await take("run-torn");
   await workbench.openFile(lesson);
-  await workbench.palette("Raft Lab: Play Scenario");
+  await workbench.palette("Raft Lab: Play Lesson");
   await told(await workbench.panel(), /is broken/);
   await save("lesson.rafttrace");
   await workbench.openFile("lesson.rafttrace", "Raft Cluster");
@@ -403,24 +403,24 @@ async function tourScenes(): Promise<void> {
   await take("tour-end");
 }
 
-/** The accounts below the panel: of three nodes whose leader has crashed, and of nine. */
-async function accountsScene(): Promise<void> {
-  if (!isWanted("accounts")) return;
+/** The node output below the panel: of three nodes whose leader has crashed, and of nine. */
+async function nodeOutputsScene(): Promise<void> {
+  if (!isWanted("node-output")) return;
   for (const nodes of [3, 9]) {
     await workbench.startCluster(nodes);
     const panel = await workbench.panel();
     await told(panel, / leads/);
     await closeSideBar();
     await workbench.palette("Raft Lab: Follow Node Output");
-    const accounts = await workbench.accounts();
+    const nodeOutputs = await workbench.nodeOutputs();
     await submit(panel, "x=1");
-    const leader = await accounts.locator(".head .is-leader b").innerText();
+    const leader = await nodeOutputs.locator(".head .is-leader b").innerText();
     await workbench.palette("Raft Lab: Crash Node");
     await workbench.choose(leader);
-    await accounts.locator(".head .is-down").waitFor();
-    await accounts.locator(".head .is-leader").waitFor({ timeout: 60_000 });
+    await nodeOutputs.locator(".head .is-down").waitFor();
+    await nodeOutputs.locator(".head .is-leader").waitFor({ timeout: 60_000 });
     await submit(panel, "y=2");
-    await take(`accounts-${nodes}`, accountsSizes);
+    await take(`node-output-${nodes}`, nodeOutputsSizes);
     await workbench.palette("Raft Lab: Stop Raft Cluster");
     await panel.locator(".chip", { hasText: "Stopped" }).waitFor({ timeout: 40_000 });
   }

@@ -44,7 +44,7 @@ type ReadAnswer = Extract<Answer, { readonly kind: "read" }>;
  * of an event serves as its time.
  *
  * A command that sets several names counts as one put for each name, and a read of all names as one
- * get for each. So every violation that is found is real, but one kind is missed: a read that sees
+ * get for each. So every finding is real, but one kind is missed: a read that sees
  * only half of a command contradicts no single name.
  */
 export class ClientHistory {

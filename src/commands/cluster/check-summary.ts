@@ -32,7 +32,7 @@ export interface Summary {
 
 /**
  * Puts the result of a check into one notification: the first problem, and how many more there are. An
- * edited file is no fault of Raft, so the text does not call it a violation.
+ * edited file is no fault of Raft, so the text does not call it a finding.
  */
 export function checkSummary(
   { findings, differences, events, nodes }: CheckResult,
@@ -43,19 +43,19 @@ export function checkSummary(
     more > 0 ? words.say("{0} (And {1} more.)", text, more) : text;
   const [finding] = findings;
   if (finding !== undefined) {
-    const text = withMore(words.say("A Raft property is violated: {0}", finding));
+    const text = withMore(words.say("A rule of Raft is broken: {0}", finding));
     return { severity: "error", text, offers: [outputOffer(words)] };
   }
   const [difference] = differences;
   if (difference === undefined) {
     const text = words.say(
-      "No violation in {0} events, and the files of {1} agree.",
+      "No rule was broken in {0} events, and the files of {1} agree.",
       events,
       nodesText(nodes, words.say),
     );
     return { severity: "information", text, offers: [] };
   }
-  const held = words.say("No Raft property was violated in {0} events.", events);
+  const held = words.say("No rule was broken in {0} events.", events);
   return {
     severity: differences.some(isTruth) ? "error" : "warning",
     text: `${withMore(fileText(difference, words))} ${held}`,

@@ -38,10 +38,8 @@ export function refuseOverOtherRun(kind: OtherRunKind, host: Host): Refused {
       );
     case "scenario":
       return host.refuse(
-        host.say(
-          "The panel shows a scenario, not your cluster. Close the scenario, then try again.",
-        ),
-        { label: host.say("Close the Scenario"), command: "raftLab.closeScenario" },
+        host.say("The panel shows a lesson, not your cluster. Close the lesson, then try again."),
+        { label: host.say("Close the Lesson"), command: "raftLab.closeScenario" },
       );
     case "run":
       return host.refuse(

@@ -31,8 +31,8 @@ export async function pickScenario<Listed extends OfferedScenario>(
     separator(""),
     { label: host.say("Another File…"), scenario: null },
   ];
-  const title = host.say("Play Scenario");
-  const placeholder = host.say("Which scenario?");
+  const title = host.say("Play Lesson");
+  const placeholder = host.say("Which lesson?");
   const active = items.find(({ isHeading }) => isHeading !== true);
   const chosen = await host.pickOne({ title, placeholder, items, active });
   return chosen?.scenario;

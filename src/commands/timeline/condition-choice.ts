@@ -62,7 +62,7 @@ export function conditionText(
     case "restart":
       return say("a node starts");
     case "finding":
-      return say("a check finds a violation");
+      return say("a rule is broken");
     case "term":
       return say("term {0} begins", condition.term);
     case "role": {

@@ -275,7 +275,7 @@ const scenarioLanguage = "raft-scenario";
 /** The kind of file for each of our languages. For other languages the file name tells the kind. */
 const kinds: Readonly<Record<string, FileKind | undefined>> = {
   "raft-log": "log",
-  "raft-account": "account",
+  "raft-account": "nodeOutput",
   "raft-output": "labLog",
 };
 

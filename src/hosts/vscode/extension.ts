@@ -16,7 +16,7 @@ import { showWhereToBegin } from "./tour/first-start.ts";
 import { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import type { RaftLabApi } from "./ui/api.ts";
 import {
-  accountsView,
+  nodeOutputViewId,
   checklistViewId,
   commandIds,
   panelView,
@@ -103,7 +103,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
       },
       { webviewOptions: { enableFindWidget: true, retainContextWhenHidden: true } },
     ),
-    window.registerWebviewViewProvider(accountsView, {
+    window.registerWebviewViewProvider(nodeOutputViewId, {
       resolveWebviewView: async (view) => (await features()).nodeOutput.adopt(view),
     }),
     window.registerWebviewViewProvider(checklistViewId, {

@@ -36,7 +36,7 @@ export interface ThreadOptions<Word> {
   readonly patienceMillis?: number;
 }
 
-type Said<Word, Result> =
+type ThreadMessage<Word, Result> =
   | { readonly kind: "word"; readonly word: Word }
   | { readonly kind: "result"; readonly result: Result };
 
@@ -61,7 +61,7 @@ export async function runInThread<Word, Result>(
   try {
     for await (const [message] of on(worker, "message", { close: ["exit"] })) {
       if (patienceMillis === 0) signal.throwIfAborted();
-      const said: Said<Word, Result> = message;
+      const said: ThreadMessage<Word, Result> = message;
       if (said.kind === "result") return said.result;
       hear?.(said.word);
       worker.postMessage("heard" satisfies Answer);
@@ -96,7 +96,7 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
     // An error takes another way to the listener, and could arrive before the last words.
     await link.allHeard();
   }
-  parentPort.postMessage({ kind: "result", result } satisfies Said<never, unknown>);
+  parentPort.postMessage({ kind: "result", result } satisfies ThreadMessage<never, unknown>);
 }
 
 /** The listener unpacks all messages that wait for it at once. So only this many words are under way. */
@@ -144,7 +144,7 @@ class PortLink implements ThreadChannel<unknown> {
   #send(): void {
     for (; this.#unheard < mostUnheard && this.#unsent.length > 0; this.#unheard++) {
       const word = this.#unsent.shift();
-      this.#port.postMessage({ kind: "word", word } satisfies Said<unknown, never>);
+      this.#port.postMessage({ kind: "word", word } satisfies ThreadMessage<unknown, never>);
     }
     if (this.#unsent.length === 0) for (const resolve of this.#resting.splice(0)) resolve();
   }

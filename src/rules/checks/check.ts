@@ -11,7 +11,7 @@ import { Seen } from "./seen.ts";
 export interface Check {
   /** The rule of the book that it checks. */
   readonly id: RuleFoundIn<"trace">;
-  /** Without these events the check would miss violations or report false ones. */
+  /** Without these events the check would miss a broken rule, or accuse falsely. */
   readonly needs: readonly EventKind[];
   /**
    * True if the check needs data that no single moment contains, such as earlier votes, or what disks have
@@ -30,13 +30,12 @@ export type Handlers = { readonly [K in EventKind]?: Handler<K> };
 
 export type EventKind = TraceEvent["kind"];
 type Handler<K extends EventKind> = (event: EventOf<K>, found: Found) => void;
-export type Found = (violation: Violation) => void;
+export type Found = (found: CheckFinding) => void;
 
-/** A violation that a check reports at the current event. */
-export interface Violation {
+/** What a check reports at the current event. */
+export interface CheckFinding {
   /**
-   * The term, index or node that the violation is about. Only the first violation about each is kept as a
-   * finding.
+   * The term, index or node that the finding is about. Only the first finding about each is kept.
    */
   readonly about: string | number;
   readonly text: string;
@@ -119,7 +118,7 @@ export class Checker {
   #watching(): readonly Watcher[] {
     return this.#judged.map((check) => {
       const about = new Set<string | number>();
-      const found = (violation: Violation) => this.#note(check, violation, about);
+      const found = (finding: CheckFinding) => this.#note(check, finding, about);
       return { handlers: check.watch(this.#seen), found };
     });
   }
@@ -132,7 +131,7 @@ export class Checker {
     return this.#findings;
   }
 
-  /** How many violations each check has reported, including those that are not among the findings. */
+  /** How many findings each check has reported, including those that were not kept. */
   get counts(): ReadonlyMap<string, number> {
     return this.#counts;
   }
@@ -171,7 +170,7 @@ export class Checker {
     return call;
   }
 
-  #note(check: Check, { about, text, because }: Violation, known: Set<string | number>): void {
+  #note(check: Check, { about, text, because }: CheckFinding, known: Set<string | number>): void {
     const at = this.#event;
     invariant(at !== undefined, "a check speaks about an event only");
     this.#counts.set(check.id, (this.#counts.get(check.id) ?? 0) + 1);

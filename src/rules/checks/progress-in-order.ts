@@ -13,7 +13,7 @@ interface Acknowledged {
 }
 
 /** The acknowledgements that a leader got in its term. */
-interface Told {
+interface Acknowledgements {
   readonly term: Term;
   readonly byFollower: Map<NodeId, Acknowledged>;
 }
@@ -37,7 +37,7 @@ export const progressInOrder: Check = {
      * `flightLimit`.
      */
     const flights: (Sent | undefined)[] = [];
-    const told = new Map<NodeId, Told>();
+    const told = new Map<NodeId, Acknowledgements>();
 
     function acknowledges(event: Sent, index: LogIndex, found: Found): void {
       flights[event.id % flightLimit] = event;

@@ -7,7 +7,7 @@ import {
   type NodeId,
   type Term,
 } from "../../raft/index.ts";
-import { logKinds, type Check, type Violation } from "./check.ts";
+import { logKinds, type Check, type CheckFinding } from "./check.ts";
 import { hasLost, lastAgreement } from "./agreement.ts";
 import type { SeenNode } from "./seen-node.ts";
 import type { Seen } from "./seen.ts";
@@ -44,8 +44,8 @@ export const promiseAfterSave: Check = {
       started(event, found) {
         const { before } = seen;
         if (before === undefined) return;
-        const violation = lostInRestart(before, event.saved);
-        if (violation !== undefined) found(violation);
+        const finding = lostInRestart(before, event.saved);
+        if (finding !== undefined) found(finding);
       },
     };
   },
@@ -120,9 +120,9 @@ function unsavedEntries(
 
 /**
  * Finds data that the disk had confirmed and that is gone after a restart. Changes that were still being
- * written may have replaced some of it, which is no violation.
+ * written may have replaced some of it, which breaks no rule.
  */
-function lostInRestart(before: SeenNode, saved: SeenNode["durable"]): Violation | undefined {
+function lostInRestart(before: SeenNode, saved: SeenNode["durable"]): CheckFinding | undefined {
   const { id, durable, unsaved, durableSince } = before;
   let kept: LogIndex = lastIndex(durable.log);
   for (const { changes, after } of unsaved) {

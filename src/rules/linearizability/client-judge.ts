@@ -5,7 +5,7 @@ import {
   keyHistoryOf,
   type ClientQuestion,
   type Exchange,
-  type ToldOutcome,
+  type OperationOutcome,
 } from "./key-history.ts";
 import { wrongReadOf, type HasLed } from "./wrong-read.ts";
 
@@ -70,7 +70,10 @@ export class ClientJudge {
    * A client asks a node. Call this before the question leaves, and again for each redirect. Call the result
    * with the answer, and with the event that shows it.
    */
-  asked(node: number, question: ClientQuestion): (outcome: ToldOutcome, at: TraceEvent) => void {
+  asked(
+    node: number,
+    question: ClientQuestion,
+  ): (outcome: OperationOutcome, at: TraceEvent) => void {
     const exchange: Exchange = { node, question, call: this.#ticks++ };
     this.#recordOf(question.key)?.exchanges.push(exchange);
     this.#counts.unanswered++;

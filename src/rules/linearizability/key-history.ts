@@ -6,7 +6,7 @@ export type ClientQuestion =
   | { readonly kind: "write"; readonly key: string; readonly value: string }
   | { readonly kind: "read"; readonly key: string };
 
-export interface ToldOutcome {
+export interface OperationOutcome {
   readonly kind: "ok" | "refused" | "unknown";
   /** What a read has returned; null if the key has no value. */
   readonly value?: string | null;

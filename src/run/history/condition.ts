@@ -13,7 +13,7 @@ export type WaitCondition =
   | { readonly kind: "crash" }
   /** A node starts, for the first time or after a crash. */
   | { readonly kind: "restart" }
-  /** A check finds a violation. */
+  /** A rule is broken. */
   | { readonly kind: "finding" }
   /** The first node reaches this term. */
   | { readonly kind: "term"; readonly term: Term }

@@ -12,7 +12,7 @@ export type MarkKind =
   | "commit"
   | "cut"
   | "heal"
-  | "violation"
+  | "finding"
   /** A test begins, or ends. */
   | "test";
 
@@ -23,7 +23,7 @@ export interface Mark {
   /** The first moment after the event. */
   readonly seq: number;
   readonly event: TraceEvent;
-  /** What a check found; null unless the mark is a violation. */
+  /** What a check found; null unless the mark is a finding. */
   readonly finding: Finding | null;
 }
 
@@ -157,13 +157,13 @@ export class Timeline {
   }
 
   note(finding: Finding): void {
-    this.#mark("violation", finding.at, finding);
+    this.#mark("finding", finding.at, finding);
   }
 
   /** The nearest mark after the moment `seq` (direction 1) or before it (-1). */
   next(seq: number, direction: 1 | -1): Mark | undefined {
     let nearest: Mark | undefined;
-    // A check may report a violation late, so the marks are not always in order. We compare all of them.
+    // A check may report a finding late, so the marks are not always in order. We compare all of them.
     for (const mark of this.#marks.items) {
       const ahead = (mark.seq - seq) * direction;
       if (ahead <= 0) continue;

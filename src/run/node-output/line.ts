@@ -18,7 +18,7 @@ export type LineSign =
   /** The node crashed or stopped itself. */
   | "down";
 
-/** One line of an account. */
+/** One line of a node's output. */
 export interface NodeOutputLine {
   /** The number of the event that the line is about. */
   readonly seq: number;

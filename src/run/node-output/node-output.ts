@@ -17,7 +17,7 @@ import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
 import { OwnReplacements } from "./own-replacements.ts";
 import { outputFailureText, logStartText, outputNoticeText, replacedText, span } from "./words.ts";
 
-/** The term and the role of a node before the first event of its account. */
+/** The term and the role of a node before the first event of its output. */
 export interface OutputStart {
   readonly term: Term;
   readonly role: Role["kind"];
@@ -26,7 +26,7 @@ export interface OutputStart {
 }
 
 /**
- * The account of a node: one line for each thing that happened to it.
+ * The output of a node: one line for each thing that happened to it.
  *
  *     2026-11-25 12:20:31.250 | term 3 | follower  | LEADER => 127.0.0.1:8001
  *
@@ -34,7 +34,7 @@ export interface OutputStart {
  * node learns of another leader or loses its leader, `LEADER IS NOW NODE 2` when it becomes the leader,
  * and `done writing NAME` when the entry of its client is committed. Heartbeats have no line.
  */
-export class Account {
+export class NodeOutput {
   readonly #self: NodeId;
   readonly #members: Map<NodeId, Member>;
   readonly #commands = new Map<string, string>();
@@ -58,7 +58,7 @@ export class Account {
     this.#members = new Map(members.map((member) => [member.id, member]));
   }
 
-  /** Adds a node that joined the cluster after this account began. */
+  /** Adds a node that joined the cluster after this node output began. */
   know(member: Member): void {
     this.#members.set(member.id, member);
   }
@@ -250,7 +250,7 @@ export class Account {
   #transferEnded(outcome: TransferOutcome): readonly string[] {
     switch (outcome.kind) {
       case "steppedDown":
-        return []; // The next candidate tells this in its own account.
+        return []; // The next candidate tells this in its own output.
       case "timedOut":
         return [`stays leader: ${this.#name(outcome.to)} did not start an election in time`];
       case "replaced":
@@ -274,7 +274,7 @@ export class Account {
       case "done":
         return ["has committed the new configuration"];
       case "steppedDown":
-        return []; // The next candidate tells this in its own account.
+        return []; // The next candidate tells this in its own output.
       case "timedOut":
         return [`gives up adding ${this.#name(outcome.node)}: it does not respond`];
       case "busy":

@@ -1,4 +1,4 @@
-export type { AccountDocument, LogDocument } from "./documents/documents.ts";
+export type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 export type { FolderView } from "./documents/folder-view.ts";
 export { runIn, type LoggedRun } from "./logged-run.ts";
 export { LabFolder, type StoredLog } from "./lab-folder.ts";

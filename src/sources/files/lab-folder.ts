@@ -124,7 +124,7 @@ export class LabFolder {
   }
 
   /**
-   * The files that Raft Lab can judge. Accounts and logs of other programs count only if it can read
+   * The files that Raft Lab can judge. Node outputs and logs of other programs count only if it can read
    * lines in them.
    */
   get judged(): readonly string[] {
@@ -287,7 +287,7 @@ function isJudged(document: Document): boolean {
     case "storage":
     case "stateMachine":
       return true;
-    case "account":
+    case "nodeOutput":
       return !isUnknown(document);
     case "labLog":
       return (

@@ -23,14 +23,14 @@ import type { NodeHappening, TraceEvent } from "../../trace/index.ts";
 import { committedOnDisk } from "./node-output/output-facts.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
 import type { ParsedOutputLine } from "./node-output/output-line.ts";
-import type { AccountDocument, LogDocument } from "./documents/documents.ts";
+import type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import type { LabFolder } from "./lab-folder.ts";
 import { logIn } from "./documents/log-in.ts";
 import { endIndexOf } from "./documents/log-shape.ts";
 
 /** The files of a folder as events of a trace. */
-interface ToldEvents {
+interface FileEvents {
   readonly events: readonly TraceEvent[];
   /** The files tell every event of these kinds. */
   readonly recorded: ReadonlySet<EventKind>;
@@ -46,22 +46,22 @@ const aboutTheEnd: ReadonlySet<BookRuleId> = new Set<BookRuleId>([
 ]);
 
 /**
- * Turns the files into events. An account tells what a node did, and the log file shows the result. So the
- * nodes first run as their accounts say, one node after the other. Then each node starts again with the
+ * Turns the files into events. A node's output tells what a node did, and the log file shows the result. So the
+ * nodes first run as their output say, one node after the other. Then each node starts again with the
  * entries of its log file. The files do not show the order of events on different nodes, but the checks that
  * can judge files do not need it.
  *
- * An account does not contain the entries themselves. So the log of a node counts as empty until that last
+ * A node's output does not contain the entries themselves. So the log of a node counts as empty until that last
  * start.
  */
-function toldEvents(view: FolderView, witnesses: readonly CommitEvidence[]): ToldEvents {
-  const { accounts, logs } = view;
-  const lives = accounts.flatMap((account) => livesOf(account));
+function toldEvents(view: FolderView, witnesses: readonly CommitEvidence[]): FileEvents {
+  const { nodeOutputs, logs } = view;
+  const lives = nodeOutputs.flatMap((nodeOutput) => livesOf(nodeOutput));
   const disks = logs.map((log) => {
     const node = view.names.get(addressOfFile(log)) ?? log.node;
-    const account = accounts.find((each) => each.node === node);
+    const nodeOutput = nodeOutputs.find((each) => each.node === node);
     const applied = appliedIn(log, witnesses);
-    const known = account === undefined ? 0 : committedIn(log, account);
+    const known = nodeOutput === undefined ? 0 : committedIn(log, nodeOutput);
     const term = view.storageOf.get(log.node)?.storage?.term;
     return { node, log: logIn(log), applied, committed: Math.max(known, applied), term };
   });
@@ -139,27 +139,27 @@ export function checksOn(lab: LabFolder): readonly JudgedCheck[] {
  * The kinds of events that the files always tell. Lines by the scripts of the lab have no term, so a file of
  * such lines tells none.
  */
-function recordedIn({ accounts, logs }: FolderView): ReadonlySet<EventKind> {
+function recordedIn({ nodeOutputs, logs }: FolderView): ReadonlySet<EventKind> {
   const haveTerms =
-    accounts.length > 0 &&
-    accounts.length >= logs.length &&
-    accounts.every(({ lines }) => lines.lines.some(({ term }) => term !== null));
+    nodeOutputs.length > 0 &&
+    nodeOutputs.length >= logs.length &&
+    nodeOutputs.every(({ lines }) => lines.lines.some(({ term }) => term !== null));
   return new Set([
     ...(logs.length > 0 ? logKinds : []),
     ...(haveTerms ? (["started", "roleChanged", "committed"] as const) : []),
   ]);
 }
 
-interface Told {
+interface FileHappening {
   readonly node: NodeId;
   readonly happening: NodeHappening;
 }
 
-function told(node: NodeId, ...happenings: readonly NodeHappening[]): readonly Told[] {
+function told(node: NodeId, ...happenings: readonly NodeHappening[]): readonly FileHappening[] {
   return happenings.map((happening) => ({ node, happening }));
 }
 
-function livesOf({ node, lines }: AccountDocument): readonly Told[] {
+function livesOf({ node, lines }: NodeOutputDocument): readonly FileHappening[] {
   let before: ParsedOutputLine | undefined;
   // A last line without a newline may be incomplete, so it is not used yet.
   const whole = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
@@ -188,7 +188,7 @@ function happeningsIn(
 /**
  * The last entry that the node knew to be committed and that is surely in its log file; 0 if there is none.
  */
-function committedIn({ shape }: LogDocument, { facts }: AccountDocument): LogIndex {
+function committedIn({ shape }: LogDocument, { facts }: NodeOutputDocument): LogIndex {
   const last = endIndexOf(shape) - 1;
   const index = Math.min(committedOnDisk(facts.committed, facts.replacements, last), last);
   return index < shape.firstIndex ? 0 : index;

@@ -12,7 +12,7 @@ export {
   type RecordingNews,
   type RecordingTask,
   type Repeat,
-  type ToldTests,
+  type TestsResult,
 } from "./recording-source.ts";
 export type {
   Search,

@@ -42,7 +42,7 @@ export type RecordingNews =
   | VirtualNews;
 
 /** The result of the tests. Its findings lack their events: these may be long, and the run has them. */
-export interface ToldTests extends Omit<RecordedTests, "findings"> {
+export interface TestsResult extends Omit<RecordedTests, "findings"> {
   readonly findings: readonly ExportedFinding[];
   /** The number of the run that failed, counted from 1. If no run failed, the number of runs. */
   readonly run: number;
@@ -53,7 +53,10 @@ export interface ToldTests extends Omit<RecordedTests, "findings"> {
 type Tell = (news: RecordingNews) => void;
 
 /** The tests of a student's Raft in Go, recorded once or until they fail. The result is undefined if they were stopped. */
-export function recordingSource(task: RecordingTask, tell: Tell): RunSource<ToldTests | undefined> {
+export function recordingSource(
+  task: RecordingTask,
+  tell: Tell,
+): RunSource<TestsResult | undefined> {
   return {
     description: recordingDescription(task.group),
     bringsFindings: true,
@@ -73,7 +76,7 @@ async function inRealTime(
   tell: Tell,
   into: RunInput,
   signal: AbortSignal,
-): Promise<ToldTests | undefined> {
+): Promise<TestsResult | undefined> {
   const tests = { folder, go, group, isRace, run };
   if (repeat !== null)
     return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, tell, into);
@@ -89,7 +92,7 @@ async function inVirtualTime(
   tell: Tell,
   into: RunInput,
   signal: AbortSignal,
-): Promise<ToldTests | undefined> {
+): Promise<TestsResult | undefined> {
   const { folder, go, group, isRace = false, run, search } = task;
   const onOutput = (text: string) => tell({ kind: "output", text });
   const source = virtualSource({ folder, go, group, isRace, run, aim, onOutput, onNews: tell });
@@ -107,7 +110,7 @@ async function inVirtualTime(
   return real && { ...real, virtual };
 }
 
-function told({ findings, ...result }: RecordedTests, run: number): ToldTests {
+function told({ findings, ...result }: RecordedTests, run: number): TestsResult {
   return { ...result, findings: findings.map(exportedFinding), run };
 }
 
@@ -128,7 +131,7 @@ async function untilFailure(
   { times, millis, atOnce, keep, names }: Repeat & Pick<RecordingTask, "keep" | "names">,
   tell: Tell,
   into: RunInput,
-): Promise<ToldTests | undefined> {
+): Promise<TestsResult | undefined> {
   const failing = new AbortController();
   const signal = AbortSignal.any([options.signal, failing.signal]);
   const end = performance.now() + millis;

@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { Account } from "../../run/node-output/index.ts";
+import { NodeOutput } from "../../run/node-output/index.ts";
 import {
   happeningOf,
   newestLeader,
@@ -58,8 +58,11 @@ export class LiveCluster implements Cluster {
   readonly #roster: Roster;
   readonly #nodes: Map<NodeId, LiveNode>;
   readonly #around: LiveSurroundings;
-  /** The accounts of all nodes since the start, each with the file to which we write it. */
-  readonly #accounts = new Map<NodeId, { readonly account: Account; readonly file: AppendFile }>();
+  /** The outputs of all nodes since the start, each with the file to which we write it. */
+  readonly #nodeOutputs = new Map<
+    NodeId,
+    { readonly nodeOutput: NodeOutput; readonly file: AppendFile }
+  >();
   readonly #changes: MemberChanges;
   readonly #desk: ClientDesk;
   readonly #options: LiveClusterOptions;
@@ -124,14 +127,14 @@ export class LiveCluster implements Cluster {
     this.#nodes = new Map(
       roster.members.map((member) => [member.id, new LiveNode(member, this.#around)]),
     );
-    for (const member of roster.members) this.#keepAccount(member);
-    this.subscribe((event) => this.#writeAccount(event));
+    for (const member of roster.members) this.#keepNodeOutput(member);
+    this.subscribe((event) => this.#writeNodeOutput(event));
     this.#changes = new MemberChanges({
       around: this.#around,
       roster,
       nodes: this.#nodes,
       leader: () => this.#receiver(null),
-      arrived: (member) => this.#keepAccount(member),
+      arrived: (member) => this.#keepNodeOutput(member),
       subscribe: (reader) => this.subscribe(reader),
     });
     this.subscribe((event) => this.#desk.take(event));
@@ -205,7 +208,7 @@ export class LiveCluster implements Cluster {
   /** Resolves when the files hold everything that has happened so far. */
   async settled(): Promise<void> {
     await Promise.all([...this.#nodes.values()].map((node) => node.settled()));
-    await Promise.all([...this.#accounts.values()].map(({ file }) => file.settled()));
+    await Promise.all([...this.#nodeOutputs.values()].map(({ file }) => file.settled()));
     await this.#changes.settled();
   }
 
@@ -239,26 +242,26 @@ export class LiveCluster implements Cluster {
     try {
       await Promise.all([...this.#nodes.values()].map((node) => node.close()));
       await this.#changes.settled();
-      await Promise.all([...this.#accounts.values()].map(({ file }) => file.settled()));
+      await Promise.all([...this.#nodeOutputs.values()].map(({ file }) => file.settled()));
     } finally {
       await this.#options.unlock();
     }
   }
 
-  #keepAccount(member: Member): void {
-    const account = new Account(member.id, this.#roster.known);
-    const path = pathsOf(this.folder, member).account;
+  #keepNodeOutput(member: Member): void {
+    const nodeOutput = new NodeOutput(member.id, this.#roster.known);
+    const path = pathsOf(this.folder, member).nodeOutput;
     const file = new AppendFile(path, (error) =>
       this.#options.fileFailed(member.id, basename(path), error),
     );
-    for (const other of this.#accounts.values()) other.account.know(member);
-    this.#accounts.set(member.id, { account, file });
+    for (const other of this.#nodeOutputs.values()) other.nodeOutput.know(member);
+    this.#nodeOutputs.set(member.id, { nodeOutput, file });
   }
 
-  #writeAccount(event: TraceEvent): void {
+  #writeNodeOutput(event: TraceEvent): void {
     if (event.node === null) return;
-    const kept = this.#accounts.get(event.node);
-    kept?.file.write(kept.account.lines(event, Date.now()));
+    const kept = this.#nodeOutputs.get(event.node);
+    kept?.file.write(kept.nodeOutput.lines(event, Date.now()));
   }
 
   #tellPeers(event: TraceEvent): void {

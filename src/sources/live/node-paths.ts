@@ -4,8 +4,8 @@ import { fileStem } from "./cluster-file.ts";
 
 /** The files of one node, as absolute paths. */
 export interface NodePaths {
-  /** The node's account, in which it tells what it saw. */
-  readonly account: string;
+  /** The node's output, in which it tells what it saw. */
+  readonly nodeOutput: string;
   /** Everything that the node has saved, except the snapshot. The node starts from this file. */
   readonly wal: string;
   /** The snapshot, which replaces the entries that are gone from the wal. The file may not exist. */
@@ -19,7 +19,7 @@ export interface NodePaths {
 export function pathsOf(folder: string, member: Member): NodePaths {
   const stem = join(folder, fileStem(member));
   return {
-    account: join(folder, `${member.name}.log`),
+    nodeOutput: join(folder, `${member.name}.log`),
     wal: `${stem}.wal`,
     snapshot: snapshotBeside(`${stem}.wal`),
     log: `${stem}.log`,

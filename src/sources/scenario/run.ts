@@ -17,10 +17,10 @@ import type { Fate } from "./witness.ts";
 /** The result of a scenario. It has passed if there are no failures and no findings. */
 export interface ScenarioOutcome {
   readonly failures: readonly FailedLine[];
-  /** What the checks found, if the scenario expects no violation. */
+  /** What the checks found, if the scenario expects no finding. */
   readonly findings: readonly Finding[];
   /**
-   * What the checks found, if the scenario expects a violation. One violation often leads to others, so
+   * What the checks found, if the scenario expects a finding. One finding often leads to others, so
    * all of them are here.
    */
   readonly expected: readonly Finding[];

@@ -29,7 +29,7 @@ export interface Scenario {
   readonly isByHand: boolean;
   /**
    * The rules of Raft that the nodes ignore. Because of that, each check in `breaks` must find a
-   * violation.
+   * finding.
    */
   readonly ignoring: readonly RuleId[];
   readonly breaks: readonly string[];

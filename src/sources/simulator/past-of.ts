@@ -89,7 +89,7 @@ type Started = NodeEvent & { readonly kind: "started" };
 type Saving = NodeEvent & { readonly kind: "saving" };
 
 /** What the events tell about a node, but its state does not. */
-interface ToldOfNode {
+interface KnownFromEvents {
   /** The last start of the node, if the trace still has it. */
   readonly started?: Started;
   /** The last write that the disk has confirmed. */
@@ -103,7 +103,7 @@ interface ToldOfNode {
 
 /** What the events of a run tell about its nodes, up to the last event that was taken. */
 export class NodesSoFar {
-  readonly nodes = new Map<NodeId, ToldOfNode>();
+  readonly nodes = new Map<NodeId, KnownFromEvents>();
 
   /** Takes the next events of the run. */
   take(events: readonly TraceEvent[]): this {
@@ -142,7 +142,7 @@ function nodePastOf(
   run: RunWithPast,
   view: NodeView,
   { states, snapshots }: Moment,
-  told: ToldOfNode = { clockError: 0 },
+  told: KnownFromEvents = { clockError: 0 },
 ): NodePast {
   const { clockError, plannedCrash, writing } = told;
   const state = states.get(view.id);
@@ -167,7 +167,7 @@ function nodePastOf(
 /** What is on the disk after this write: everything that the node had when the write began. */
 function diskAfter(
   run: RunWithPast,
-  { started }: ToldOfNode,
+  { started }: KnownFromEvents,
   write: Saving | undefined,
 ): Persistent | undefined {
   if (write === undefined) return started?.saved;
@@ -179,7 +179,10 @@ function diskAfter(
  * The disk after a crash. If the node crashed in the middle of a write, the first half of the write is
  * there.
  */
-function crashedDisk(saved: Persistent, { writing, hasCrashedMidWrite }: ToldOfNode): Persistent {
+function crashedDisk(
+  saved: Persistent,
+  { writing, hasCrashedMidWrite }: KnownFromEvents,
+): Persistent {
   if (writing === undefined || hasCrashedMidWrite !== true) return saved;
   const disk = new Disk(saved);
   disk.write(writing.changes);

@@ -4,7 +4,7 @@ import { isHidden, originalName } from "./original-name.ts";
  * What a file of a lab holds. `labLog` is a log that a student's own program prints: its text shows that, its
  * name does not.
  */
-export type FileKind = "log" | "storage" | "stateMachine" | "account" | "wire" | "labLog";
+export type FileKind = "log" | "storage" | "stateMachine" | "nodeOutput" | "wire" | "labLog";
 
 /** What a file holds, judged by its base name; null if Raft Lab does not know names of this form. */
 export function kindOf(fileName: string): FileKind | null {
@@ -24,13 +24,13 @@ export const exampleNames: readonly string[] = [
 
 /**
  * The node that wrote the file, taken from the file's name: `127.0.0.1_8000` for a file of raftos, `node1`
- * for an account. Both can be the same node, but names of files do not show that.
+ * for a node's output. Both can be the same node, but names of files do not show that.
  */
 export function nodeOf(fileName: string): string | null {
   const kind = kindOf(fileName);
   if (kind === null || kind === "wire") return null;
   const name = originalName(fileName);
-  if (kind === "account") {
+  if (kind === "nodeOutput") {
     const number = /node(\d{1,4})/i.exec(name)?.[1];
     return number === undefined ? null : `node${Number(number)}`;
   }
@@ -49,8 +49,8 @@ export function addressOf(node: string): string {
  * Judges a file by its first lines, for files whose names tell nothing. More than half of the lines must be
  * of one kind, because other programs log JSON, too. Null if no kind has that many.
  */
-export function looksLike(text: string): "log" | "account" | null {
-  const counts = { log: 0, account: 0, other: 0 };
+export function looksLike(text: string): "log" | "nodeOutput" | null {
+  const counts = { log: 0, nodeOutput: 0, other: 0 };
   let at = 0;
   for (let line = 0; line < linesLookedAt && at < text.length; line++) {
     const newline = text.indexOf("\n", at);
@@ -61,8 +61,8 @@ export function looksLike(text: string): "log" | "account" | null {
     if (start !== "") counts[likeness(start)]++;
     at = end + 1;
   }
-  if (counts.log > counts.other + counts.account) return "log";
-  return counts.account > counts.other + counts.log ? "account" : null;
+  if (counts.log > counts.other + counts.nodeOutput) return "log";
+  return counts.nodeOutput > counts.other + counts.log ? "nodeOutput" : null;
 }
 
 /**
@@ -71,22 +71,22 @@ export function looksLike(text: string): "log" | "account" | null {
  */
 export function mayBePrinted(fileName: string, start: string): boolean {
   const kind = kindOf(fileName);
-  if (kind === "account") return looksLike(start) === null;
+  if (kind === "nodeOutput") return looksLike(start) === null;
   return kind === "log" && !/"command"\s{0,9}:/.test(start.slice(0, charactersLookedAt * 10));
 }
 
 const linesLookedAt = 100;
 const charactersLookedAt = 200;
 
-function likeness(line: string): "log" | "account" | "other" {
+function likeness(line: string): "log" | "nodeOutput" | "other" {
   if (/^\{\s{0,9}"term"\s{0,9}:\s{0,9}\d{1,16}\s{0,9},\s{0,9}"command"\s{0,9}:/.test(line)) {
     return "log";
   }
-  return accountStarts.some((pattern) => pattern.test(line)) ? "account" : "other";
+  return nodeOutputStarts.some((pattern) => pattern.test(line)) ? "nodeOutput" : "other";
 }
 
-/** The beginnings of lines in our accounts, and of lines that the scripts of the lab print. */
-const accountStarts: readonly RegExp[] = [
+/** The beginnings of lines in our node outputs, and of lines that the scripts of the lab print. */
+const nodeOutputStarts: readonly RegExp[] = [
   /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} \| term \d{1,16} \| (?:leader|candidate|follower) *\| /,
   /^LEADER (?:=>|->|IS NOW NODE) \S/,
   /^Leader is now: \S/,
@@ -95,8 +95,8 @@ const accountStarts: readonly RegExp[] = [
 ];
 
 const namePatterns: readonly { readonly pattern: RegExp; readonly kind: FileKind }[] = [
-  { pattern: /^node\d{1,4}(?:_customlog)?\.log$/i, kind: "account" },
-  { pattern: /^(?:task\d{1,2}|stdout)_node\d{1,4}\.txt$/i, kind: "account" },
+  { pattern: /^node\d{1,4}(?:_customlog)?\.log$/i, kind: "nodeOutput" },
+  { pattern: /^(?:task\d{1,2}|stdout)_node\d{1,4}\.txt$/i, kind: "nodeOutput" },
   { pattern: /^(?:wire_\d{1,5}\.txt|trace_\d{1,5}\.jsonl)$/i, kind: "wire" },
   // An address as raftos writes it in names of files: IPv4 or `localhost` here, IPv6 in the next line.
   { pattern: /^(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)_\d{1,5}\.log$/i, kind: "log" },

@@ -5,7 +5,7 @@ import type { ShownCall } from "./calls.ts";
 import { StudentLog, type LogChange } from "./student-log.ts";
 
 /** What the trace has said about a node so far. */
-interface Told {
+interface TracedState {
   term: number;
   role: Role["kind"];
   leader: NodeNumber | null;
@@ -31,7 +31,7 @@ export const noVariables = {
 
 /** Infers each node's term, role, vote and log from its messages, and writes their changes into a trace. */
 export class NodeStates {
-  readonly nodes = new Map<NodeNumber, Told>();
+  readonly nodes = new Map<NodeNumber, TracedState>();
   readonly #node: (node: NodeNumber, happening: NodeHappening) => void;
   readonly #idOf: (node: NodeNumber) => NodeId;
   readonly #hasRepeats: boolean;
@@ -96,13 +96,13 @@ export class NodeStates {
     if (appended.length > 0) this.#node(node, { kind: "appended", first, entries: appended });
   }
 
-  commit(node: NodeNumber, told: Told, index: number): void {
+  commit(node: NodeNumber, told: TracedState, index: number): void {
     if (index <= told.commit) return;
     told.commit = index;
     this.#node(node, { kind: "committed", index });
   }
 
-  turn(node: NodeNumber, told: Told, term: number, role: Role["kind"]): void {
+  turn(node: NodeNumber, told: TracedState, term: number, role: Role["kind"]): void {
     // A message in a newer term was sent before the node unlocked, so its variables are not read yet.
     if (term > told.term) this.enter(node, told, term);
     else if (told.isRoleRead) return;
@@ -111,26 +111,26 @@ export class NodeStates {
     this.#node(node, { kind: "roleChanged", role, term });
   }
 
-  enter(node: NodeNumber, told: Told, term: Term): void {
+  enter(node: NodeNumber, told: TracedState, term: Term): void {
     [told.term, told.vote] = [term, null];
     this.#node(node, { kind: "termChanged", term });
     this.follow(node, told, null);
   }
 
-  #vote(node: NodeNumber, told: Told, candidate: NodeNumber): void {
+  #vote(node: NodeNumber, told: TracedState, candidate: NodeNumber): void {
     if (told.vote === candidate) return;
     told.vote = candidate;
     this.#node(node, { kind: "voted", candidate: this.#idOf(candidate), term: told.term });
   }
 
-  follow(node: NodeNumber, told: Told, leader: NodeNumber | null): void {
+  follow(node: NodeNumber, told: TracedState, leader: NodeNumber | null): void {
     if (told.leader === leader) return;
     told.leader = leader;
     const leaderId = leader === null ? null : this.#idOf(leader);
     this.#node(node, { kind: "leaderKnown", leaderId });
   }
 
-  of(node: NodeNumber): Told {
+  of(node: NodeNumber): TracedState {
     let told = this.nodes.get(node);
     if (told === undefined) {
       const log = new StudentLog(this.#hasRepeats);
@@ -157,7 +157,7 @@ export class NodeStates {
 function isCandidacy(
   term: Term,
   node: NodeNumber,
-  { vote, leader, role, term: own }: Told,
+  { vote, leader, role, term: own }: TracedState,
 ): boolean {
   if (term !== own) return term > own;
   return role !== "leader" && leader === null && (vote === null || vote === node);

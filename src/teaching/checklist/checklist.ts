@@ -1,6 +1,6 @@
 import type { Button, Checklist, Item, Note } from "../../views/checklist/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { isViolation, type MarkedRequirement } from "../marking/index.ts";
+import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { labelOf, titleOf } from "./words.ts";
@@ -85,7 +85,7 @@ function requirementSteps(
     if (id === "practice") {
       return { ...step, state: "open", text: practiceText(requirement, say), move };
     }
-    if (isViolation(requirement)) {
+    if (isFinding(requirement)) {
       const text =
         situation.isOwnProgram === true
           ? reason

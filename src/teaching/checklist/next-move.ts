@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import { isViolation, type MarkedRequirement } from "../marking/index.ts";
+import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import type { ClusterNow, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
@@ -31,8 +31,7 @@ export function nextMove(
 ): Move | null {
   const { id, place } = requirement;
   if (id === "practice") return { kind: "practise" };
-  if (isViolation(requirement))
-    return isOwnProgram ? null : place && { kind: "showFault", ...place };
+  if (isFinding(requirement)) return isOwnProgram ? null : place && { kind: "showFault", ...place };
   if (cluster === "busy") return null;
   if (cluster === "none") return { kind: isOwnProgram ? "startOwnNodes" : "start" };
   if (cluster === "hidden") return { kind: "closeSimulation" };

@@ -1,7 +1,7 @@
 export {
   mainReason,
   isFull,
-  isViolation,
+  isFinding,
   type Likeness,
   type MarkedClass,
   type MarkedRequirement,

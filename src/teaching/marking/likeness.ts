@@ -19,11 +19,11 @@ const mostTimes = 6_000;
 const mostEntries = 1_000;
 
 export function traitsOf(lab: LabFolder | null, opened: OpenedRun | null = null): Traits {
-  const { accounts = [], logs = [] } = lab?.view() ?? {};
+  const { nodeOutputs = [], logs = [] } = lab?.view() ?? {};
   const run = opened?.kind === "run" ? spanOf(opened) : null;
   const times = new Set<number>();
-  for (const { text, lines } of accounts) {
-    for (const [at, { term }] of lines.lines.slice(0, mostTimes / accounts.length).entries()) {
+  for (const { text, lines } of nodeOutputs) {
+    for (const [at, { term }] of lines.lines.slice(0, mostTimes / nodeOutputs.length).entries()) {
       const start = lines.starts[at] ?? 0;
       if (term !== null)
         times.add(Date.parse(`${text.slice(start, start + 23).replace(" ", "T")}Z`));

@@ -8,7 +8,7 @@ import {
   reportsOfPracticeIn,
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
-import { type MarkedRequirement, type MarkedSubmission, isViolation } from "./marked.ts";
+import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
 import { UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
@@ -207,14 +207,14 @@ function ownLinesRemarks(read: ReadFiles, judged: JudgedSubmission, task: Task):
     const { verdict, points } = judged.requirements[at] ?? each;
     return verdict !== each.verdict || points !== each.points;
   });
-  const shown = changed.find(isViolation) ?? changed[0];
+  const shown = changed.find(isFinding) ?? changed[0];
   return shown === undefined ? [] : [`The marks depend on ${own}. Without it: ${shown.reason}`];
 }
 
-/** Tells the teacher about a violation that costs no points, because something else was judged. */
+/** Tells the teacher about a finding that costs no points, because something else was judged. */
 function hiddenBy(best: Candidate, candidates: readonly Candidate[]): readonly string[] {
   const isHidden = (each: MarkedRequirement) =>
-    isViolation(each) && !best.requirements.some((own) => own.id === each.id && isViolation(own));
+    isFinding(each) && !best.requirements.some((own) => own.id === each.id && isFinding(own));
   const [hidden] = candidates.flatMap(({ requirements }) => requirements.filter(isHidden));
   if (hidden === undefined) return [];
   const judged = best.report ?? "the files outside the report";

@@ -97,7 +97,7 @@ export interface MarkedClass {
 }
 
 /** True if the files show a fault. Doing more of the lab does not undo it. */
-export function isViolation({ id, verdict }: MarkedRequirement): boolean {
+export function isFinding({ id, verdict }: MarkedRequirement): boolean {
   return (id === "agree" || id === "rules") && verdict === "missed";
 }
 

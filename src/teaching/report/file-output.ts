@@ -1,5 +1,5 @@
 import { leaderHistoriesIn } from "../../sources/logs/index.ts";
-import type { AccountDocument, FolderView } from "../../sources/files/index.ts";
+import type { NodeOutputDocument, FolderView } from "../../sources/files/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { inColumns, type ReportOutputLine } from "./node-output.ts";
 import type { OutputColumns, Table } from "./model.ts";
@@ -26,10 +26,10 @@ export function showsCrash(view: FolderView, words: Words): boolean {
   return readOutput(view, words).crash !== undefined;
 }
 
-function readOutput({ accounts }: FolderView, words: Words) {
-  const hasOneEach = new Set(accounts.map(({ node }) => node)).size === accounts.length;
-  const lines = accounts.flatMap((account) => {
-    return linesOf(account, hasOneEach ? account.node : account.file, words);
+function readOutput({ nodeOutputs }: FolderView, words: Words) {
+  const hasOneEach = new Set(nodeOutputs.map(({ node }) => node)).size === nodeOutputs.length;
+  const lines = nodeOutputs.flatMap((nodeOutput) => {
+    return linesOf(nodeOutput, hasOneEach ? nodeOutput.node : nodeOutput.file, words);
   });
   const nodes = [...new Set(lines.map(({ node }) => node))];
   const crashes = lines.some(({ date }) => date === "") ? [] : lines.filter(({ isFall }) => isFall);
@@ -38,11 +38,11 @@ function readOutput({ accounts }: FolderView, words: Words) {
 }
 
 /** The text of a node's output without the paths in it. Lines that a check reads stay as they are. */
-export function outputWithoutPaths(account: AccountDocument): string {
-  return account.lines.lines.map((_, at) => lineOf(account, at)).join("");
+export function outputWithoutPaths(nodeOutput: NodeOutputDocument): string {
+  return nodeOutput.lines.lines.map((_, at) => lineOf(nodeOutput, at)).join("");
 }
 
-function lineOf({ text, lines }: AccountDocument, at: number): string {
+function lineOf({ text, lines }: NodeOutputDocument, at: number): string {
   const line = text.slice(lines.starts[at], lines.starts[at + 1]);
   const kind = lines.lines[at]?.said.kind;
   return kind === "stopped" || kind === "other" ? withoutPaths(line) : line;
@@ -55,9 +55,13 @@ interface DatedLine extends ReportOutputLine {
   readonly isFall: boolean;
 }
 
-function linesOf(account: AccountDocument, node: string, { say }: Words): readonly DatedLine[] {
-  return account.lines.lines.flatMap(({ term, role, said }, at) => {
-    const line = lineOf(account, at).trim();
+function linesOf(
+  nodeOutput: NodeOutputDocument,
+  node: string,
+  { say }: Words,
+): readonly DatedLine[] {
+  return nodeOutput.lines.lines.flatMap(({ term, role, said }, at) => {
+    const line = lineOf(nodeOutput, at).trim();
     if (line === "") return [];
     const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
     const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
@@ -70,12 +74,12 @@ function linesOf(account: AccountDocument, node: string, { say }: Words): readon
   });
 }
 
-const importantKinds: ReadonlySet<AccountDocument["lines"]["lines"][number]["said"]["kind"]> =
+const importantKinds: ReadonlySet<NodeOutputDocument["lines"]["lines"][number]["said"]["kind"]> =
   new Set(["leads", "wrote", "stopped"] as const);
 
 /** A table of the leader of each term. It is made from node output that names the term in each line. */
-export function leadersTable({ accounts }: FolderView, { say }: Words): readonly Table[] {
-  const rows = accounts
+export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): readonly Table[] {
+  const rows = nodeOutputs
     .flatMap(({ node, facts, text, lines }) => {
       return [...facts.ledAt].map(([term, line]) => {
         const start = lines.starts[line] ?? 0;

@@ -44,7 +44,7 @@ export type Block =
   | { readonly kind: "list"; readonly items: readonly string[]; readonly isNumbered?: boolean }
   | Figure
   | Table
-  | AccountExcerpt
+  | OutputExcerpt
   | OutputColumns
   | FileComparison
   | Questions;
@@ -90,8 +90,8 @@ export interface Column {
 }
 
 /** Lines from the output of several nodes, in order of time. */
-export interface AccountExcerpt {
-  readonly kind: "account";
+export interface OutputExcerpt {
+  readonly kind: "nodeOutput";
   readonly caption: string;
   readonly lines: readonly ExcerptLine[];
 }

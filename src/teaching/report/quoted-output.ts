@@ -4,7 +4,7 @@ import { NodeOutputLines } from "../../views/presenter/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
-import type { AccountExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
+import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
 import type { Story } from "./story.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -20,14 +20,14 @@ const ofClients: ReadonlySet<TraceEvent["kind"]> = new Set([
   "unanswered",
 ]);
 
-interface Told {
+interface LineAtMoment {
   readonly seq: number;
   readonly line: ReportOutputLine;
 }
 
 /** The output of all nodes of a run. The report shows excerpts from it. */
-export class RunAccounts {
-  readonly #lines: readonly Told[];
+export class QuotedOutput {
+  readonly #lines: readonly LineAtMoment[];
   readonly #words: Words;
   /** The events whose lines the columns leave out. */
   readonly #crowd: ReadonlySet<number>;
@@ -71,13 +71,13 @@ export class RunAccounts {
   }
 
   /** The output about these events, in order of time. */
-  of(events: readonly number[], caption: string): readonly AccountExcerpt[] {
+  of(events: readonly number[], caption: string): readonly OutputExcerpt[] {
     const wanted = new Set(events);
     const lines = this.#lines.filter(({ seq }) => wanted.has(seq)).map(({ line }) => line);
     if (lines.length === 0) return [];
     const excerpt = outputExcerptOf(lines, mostLines, this.#words);
     this.#count(excerpt);
-    return [{ kind: "account", caption, lines: excerpt }];
+    return [{ kind: "nodeOutput", caption, lines: excerpt }];
   }
 
   /** A line that is shown twice counts once. */

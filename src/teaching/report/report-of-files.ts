@@ -59,8 +59,8 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
 }
 
 /** Tells the reader what node files do not record, and so what the report lacks. */
-function limitsText({ accounts, labLogs }: FolderView, { say }: Words): string {
-  const haveTerms = labLogs.length > 0 || accounts.some(({ facts }) => facts.ledAt.size > 0);
+function limitsText({ nodeOutputs, labLogs }: FolderView, { say }: Words): string {
+  const haveTerms = labLogs.length > 0 || nodeOutputs.some(({ facts }) => facts.ledAt.size > 0);
   return haveTerms
     ? say(
         "This report is based on the node files. They do not record the messages between the nodes, so there are no pictures of the elections.",
@@ -165,7 +165,7 @@ function questionsOf(lab: LabFolder, { say }: Words): readonly string[] {
   const ends = logs.map(({ log }) => lastIndex(log));
   const [longest, shortest] = [Math.max(0, ...ends), Math.min(...ends)];
   const behind = logs.find(({ log }) => lastIndex(log) === shortest);
-  if (view.accounts.length > 0)
+  if (view.nodeOutputs.length > 0)
     questions.push(say("Which node became leader first, and which line shows it?"));
   const ahead = view.storages.find(({ node, storage }) => {
     return (storage?.term ?? 0) > (view.logOf.get(node)?.shape.lastTerm ?? Infinity);

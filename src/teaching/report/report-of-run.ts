@@ -24,7 +24,7 @@ import {
 import { storyOf } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
-import { RunAccounts } from "./quoted-output.ts";
+import { QuotedOutput } from "./quoted-output.ts";
 import { tourSection } from "./tour-section.ts";
 
 /** A run, and the other data that its report needs. */
@@ -65,8 +65,8 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const story = storyOf(history);
   const members = history.membersAt(story.to, first);
   const figures = new Figures({ history, members: first, words, draw });
-  const accounts = new RunAccounts(story, first, words);
-  const telling: Telling = { story, members, accounts, figures, words };
+  const nodeOutputs = new QuotedOutput(story, first, words);
+  const telling: Telling = { story, members, nodeOutputs, figures, words };
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
@@ -97,10 +97,10 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [] }: RunToReport,
-  { story, accounts, words }: Telling,
+  { story, nodeOutputs, words }: Telling,
 ): readonly string[] {
   const { say } = words;
-  const { shown, all } = accounts.counts;
+  const { shown, all } = nodeOutputs.counts;
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);

@@ -22,7 +22,7 @@ import {
   type Story,
 } from "./story.ts";
 import { electionsTable, entriesTable, membersTable } from "./tables.ts";
-import type { RunAccounts } from "./quoted-output.ts";
+import type { QuotedOutput } from "./quoted-output.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** The data from which the sections of a run's report are made. */
@@ -30,7 +30,7 @@ export interface Telling {
   readonly story: Story;
   /** The members of the cluster at the end of the story. */
   readonly members: readonly Member[];
-  readonly accounts: RunAccounts;
+  readonly nodeOutputs: QuotedOutput;
   readonly figures: Figures;
   readonly words: Words;
 }
@@ -87,7 +87,7 @@ function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): st
     case "simulation":
       return say("The cluster is simulated.");
     case "scenario":
-      return say("The cluster is simulated and follows the scenario “{0}”.", run.name);
+      return say("The cluster is simulated and follows the lesson “{0}”.", run.name);
     default:
       return "";
   }
@@ -205,7 +205,7 @@ function withoutSuccession({ story, figures, words }: Telling): Section {
  * since, only the files on disk have that crash.
  */
 export function outputSection(
-  { story, members, accounts, words }: Telling,
+  { story, members, nodeOutputs, words }: Telling,
   files: FolderView | null,
 ): Section {
   const { say, nameOf } = words;
@@ -217,15 +217,15 @@ export function outputSection(
   const fall = successionToTell(story)?.fall ?? fallWithoutHeir(story);
   if (fall !== undefined) {
     const name = nameOf(fall.node);
-    const before = accounts.columns(nodes, from, fall.seq, say("Before {0} crashes", name));
-    const after = accounts.columns(nodes, fall.seq, to, say("After {0} crashes", name));
+    const before = nodeOutputs.columns(nodes, from, fall.seq, say("Before {0} crashes", name));
+    const after = nodeOutputs.columns(nodes, fall.seq, to, say("After {0} crashes", name));
     return { heading, blocks: [...before, ...after] };
   }
   if (files !== null && showsCrash(files, words)) {
     const text = say("This output comes from the node files, which go further back than the run.");
     return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
   }
-  return { heading, blocks: accounts.columns(nodes, from, to, say("The output of each node")) };
+  return { heading, blocks: nodeOutputs.columns(nodes, from, to, say("The output of each node")) };
 }
 
 const mostReasons = 6;
@@ -300,7 +300,7 @@ function inGroups(events: readonly TraceEvent[]): readonly Group[] {
   return groups;
 }
 
-export function entriesSection({ story, accounts, figures, words }: Telling): Section {
+export function entriesSection({ story, nodeOutputs, figures, words }: Telling): Section {
   const { say } = words;
   const { history, to } = story;
   const moment = history.moment(to);
@@ -314,7 +314,7 @@ export function entriesSection({ story, accounts, figures, words }: Telling): Se
       ...entriesTable(story, known, words),
       ...(write === undefined
         ? []
-        : accounts.of(write.events, say("Node output about entry {0}", write.index))),
+        : nodeOutputs.of(write.events, say("Node output about entry {0}", write.index))),
     ],
   };
 }

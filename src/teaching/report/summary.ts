@@ -46,7 +46,7 @@ function entryTexts({ history, to }: Story, { say }: Words): readonly string[] {
 
 function ruleTexts({ history, from, to }: Story, { say }: Words): readonly string[] {
   const found = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
-  if (found.length === 0) return [say("Raft Lab found no violations.")];
+  if (found.length === 0) return [say("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");
   const count = new Set(proved.map(({ code }) => code)).size;
   if (count === 0) return [say("Raft Lab suspects a mistake, but cannot prove it.")];

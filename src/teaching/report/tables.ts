@@ -212,11 +212,11 @@ export function findingsBlocks(
   const texts = [
     inTest.length === 0
       ? holding === 0
-        ? say("Raft Lab found no violations.")
-        : say("Raft Lab checked {0} rules after every event and found no violations.", holding)
+        ? say("Raft Lab found no broken rule.")
+        : say("Raft Lab checked {0} rules after every event and found none broken.", holding)
       : inTest.length === 1
-        ? say("Raft Lab found one violation.")
-        : say("Raft Lab found {0} violations.", inTest.length),
+        ? say("Raft Lab has one finding.")
+        : say("Raft Lab has {0} findings.", inTest.length),
   ];
   if (unknown > 0)
     texts.push(say("This run does not record enough to check {0} other rules.", unknown));

@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type {
-  AccountExcerpt,
+  OutputExcerpt,
   Block,
   ExcerptLine,
   Figure,
@@ -68,8 +68,8 @@ function blockHtml(block: Block, labels: Labels): string {
       return figureHtml(block, labels);
     case "table":
       return tableHtml(block);
-    case "account":
-      return accountHtml(block, labels);
+    case "nodeOutput":
+      return nodeOutputHtml(block, labels);
     case "output":
       return outputHtml(block);
     case "files":
@@ -115,7 +115,7 @@ function tableHtml({ caption, columns, rows }: Table): string {
   return scrolled(table, caption);
 }
 
-function accountHtml({ caption, lines }: AccountExcerpt, labels: Labels): string {
+function nodeOutputHtml({ caption, lines }: OutputExcerpt, labels: Labels): string {
   const told = lines.filter((line) => line.kind === "line");
   // Some output has no times or no terms. The table then has no column for them.
   const parts = (["time", "node", "standing"] as const).filter((part) => {

@@ -2,7 +2,7 @@ import { visible } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
 import type {
-  AccountExcerpt,
+  OutputExcerpt,
   Block,
   FileComparison,
   Labels,
@@ -63,8 +63,8 @@ function blockText(block: Block, folder: string, labels: Labels): readonly strin
     }
     case "table":
       return tableText(block);
-    case "account":
-      return accountText(block);
+    case "nodeOutput":
+      return nodeOutputText(block);
     case "output":
       return outputText(block);
     case "files":
@@ -143,7 +143,7 @@ function tableText({ caption, columns, rows }: Table): readonly string[] {
   return [`**${inline(caption)}**`, lines.join("\n")];
 }
 
-function accountText({ caption, lines }: AccountExcerpt): readonly string[] {
+function nodeOutputText({ caption, lines }: OutputExcerpt): readonly string[] {
   const told = lines.filter((line) => line.kind === "line");
   const widthOf = (part: "time" | "node" | "standing") =>
     Math.max(0, ...told.map((line) => visible(line[part]).length));

@@ -310,7 +310,7 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   ],
   [".timeline-mark.is-filled path", { fill: "var(--fg)", stroke: "none" }],
   [".timeline-mark.is-crash path", { "stroke-width": "1.6" }],
-  [".timeline-mark.is-violation path", { stroke: "var(--error)", "stroke-width": "1.5" }],
+  [".timeline-mark.is-finding path", { stroke: "var(--error)", "stroke-width": "1.5" }],
   [".timeline-mark.is-commit path", { stroke: "var(--muted)" }],
   [".timeline-mark.is-heal path", { stroke: "var(--muted)" }],
   [".timeline-mark.is-submit path", { fill: "var(--muted)" }],
@@ -364,7 +364,7 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   [".timeline-rule", { fill: "none", stroke: "var(--muted)", "stroke-dasharray": "4 3" }],
   [".timeline-rule.is-heal", { "stroke-dasharray": "1 3" }],
   [
-    ".timeline-rule.is-violation",
+    ".timeline-rule.is-finding",
     { stroke: "var(--error)", "stroke-width": "1.5", "stroke-dasharray": "none" },
   ],
   [".timeline-crossing", { fill: "var(--term)", stroke: "var(--bg2)", "stroke-width": "1.3" }],

@@ -75,7 +75,7 @@ test("the page's buttons crash the leader, submit an entry to the next one, and 
     host.shown.map(({ kind }) => kind),
     ["input", "message"],
   );
-  assert.match(host.shown[1]?.text ?? "", /^No \w+ in \d+ events/);
+  assert.match(host.shown[1]?.text ?? "", /^No rule was broken in \d+ events/);
   await until("the page's picture", () => panel.updates.find(({ kind }) => kind === "opened"));
 });
 

@@ -99,7 +99,7 @@ test("the files of a run are those that a live cluster has", () => {
   );
 });
 
-test("what a disk is not done with is in no file but the account", () => {
+test("what a disk is not done with is in no file but the node output", () => {
   const cluster = new WrittenCluster();
   const world = new Simulator({
     seed: 1,

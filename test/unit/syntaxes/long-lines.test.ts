@@ -39,7 +39,7 @@ const log: Readonly<Record<string, (length: number) => string>> = {
 };
 
 const head = "2026-11-25 12:20:31.250 | term 3 | leader    | ";
-const account: Readonly<Record<string, (length: number) => string>> = {
+const nodeOutput: Readonly<Record<string, (length: number) => string>> = {
   "a long name": (length) => `${head}done writing ${"x".repeat(length)}`,
   "a name full of the end of the sentence": (length) =>
     `${head}not written: ${"; the leader is ".repeat(length / 16)}x y`,
@@ -65,7 +65,7 @@ const scenario: Readonly<Record<string, (length: number) => string>> = {
   "a long word": (length) => "a".repeat(length),
 };
 
-const output: typeof account = {
+const output: typeof nodeOutput = {
   "many nodes and terms": (length) => "S1 T2 ".repeat(length / 6),
   "a test without an end": (length) => `Test (${"x".repeat(length)}`,
   "hexadecimal digits": (length) => "a1".repeat(length / 2),
@@ -74,7 +74,7 @@ const output: typeof account = {
 
 for (const [language, lines] of [
   ["raft-log", log],
-  ["raft-account", account],
+  ["raft-account", nodeOutput],
   ["raft-output", output],
   ["raft-scenario", scenario],
 ] as const) {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Member } from "../../../src/cluster/index.ts";
 import { logOf, paperTiming, type Entry, type Message } from "../../../src/raft/index.ts";
-import { Account } from "../../../src/run/node-output/index.ts";
+import { NodeOutput } from "../../../src/run/node-output/index.ts";
 import type { Failure, NodeHappening, Notice } from "../../../src/trace/index.ts";
 import { longTest } from "../../support/long-test.ts";
 import { grammarOf } from "./tokens.ts";
@@ -198,7 +198,7 @@ test("the words of the lab in the middle of another line are not taken for its o
 
 test("every sentence that our nodes can say has its colours", () => {
   const lines = everythingThatHappens()
-    .flatMap((happening) => accountLines(happening).split("\n"))
+    .flatMap((happening) => nodeOutputLines(happening).split("\n"))
     .filter((line) => line !== "");
   assert(lines.length > 25, `only ${lines.length} lines`);
   for (const line of lines) {
@@ -233,9 +233,9 @@ test("a head that is torn is coloured as far as it goes", () => {
   }
 });
 
-function accountLines(happening: NodeHappening): string {
-  const account = new Account("n2", members);
-  return account.lines({ seq: 0, time: 0, node: "n2", ...happening }, 0);
+function nodeOutputLines(happening: NodeHappening): string {
+  const nodeOutput = new NodeOutput("n2", members);
+  return nodeOutput.lines({ seq: 0, time: 0, node: "n2", ...happening }, 0);
 }
 
 const members: readonly Member[] = [1, 2, 3].map((i) => {

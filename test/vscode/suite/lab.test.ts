@@ -245,11 +245,11 @@ suite("the lab", () => {
           new RegExp(`^\\{"term": ${later}, "voted_for": (?:null|"127\\.0\\.0\\.1:\\d+")\\}$`),
         );
       }
-      const account = await readFile(join(folder, `${watched.nameOf(second)}.log`), "utf8");
+      const nodeOutput = await readFile(join(folder, `${watched.nameOf(second)}.log`), "utf8");
       const number = members.findIndex(({ id }) => id === second) + 1;
-      assert.match(account, new RegExp(`LEADER IS NOW NODE ${number}\\n`));
-      assert.match(account, /done writing after\n/);
-      if (size === 3) await pictureOfAccount(watched.nameOf(second));
+      assert.match(nodeOutput, new RegExp(`LEADER IS NOW NODE ${number}\\n`));
+      assert.match(nodeOutput, /done writing after\n/);
+      if (size === 3) await pictureOfNodeOutput(watched.nameOf(second));
 
       const stopping = Date.now();
       await vscode.commands.executeCommand("raftLab.stopCluster");
@@ -470,7 +470,7 @@ async function pictures(leader: string, term: number): Promise<void> {
   await press("Escape");
 }
 
-async function pictureOfAccount(name: string): Promise<void> {
+async function pictureOfNodeOutput(name: string): Promise<void> {
   if (!hasWindow) return;
   const opened = (ending: string): Promise<true> =>
     until(`${ending} to be open`, () => {
@@ -480,8 +480,8 @@ async function pictureOfAccount(name: string): Promise<void> {
   await vscode.commands.executeCommand("raftLab.openNodeAccount", name);
   await opened(`${name}.log`);
   assert.equal(vscode.window.activeTextEditor?.document.languageId, "raft-account");
-  await screenshot("account");
-  // The picture for the README: a log below the account of the leader.
+  await screenshot("nodeOutput");
+  // The picture for the README: a log below the output of the leader.
   await vscode.commands.executeCommand("workbench.action.splitEditorDown");
   await vscode.commands.executeCommand("raftLab.openReplicatedLog", name);
   await opened(".log");

@@ -50,7 +50,7 @@ suite("logs of other programs", () => {
     if (!hasWindow) return;
     await until("the finding on the panel", async () => {
       const chips = await texts(".status button");
-      return chips.some((text) => text.includes("1 violation")) ? true : undefined;
+      return chips.some((text) => text.includes("1 finding")) ? true : undefined;
     });
     await screenshot("play-logs");
     const shown = async () => (await texts(".status-line")).join(" ");

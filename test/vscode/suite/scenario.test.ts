@@ -45,11 +45,11 @@ suite("scenarios", () => {
     assert.equal(document.languageId, "raft-scenario");
     await vscode.commands.executeCommand("workbench.action.closeSidebar");
     await screenshot("scenario-file");
-    await click('.editor-actions [aria-label*="Play Scenario"]');
+    await click('.editor-actions [aria-label*="Play Lesson"]');
     assert.deepEqual(await texts(".scenario h2"), [title]);
     assert.match((await texts(".scenario-without")).join(), /has stored it\. §5\.3/);
     await said(/^The rule “quorum holds committed” is broken\. node1 committed entry 1 /);
-    await click(".chip.violation");
+    await click(".chip.has-findings");
     await until("the finding", async () =>
       (await texts(".finding.is-chosen")).some((text) => /quorum-holds-committed/.test(text))
         ? true

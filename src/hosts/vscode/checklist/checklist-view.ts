@@ -15,7 +15,7 @@ import {
   type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
-import { isViolation } from "../../../teaching/marking/index.ts";
+import { isFinding } from "../../../teaching/marking/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import {
   decodeChecklistRequest,
@@ -164,7 +164,7 @@ export class ChecklistView implements Disposable {
       if (
         this.#refresher.isAsked &&
         this.#shown !== undefined &&
-        progress.requirements.some(isViolation)
+        progress.requirements.some(isFinding)
       )
         return;
       this.#shown = { ...checklistOf(progress, situation, say), places };

@@ -17,7 +17,7 @@ import { startCluster } from "./start-command.ts";
 /** The commands that need the folder of a live cluster. */
 export const liveClusterCommands = {
   "raftLab.startCluster": startCluster,
-  "raftLab.openNodeAccount": onFiles("account"),
+  "raftLab.openNodeAccount": onFiles("nodeOutput"),
   "raftLab.openReplicatedLog": onFiles("log"),
 } satisfies CommandHandlers;
 
@@ -25,12 +25,12 @@ export const liveClusterCommands = {
  * Makes a command that opens files of a node. They tell of the past, too, so the panel need not return to
  * the present. They also exist after the cluster was stopped, and the next day. A simulation has no files.
  */
-function onFiles(which: "account" | "log"): WindowCommand {
+function onFiles(which: "nodeOutput" | "log"): WindowCommand {
   const open = (raw: unknown, cluster: RunningCluster, parts: CommandParts) => {
     const shown = isPanelArgument(raw) ? shownBy(parts.panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, parts.host);
     if (!cluster.isOwnProgram) return openNodeFile(meantBy(raw, parts), cluster, which, parts.host);
-    return which === "account"
+    return which === "nodeOutput"
       ? commands.executeCommand("raftLab.followAccounts")
       : refuse(
           l10n.t(

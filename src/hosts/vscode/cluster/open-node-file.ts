@@ -30,7 +30,7 @@ import { readSettings } from "../ui/settings.ts";
 export async function openNodeFile(
   raw: unknown,
   running: RunningCluster,
-  which: "account" | "log",
+  which: "nodeOutput" | "log",
   host: Host,
 ): Promise<Opened | Refused | undefined> {
   const none = l10n.t("The cluster has no nodes.");
@@ -60,7 +60,7 @@ export async function openNodeFile(
  */
 export async function openStoredFile(
   raw: unknown,
-  which: "account" | "log",
+  which: "nodeOutput" | "log",
   { extension }: Parts,
 ): Promise<Opened | Refused | "noCluster" | undefined> {
   const settings = readSettings(extension);
@@ -89,13 +89,17 @@ export async function openStoredFile(
   return await show(files[which], which, line);
 }
 
-function titleOf(which: "account" | "log"): string {
+function titleOf(which: "nodeOutput" | "log"): string {
   return which === "log" ? l10n.t("Open Replicated Log") : l10n.t("Open Node Output");
 }
 
 /** `line` is counted from 1; null stands for the end of the file. */
-async function show(file: string, which: "account" | "log", line: number | null): Promise<Opened> {
-  if (which === "account") await asAccount(Uri.file(file));
+async function show(
+  file: string,
+  which: "nodeOutput" | "log",
+  line: number | null,
+): Promise<Opened> {
+  if (which === "nodeOutput") await asNodeOutput(Uri.file(file));
   // Unlike `showTextDocument`, this can open files of any size.
   await commands.executeCommand("vscode.open", Uri.file(file), optionsFor(line));
   return { file };
@@ -117,10 +121,10 @@ function optionsFor(line: number | null): TextDocumentShowOptions {
 }
 
 /**
- * Tells VS Code that a file is an account. In a folder that the user has named, the name of the file does
+ * Tells VS Code that a file is a node's output. In a folder that the user has named, the name of the file does
  * not tell this.
  */
-async function asAccount(uri: Uri): Promise<void> {
+async function asNodeOutput(uri: Uri): Promise<void> {
   try {
     const document = await workspace.openTextDocument(uri);
     if (document.languageId !== "log") return;

@@ -150,7 +150,7 @@ async function languageOf(document: TextDocument, isAsked = false): Promise<stri
   switch (likeness) {
     case "log":
       return "raft-log";
-    case "account":
+    case "nodeOutput":
       return "raft-account";
     case null: {
       // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.

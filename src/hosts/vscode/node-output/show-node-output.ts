@@ -1,7 +1,7 @@
 import { commands } from "vscode";
-import { accountsView } from "../ui/manifest.ts";
+import { nodeOutputViewId } from "../ui/manifest.ts";
 
 /** Brings the output of all nodes to the front. */
 export async function showNodeOutput(): Promise<void> {
-  await commands.executeCommand(`${accountsView}.focus`);
+  await commands.executeCommand(`${nodeOutputViewId}.focus`);
 }

@@ -188,7 +188,7 @@ export class Practice implements Disposable {
     return { kind: "lesson", id };
   }
 
-  /** A lesson also counts if the user has chosen it with Play Scenario. */
+  /** A lesson also counts if the user has chosen it with Play Lesson. */
   async #lessonEnded(file: Uri): Promise<void> {
     const id = file.path.slice(file.path.lastIndexOf("/") + 1, -".raft".length);
     if (!isLessonId(id) || file.fsPath !== this.#fileOf(id).fsPath) return;

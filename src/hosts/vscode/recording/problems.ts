@@ -39,7 +39,7 @@ export interface RecordingProblem {
 }
 
 /** What a problem says, before its places are looked up. */
-interface Told extends Pick<RecordingProblem, "key" | "seq"> {
+interface ProblemContent extends Pick<RecordingProblem, "key" | "seq"> {
   readonly isDiagnosis?: boolean;
   readonly text: string;
   readonly severity: DiagnosticSeverity;
@@ -121,7 +121,7 @@ export class Problems {
     this.#collection.dispose();
   }
 
-  async #put(told: Told, test: LabTest, run: Run): Promise<void> {
+  async #put(told: ProblemContent, test: LabTest, run: Run): Promise<void> {
     const { item, lab } = test;
     if (item.uri === undefined || item.range === undefined) return;
     const { key, text, severity, section, places, seq, isDiagnosis = false } = told;

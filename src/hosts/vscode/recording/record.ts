@@ -7,7 +7,7 @@ import {
   seedText,
   type RecordingNews,
   type RecordingTask,
-  type ToldTests,
+  type TestsResult,
 } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
@@ -60,7 +60,7 @@ export async function record(
   const report = await TestReport.of(testRun, tests);
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
-  const source = inThread<RecordingNews, ToldTests | undefined>(
+  const source = inThread<RecordingNews, TestsResult | undefined>(
     threadFor("recording", extension),
     {
       folder: tests[0].lab.folder,
@@ -82,7 +82,7 @@ export async function record(
   const building = setTimeout(() => {
     if (!show.hasBegun && isPlain(order)) tell(l10n.t("Go is building the test"));
   }, longBuildMillis);
-  let told: ToldTests | undefined;
+  let told: TestsResult | undefined;
   try {
     told = await run.start(signal, {
       onEvent: (event) => show.take(event),

@@ -1,6 +1,6 @@
 import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { ToldTests } from "../../../sources/go-tests/index.ts";
+import type { TestsResult } from "../../../sources/go-tests/index.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import { failureOf, WholeLines, failurePlaceIn } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
@@ -46,7 +46,7 @@ export class TestReport {
   }
 
   /** `result` is null if the tests were stopped. */
-  async end(result: ToldTests | null): Promise<void> {
+  async end(result: TestsResult | null): Promise<void> {
     this.#lines.end();
     for (const test of this.#tests) {
       if (result === null || !isJudged(test.name, result)) this.#run.skipped(test.item);
@@ -54,7 +54,7 @@ export class TestReport {
     }
   }
 
-  async #judge({ item, name, lab }: LabTest, result: ToldTests): Promise<void> {
+  async #judge({ item, name, lab }: LabTest, result: TestsResult): Promise<void> {
     const told = result.tests.find((each) => each.name === name);
     const diagnosis = result.diagnoses.find(({ test }) => test === name);
     if (diagnosis !== undefined) {
@@ -106,7 +106,7 @@ export class TestReport {
  * In virtual time, only the test of the recorded seed gets a mark: a search that finds nothing proves
  * nothing. Nor does a tester that complains of no progress under harsh faults.
  */
-function isJudged(test: string, result: ToldTests): boolean {
+function isJudged(test: string, result: TestsResult): boolean {
   if (!isVirtual(result)) return true;
   const outcome = result.tests.find(({ name }) => name === test)?.outcome;
   return result.virtual.seed?.test === test && (outcome === "passed" || !hasSeedPassed(result));

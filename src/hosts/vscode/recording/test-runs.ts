@@ -1,7 +1,7 @@
 import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
 import { keepOpen } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { ToldTests } from "../../../sources/go-tests/index.ts";
+import type { TestsResult } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import type { Parts } from "../window/parts.ts";
@@ -25,7 +25,7 @@ import type { TestMode } from "./way-choice.ts";
 export type RecordingParts = Pick<Parts, "extension" | "lab" | "panel">;
 
 /** The result of tests; undefined if they were stopped. */
-export type TestsEnded = ToldTests | Refused | undefined;
+export type TestsEnded = TestsResult | Refused | undefined;
 
 /** How many recordings are kept. A problem can show its moment only if its recording is kept. */
 const mostKept = 3;
@@ -111,7 +111,7 @@ export class TestRuns {
     testRun: TestRun,
     signal: AbortSignal,
     tell: (message: string) => void,
-  ): Promise<ToldTests | undefined> {
+  ): Promise<TestsResult | undefined> {
     const progress = new VirtualProgress(tell);
     const keep = (run: Run): void => {
       this.#kept = [run, ...this.#kept].slice(0, mostKept);
@@ -137,7 +137,7 @@ export class TestRuns {
 
   async #conclude(
     order: RecordingOrder,
-    recorded: ToldTests | undefined,
+    recorded: TestsResult | undefined,
     progress: VirtualProgress,
   ): Promise<void> {
     const { tests, isRace, repeat, search, group } = order;

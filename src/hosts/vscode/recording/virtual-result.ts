@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import type {
   SearchCount,
-  ToldTests,
+  TestsResult,
   VirtualNotice,
   VirtualOutcome,
   WholeSeed,
@@ -21,16 +21,16 @@ export interface VirtualRun {
   readonly again: LabSeed | undefined;
 }
 
-type ToldVirtual = ToldTests & { readonly virtual: VirtualOutcome };
+type VirtualTestsResult = TestsResult & { readonly virtual: VirtualOutcome };
 
 /** Whether the tests have run in virtual time. They have not if it is unavailable, or if Go could not build them. */
-export function isVirtual(recorded: ToldTests): recorded is ToldVirtual {
+export function isVirtual(recorded: TestsResult): recorded is VirtualTestsResult {
   const { virtual } = recorded;
   return virtual !== undefined && (virtual.seed !== null || virtual.search !== null);
 }
 
 /** A seed that breaks a rule has failed, even if the tester passes it. */
-export function hasSeedPassed({ exitCode, findings }: ToldVirtual): boolean {
+export function hasSeedPassed({ exitCode, findings }: VirtualTestsResult): boolean {
   return exitCode === 0 && findings.every(({ isHint }) => isHint);
 }
 
@@ -40,7 +40,7 @@ export function hasSeedPassed({ exitCode, findings }: ToldVirtual): boolean {
  */
 export function tellVirtualResult(
   { name, same, again }: VirtualRun,
-  recorded: ToldVirtual,
+  recorded: VirtualTestsResult,
   isShown: boolean,
 ): void {
   const { seed, search, notices } = recorded.virtual;

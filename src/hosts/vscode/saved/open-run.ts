@@ -59,7 +59,7 @@ async function chosenPart(
   return await pickOne({ title, placeholder, items, active: undefined });
 }
 
-interface Told {
+interface RunDescription {
   /** The name of the run. */
   readonly name: string;
   /** The text for the user if there is no such file. */
@@ -70,7 +70,7 @@ interface Told {
 
 async function show(
   uri: Uri,
-  told: Told,
+  told: RunDescription,
   { lab: { runs }, panel }: Pick<Parts, "lab" | "panel">,
 ): Promise<RunOpened | Refused | undefined> {
   const file = await stateOf(uri, told);
@@ -92,7 +92,7 @@ async function show(
 }
 
 /** A text that changes when the file changes; undefined if there is no such file. */
-async function stateOf(uri: Uri, { id }: Told): Promise<string | undefined> {
+async function stateOf(uri: Uri, { id }: RunDescription): Promise<string | undefined> {
   return await workspace.fs.stat(uri).then(
     ({ ctime, mtime, size }) => [id, ctime, mtime, size].join(" "),
     () => undefined,
@@ -102,7 +102,7 @@ async function stateOf(uri: Uri, { id }: Told): Promise<string | undefined> {
 /** Reads a run, and keeps it open. Answers undefined if the user cancels. */
 async function open(
   uri: Uri,
-  { name, missing }: Told,
+  { name, missing }: RunDescription,
   file: string | undefined,
   runs: OpenRuns,
 ): Promise<Run | Refused | undefined> {

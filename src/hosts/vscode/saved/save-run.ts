@@ -20,7 +20,7 @@ export async function saveRunCommand(
 ): Promise<RunSaved | Refused | undefined> {
   const { run, session } = panel;
   if (run === undefined) {
-    return refuse(l10n.t("There is no run to save. Start a cluster or play a scenario first."));
+    return refuse(l10n.t("There is no run to save. Start a cluster or play a lesson first."));
   }
   const given = fileArgument(raw);
   const uri = given === null ? await chosenFile(run) : uriOf(given);

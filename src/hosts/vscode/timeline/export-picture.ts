@@ -31,7 +31,7 @@ export async function exportPicture(
 ): Promise<PictureExported | Refused | undefined> {
   const { session } = panel;
   if (session === undefined) {
-    return refuse(l10n.t("There is nothing to draw. Start a cluster or play a scenario first."));
+    return refuse(l10n.t("There is nothing to draw. Start a cluster or play a lesson first."));
   }
   const given = fileArgument(raw);
   const kind = kindArgument(raw) ?? (given === null ? await chosenKind() : "cluster");

@@ -100,7 +100,7 @@ export const courseView = "raftLab.course";
 export const practisingKey = "raftLab.practising";
 
 /** The view that follows the output of all nodes. */
-export const accountsView = "raftLab.accounts";
+export const nodeOutputViewId = "raftLab.accounts";
 
 /** The webview of the cluster. */
 export const panelView = "raftLab.panel";

@@ -22,8 +22,8 @@ export function announce(lab: Lab): Disposable {
   lab.onDidFind(({ running, what }) => {
     const told = inNames(what.text, running.words);
     if (what.certainty === "proved") {
-      announcer.tell("error", l10n.t("A Raft property is violated: {0}", told));
-    } else announcer.tell("warning", l10n.t("A Raft property may be violated: {0}", told));
+      announcer.tell("error", l10n.t("A rule of Raft is broken: {0}", told));
+    } else announcer.tell("warning", l10n.t("A rule of Raft may be broken: {0}", told));
   });
   return { dispose: () => announcer.clear() };
 }

@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
-import { factsOf, type AccountFacts } from "../node-output/output-facts.ts";
-import { readAccountLine, type ParsedOutputLine } from "../node-output/output-line.ts";
+import { factsOf, type OutputFacts } from "../node-output/output-facts.ts";
+import { readOutputLine, type ParsedOutputLine } from "../node-output/output-line.ts";
 import {
   statementsIn,
   unreadIn,
@@ -24,7 +24,7 @@ import {
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
 export type Document =
   | LogDocument
-  | AccountDocument
+  | NodeOutputDocument
   | StorageDocument
   | StateDocument
   | MembersDocument
@@ -41,13 +41,13 @@ export interface LogDocument {
   readonly shape: LogShape;
 }
 
-export interface AccountDocument {
-  readonly kind: "account";
+export interface NodeOutputDocument {
+  readonly kind: "nodeOutput";
   readonly file: string;
   readonly node: string;
   readonly text: string;
   readonly lines: Lines<ParsedOutputLine>;
-  readonly facts: AccountFacts;
+  readonly facts: OutputFacts;
 }
 
 export interface StorageDocument {
@@ -108,9 +108,9 @@ export function* readDocument(
       const lines = yield* readLines(earlier, text, (...place) => reader.read(...place));
       return { kind, file, node, text, lines, shape: shapeOf(lines.lines) };
     }
-    case "account": {
-      const earlier = before?.kind === "account" ? before.lines : noLines<ParsedOutputLine>();
-      const lines = yield* readLines(earlier, text, readAccountLine);
+    case "nodeOutput": {
+      const earlier = before?.kind === "nodeOutput" ? before.lines : noLines<ParsedOutputLine>();
+      const lines = yield* readLines(earlier, text, readOutputLine);
       // A last line without a newline may be incomplete, so it is not used yet.
       const told = lines.isEnded ? lines.lines : lines.lines.slice(0, -1);
       return { kind, file, node, text, lines, facts: factsOf(told) };

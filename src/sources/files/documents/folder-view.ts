@@ -1,6 +1,6 @@
 import type { LabLog } from "../../logs/index.ts";
 import type {
-  AccountDocument,
+  NodeOutputDocument,
   Document,
   LogDocument,
   MembersDocument,
@@ -13,7 +13,7 @@ import { namesByAddress } from "./members-file.ts";
 /** The files of a folder, sorted by kind. The maps find a file by the name of its node. */
 export interface FolderView {
   readonly logs: readonly LogDocument[];
-  readonly accounts: readonly AccountDocument[];
+  readonly nodeOutputs: readonly NodeOutputDocument[];
   readonly storages: readonly StorageDocument[];
   readonly states: readonly StateDocument[];
   readonly members: MembersDocument | undefined;
@@ -23,7 +23,7 @@ export interface FolderView {
   readonly storageOf: ReadonlyMap<string, StorageDocument>;
   readonly stateOf: ReadonlyMap<string, StateDocument>;
   /**
-   * For each node name in accounts, for example `node1`: the address of that node. Holds only names whose
+   * For each node name in node outputs, for example `node1`: the address of that node. Holds only names whose
    * address is certain.
    */
   readonly addresses: ReadonlyMap<string, string>;
@@ -35,14 +35,16 @@ export interface FolderView {
 
 export function viewOf(documents: readonly Document[]): FolderView {
   const logs = documents.filter((each): each is LogDocument => each.kind === "log");
-  const accounts = documents.filter((each): each is AccountDocument => each.kind === "account");
+  const nodeOutputs = documents.filter(
+    (each): each is NodeOutputDocument => each.kind === "nodeOutput",
+  );
   const storages = documents.filter((each): each is StorageDocument => each.kind === "storage");
   const states = documents.filter((each): each is StateDocument => each.kind === "stateMachine");
   const members = documents.find((each): each is MembersDocument => each.kind === "members");
-  const addresses = addressesIn(accounts, members);
+  const addresses = addressesIn(nodeOutputs, members);
   return {
     logs,
-    accounts,
+    nodeOutputs,
     storages,
     states,
     members,
@@ -78,7 +80,7 @@ export function addressText(view: FolderView, address: string): string {
   return view.shownNames.get(address) ?? shownText(address);
 }
 
-/** The log of a node, found by the name that accounts use, for example `node1`. */
+/** The log of a node, found by the name that node outputs use, for example `node1`. */
 export function logOfName(view: FolderView, name: string): LogDocument | undefined {
   const address = view.addresses.get(name);
   return view.logs.find((log) => addressOfFile(log) === address);
@@ -89,17 +91,17 @@ function byNode<T extends { readonly node: string }>(files: readonly T[]): Reado
 }
 
 /**
- * Finds the address of each node name. `cluster.json` tells it. Without that file, the account of a node
+ * Finds the address of each node name. `cluster.json` tells it. Without that file, the output of a node
  * tells it once the node has led, because a leader names its own address as leader. If two names claim the
  * same address, neither is believed.
  */
 function addressesIn(
-  accounts: readonly AccountDocument[],
+  nodeOutputs: readonly NodeOutputDocument[],
   members: MembersDocument | undefined,
 ): ReadonlyMap<string, string> {
   if (members !== undefined && members.addresses.size > 0) return members.addresses;
   const known = new Map<string, string>();
-  for (const { node, facts } of accounts) {
+  for (const { node, facts } of nodeOutputs) {
     if (facts.address !== null) known.set(node, facts.address);
   }
   const counts = new Map<string, number>();

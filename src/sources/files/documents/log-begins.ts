@@ -1,13 +1,13 @@
 import type { Document, LogDocument } from "./documents.ts";
 
 // A log file of Raft Lab begins with entry 1, unless the node got its first entries as a snapshot. The file
-// does not show that. The node's account does: it names the file and the last entry before the file begins.
+// does not show that. The node's output does: it names the file and the last entry before the file begins.
 
-/** For each log file that an account names: the last entry before the file begins. */
+/** For each log file that a node's output names: the last entry before the file begins. */
 export function beginsIn(documents: readonly Document[]): ReadonlyMap<string, number> {
   const begins = new Map<string, number>();
   for (const document of documents) {
-    if (document.kind !== "account") continue;
+    if (document.kind !== "nodeOutput") continue;
     for (const [file, after] of document.facts.logBegins) begins.set(file, after);
   }
   return begins;

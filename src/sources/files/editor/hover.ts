@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { type Hover, type HoverPart, type Position, listed, shownText } from "../../text/index.ts";
-import { accountHover } from "./node-output-hover.ts";
+import { nodeOutputHover } from "./node-output-hover.ts";
 import { howText } from "../rules/committed-rule.ts";
 import { hoverOfLabLog } from "../../logs/index.ts";
 import type {
@@ -25,8 +25,8 @@ export function hoverAt(document: Document, place: Position, judgement: Judgemen
   switch (document.kind) {
     case "log":
       return entryHover(document, place.line, judgement);
-    case "account":
-      return accountHover(document, place.line, judgement);
+    case "nodeOutput":
+      return nodeOutputHover(document, place.line, judgement);
     case "storage":
       return storageHover(document, place, judgement.view);
     case "stateMachine":

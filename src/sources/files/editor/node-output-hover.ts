@@ -1,14 +1,14 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { OutputLineContent } from "../node-output/output-line.ts";
 import { type Hover, type HoverPart, rangeInLine, shownText } from "../../text/index.ts";
-import type { AccountDocument } from "../documents/documents.ts";
+import type { NodeOutputDocument } from "../documents/documents.ts";
 import type { Judgement } from "../rules/judgement.ts";
 
 type Line = readonly HoverPart[];
 
-/** Explains a line of an account, and says how sure the line is. */
-export function accountHover(
-  { node, lines }: AccountDocument,
+/** Explains a line of a node's output, and says how sure the line is. */
+export function nodeOutputHover(
+  { node, lines }: NodeOutputDocument,
   line: number,
   { view }: Judgement,
 ): Hover | null {

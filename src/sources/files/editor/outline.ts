@@ -3,25 +3,25 @@ import { unreachable } from "../../../raft/index.ts";
 import { type OutlineItem, boundsOf, type TextRange, shownText } from "../../text/index.ts";
 import { outlineOfLabLog } from "../../logs/index.ts";
 import type {
-  AccountDocument,
+  NodeOutputDocument,
   Document,
   LogDocument,
   StateDocument,
 } from "../documents/documents.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { rangeIn } from "../documents/object-file.ts";
-import { accountRuns, termRuns, type LineBlock } from "./runs.ts";
+import { nodeOutputRuns, termRuns, type LineBlock } from "./runs.ts";
 
 /** A longer outline would help nobody, and it would be slow to make and to draw. */
 const itemLimit = 5_000;
 
-/** Lists a log by term, an account by term and role, and a state by name. */
+/** Lists a log by term, a node's output by term and role, and a state by name. */
 export function outlineOf(document: Document): readonly OutlineItem[] {
   switch (document.kind) {
     case "log":
       return logOutline(document);
-    case "account":
-      return accountOutline(document);
+    case "nodeOutput":
+      return nodeOutputOutline(document);
     case "stateMachine":
       return stateOutline(document);
     case "labLog":
@@ -84,8 +84,8 @@ export function commandInLine({ text, lines }: LogDocument, line: number, limit 
   return valueText(text.slice(from + entry.commandStart, from + end), limit);
 }
 
-function accountOutline(document: AccountDocument): readonly OutlineItem[] {
-  return accountRuns(document)
+function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[] {
+  return nodeOutputRuns(document)
     .slice(-itemLimit)
     .map((run) => ({
       name: shownText(run.key),
@@ -97,7 +97,7 @@ function accountOutline(document: AccountDocument): readonly OutlineItem[] {
 }
 
 /** The time of day in the line, to the second; empty if the line has no time. */
-function timeOf({ text, lines }: AccountDocument, line: number): string {
+function timeOf({ text, lines }: NodeOutputDocument, line: number): string {
   if (lines.lines[line]?.term === null) return "";
   const [from] = boundsOf(text, lines.starts, line);
   return text.slice(from + "2026-11-25 ".length, from + "2026-11-25 12:20:31".length);
@@ -121,7 +121,7 @@ function rangeOfRun({ first, last }: LineBlock, rangeOf: (line: number) => TextR
   return { start: rangeOf(first).start, end: rangeOf(last).end };
 }
 
-function lineRange({ lines }: AccountDocument, line: number): TextRange {
+function lineRange({ lines }: NodeOutputDocument, line: number): TextRange {
   return {
     start: { line, character: 0 },
     end: { line, character: lines.lines[line]?.length ?? 0 },

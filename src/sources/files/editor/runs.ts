@@ -1,4 +1,4 @@
-import type { AccountDocument, LogDocument } from "../documents/documents.ts";
+import type { NodeOutputDocument, LogDocument } from "../documents/documents.ts";
 
 /** Consecutive lines that belong together. */
 export interface LineBlock {
@@ -14,10 +14,10 @@ export function termRuns({ lines }: LogDocument): readonly LineBlock[] {
 }
 
 /**
- * The lines of an account, grouped by term and role. Lines without a term are grouped by the leader that they
+ * The lines of a node's output, grouped by term and role. Lines without a term are grouped by the leader that they
  * name.
  */
-export function accountRuns({ lines }: AccountDocument): readonly LineBlock[] {
+export function nodeOutputRuns({ lines }: NodeOutputDocument): readonly LineBlock[] {
   return runsOf(lines.lines, ({ term, role, said }) => {
     if (term !== null) return `term ${term}, ${role ?? "follower"}`;
     if (said.kind === "leader")

@@ -30,7 +30,7 @@ export function placesOf(
 }
 
 /**
- * The entry at the same index in the next log, in the order of the nodes' names. From an account: the entry
+ * The entry at the same index in the next log, in the order of the nodes' names. From a node's output: the entry
  * in the first log. In the log of another program: the line that sends the message which this line receives.
  */
 export function nextPlace(
@@ -54,7 +54,7 @@ export function indexAt(document: Document, { line }: Position): number | null {
     const { shape } = document;
     return shape.entries[line] === undefined ? null : shape.firstIndex + line;
   }
-  if (document.kind !== "account") return null;
+  if (document.kind !== "nodeOutput") return null;
   const said = document.lines.lines[line]?.said;
   if (said === undefined) return null;
   switch (said.kind) {

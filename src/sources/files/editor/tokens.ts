@@ -6,7 +6,7 @@ import type {
   ColumnSpan,
 } from "../node-output/output-line.ts";
 import type {
-  AccountDocument,
+  NodeOutputDocument,
   Document,
   LogDocument,
   StorageDocument,
@@ -29,9 +29,9 @@ export function tokensIn(
       return linesIn(document.lines.lines.length, from, to).flatMap((line) =>
         entryTokens(document, line, judgement),
       );
-    case "account":
+    case "nodeOutput":
       return linesIn(document.lines.lines.length, from, to).flatMap((line) =>
-        accountTokens(document, line),
+        nodeOutputTokens(document, line),
       );
     case "storage":
       return storageTokens(document).filter(({ start }) => start.line >= from && start.line < to);
@@ -70,7 +70,7 @@ function kindOfStanding(standing: StoredEntryStanding): TokenKind | undefined {
   return standing === "unknown" ? undefined : standing;
 }
 
-function accountTokens(document: AccountDocument, line: number): readonly Token[] {
+function nodeOutputTokens(document: NodeOutputDocument, line: number): readonly Token[] {
   const told = document.lines.lines[line];
   if (told === undefined) return [];
   // Roles need no token: the grammar gives each of the three roles its own colour.

@@ -1,8 +1,8 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ParsedOutputLine } from "./output-line.ts";
 
-/** What the account of one node shows. Lines are counted from 0. */
-export interface AccountFacts {
+/** What the output of one node shows. Lines are counted from 0. */
+export interface OutputFacts {
   /** For each term in which the node was leader: the first line that says so. */
   readonly ledAt: ReadonlyMap<number, number>;
   /** For each term, the leaders that the node named, each with the first line that names it. */
@@ -21,13 +21,13 @@ export interface AccountFacts {
   /** Lines in which the commit index is lower than before, though the node did not restart in between. */
   readonly commitFalls: readonly { readonly line: number; readonly before: CommittedInOutput }[];
   /**
-   * The replacements of entries since the node last started. The account is saved at once, but the log file
+   * The replacements of entries since the node last started. The node output is saved at once, but the log file
    * later. So the log file may show a replacement late, or never if the node crashed in between.
    */
   readonly replacements: readonly ReplacementInOutput[];
   /** Lines with a lower term than the line before, though the node did not restart in between. */
   readonly termFalls: readonly { readonly line: number; readonly from: number }[];
-  /** For each log file that the account names: the last entry before the file begins. */
+  /** For each log file that the node output names: the last entry before the file begins. */
   readonly logBegins: ReadonlyMap<string, number>;
 }
 
@@ -64,7 +64,7 @@ export interface ReplacementInOutput {
 }
 
 /** Goes through the lines once. Skips lines without a term, because they prove nothing. */
-export function factsOf(lines: readonly ParsedOutputLine[]): AccountFacts {
+export function factsOf(lines: readonly ParsedOutputLine[]): OutputFacts {
   const facts = new Gathered();
   for (const [line, told] of lines.entries()) {
     if (told.term !== null) facts.add(line, told, told.term);
@@ -85,7 +85,7 @@ export function committedOnDisk(
   return Math.min(committed?.index ?? 0, ...unsure.map((from) => from - 1));
 }
 
-class Gathered implements AccountFacts {
+class Gathered implements OutputFacts {
   readonly ledAt = new Map<number, number>();
   readonly beliefs: Belief[] = [];
   readonly votes: Vote[] = [];
@@ -99,7 +99,7 @@ class Gathered implements AccountFacts {
   #life = 0;
   #term = 0;
   /**
-   * The most entries that the log has had since the node started; Infinity until the account tells the start.
+   * The most entries that the log has had since the node started; Infinity until the node output tells the start.
    */
   #longest = Infinity;
   /** What the node last said to be committed since it started. */

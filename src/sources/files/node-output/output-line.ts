@@ -3,7 +3,7 @@ import type { Role } from "../../../raft/index.ts";
 /** A line in which a node tells what happened to it. Columns are counted from the start of the line. */
 export interface ParsedOutputLine {
   /**
-   * Accounts by Raft Lab have a term and a role in each line. Lines by the scripts of the lab have neither,
+   * Node outputs by Raft Lab have a term and a role in each line. Lines by the scripts of the lab have neither,
    * so both are null.
    */
   readonly term: number | null;
@@ -49,7 +49,7 @@ export type OutputLineContent =
 const lineLimit = 4096;
 
 /** Reads the line between two places of the text. A line of an unknown form is read as `other`. */
-export function readAccountLine(text: string, from: number, to: number): ParsedOutputLine {
+export function readOutputLine(text: string, from: number, to: number): ParsedOutputLine {
   const line = text.slice(from, Math.min(to, from + lineLimit));
   const head = heads.exec(line);
   if (head === null) return { ...withoutHead, said: saidIn(line, 0), length: to - from };

@@ -32,7 +32,7 @@ export interface LeftOut {
 
 /** VS Code gives no larger document to an extension, so we read no larger file from disk either. */
 export const mostBytes = 50 * 1024 * 1024;
-/** Enough for a hundred nodes, which have three files and an account each. */
+/** Enough for a hundred nodes, which have three files and their output each. */
 export const mostFiles = 400;
 
 /**

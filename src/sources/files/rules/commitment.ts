@@ -14,7 +14,7 @@ export interface CommitEvidence {
   readonly index: number;
   /** The node knew this in this term or earlier; null if its files do not show the term. */
   readonly term: number | null;
-  readonly how: "stateMachine" | "account";
+  readonly how: "stateMachine" | "nodeOutput";
   readonly place: TextPlace;
 }
 
@@ -33,7 +33,7 @@ export interface KnownCommitted {
 export type Explanations = ReadonlyMap<string, StateOrigin | undefined>;
 
 export function commitmentOf(view: FolderView, explanations: Explanations): Commitment {
-  const witnesses = [...stateWitnesses(view, explanations), ...accountWitnesses(view)].toSorted(
+  const witnesses = [...stateWitnesses(view, explanations), ...nodeOutputWitnesses(view)].toSorted(
     (one, other) => other.index - one.index,
   );
   const known = new Map<LogDocument, KnownCommitted>();
@@ -74,8 +74,8 @@ function stateWitnesses(view: FolderView, explanations: Explanations): readonly 
   });
 }
 
-function accountWitnesses(view: FolderView): readonly CommitEvidence[] {
-  return view.accounts.flatMap(({ file, node, facts, lines }) => {
+function nodeOutputWitnesses(view: FolderView): readonly CommitEvidence[] {
+  return view.nodeOutputs.flatMap(({ file, node, facts, lines }) => {
     const { committed } = facts;
     if (committed === null) return [];
     const own = logOfName(view, node);
@@ -86,17 +86,17 @@ function accountWitnesses(view: FolderView): readonly CommitEvidence[] {
     if (index === 0) return [];
     const range = rangeInLine(committed.line, 0, lines.lines[committed.line]?.length ?? 0);
     const { term } = committed;
-    return [{ log, index, term, how: "account", place: { file, range } } as const];
+    return [{ log, index, term, how: "nodeOutput", place: { file, range } } as const];
   });
 }
 
 /**
- * Finds a log for an account whose own log is not known. Any log that reaches the index will do, if all such
- * logs are the same up to there. The folder must hold at least one log for each account: a missing log could
+ * Finds a log for a node's output whose own log is not known. Any log that reaches the index will do, if all such
+ * logs are the same up to there. The folder must hold at least one log for each node output: a missing log could
  * differ.
  */
 function anyLogWith(view: FolderView, index: number): LogDocument | undefined {
-  if (view.logs.length < view.accounts.length) return undefined;
+  if (view.logs.length < view.nodeOutputs.length) return undefined;
   const [first, ...others] = view.logs.filter((log) => entryOf(log.shape, index) !== undefined);
   if (first === undefined) return undefined;
   return others.every((other) => commonEnd(first, other) > index) ? first : undefined;

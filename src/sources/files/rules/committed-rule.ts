@@ -1,6 +1,6 @@
 import type { Commitment, CommitEvidence } from "./commitment.ts";
 import { commonEnd } from "./comparison.ts";
-import type { AccountDocument, LogDocument } from "../documents/documents.ts";
+import type { NodeOutputDocument, LogDocument } from "../documents/documents.ts";
 import { type Findings, type ProblemKind, rangeInLine } from "../../text/index.ts";
 import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
 import { entryOf } from "../documents/log-shape.ts";
@@ -16,9 +16,9 @@ const falling: ProblemKind = { rule: "commit-never-goes-back", severity: "error"
  * term made the other entry. A leader of a later term must have had the committed entry.
  */
 export function judgeCommitted(view: FolderView, commitment: Commitment, found: Findings): void {
-  for (const account of view.accounts) {
-    judgeDrops(account, found);
-    judgeFalls(account, found);
+  for (const nodeOutput of view.nodeOutputs) {
+    judgeDrops(nodeOutput, found);
+    judgeFalls(nodeOutput, found);
   }
   for (const witness of commitment.witnesses) {
     for (const log of view.logs) {
@@ -27,7 +27,7 @@ export function judgeCommitted(view: FolderView, commitment: Commitment, found: 
   }
 }
 
-function judgeDrops({ file, lines, facts }: AccountDocument, found: Findings): void {
+function judgeDrops({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
   for (const { line, committedLine } of facts.droppedCommitted) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, lost, () => ({
@@ -41,7 +41,7 @@ function judgeDrops({ file, lines, facts }: AccountDocument, found: Findings): v
 }
 
 /** Figure 2: the commit index never decreases while a node runs. */
-function judgeFalls({ file, lines, facts }: AccountDocument, found: Findings): void {
+function judgeFalls({ file, lines, facts }: NodeOutputDocument, found: Findings): void {
   for (const { line, before } of facts.commitFalls) {
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, falling, () => ({
@@ -91,7 +91,7 @@ function judgeLog(
 }
 
 export function howText({ how, index }: CommitEvidence): string {
-  return how === "account"
+  return how === "nodeOutput"
     ? `its output says that all entries up to ${index} are committed`
     : `it has applied the entries up to ${index}`;
 }

@@ -1,4 +1,4 @@
-import { judgeAccounts } from "./node-output-rule.ts";
+import { judgeNodeOutput } from "./node-output-rule.ts";
 import { commitmentOf, type Commitment, type Explanations } from "./commitment.ts";
 import { judgeCommitted } from "./committed-rule.ts";
 import { compareLogs, type Comparison, type LogDifference } from "./comparison.ts";
@@ -48,7 +48,7 @@ export function* judge(
   for (const storage of view.storages) judgeStorage(storage, view, found);
   for (const state of view.states) yield* judgeState(state, view, known, found);
   judgeMembers(view, found);
-  judgeAccounts(view, found);
+  judgeNodeOutput(view, found);
   yield;
   const clusters = yield* clustersInSteps(view.labLogs);
   yield* judgeLabLogs(view.labLogs, clusters, found);

@@ -6,12 +6,13 @@ import { rangeIn } from "../documents/object-file.ts";
 const unreadable: ProblemKind = { rule: "malformed-file", severity: "warning" };
 
 /**
- * Reports a `cluster.json` that is not JSON: without it, accounts cannot be matched with logs and storages.
+ * Reports a `cluster.json` that is not JSON: without it, node outputs cannot be matched with logs and storages.
  * If the folder has nothing to match, the file may belong to another program and is not reported.
  */
 export function judgeMembers(view: FolderView, found: Findings): void {
-  const { members, accounts, logs, storages } = view;
-  if (members === undefined || accounts.length === 0 || logs.length + storages.length === 0) return;
+  const { members, nodeOutputs, logs, storages } = view;
+  if (members === undefined || nodeOutputs.length === 0 || logs.length + storages.length === 0)
+    return;
   const at = endOfJson(members);
   if (at === undefined) return;
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));

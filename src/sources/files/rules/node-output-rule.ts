@@ -1,6 +1,6 @@
 import { TermLeaders, TermVotes } from "../../../rules/checks/index.ts";
 import type { Vote } from "../node-output/output-facts.ts";
-import type { AccountDocument, StorageDocument } from "../documents/documents.ts";
+import type { NodeOutputDocument, StorageDocument } from "../documents/documents.ts";
 import {
   type Findings,
   type ProblemKind,
@@ -19,64 +19,64 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /**
- * Reports what the accounts prove, each by itself and all together. Lines without a term prove nothing: the
+ * Reports what the node outputs prove, each by itself and all together. Lines without a term prove nothing: the
  * scripts of the lab print what a node believed some seconds ago.
  *
- * An account proves more than the log of another program (`dialects/`): every line has the node's true term,
+ * A node's output proves more than the log of another program (`sources/logs`): every line has the node's true term,
  * and every restart is told. So a falling term is an error here, unless a restart explains it.
  */
-export function judgeAccounts(view: FolderView, found: Findings): void {
+export function judgeNodeOutput(view: FolderView, found: Findings): void {
   judgeLeaders(view, found);
   judgeBeliefs(view, found);
-  for (const account of view.accounts) {
-    if (isUnknown(account)) tellUnknown(account, found);
-    judgeTerms(account, found);
-    judgeVotes(account, view, found);
+  for (const nodeOutput of view.nodeOutputs) {
+    if (isUnknown(nodeOutput)) tellUnknown(nodeOutput, found);
+    judgeTerms(nodeOutput, found);
+    judgeVotes(nodeOutput, view, found);
   }
 }
 
 /** True if the file holds text, but Raft Lab can read none of its lines. */
-export function isUnknown({ text, lines }: AccountDocument): boolean {
+export function isUnknown({ text, lines }: NodeOutputDocument): boolean {
   return (
     lines.lines.every(({ term, said }) => term === null && said.kind === "other") && /\S/.test(text)
   );
 }
 
-function tellUnknown(account: AccountDocument, found: Findings): void {
-  const count = account.lines.lines.length;
+function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
+  const count = nodeOutput.lines.lines.length;
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
-  found.add(account.file, kinds.unknown, () => ({
-    range: lineRange(account, 0),
+  found.add(nodeOutput.file, kinds.unknown, () => ({
+    range: lineRange(nodeOutput, 0),
     text: `${lines} in a format that Raft Lab does not know, so this file was not checked. If your own program printed them, you can teach Raft Lab their wording.`,
   }));
 }
 
 /** §5.2: at most one node leads in a term. Reports two nodes that both say that they led in the same term. */
-function judgeLeaders({ accounts }: FolderView, found: Findings): void {
-  const leaders = new TermLeaders<readonly [account: AccountDocument, line: number]>();
-  for (const account of accounts) {
-    for (const [term, line] of account.facts.ledAt) {
-      const first = leaders.rivalOf(account.node, term, [account, line]);
+function judgeLeaders({ nodeOutputs }: FolderView, found: Findings): void {
+  const leaders = new TermLeaders<readonly [nodeOutput: NodeOutputDocument, line: number]>();
+  for (const nodeOutput of nodeOutputs) {
+    for (const [term, line] of nodeOutput.facts.ledAt) {
+      const first = leaders.rivalOf(nodeOutput.node, term, [nodeOutput, line]);
       if (first === undefined) continue;
       const [other, otherLine] = first;
-      tellLeaders(account, line, [other, otherLine], found);
-      tellLeaders(other, otherLine, [account, line], found);
+      tellLeaders(nodeOutput, line, [other, otherLine], found);
+      tellLeaders(other, otherLine, [nodeOutput, line], found);
     }
   }
 }
 
-/** Reports the problem in the first account, with a link to the line in the other account. */
+/** Reports the problem in the first node output, with a link to the line in the other node output. */
 function tellLeaders(
-  account: AccountDocument,
+  nodeOutput: NodeOutputDocument,
   line: number,
-  [other, otherLine]: readonly [AccountDocument, number],
+  [other, otherLine]: readonly [NodeOutputDocument, number],
   found: Findings,
 ): void {
-  const term = account.lines.lines[line]?.term ?? 0;
-  found.add(account.file, kinds.twoLeaders, () => ({
-    range: lineRange(account, line),
-    text: `${account.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
+  const term = nodeOutput.lines.lines[line]?.term ?? 0;
+  found.add(nodeOutput.file, kinds.twoLeaders, () => ({
+    range: lineRange(nodeOutput, line),
+    text: `${nodeOutput.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
     because: [
       {
         file: other.file,
@@ -93,22 +93,22 @@ function tellLeaders(
  */
 function judgeBeliefs(view: FolderView, found: Findings): void {
   interface Believed {
-    readonly account: AccountDocument;
+    readonly nodeOutput: NodeOutputDocument;
     readonly address: string;
     readonly line: number;
   }
   const believed = new TermLeaders<Believed>();
-  for (const account of view.accounts) {
-    for (const { term, address, line } of account.facts.beliefs) {
-      const first = believed.rivalOf(address, term, { account, address, line });
+  for (const nodeOutput of view.nodeOutputs) {
+    for (const { term, address, line } of nodeOutput.facts.beliefs) {
+      const first = believed.rivalOf(address, term, { nodeOutput, address, line });
       if (first === undefined) continue;
-      found.add(account.file, kinds.twoLeaders, () => ({
-        range: lineRange(account, line),
-        text: `In term ${term}, ${account.node} followed ${addressText(view, address)}, but ${first.account.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
+      found.add(nodeOutput.file, kinds.twoLeaders, () => ({
+        range: lineRange(nodeOutput, line),
+        text: `In term ${term}, ${nodeOutput.node} followed ${addressText(view, address)}, but ${first.nodeOutput.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
         because: [
           {
-            file: first.account.file,
-            range: lineRange(first.account, first.line),
+            file: first.nodeOutput.file,
+            range: lineRange(first.nodeOutput, first.line),
             message: `The other leader of term ${term}.`,
           },
         ],
@@ -117,26 +117,26 @@ function judgeBeliefs(view: FolderView, found: Findings): void {
   }
 }
 
-function judgeTerms(account: AccountDocument, found: Findings): void {
-  for (const { line, from } of account.facts.termFalls) {
-    const told = account.lines.lines[line];
-    found.add(account.file, kinds.falling, () => ({
-      range: told === undefined ? lineRange(account, line) : spanRange(line, told.termAt),
+function judgeTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
+  for (const { line, from } of nodeOutput.facts.termFalls) {
+    const told = nodeOutput.lines.lines[line];
+    found.add(nodeOutput.file, kinds.falling, () => ({
+      range: told === undefined ? lineRange(nodeOutput, line) : spanRange(line, told.termAt),
       text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases. A node adopts a term only if it is newer than its own, and rejects messages from older terms.`,
     }));
   }
 }
 
 /** §5.2: a node votes for at most one candidate in a term. */
-function judgeVotes(account: AccountDocument, view: FolderView, found: Findings): void {
+function judgeVotes(nodeOutput: NodeOutputDocument, view: FolderView, found: Findings): void {
   const votes = new TermVotes<Vote>();
   const lastOf = new Map<number, Vote>();
-  for (const vote of account.facts.votes) {
-    const first = votes.otherVoteOf(account.node, vote.term, vote.candidate, vote);
-    if (first !== undefined) tellVotes(account, first, vote, found);
+  for (const vote of nodeOutput.facts.votes) {
+    const first = votes.otherVoteOf(nodeOutput.node, vote.term, vote.candidate, vote);
+    if (first !== undefined) tellVotes(nodeOutput, first, vote, found);
     lastOf.set(vote.term, vote);
   }
-  const address = view.addresses.get(account.node);
+  const address = view.addresses.get(nodeOutput.node);
   const saved = view.storages.find((storage) => addressOfFile(storage) === address);
   if (address === undefined || saved?.storage === undefined) return;
   const { term, votedFor } = saved.storage;
@@ -144,11 +144,16 @@ function judgeVotes(account: AccountDocument, view: FolderView, found: Findings)
   if (vote === undefined || votedFor === null) return;
   const candidate = vote.candidate === "itself" ? address : view.addresses.get(vote.candidate);
   if (candidate === undefined || candidate === votedFor) return;
-  tellSaved(account, vote, saved, view, found);
+  tellSaved(nodeOutput, vote, saved, view, found);
 }
 
-function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: Findings): void {
-  const { node, file } = account;
+function tellVotes(
+  nodeOutput: NodeOutputDocument,
+  first: Vote,
+  second: Vote,
+  found: Findings,
+): void {
+  const { node, file } = nodeOutput;
   // A correct node saves its vote before it sends it. So a vote that a crash lost was never sent, and the
   // node may vote again after its restart.
   const isSure = first.life === second.life;
@@ -157,14 +162,14 @@ function tellVotes(account: AccountDocument, first: Vote, second: Vote, found: F
     ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
     : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
   found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
-    range: lineRange(account, second.line),
+    range: lineRange(nodeOutput, second.line),
     text: `${both} ${meaning}`,
-    because: [{ file, range: lineRange(account, first.line), message: "Its first vote." }],
+    because: [{ file, range: lineRange(nodeOutput, first.line), message: "Its first vote." }],
   }));
 }
 
 function tellSaved(
-  account: AccountDocument,
+  nodeOutput: NodeOutputDocument,
   vote: Vote,
   { file, storage }: StorageDocument,
   view: FolderView,
@@ -173,18 +178,18 @@ function tellSaved(
   if (storage === undefined) return;
   found.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    text: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${account.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
+    text: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
     because: [
       {
-        file: account.file,
-        range: lineRange(account, vote.line),
+        file: nodeOutput.file,
+        range: lineRange(nodeOutput, vote.line),
         message: "The vote in the node's output.",
       },
     ],
   }));
 }
 
-function lineRange({ lines }: AccountDocument, line: number): TextRange {
+function lineRange({ lines }: NodeOutputDocument, line: number): TextRange {
   return rangeInLine(line, 0, lines.lines[line]?.length ?? 0);
 }
 

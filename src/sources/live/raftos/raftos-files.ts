@@ -120,7 +120,7 @@ export class RaftosFiles implements WalFollower {
         return undefined;
       }),
       // Report this at every start. Then a reader of the `.log` needs only the newest part of
-      // the node's account.
+      // the node's output.
       logFile.after > 0 ? { ...begins, keptAs: null } : undefined,
       await files.#attempt(paths.stateMachine, async () => {
         const opened = await RaftosStateFile.open(paths.stateMachine, saved, onNotice);

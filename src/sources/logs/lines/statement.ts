@@ -39,7 +39,7 @@ export interface Statement {
    * a form that the user has described is certain.
    */
   readonly isGuess: boolean;
-  readonly said: StatementContent | PartSaid;
+  readonly said: StatementContent | PartialContent;
 }
 
 export interface PlacedStatement {
@@ -49,7 +49,7 @@ export interface PlacedStatement {
   readonly statement: Statement;
 }
 
-export type StatementContent = Event & Aside;
+export type StatementContent = Event & SideRemarks;
 
 /** True for what a node says only of itself. A line about leading or following may name another node. */
 export function isOwnDeed({ kind }: Statement["said"]): boolean {
@@ -57,7 +57,7 @@ export function isOwnDeed({ kind }: Statement["said"]): boolean {
 }
 
 /** What the line of a known program may say besides its event. */
-interface Aside {
+interface SideRemarks {
   /** The leader until this line, as the line's node knew it. */
   readonly former?: FormerLeader;
   /** True if the line may call the leader by another name than the leader's own lines do. */
@@ -141,7 +141,7 @@ type Event =
   | { readonly kind: "complains"; readonly complaint: Complaint };
 
 /** What a line says only in part. An earlier line of the same node says the rest. */
-export type PartSaid =
+export type PartialContent =
   /** A candidate asks the node for its vote. */
   | { readonly kind: "isAsked"; readonly candidate: string; readonly term: Term }
   /** The node answers the candidate that asked it last. */

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { PartSaid, StatementContent, Statement } from "../lines/statement.ts";
+import type { PartialContent, StatementContent, Statement } from "../lines/statement.ts";
 
 /**
  * Completes what a line says only in part. NATS names the candidate and the term when a node is asked for its
@@ -7,7 +7,7 @@ import type { PartSaid, StatementContent, Statement } from "../lines/statement.t
  * by its place in the list of members.
  */
 export class EarlierLines {
-  readonly #requests = new Map<string, Extract<PartSaid, { readonly kind: "isAsked" }>>();
+  readonly #requests = new Map<string, Extract<PartialContent, { readonly kind: "isAsked" }>>();
   /** The term for which each node stands. */
   readonly #terms = new Map<string, Term>();
   /** The members that each process knows, in order. */

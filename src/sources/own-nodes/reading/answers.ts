@@ -4,7 +4,7 @@ import { hintsOfName, type RequestKind } from "./message-kind.ts";
 import { integerOf } from "./payload.ts";
 
 /** What a reply says. */
-export interface SaidAnswer {
+export interface ReplyMeaning {
   readonly isYes: boolean;
   /** False if we only guess: a reply without an answer may mean yes, or have an answer that we do not see. */
   readonly isSure: boolean;
@@ -18,7 +18,12 @@ export class Answers {
   #termPlace: string | undefined;
 
   /** `corrected` is the student's word on what such a reply means. */
-  answerOf(name: string, fields: MessageFields, to: RequestKind, corrected?: boolean): SaidAnswer {
+  answerOf(
+    name: string,
+    fields: MessageFields,
+    to: RequestKind,
+    corrected?: boolean,
+  ): ReplyMeaning {
     if (corrected !== undefined) return { isYes: corrected, isSure: true };
     const { answers, numbers, payload } = fields;
     const isVote = to === "RequestVote" || to === "PreVote";

@@ -114,11 +114,14 @@ function lackingIn(logs: readonly LogDocument[], view: FolderView): LackingNodes
 }
 
 /** A node is down if its output ends with its crash. The output of raftos never says so. */
-function ownerOf(log: LogDocument, { names, accounts }: FolderView): LackingNodes["nodes"][number] {
+function ownerOf(
+  log: LogDocument,
+  { names, nodeOutputs }: FolderView,
+): LackingNodes["nodes"][number] {
   const [name = log.node] = [...names].flatMap(([address, known]) =>
     fileStem(address) === log.node ? known : [],
   );
-  const lines = accounts.find(({ node }) => node === name)?.lines.lines ?? [];
+  const lines = nodeOutputs.find(({ node }) => node === name)?.lines.lines ?? [];
   return { name, isDown: lines.findLast(({ term }) => term !== null)?.said.kind === "stopped" };
 }
 

@@ -123,9 +123,9 @@ function hasCutLog({ states, logOf }: FolderView, file: string): boolean {
 }
 
 /** Whether Raft Lab wrote the files. With raftos there is no cluster.json, and the scripts print no terms. */
-export function isOfRaftLab({ members, accounts }: FolderView): boolean {
+export function isOfRaftLab({ members, nodeOutputs }: FolderView): boolean {
   return (
     members !== undefined ||
-    accounts.some(({ lines }) => lines.lines.some(({ term }) => term !== null))
+    nodeOutputs.some(({ lines }) => lines.lines.some(({ term }) => term !== null))
   );
 }

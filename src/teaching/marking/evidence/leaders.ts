@@ -1,5 +1,5 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
-import type { AccountDocument, FolderView } from "../../../sources/files/index.ts";
+import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
 import { met, missed, partly, untold, type RequirementEvidence, type FoundPlace } from "./found.ts";
 
 /** A node became leader, or crashed while it was leader. */
@@ -11,7 +11,7 @@ interface Turn {
   readonly place: FoundPlace;
 }
 
-const noAccounts =
+const noNodeOutputs =
   "No file shows who was leader: the node output is missing, such as node1.log or task2_node1.txt.";
 
 /** Whether a leader was elected. */
@@ -29,9 +29,9 @@ export function leaderEvidenceIn(view: FolderView): RequirementEvidence {
       line: 1,
     });
   }
-  const [account] = view.accounts;
-  if (account === undefined) return untold(noAccounts);
-  return missed("No leader was elected.", { file: account.file, line: null });
+  const [nodeOutput] = view.nodeOutputs;
+  if (nodeOutput === undefined) return untold(noNodeOutputs);
+  return missed("No leader was elected.", { file: nodeOutput.file, line: null });
 }
 
 /** Whether a leader crashed, and another node became leader after it. */
@@ -57,9 +57,9 @@ export function crashIn(view: FolderView): RequirementEvidence {
   }
   const changed = changeToldIn(view);
   if (changed !== undefined) return changed;
-  if (view.accounts.length > 0) return missed("No leader was elected, so none could crash.");
+  if (view.nodeOutputs.length > 0) return missed("No leader was elected, so none could crash.");
   const log = view.logs.find(({ shape }) => shape.lastTerm > (shape.entries[0]?.term ?? Infinity));
-  if (log === undefined) return untold(noAccounts);
+  if (log === undefined) return untold(noNodeOutputs);
   const reason =
     "The logs show several elections, but not whether a leader crashed: the node output is missing, such as node1.log or task2_node1.txt.";
   return { ...partly(1 / 2, reason, { file: log.file, line: log.shape.lastTermLine + 1 }) };
@@ -93,7 +93,7 @@ function placeOf({ file, line }: Leadership): FoundPlace {
 }
 
 /**
- * Judges the accounts that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
+ * Judges the node outputs that Raft Lab wrote. They have a time and a term in each line. Undefined if none names
  * a leader.
  */
 function crashToldIn(view: FolderView): RequirementEvidence | undefined {
@@ -122,13 +122,13 @@ function crashToldIn(view: FolderView): RequirementEvidence | undefined {
 }
 
 /** The turns of all nodes, oldest first. */
-function turnsIn({ accounts }: FolderView): readonly Turn[] {
-  return accounts
-    .flatMap((account) => turnsOf(account))
+function turnsIn({ nodeOutputs }: FolderView): readonly Turn[] {
+  return nodeOutputs
+    .flatMap((nodeOutput) => turnsOf(nodeOutput))
     .toSorted((one, other) => (one.time < other.time ? -1 : 1));
 }
 
-function turnsOf({ file, node, text, lines }: AccountDocument): readonly Turn[] {
+function turnsOf({ file, node, text, lines }: NodeOutputDocument): readonly Turn[] {
   const turns: Turn[] = [];
   let ledIn: number | null = null;
   for (const [at, { term, role, said }] of lines.lines.entries()) {
@@ -164,12 +164,15 @@ interface Change {
  * Finds changes of the leader in what the scripts of the raftos lab printed. These scripts print no terms.
  * But with raftos, another node leads only if the leader before it has stopped or was cut off.
  */
-function changesIn({ accounts }: FolderView): readonly Change[] {
-  return [...accounts.flatMap((account) => changesSeenIn(account)), ...changesAmong(accounts)];
+function changesIn({ nodeOutputs }: FolderView): readonly Change[] {
+  return [
+    ...nodeOutputs.flatMap((nodeOutput) => changesSeenIn(nodeOutput)),
+    ...changesAmong(nodeOutputs),
+  ];
 }
 
 /** Changes of the leader that one node saw. Every few seconds its script prints the leader that it knows. */
-function changesSeenIn({ file, lines }: AccountDocument): readonly Change[] {
+function changesSeenIn({ file, lines }: NodeOutputDocument): readonly Change[] {
   const changes: Change[] = [];
   let leader: string | null = null;
   for (const [at, { term, said }] of lines.lines.entries()) {
@@ -185,11 +188,11 @@ function changesSeenIn({ file, lines }: AccountDocument): readonly Change[] {
   return changes;
 }
 
-/** Changes of the leader, from accounts in which nodes say that they lead themselves. */
-function changesAmong(accounts: readonly AccountDocument[]): readonly Change[] {
+/** Changes of the leader, from node outputs in which nodes say that they lead themselves. */
+function changesAmong(nodeOutputs: readonly NodeOutputDocument[]): readonly Change[] {
   const changes: Change[] = [];
   const leaders = new Map<string, string>();
-  for (const { file, node, lines } of accounts) {
+  for (const { file, node, lines } of nodeOutputs) {
     const line = lines.lines.findIndex(({ term, said }) => term === null && said.kind === "leads");
     if (line === -1) continue;
     const place = { file, line: line + 1 };

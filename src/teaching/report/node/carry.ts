@@ -82,7 +82,7 @@ export async function continues(html: string, old: string): Promise<boolean> {
   const files = carriedFiles(Buffer.from(html));
   for (const before of carriedFiles(Buffer.from(old))) {
     const { name } = before;
-    if (name !== carriedRun && kindOf(name) !== "account") continue;
+    if (name !== carriedRun && kindOf(name) !== "nodeOutput") continue;
     const now = files.find((each) => each.name === name);
     const [earlier, later] = [await textOf(before), now && (await textOf(now))];
     if (earlier === undefined || later === undefined) return false;

@@ -200,9 +200,9 @@ function originalsOf(
   lab: LabFolder,
   run: Originals["run"],
 ): Originals {
-  const { accounts, labLogs } = lab.view();
+  const { nodeOutputs, labLogs } = lab.view();
   const kept = new Map(files);
-  for (const account of accounts) kept.set(account.file, outputWithoutPaths(account));
+  for (const nodeOutput of nodeOutputs) kept.set(nodeOutput.file, outputWithoutPaths(nodeOutput));
   for (const { file } of labLogs) kept.delete(file);
   return { files: kept, run, hasOtherLogs: labLogs.length > 0 };
 }

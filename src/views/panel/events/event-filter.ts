@@ -62,7 +62,7 @@ export function iconOf(icon: EventIcon): string {
     cut: "debug-disconnect",
     clock: "clock",
     term: "arrow-up",
-    violation: "error",
+    finding: "error",
     note: "info",
   };
   return names[icon];

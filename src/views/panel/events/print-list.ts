@@ -11,7 +11,7 @@ export function listLines(
 ): readonly ListLine[] {
   if (prints?.choice.isAlone === true) return prints.lines;
   const bySeq = new Map<number, ListLine>(prints?.lines.map((line) => [line.seq, line]));
-  // The event of the moment may be one of the prints. But a violation matters more than the print that shows it.
+  // The event of the moment may be one of the prints. But a finding matters more than the print that shows it.
   const all = withEvent(events, event !== null && bySeq.has(event.seq) ? null : event);
   for (const line of filteredEvents(all, filter, members)) bySeq.set(line.seq, line);
   return [...bySeq.values()].toSorted((one, other) => one.seq - other.seq);

@@ -55,7 +55,7 @@ export interface LogTableColumn {
    * count its copies (§5.4.2).
    */
   readonly isWaiting: boolean;
-  /** A node has committed another entry at this index, which is a violation. */
+  /** A node has committed another entry at this index, which breaks a rule. */
   readonly isBroken: boolean;
   readonly command: string;
 }

@@ -18,7 +18,7 @@ export function cellLabel(
     cellWord(cell.kind, say),
     ...(cell.isApplied ? [say("applied")] : []),
     ...(cell.isSaved ? [] : [say("not durable")]),
-    ...(cell.isBroken ? [say("a violation")] : []),
+    ...(cell.isBroken ? [say("a broken rule")] : []),
   ];
   return say(
     "index {0}, term {1}, on {2}: {3}",

@@ -314,7 +314,7 @@ export type EventIcon =
   | "cut"
   | "clock"
   | "term"
-  | "violation"
+  | "finding"
   | "note";
 
 /** Why an event happened. */

@@ -3,7 +3,7 @@ import { timeText, type Say } from "../../wording/index.ts";
 
 /** If there is no room for all marks, the kinds that come first in this list are kept. */
 export const markOrder = [
-  "violation",
+  "finding",
   "branch",
   "crash",
   "leader",

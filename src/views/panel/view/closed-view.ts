@@ -48,7 +48,7 @@ export class ClosedView implements View {
             <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${say("Take the Guided Tour")}
           </button>
           <button class="button" @click=${() => this.#run("playScenario")}>
-            <i class="codicon codicon-beaker" aria-hidden="true"></i>${say("Play a Scenario")}
+            <i class="codicon codicon-beaker" aria-hidden="true"></i>${say("Play a Lesson")}
           </button>
           <button class="button" ?hidden=${!hasLastRun} @click=${() => this.#run("openLastRun")}>
             <i class="codicon codicon-history" aria-hidden="true"></i>${say("Open the Last Run")}
@@ -57,7 +57,7 @@ export class ClosedView implements View {
         <ul class="muted" ?hidden=${!isIdle}>
           <li><b>${say("Start Raft Cluster")}</b> ${say("runs nodes with real sockets and real files.")}</li>
           <li><b>${say("The guided tour")}</b> ${say("walks you through leader election and log replication.")}</li>
-          <li><b>${say("A scenario")}</b> ${say("shows why a rule of the paper is needed, or what can go wrong in a cluster.")}</li>
+          <li><b>${say("A lesson")}</b> ${say("shows why a rule of the paper is needed, or what can go wrong in a cluster.")}</li>
           <li ?hidden=${!hasLastRun}><b>${say("The last run")}</b> ${say("of your cluster was saved, so you can replay it.")}</li>
         </ul>
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}

@@ -152,7 +152,7 @@ function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem
 
 /** The legend of the lines through all lanes. These lines mark events that concern all nodes. */
 function rulesOf({ picture, window }: LanesScene, say: Say): readonly LegendItem[] {
-  const texts = { cut: say("links cut"), heal: say("links healed"), violation: say("violation") };
+  const texts = { cut: say("links cut"), heal: say("links healed"), finding: say("finding") };
   return Object.entries(texts).flatMap(([rule, text]): readonly LegendItem[] => {
     const isShown = picture.timeline.marks.some(
       ({ kind, time }) => kind === rule && time > window.from && time < window.to,

@@ -1,4 +1,4 @@
-import { Account, type NodeOutputLine } from "../../../run/node-output/index.ts";
+import { NodeOutput, type NodeOutputLine } from "../../../run/node-output/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { NumberedLine } from "../../node-output/index.ts";
@@ -31,7 +31,7 @@ export class NodeOutputLines {
   readonly #members: readonly Member[];
   readonly #keep: number;
   readonly #hasOwnLines: boolean;
-  #writers = new Map<NodeId, Account>();
+  #writers = new Map<NodeId, NodeOutput>();
   #lines: NumberedLine[] = [];
   /** How many events have been read. */
   #read = 0;
@@ -108,10 +108,10 @@ export class NodeOutputLines {
   }
 
   #begin(members: readonly Member[], moment?: Moment): void {
-    const writers = members.map(({ id }): [NodeId, Account] => {
+    const writers = members.map(({ id }): [NodeId, NodeOutput] => {
       const node = moment?.view.nodes.get(id);
       const known = moment && node && { term: node.currentTerm, role: node.role, moment };
-      return [id, new Account(id, members, known)];
+      return [id, new NodeOutput(id, members, known)];
     });
     this.#writers = new Map(writers);
   }
@@ -129,7 +129,7 @@ export class NodeOutputLines {
     if (event.kind === "testBegan") this.#writers.clear();
     if (event.kind === "appeared" && !this.#writers.has(event.node)) {
       const members = this.#history.membersAt(event.seq + 1, this.#members);
-      this.#writers.set(event.node, new Account(event.node, members));
+      this.#writers.set(event.node, new NodeOutput(event.node, members));
     }
     if (event.node !== null) {
       const told = this.#writers.get(event.node)?.tell(event) ?? [];
@@ -141,7 +141,7 @@ export class NodeOutputLines {
     const newcomer = { id, name, address };
     const members = this.#history.membersAt(event.seq + 1, this.#members);
     for (const writer of this.#writers.values()) writer.know(newcomer);
-    this.#writers.set(id, new Account(id, members));
+    this.#writers.set(id, new NodeOutput(id, members));
   }
 
   #keepAll(told: readonly NodeOutputLine[]): void {

@@ -153,15 +153,15 @@ export class EventList {
   }
 
   /**
-   * The line of an event, if it has one. If the event shows a violation, the line tells the
-   * violation.
+   * The line of an event, if it has one. If the event shows a finding, the line tells the
+   * finding.
    */
   #line(event: TraceEvent): readonly EventLine[] {
     const at = { seq: event.seq + 1, time: event.time };
     const finding = this.#found.get(event.seq);
     if (finding !== undefined) {
       const text = inNames(finding.text, this.#words);
-      return [{ ...at, icon: "violation", text, section: finding.section }];
+      return [{ ...at, icon: "finding", text, section: finding.section }];
     }
     const look = lookOf(event, this.#messageOf);
     if (look === null || this.#goesOn(event)) return [];

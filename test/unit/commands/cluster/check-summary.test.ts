@@ -30,7 +30,7 @@ const edited = told("log", { kind: "otherLine", line: 3 });
 
 test("a check that finds nothing says what it has looked at", () => {
   const { severity, text, labels } = summary([]);
-  assert.equal(text, "No violation in 451 events, and the files of 3 nodes agree.");
+  assert.equal(text, "No rule was broken in 451 events, and the files of 3 nodes agree.");
   assert.deepEqual([severity, labels], ["information", []]);
 });
 
@@ -38,7 +38,7 @@ test("an edited log is told with its file and line, and a button that goes there
   const { severity, text, labels, offers } = summary([], edited);
   assert.equal(
     text,
-    "node2: 127.0.0.1_8001.log is not what the node wrote: see line 3. No Raft property was violated in 451 events.",
+    "node2: 127.0.0.1_8001.log is not what the node wrote: see line 3. No rule was broken in 451 events.",
   );
   assert.deepEqual([severity, labels], ["warning", ["Open Line 3", "Show Output"]]);
   assert.equal(offers[0]?.command, "raftLab.openReplicatedLog");
@@ -61,10 +61,10 @@ test("of several files the first is named, and how many others there are", () =>
   assert.deepEqual(labels, ["Show Output"]);
 });
 
-test("a violated property comes before any file", () => {
+test("a broken rule comes before any file", () => {
   const { severity, text } = summary(["node1 and node3 lead in term 2."], edited);
   assert.equal(severity, "error");
-  assert.equal(text, "A Raft property is violated: node1 and node3 lead in term 2. (And 1 more.)");
+  assert.equal(text, "A rule of Raft is broken: node1 and node3 lead in term 2. (And 1 more.)");
 });
 
 test("a damaged wal is an error, for its node does not start again", () => {
@@ -75,6 +75,6 @@ test("a damaged wal is an error, for its node does not start again", () => {
 
 test("a file that is gone cannot be opened", () => {
   const { text, labels } = summary([], told("log", { kind: "gone" }));
-  assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is missing\. No Raft property was violated/);
+  assert.match(text, /^node2: 127\.0\.0\.1_8001\.log is missing\. No rule was broken/);
   assert.deepEqual(labels, ["Show Output"]);
 });

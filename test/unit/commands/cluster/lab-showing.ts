@@ -56,7 +56,7 @@ export function labShowing(shows: Shows, isVisible = true) {
     files: {
       compareFiles: does("check", []),
       settled: does("open"),
-      filesOf: () => ({ account: "", log: "" }),
+      filesOf: () => ({ nodeOutput: "", log: "" }),
     },
     sessions: new ClientSessions(
       () => "client",

@@ -100,7 +100,7 @@ test("what does not come about is told", async (context) => {
   await running.perform({ kind: "pause" }, new AbortController().signal);
   assert.match(
     String(await waiting),
-    /^The cluster was paused before this happened: a check finds/,
+    /^The cluster was paused before this happened: a rule is broken/,
   );
   const again = refused({ until: "finding" });
   await running.watch.until(({ paused }) => !paused, AbortSignal.timeout(20_000));

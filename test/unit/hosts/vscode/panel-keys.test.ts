@@ -66,7 +66,7 @@ test("every key of the panel but those of the tour is told by a tooltip", () => 
   }
 });
 
-test("a key that also works in the accounts does the same there", () => {
+test("a key that also works in the node output does the same there", () => {
   for (const [key, command] of Object.entries(travelKeys)) {
     const bound = panelKeys.find((binding) => binding.key === key);
     assert.equal(bound?.command, `raftLab.${command}`, key);

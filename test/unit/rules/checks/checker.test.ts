@@ -32,7 +32,7 @@ test("real nodes in rough weather give no findings", () => {
   assert(commits > 2 * runs && elections > runs, `${commits} commits, ${elections} elections`);
 });
 
-test("one violation is one finding, however often it shows, and every time is counted", () => {
+test("one broken rule is one finding, however often it shows, and every time is counted", () => {
   const again = Array.from({ length: 10 }, () => n2.replicates("n3", 4));
   const checker = checked(n1.starts(), n1.leads(4), ...again);
   assert.equal(checker.findings.length, 1);

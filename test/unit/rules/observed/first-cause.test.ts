@@ -11,17 +11,17 @@ function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Findin
 const likely = { certainty: "likely" } as const;
 const noRestarts = new Map<number, number>();
 
-test("the first cause is the earliest violation", () => {
+test("the first cause is the earliest finding", () => {
   const first = found("conflict-is-removed", 1000);
   assert.equal(firstCause([found("one-vote-per-term", 5000), first], noRestarts), first);
 });
 
-test("of violations at the same moment, the cause is the one that leads to the other", () => {
+test("of findings at the same moment, the cause is the one that leads to the other", () => {
   const cause = found("conflict-is-removed", 1010);
   assert.equal(firstCause([found("log-matching", 1000), cause], noRestarts), cause);
 });
 
-test("a hint is the cause of a later violation that can only be an effect", () => {
+test("a hint is the cause of a later finding that can only be an effect", () => {
   const hint = found("leader-commits-own-term", 1000, likely);
   const effect = found("state-machine-safety", 3000);
   assert.equal(firstCause([hint, effect], noRestarts), hint);
@@ -99,7 +99,7 @@ test("if nothing unsafe has happened, a hint about progress comes before one abo
 
 const inStack = { clues: [{ kind: "line", file: "raft.go", line: 1 }], node: 1 } as const;
 
-test("no violation hides the deadlock that has ended the test", () => {
+test("no finding hides the deadlock that has ended the test", () => {
   const deadlock = found("no-deadlock", 5000, inStack);
   const before = [
     found("no-data-race", 100, inStack),

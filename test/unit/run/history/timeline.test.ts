@@ -95,12 +95,12 @@ test("the first start of a node is no restart", () => {
   assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart"]);
 });
 
-test("a violation is marked where it was shown, and found from both sides", () => {
+test("a finding is marked where it was shown, and found from both sides", () => {
   const history = historyOfNodes([0, "n1", started], [5, "n1", crashed], [9, "n1", started]);
   const at = history.eventBefore(1);
   assert(at);
   history.note(findingOf("election-safety", "two leaders", at));
-  assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart", "violation"]);
+  assert.deepEqual(kindsOf(history.timeline.marks.items), ["crash", "restart", "finding"]);
   assert.equal(history.nextInteresting(0, 1), 1);
   assert.equal(history.nextInteresting(1, 1), 2);
   assert.equal(history.nextInteresting(2, -1), 1);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Member } from "../../../../src/cluster/index.ts";
 import { append, logAfter, logOf, paperTiming } from "../../../../src/raft/index.ts";
-import { Account } from "../../../../src/run/node-output/index.ts";
+import { NodeOutput } from "../../../../src/run/node-output/index.ts";
 import type { NodeHappening } from "../../../../src/trace/index.ts";
 
 const members: readonly Member[] = [1, 2, 3].map((i) => {
@@ -18,11 +18,11 @@ const started: NodeHappening = {
   action: null,
 };
 
-/** The account that node 2 writes of these events, without the times. */
+/** The node output that node 2 writes of these events, without the times. */
 function told(...happened: readonly NodeHappening[]): readonly string[] {
-  const account = new Account("n2", members);
+  const nodeOutput = new NodeOutput("n2", members);
   return happened.flatMap((happening, seq) =>
-    account
+    nodeOutput
       .lines({ seq, time: 0, node: "n2", ...happening }, Date.now())
       .split("\n")
       .filter((line) => line !== "")
@@ -31,7 +31,7 @@ function told(...happened: readonly NodeHappening[]): readonly string[] {
 }
 
 test("a line tells the local time, the term and the role", () => {
-  const line = new Account("n2", members).lines(
+  const line = new NodeOutput("n2", members).lines(
     { seq: 0, time: 0, node: "n2", kind: "leaderKnown", leaderId: "n1" },
     new Date(2026, 10, 25, 9, 5, 7, 42).getTime(),
   );
@@ -39,16 +39,16 @@ test("a line tells the local time, the term and the role", () => {
 });
 
 test("each line has its own time, also within one second and after the clock was set back", () => {
-  const account = new Account("n2", members);
+  const nodeOutput = new NodeOutput("n2", members);
   const event = { seq: 0, time: 0, node: "n2", kind: "leaderKnown", leaderId: "n1" } as const;
   const start = new Date(2026, 10, 25, 9, 5, 59).getTime();
   assert.deepEqual(
-    [0, 999, 1000, 7].map((millis) => account.lines(event, start + millis).slice(11, 23)),
+    [0, 999, 1000, 7].map((millis) => nodeOutput.lines(event, start + millis).slice(11, 23)),
     ["09:05:59.000", "09:05:59.999", "09:06:00.000", "09:05:59.007"],
   );
 });
 
-test("an account speaks as the lab does", () => {
+test("a node's output speaks as the lab does", () => {
   const lines = told(
     started,
     { kind: "termChanged", term: 3 },
@@ -123,7 +123,7 @@ test("a log that begins after a snapshot counts from the first entry, and the fi
 });
 
 test("a line knows its event and its node, and what it stands for", () => {
-  const account = new Account("n2", members);
+  const nodeOutput = new NodeOutput("n2", members);
   const happened: readonly NodeHappening[] = [
     started,
     { kind: "roleChanged", role: "candidate", term: 3 },
@@ -135,7 +135,7 @@ test("a line knows its event and its node, and what it stands for", () => {
     { kind: "crashed", unsaved: 0, action: null },
   ];
   const lines = happened.flatMap((happening, seq) =>
-    account.tell({ seq, time: seq * 10, node: "n2", ...happening }),
+    nodeOutput.tell({ seq, time: seq * 10, node: "n2", ...happening }),
   );
   assert(lines.every(({ node, seq, time }) => node === "n2" && time === seq * 10));
   assert.deepEqual(
@@ -154,9 +154,9 @@ test("a line knows its event and its node, and what it stands for", () => {
   );
 });
 
-test("an account that begins in the middle knows the term and the role it is told", () => {
-  const account = new Account("n2", members, { term: 7, role: "leader" });
-  const [line] = account.tell({ seq: 9, time: 5, node: "n2", kind: "committed", index: 4 });
+test("a node's output that begins in the middle knows the term and the role it is told", () => {
+  const nodeOutput = new NodeOutput("n2", members, { term: 7, role: "leader" });
+  const [line] = nodeOutput.tell({ seq: 9, time: 5, node: "n2", kind: "committed", index: 4 });
   assert.equal(line?.term, 7);
   assert.equal(line.role, "leader");
 });
@@ -164,6 +164,6 @@ test("an account that begins in the middle knows the term and the role it is tol
 test("a refusal that names no leader says so", () => {
   const answer = { kind: "notLeader", leaderId: null } as const;
   const event = { seq: 0, time: 0, node: "n1", kind: "answered", action: "a", answer } as const;
-  const [line] = new Account("n1", []).tell(event);
+  const [line] = new NodeOutput("n1", []).tell(event);
   assert.match(line?.text ?? "", /^not written: [^;]+; the node names no leader$/);
 });

@@ -5,7 +5,7 @@ import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Position, Problem } from "../../../../src/sources/text/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { drawn } from "../../../support/drawn.ts";
-import { account, log, one, two } from "./lab.ts";
+import { nodeOutput, log, one, two } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // Tests files with any text. A failure prints its seed; `{ seed, path }` as the second argument of
@@ -26,7 +26,7 @@ const names = [
 
 const pieces: readonly string[] = [
   ...log("1:1 1:2 2:1 2:2 3:3").split(/(?<=\n)/),
-  ...account(
+  ...nodeOutput(
     "1 leader LEADER IS NOW NODE 1",
     "1 leader LEADER => 127.0.0.1:8000",
     "1 follower LEADER => 127.0.0.1:8001",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { account, lab, log, one, three, told, two } from "./lab.ts";
+import { nodeOutput, lab, log, one, three, told, two } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
 // The cost of a file may grow only in proportion to its length. The tests compare costs with each
@@ -80,13 +80,13 @@ const cases: readonly Case[] = [
     }),
   ],
   [
-    "lines of an account",
+    "lines of node output",
     2_000,
     (count) => ({
-      "node1.log": account(
+      "node1.log": nodeOutput(
         ...Array.from({ length: count }, (_, at) => `${at} follower votes for node${at % 7}`),
       ),
-      "node2.log": account(
+      "node2.log": nodeOutput(
         ...Array.from(
           { length: count },
           (_, at) => `${at} leader deletes entry ${at} and all that follow it`,

@@ -1,6 +1,6 @@
 import type { Member } from "../../../../src/cluster/index.ts";
 import { logOf, paperTiming, type Message } from "../../../../src/raft/index.ts";
-import { Account } from "../../../../src/run/node-output/index.ts";
+import { NodeOutput } from "../../../../src/run/node-output/index.ts";
 import type { Answer, Failure, NodeHappening, Notice } from "../../../../src/trace/index.ts";
 
 // test/fixtures/node-output/first-wording.log is what the first releases wrote for these events. It cannot be
@@ -8,10 +8,12 @@ import type { Answer, Failure, NodeHappening, Notice } from "../../../../src/tra
 
 /** The output of node2 in a run that makes it write every kind of line. */
 export function everyLine(): string {
-  const account = new Account("n2", members);
+  const nodeOutput = new NodeOutput("n2", members);
   const time = new Date(2026, 10, 25, 12, 20, 31).getTime();
   return [...following, ...leading, ...troubles]
-    .map((happening, seq) => account.lines({ seq, time: 0, node: "n2", ...happening }, time + seq))
+    .map((happening, seq) =>
+      nodeOutput.lines({ seq, time: 0, node: "n2", ...happening }, time + seq),
+    )
     .join("");
 }
 

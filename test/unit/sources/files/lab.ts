@@ -66,8 +66,8 @@ export function only(folder: LabFolder, file: string, code: string): Problem {
   return problem;
 }
 
-/** Lines of an account as our nodes write them, each written as `TERM ROLE WORDS`. */
-export function account(...lines: readonly string[]): string {
+/** Lines of a node's output as our nodes write them, each written as `TERM ROLE WORDS`. */
+export function nodeOutput(...lines: readonly string[]): string {
   return lines
     .map((line) => {
       const [term = "", role = "", ...words] = line.split(" ");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RuleFoundIn } from "../../../../src/rules/index.ts";
-import { account, lab, log, members, one, two } from "./lab.ts";
+import { nodeOutput, lab, log, members, one, two } from "./lab.ts";
 
 // Tests the messages of the rules. Students must understand them when they see them for the first
 // time.
@@ -24,13 +24,13 @@ const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "terms-in-order": ["§5.3", { [one.log]: log("2:1 1:2") }, "term-decreases"],
   "terms-never-go-back": [
     "§5.1",
-    { "node1.log": account("5 follower becomes follower", "4 follower becomes follower") },
+    { "node1.log": nodeOutput("5 follower becomes follower", "4 follower becomes follower") },
     "term-decreases",
   ],
   "commit-never-goes-back": [
     "Figure 2",
     {
-      "node1.log": account(...[5, 4].map((index) => `1 follower commit index is now ${index}`)),
+      "node1.log": nodeOutput(...[5, 4].map((index) => `1 follower commit index is now ${index}`)),
     },
     "committed-overwritten",
   ],
@@ -54,13 +54,13 @@ const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "state-not-from-log": ["§5.3", { [one.log]: log("1:1"), [one.state]: '{"x": 5}' }],
   "election-safety": [
     "§5.2",
-    { "node1.log": account("1 leader crashed"), "node2.log": account("1 leader crashed") },
+    { "node1.log": nodeOutput("1 leader crashed"), "node2.log": nodeOutput("1 leader crashed") },
   ],
   "one-vote-per-term": [
     "§5.2",
     {
       "cluster.json": members,
-      "node1.log": account("1 follower votes for node2", "1 follower votes for node3"),
+      "node1.log": nodeOutput("1 follower votes for node2", "1 follower votes for node3"),
     },
   ],
   "too-many-problems": ["", { [one.log]: `${entry}\n${"?\n".repeat(1_100)}` }],

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { account, hovered, lab, log, members, one, only, three, two } from "./lab.ts";
+import { nodeOutput, hovered, lab, log, members, one, only, three, two } from "./lab.ts";
 
 // A node names its files after its address. Hovers and findings say which node that is.
 
@@ -39,7 +39,7 @@ test("a finding calls the other nodes by their names, never by their addresses",
     [two.state]: '{"x": 2}',
     [three.log]: log("1:5"),
     [three.state]: '{"x": 1}',
-    "node1.log": account("1 follower votes for node2"),
+    "node1.log": nodeOutput("1 follower votes for node2"),
   });
   const problems = [...folder.allProblems().values()].flat();
   assert.deepEqual(

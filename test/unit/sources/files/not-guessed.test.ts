@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { TokenKind } from "../../../../src/sources/text/index.ts";
 import { JsonScanner } from "../../../../src/sources/files/documents/json-scanner.ts";
-import { account, lab, log, one, told, toldOfAll, two } from "./lab.ts";
+import { nodeOutput, lab, log, one, told, toldOfAll, two } from "./lab.ts";
 
 // Tests texts that look like a certain thing but may be something else.
 
@@ -43,13 +43,13 @@ test("no name ever leaves a state", () => {
   ]);
 });
 
-test("an account without its log makes no other log's entries committed", () => {
-  const says = account("1 follower commit index is now 2");
+test("a node's output without its log makes no other log's entries committed", () => {
+  const says = nodeOutput("1 follower commit index is now 2");
   const whole = lab({ "node1.log": says, [one.log]: log("1:1 1:2") });
   assert.deepEqual(kindsIn(whole, one.log), ["committed", "committed"]);
   const part = lab({
     "node1.log": says,
-    "node2.log": account("1 leader x"),
+    "node2.log": nodeOutput("1 leader x"),
     [one.log]: log("1:1 1:2"),
   });
   assert.deepEqual(kindsIn(part, one.log), []);
@@ -60,19 +60,19 @@ test("a majority of logs does not make an entry committed", () => {
   assert.deepEqual(kindsIn(folder, one.log), []);
 });
 
-test("two accounts of one node are of one leader", () => {
-  const leads = account("3 leader LEADER IS NOW NODE 1");
+test("two outputs of one node are of one leader", () => {
+  const leads = nodeOutput("3 leader LEADER IS NOW NODE 1");
   assert.deepEqual(toldOfAll(lab({ "node1.log": leads, "task3_node1.txt": leads })), []);
 });
 
 test("two names for one address are believed neither", () => {
   const files = {
-    "node1.log": account("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
+    "node1.log": nodeOutput("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   };
   assert.equal(told(lab(files).problems(two.log)).at(-1), "2 committed-overwritten error");
-  const both = lab({ ...files, "node2.log": account("3 leader LEADER => 127.0.0.1:8000") });
+  const both = lab({ ...files, "node2.log": nodeOutput("3 leader LEADER => 127.0.0.1:8000") });
   assert.deepEqual(told(both.problems(two.log)), ["2 logs-diverge warning"]);
 });
 

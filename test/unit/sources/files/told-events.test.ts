@@ -28,8 +28,8 @@ function folderOf(files: Files): LabFolder {
   return lab(Object.fromEntries(files));
 }
 
-/** The checks that can judge accounts and logs without the state machines and the storages. */
-const judgedByAccounts = [
+/** The checks that can judge node outputs and logs without the state machines and the storages. */
+const judgedByOutput = [
   "election-safety",
   "log-matching",
   "commits-agree",
@@ -91,21 +91,21 @@ for (const [rule, check] of [
   });
 }
 
-/** The account of a node, one line for each sentence. */
-function account(...said: readonly string[]): string {
+/** The output of a node, one line for each sentence. */
+function nodeOutput(...said: readonly string[]): string {
   return said.map((each) => `2026-11-25 12:20:31.250 | term 1 | follower  | ${each}\n`).join("");
 }
 
-test("an account in which less is committed than before is found, unless the node started anew", () => {
+test("a node's output in which less is committed than before is found, unless the node started anew", () => {
   const [started, all, less] = [
     "started with 0 entries",
     "commit index is now 3",
     "commit index is now 2",
   ];
-  assert.deepEqual(told(lab({ "node1.log": account(started, all, less) })).broken, [
+  assert.deepEqual(told(lab({ "node1.log": nodeOutput(started, all, less) })).broken, [
     "commit-never-goes-back",
   ]);
-  assert.deepEqual(told(lab({ "node1.log": account(started, all, started, less) })).broken, []);
+  assert.deepEqual(told(lab({ "node1.log": nodeOutput(started, all, started, less) })).broken, []);
 });
 
 test("what is committed is compared where a file begins behind a snapshot, too (§7)", () => {
@@ -120,20 +120,20 @@ test("what is committed is compared where a file begins behind a snapshot, too (
     return lab({
       "cluster.json": cluster,
       [one.log]: log("1:1 1:2 1:3 1:4"),
-      "node1.log": account("started with 0 entries", "commit index is now 4"),
+      "node1.log": nodeOutput("started with 0 entries", "commit index is now 4"),
       [two.log]: log(end),
-      "node2.log": account(
+      "node2.log": nodeOutput(
         "started with 0 entries",
         `${two.log} begins after entry 2`,
         "commit index is now 4",
       ),
     });
   };
-  assert.deepEqual(told(files("1:3 1:4")).holds, judgedByAccounts);
+  assert.deepEqual(told(files("1:3 1:4")).holds, judgedByOutput);
   assert.deepEqual(told(files("1:3 2:5")).broken, ["commits-agree"]);
 });
 
-test("logs alone are compared, and of what no account tells it is said that it is missing", () => {
+test("logs alone are compared, and of what no node output tells it is said that it is missing", () => {
   const same = lab({ [one.log]: log("1:5 1:6"), [two.log]: log("1:5") });
   assert.deepEqual(told(same).holds, ["log-matching"]);
   assert.deepEqual(verdictOf(same, "commits-agree"), {

@@ -9,7 +9,7 @@ import { watchDisk } from "./disk-steps.ts";
 import { methodsOfFiles, savings, type Saving } from "./editors.ts";
 import { folderFor } from "./folders.ts";
 
-async function account(
+async function nodeOutput(
   t: TestContext,
 ): Promise<{ readonly path: string; readonly file: AppendFile }> {
   const path = join(await folderFor(t), "node1.log");
@@ -24,7 +24,7 @@ async function tell(file: AppendFile, text: string): Promise<void> {
   await file.settled();
 }
 
-test("an account goes on at the real end of its file, whatever was done to it", async (t) => {
+test("a node's output goes on at the real end of its file, whatever was done to it", async (t) => {
   const text = fc.oneof(fc.constantFrom("", "mine", "mine\n", "\n", "one\ntwo"), fc.string());
   const way = fc.constantFrom<Saving | "deletes" | "adds">(
     "inPlace",
@@ -32,7 +32,7 @@ test("an account goes on at the real end of its file, whatever was done to it", 
     "deletes",
     "adds",
   );
-  const { path, file } = await account(t);
+  const { path, file } = await nodeOutput(t);
   let expected = "";
   let count = 0;
   await fc.assert(
@@ -59,7 +59,7 @@ test("an account goes on at the real end of its file, whatever was done to it", 
 });
 
 test("waiting for the text so far ends, even if more text comes during every write", async (t) => {
-  const { path, file } = await account(t);
+  const { path, file } = await nodeOutput(t);
   await tell(file, "first\n");
   let writes = 0;
   const stop = watchDisk(t, dirname(path), {
@@ -77,10 +77,10 @@ test("waiting for the text so far ends, even if more text comes during every wri
 const skip = process.platform === "win32" && "nobody can replace an open file";
 
 test(
-  "what an account says while its file is replaced stands in the new one",
+  "what a node's output says while its file is replaced stands in the new one",
   { skip },
   async (t) => {
-    const { path, file } = await account(t);
+    const { path, file } = await nodeOutput(t);
     await tell(file, "before\n");
     // The editor saves between our check and our write, so the name of the file gets another file
     // while we write the line.
@@ -99,7 +99,7 @@ test(
 test("what comes soon after a write waits for the next, unless somebody waits for it", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   t.mock.method(performance, "now", () => 1000);
-  const { path, file } = await account(t);
+  const { path, file } = await nodeOutput(t);
   await tell(file, "one\n");
   file.write("two\n");
   file.write("three\n");
@@ -113,8 +113,8 @@ test("what comes soon after a write waits for the next, unless somebody waits fo
   assert.equal(await readFile(path, "utf8"), "one\ntwo\nthree\nfour\n");
 });
 
-test("an account that is only followed keeps its file", async (t) => {
-  const { path, file } = await account(t);
+test("a node's output that is only followed keeps its file", async (t) => {
+  const { path, file } = await nodeOutput(t);
   await tell(file, "one\n");
   const { ino } = await stat(path);
   await tell(file, "two\n");

@@ -47,8 +47,8 @@ longTest(
     await lab.write('{"after": "all"}');
     await lab.agreed();
     assert.deepEqual(await lab.cluster.compareFiles(), []);
-    const begins = (await lab.files("account")).map(
-      (account) => [...account.matchAll(/begins after entry (\d+)/g)].at(-1)?.[1] ?? "0",
+    const begins = (await lab.files("nodeOutput")).map(
+      (nodeOutput) => [...nodeOutput.matchAll(/begins after entry (\d+)/g)].at(-1)?.[1] ?? "0",
     );
     const logs = (await lab.files("log")).map((text) => text.split("\n"));
     for (const line of acknowledged) {

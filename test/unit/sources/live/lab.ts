@@ -145,7 +145,9 @@ export class Lab {
   }
 
   /** The texts of one kind of file, for every node. */
-  async files(which: "log" | "storage" | "stateMachine" | "account"): Promise<readonly string[]> {
+  async files(
+    which: "log" | "storage" | "stateMachine" | "nodeOutput",
+  ): Promise<readonly string[]> {
     const paths = this.cluster.members.map(({ id }) => this.cluster.filesOf(id)[which]);
     return await Promise.all(paths.map((path) => readFile(path, "utf8")));
   }

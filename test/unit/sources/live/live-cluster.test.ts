@@ -39,12 +39,12 @@ test("the lab: the leader crashes, another is elected, and the first catches up"
   for (const storage of await lab.files("storage")) {
     assert.match(storage, /^\{"term": \d+, "voted_for": (?:null|"127\.0\.0\.1:\d+")\}$/);
   }
-  const accounts = (await lab.files("account")).join("");
+  const nodeOutputs = (await lab.files("nodeOutput")).join("");
   const number = lab.cluster.members.findIndex(({ id }) => id === second) + 1;
-  assert.match(accounts, new RegExp(`\\| leader    \\| LEADER IS NOW NODE ${number}\\n`));
-  assert.match(accounts, /\| LEADER => None\n/);
-  assert.match(accounts, /\| LEADER => 127\.0\.0\.1:\d+\n/);
-  assert.match(accounts, /\| done writing y\n/);
+  assert.match(nodeOutputs, new RegExp(`\\| leader    \\| LEADER IS NOW NODE ${number}\\n`));
+  assert.match(nodeOutputs, /\| LEADER => None\n/);
+  assert.match(nodeOutputs, /\| LEADER => 127\.0\.0\.1:\d+\n/);
+  assert.match(nodeOutputs, /\| done writing y\n/);
 
   const checker = new Checker(checks);
   for (const event of lab.events) checker.take(event);
@@ -138,9 +138,9 @@ test("what was written can be read at every node, and by name or whole (§8)", a
   for (const event of lab.events) checker.take(event);
   assert.deepEqual(checker.findings, []);
   await lab.cluster.settled();
-  const accounts = (await lab.files("account")).join("");
-  assert.match(accounts, /\| is asked to read x\n/);
-  assert.match(accounts, /\| done reading all values, as of entry \d+\n/);
+  const nodeOutputs = (await lab.files("nodeOutput")).join("");
+  assert.match(nodeOutputs, /\| is asked to read x\n/);
+  assert.match(nodeOutputs, /\| done reading all values, as of entry \d+\n/);
 });
 
 test("the trace of a live cluster rebuilds the states of its nodes", async (context) => {

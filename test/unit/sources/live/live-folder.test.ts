@@ -314,7 +314,7 @@ test("a file that is edited while the cluster runs is kept and told, even as the
   const lab = await Lab.open(context, await folderOf(context), { size: 1 });
   await lab.write('{"x": 1}');
   await lab.agreed();
-  const { log, account } = lab.cluster.filesOf("n1");
+  const { log, nodeOutput } = lab.cluster.filesOf("n1");
   const keptAs = (): readonly string[] =>
     lab.events.flatMap((event) =>
       event.kind === "noticed" && event.notice.kind === "fileDiffers" ? [event.notice.keptAs] : [],
@@ -327,7 +327,7 @@ test("a file that is edited while the cluster runs is kept and told, even as the
   assert.deepEqual(await lab.cluster.compareFiles(), []);
 
   await writeFile(log, "mine once more");
-  await writeFile(account, "mine, too");
+  await writeFile(nodeOutput, "mine, too");
   // The cluster stops while the entry is on its way to the files.
   const { length } = lab.events;
   lab.cluster.act("last", { kind: "submit", node: null, command: '{"x": 3}' });
@@ -336,7 +336,7 @@ test("a file that is edited while the cluster runs is kept and told, even as the
   );
   await lab.cluster.close();
   assert.deepEqual(keptAs(), [`${basename(log)}.differs`, `${basename(log)}.differs-2`]);
-  assert.match(await readFile(account, "utf8"), /^mine, too\n[^]*kept as \S+\.differs-2\n/);
+  assert.match(await readFile(nodeOutput, "utf8"), /^mine, too\n[^]*kept as \S+\.differs-2\n/);
   assert.match(await readFile(log, "utf8"), /\{"x": 3\}\}\n$/);
 });
 
@@ -642,8 +642,8 @@ test("nodes go on from their snapshots, and their log files keep every entry", a
   const now = assertSame(await lab.files("log"));
   assert(now.startsWith(whole) && now.endsWith('"command": {"x1": "after"}}\n'));
   assert.match(assertSame(await lab.files("stateMachine")), /"x1": "after"/);
-  const accounts = await lab.files("account");
-  for (const account of accounts) assert.doesNotMatch(account, /begins after entry/);
+  const nodeOutputs = await lab.files("nodeOutput");
+  for (const nodeOutput of nodeOutputs) assert.doesNotMatch(nodeOutput, /begins after entry/);
 
   // A new cluster in the same folder removes the old snapshots.
   await lab.cluster.close();

@@ -47,9 +47,9 @@ longTest(
     assert.deepEqual(await lab.cluster.compareFiles(), []);
     assertNothingFound(lab);
     // The files of a node that has left stay where they are.
-    const account = await readFile(lab.cluster.filesOf(first).account, "utf8");
-    assert.match(account, new RegExp(`LEADER IS NOW NODE ${first.slice(1)}\\n`));
-    assert.match(account, /is asked to add node5\n/);
+    const nodeOutput = await readFile(lab.cluster.filesOf(first).nodeOutput, "utf8");
+    assert.match(nodeOutput, new RegExp(`LEADER IS NOW NODE ${first.slice(1)}\\n`));
+    assert.match(nodeOutput, /is asked to add node5\n/);
   },
 );
 

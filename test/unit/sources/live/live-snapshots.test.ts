@@ -49,8 +49,8 @@ longTest(
     // begins.
     const wal = await stat(lab.cluster.filesOf(leader).wal);
     assert(wal.size < 400_000, `the wal of the leader is cut: ${wal.size} bytes`);
-    const accounts = await lab.files("account");
-    const told = accounts.filter((text) => /begins after entry \d+/.test(text));
+    const nodeOutputs = await lab.files("nodeOutput");
+    const told = nodeOutputs.filter((text) => /begins after entry \d+/.test(text));
     assert.equal(told.length, 1);
   },
 );

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { kindOf, looksLike, nodeOf, type FileKind } from "../../../../src/sources/text/index.ts";
-import { account, lab, log, one, two } from "../files/lab.ts";
+import { nodeOutput, lab, log, one, two } from "../files/lab.ts";
 
 for (const [name, kind, node] of [
   ["127.0.0.1_8000.log", "log", "127.0.0.1_8000"],
@@ -11,10 +11,10 @@ for (const [name, kind, node] of [
   ["any.raft.log", "log", "any.raft"],
   ["127.0.0.1_8000.storage", "storage", "127.0.0.1_8000"],
   ["127.0.0.1_8000.state_machine", "stateMachine", "127.0.0.1_8000"],
-  ["node1.log", "account", "node1"],
-  ["task2_node12.txt", "account", "node12"],
-  ["stdout_node3.txt", "account", "node3"],
-  ["node2_CUSTOMLOG.log", "account", "node2"],
+  ["node1.log", "nodeOutput", "node1"],
+  ["task2_node12.txt", "nodeOutput", "node12"],
+  ["stdout_node3.txt", "nodeOutput", "node3"],
+  ["node2_CUSTOMLOG.log", "nodeOutput", "node2"],
   ["wire_8000.txt", "wire", null],
   ["trace_8000.jsonl", "wire", null],
   ["127.0.0.1_8000 (1).log", "log", "127.0.0.1_8000"],
@@ -31,8 +31,8 @@ for (const [name, kind, node] of [
   ["Copy of 127.0.0.1_8000.log", "log", "127.0.0.1_8000"],
   ["127.0.0.1_8000 (1).storage", "storage", "127.0.0.1_8000"],
   ["127.0.0.1_8000.state_machine.json", "stateMachine", "127.0.0.1_8000"],
-  ["node1 (1).log", "account", "node1"],
-  ["task2_node12.txt.txt", "account", "node12"],
+  ["node1 (1).log", "nodeOutput", "node1"],
+  ["task2_node12.txt.txt", "nodeOutput", "node12"],
   ["app (1).log", null, null],
   ["127.0.0.1_8000 - broken.log", null, null],
   ["._127.0.0.1_8000.log", null, null],
@@ -58,11 +58,11 @@ for (const [name, kind, node] of [
 test("a text looks like what most of its first lines look like", () => {
   assert.equal(looksLike(log("1:1 1:2")), "log");
   assert.equal(looksLike('{"term":1,"command":{"x":1}}\r\n{"ter'), "log");
-  assert.equal(looksLike(account("1 leader LEADER IS NOW NODE 1")), "account");
-  assert.equal(looksLike("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "account");
+  assert.equal(looksLike(nodeOutput("1 leader LEADER IS NOW NODE 1")), "nodeOutput");
+  assert.equal(looksLike("LEADER => None\nLEADER => 127.0.0.1:8001\n"), "nodeOutput");
   assert.equal(
     looksLike("Leader is now: None\nDone writing x\n Check the .log and .state_machine files!"),
-    "account",
+    "nodeOutput",
   );
 });
 

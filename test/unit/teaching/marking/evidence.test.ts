@@ -65,7 +65,7 @@ test("a leader that handed over did not crash", () => {
 const log = (...values: readonly number[]) =>
   values.map((value) => `{"term": 1, "command": {"x": ${value}}}\n`).join("");
 
-test("without accounts nobody knows whether a leader crashed", () => {
+test("without node outputs nobody knows whether a leader crashed", () => {
   const files = { "127.0.0.1_8000.log": log(1), "127.0.0.1_8001.log": log(1) };
   assert.deepEqual(judged(files), {
     leader: "met",

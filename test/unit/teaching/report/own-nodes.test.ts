@@ -28,7 +28,7 @@ test("the report of own nodes names the program, and says what was not judged", 
 test("a good run says what is never seen, and its summary has no warning", async () => {
   const { summary, sections } = await reportOf({ entries: 1 });
   assert.match(JSON.stringify(sections), /What the nodes save and apply is not seen/);
-  assert.match(summary, /found no violations\.$/);
+  assert.match(summary, /found no broken rule\.$/);
 });
 
 test("the summary calls a rule broken only if that is proved", async () => {

@@ -22,7 +22,7 @@ function reportOn(set: string): Report {
   return reportOfFiles(lab, { say: inEnglish, draw });
 }
 
-test("files of raftos give logs, accounts and files, and say what they cannot tell", () => {
+test("files of raftos give logs, node outputs and files, and say what they cannot tell", () => {
   const report = reportOn("b2_crash_task3_py39");
   assert.match(
     textOf(report),
@@ -46,12 +46,12 @@ test("files of raftos give logs, accounts and files, and say what they cannot te
 });
 
 test("what a script has printed again and again is folded", () => {
-  const accounts = blocksOf(reportOn("c1_5nodes_crashes_head"), "output").flatMap(
+  const nodeOutputs = blocksOf(reportOn("c1_5nodes_crashes_head"), "output").flatMap(
     ({ columns }) => columns,
   );
-  assert.equal(accounts.length, 5);
-  assert(accounts.every(({ lines }) => lines.length < 30));
-  assert(accounts.some(({ lines }) => lines.some(({ kind }) => kind === "gap")));
+  assert.equal(nodeOutputs.length, 5);
+  assert(nodeOutputs.every(({ lines }) => lines.length < 30));
+  assert(nodeOutputs.some(({ lines }) => lines.some(({ kind }) => kind === "gap")));
 });
 
 test("logs that contradict each other are told once, and not as the same", () => {

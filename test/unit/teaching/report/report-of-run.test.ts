@@ -83,7 +83,7 @@ test("it begins with what happened, in a few sentences", () => {
   const { summary } = usual.report();
   assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
   assert.match(summary, new RegExp(`, and ${second} takes over [\\d.]+ s later\\. 5 entries`));
-  assert.match(summary, /\. 5 entries are committed\. Raft Lab found no violations\.$/);
+  assert.match(summary, /\. 5 entries are committed\. Raft Lab found no broken rule\.$/);
 });
 
 test("a vote that came too late did not help the winner", () => {
@@ -368,7 +368,7 @@ longTest("with 25 nodes and many entries a report stays short, and says what it 
   for (let at = 0; at < 60; at++) run.submit(`x=${at}`);
   const report = run.report();
   const lines = [
-    ...blocksOf(report, "account"),
+    ...blocksOf(report, "nodeOutput"),
     ...blocksOf(report, "output").flatMap(({ columns }) => columns),
   ].map(({ lines: told }) => told.length);
   assert(Math.max(...lines) < 60, `${Math.max(...lines)} lines`);

@@ -61,7 +61,7 @@ function saying(text: string): Report {
             columns: [{ title: text }, { title: text, looks: "code" }],
             rows: [[text, text]],
           },
-          { kind: "account", caption: text, lines: [line, { kind: "gap", text }] },
+          { kind: "nodeOutput", caption: text, lines: [line, { kind: "gap", text }] },
           {
             kind: "files",
             file: text,

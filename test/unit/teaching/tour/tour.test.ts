@@ -75,7 +75,7 @@ test("the tour is the same every time", () => {
   assert.deepEqual(recorded(), tour);
 });
 
-test("the tour keeps every property of Raft", () => {
+test("the tour keeps every rule of Raft", () => {
   const checker = new Checker(checks, (finding) => assert.fail(finding.text));
   for (const event of events) checker.take(event);
 });

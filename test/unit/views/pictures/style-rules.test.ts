@@ -101,7 +101,7 @@ test("the rules of the pictures are those of the page", async () => {
 export const variables: Readonly<Record<string, string>> = ${JSON.stringify(expected.variables)};
 
 /** What the style sheets of the page say of the elements of a picture: selector and declarations. */
-export const rules: readonly (readonly [string, Readonly<Record<string, string>>])[] = ${JSON.stringify(expected.rules)};
+export const styleRules: readonly (readonly [string, Readonly<Record<string, string>>])[] = ${JSON.stringify(expected.rules)};
 `;
     const { code } = await format(file, text, { printWidth: 100 });
     writeFileSync(file, code);

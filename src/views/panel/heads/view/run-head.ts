@@ -152,7 +152,7 @@ function ofText(of: About, say: Say): string {
       return seed === null ? say("Simulation") : say("Simulation, seed {0}", seed);
     }
     case "scenario":
-      return say("Scenario: {0}", of.name);
+      return say("Lesson: {0}", of.name);
     case "recording":
       return say("Recording of {0}", of.test);
     case "logs":

@@ -13,13 +13,13 @@ export function scenarioHead(
   { send }: ViewContext,
 ): TemplateResult {
   const { shows, total } = lesson;
-  const close = say("Close the Scenario");
+  const close = say("Close the Lesson");
   // If a line has failed, the user is writing the scenario, and wants to correct it.
   const isOver = clock.seq === clock.count && findings.every(({ check }) => check !== "scenario");
   const isTold = prediction !== null || lesson.caption !== undefined;
   const look = prediction !== null ? "has-question" : isTold ? "has-captions" : "";
   const onward = isOver ? practiseButton(say, send) : null;
-  return html`<section class="scenario ${look}" aria-label=${say("Scenario")}>
+  return html`<section class="scenario ${look}" aria-label=${say("Lesson")}>
     <div class="scenario-words">
       <h2>${about?.kind === "scenario" ? about.name : null}</h2>
       ${isTold ? onward : html`<p>${shows}</p>`}

@@ -13,7 +13,7 @@ export function findingsPart(chosen: number | null, scene: InspectorScene): Temp
   }
   if (picture.findings.length === 0) {
     return html`<h2>${say("No findings")}</h2>
-      ${hint(say("Every event is checked against the safety properties of Figure 3 and other rules. None has been violated so far."))}`;
+      ${hint(say("Every event is checked against the rules of Raft, those of Figure 3 first. None has been broken so far."))}`;
   }
   return html`<ul class="findings">
     ${picture.findings.map((finding) => findingItem(finding, finding.seq === chosen, scene))}

@@ -172,7 +172,7 @@ function denseHeight(what: LanePiece["what"], { lane }: TimelineShape): number {
 }
 
 function hasRule(kind: MarkPicture["kind"]): boolean {
-  return kind === "cut" || kind === "heal" || kind === "violation";
+  return kind === "cut" || kind === "heal" || kind === "finding";
 }
 
 function laneNameSize({ isDense }: TimelineShape): number {

@@ -45,7 +45,7 @@ function meanings(say: Say): readonly (readonly [MarkPictureKind, string])[] {
     ["cut", say("network fault")],
     ["heal", say("healed")],
     ["branch", say("branch")],
-    ["violation", say("violation")],
+    ["finding", say("finding")],
   ];
 }
 

@@ -21,7 +21,7 @@ const markShapes: Readonly<Record<MarkPictureKind, MarkShape>> = {
   cut: lines("M-5 0h3M2 0h3M-1.6 -3.4v6.8M1.6 -3.4v6.8"),
   heal: lines("M-5 0h10M-1.6 -3.4v6.8M1.6 -3.4v6.8"),
   branch: lines("M-2.6 4.6v-9.2M-2.6 2.4c0 -3.6 5.4 -1.4 5.4 -5M0.6 -1.8l2.2 -2.8l2.2 2.8"),
-  violation: lines("M0 -4.6a4.6 4.6 0 1 1 0 9.2a4.6 4.6 0 1 1 0 -9.2M0 -2.4v2.7M0 2v0.4"),
+  finding: lines("M0 -4.6a4.6 4.6 0 1 1 0 9.2a4.6 4.6 0 1 1 0 -9.2M0 -2.4v2.7M0 2v0.4"),
 };
 
 /** The path of a mark's sign, and the class names for the group around that path. */

@@ -127,15 +127,15 @@ export class StatusView implements View {
       ...faultsChip(picture, say, this.#surroundings),
       first === undefined
         ? quietChip(picture, say)
-        : template`<button class="chip violation" title=${say("Go to the first violation")} @click=${() => this.#goTo(first)}>
+        : template`<button class="chip has-findings" title=${say("Go to the first finding")} @click=${() => this.#goTo(first)}>
             <i class="codicon codicon-error" aria-hidden="true"></i>${
               isLikely
                 ? count === 1
                   ? say("1 hint")
                   : say("{0} hints", count)
                 : count === 1
-                  ? say("1 violation")
-                  : say("{0} violations", count)
+                  ? say("1 finding")
+                  : say("{0} findings", count)
             }</button>`,
     ];
   }
@@ -168,7 +168,7 @@ function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
     return chip("question", say("nothing to judge yet"));
   }
-  return chip("check", source.isObserved ? say("no findings") : say("checks pass"));
+  return chip("check", say("no findings"));
 }
 
 function sourceChip(source: Picture["source"], say: Say): TemplateResult {

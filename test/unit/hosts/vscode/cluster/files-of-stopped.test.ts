@@ -28,12 +28,12 @@ test("the files of a cluster that was stopped are opened by the same commands", 
     watch: { view: emptyView },
     files: {
       settled: () => Promise.resolve(),
-      filesOf: (node: string) => ({ account: `account of ${node}`, log: `log of ${node}` }),
+      filesOf: (node: string) => ({ nodeOutput: `output of ${node}`, log: `log of ${node}` }),
     },
   };
   const lab = { state: { kind: "idle" }, running: undefined, latest };
   const parts = { lab, panel: { isVisible: false } };
-  assert.deepEqual(await run("raftLab.openNodeAccount", "node2", parts), { file: "account of n2" });
+  assert.deepEqual(await run("raftLab.openNodeAccount", "node2", parts), { file: "output of n2" });
   assert.deepEqual(await run("raftLab.openReplicatedLog", "node2", parts), { file: "log of n2" });
 });
 

@@ -32,7 +32,7 @@ async function lineFor(index: number, happenings: readonly NodeHappening[]): Pro
   const cluster = { known: [member], members: [member] };
   const files = {
     settled: () => Promise.resolve(),
-    filesOf: () => ({ log: "a.log", account: "node1.log" }),
+    filesOf: () => ({ log: "a.log", nodeOutput: "node1.log" }),
   };
   // This stand-in for a running cluster has only what the command uses.
   const running = { cluster, files, watch, words: { nameOf: () => "node1" } };

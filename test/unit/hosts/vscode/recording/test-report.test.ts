@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { ToldTests } from "../../../../../src/sources/go-tests/index.ts";
+import type { TestsResult } from "../../../../../src/sources/go-tests/index.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { brokenWith, countOf, failedWith, noticesOf, passedWith, seed } from "./virtual-runs.ts";
@@ -10,7 +10,7 @@ const vscode = await import("vscode");
 const { TestReport } = await import("../../../../../src/hosts/vscode/recording/test-report.ts");
 
 /** What the Test Explorer shows for the seed's test, and for another one. */
-async function marksAfter(result: ToldTests): Promise<readonly string[]> {
+async function marksAfter(result: TestsResult): Promise<readonly string[]> {
   vscodeCalls(vscode);
   const marks: string[] = [];
   const run = {

@@ -1,6 +1,6 @@
 import type {
   SearchCount,
-  ToldTests,
+  TestsResult,
   VirtualNotice,
   VirtualOutcome,
   WholeSeed,
@@ -35,7 +35,7 @@ export function passedWith(virtual: Partial<VirtualOutcome>) {
     findings: [],
     diagnoses: [],
     virtual: { seed, search: null, notices: [], ...virtual },
-  } as const satisfies ToldTests;
+  } as const satisfies TestsResult;
 }
 
 export function failedWith(virtual: Partial<VirtualOutcome>) {
@@ -44,7 +44,7 @@ export function failedWith(virtual: Partial<VirtualOutcome>) {
     tests: [{ name: seed.test, outcome: "failed", millis: 900 }],
     exitCode: 1,
     diagnoses: [{ ...diagnosis, cause: null }],
-  } as const satisfies ToldTests;
+  } as const satisfies TestsResult;
 }
 
 /** The result of a seed that breaks a rule, although the tester passes. */
@@ -56,5 +56,5 @@ export function brokenWith(virtual: Partial<VirtualOutcome>) {
     isHint: false,
     method: "RequestVote",
   };
-  return { ...passedWith(virtual), findings: [finding] } as const satisfies ToldTests;
+  return { ...passedWith(virtual), findings: [finding] } as const satisfies TestsResult;
 }

@@ -237,7 +237,7 @@ test("the panel is told what a lesson is called, what it shows and which rule is
     ["n1 node1", "n2 node2", "n3 node3"],
   );
   assert(findings.some(({ check }) => check === "leader-completeness"));
-  const marks = timeline.marks.filter(({ kind }) => kind === "violation");
+  const marks = timeline.marks.filter(({ kind }) => kind === "finding");
   assert.equal(marks.length, findings.length);
 });
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { account, hovered, lab, log, members, one, three, two } from "../lab.ts";
+import { nodeOutput, hovered, lab, log, members, one, three, two } from "../lab.ts";
 
 test("an entry tells its index, its term, what it sets and where else it stands", () => {
   const folder = lab({
@@ -61,10 +61,10 @@ test("an entry is committed if a state holds it, and it says whose", () => {
   assert.match(hovered(folder, one.log, 3), /do not show that it is committed/);
 });
 
-test("an entry is committed if an account says so", () => {
+test("an entry is committed if a node's output says so", () => {
   const folder = lab({
     "cluster.json": members,
-    "node1.log": account("1 leader commit index is now 1"),
+    "node1.log": nodeOutput("1 leader commit index is now 1"),
     [one.log]: log("1:1 1:2"),
   });
   assert.match(
@@ -127,10 +127,10 @@ test("a value of a state tells which entry set it, and how far the state goes", 
   assert.match(hovered(folder, one.state, 1, text.indexOf("y")), /^Set by entry 3 of term 2\./);
 });
 
-test("a line of an account is told in words, and what names no term is only a belief", () => {
+test("a line of a node's output is told in words, and what names no term is only a belief", () => {
   const folder = lab({
     "cluster.json": members,
-    "node1.log": account(
+    "node1.log": nodeOutput(
       "2 follower votes for node2",
       "2 follower LEADER => 127.0.0.1:8001",
       "2 follower deletes entry 4 and all that follow it",

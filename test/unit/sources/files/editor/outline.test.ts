@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
-import { account, lab, log, one } from "../lab.ts";
+import { nodeOutput, lab, log, one } from "../lab.ts";
 
 /** The outline as `NAME (DETAIL)`, each item followed by the items below it. */
 function outlined(folder: LabFolder, file: string): readonly string[] {
@@ -43,9 +43,9 @@ test("a line that cannot be read parts a term", () => {
   assert.deepEqual(folded(folder, one.log), ["1-2", "4-5"]);
 });
 
-test("an account is outlined and folded by term and role", () => {
+test("a node's output is outlined and folded by term and role", () => {
   const folder = lab({
-    "node1.log": account(
+    "node1.log": nodeOutput(
       "1 follower votes for node2",
       "1 follower LEADER => None",
       "2 candidate votes for itself",

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { TextPlace } from "../../../../../src/sources/text/index.ts";
-import { account, lab, log, one, three, two } from "../lab.ts";
+import { nodeOutput, lab, log, one, three, two } from "../lab.ts";
 
 function text(place: TextPlace | null): string {
   return place === null ? "nowhere" : `${place.file}:${place.range.start.line + 1}`;
@@ -39,9 +39,9 @@ test("where a log has indexes, the entry is found by its index", () => {
   assert.equal(text(folder.sameEntry(one.log, at(1))), "nowhere");
 });
 
-test("an account leads to the entry that it tells of", () => {
+test("a node's output leads to the entry that it tells of", () => {
   const folder = lab({
-    "node1.log": account(
+    "node1.log": nodeOutput(
       "1 leader commit index is now 2",
       "1 leader stores entries 1 to 3",
       "1 leader deletes entry 1 and all that follow it",

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { account, lab, log, members, one, tokensOf, two } from "../lab.ts";
+import { nodeOutput, lab, log, members, one, tokensOf, two } from "../lab.ts";
 
 test("entries are shown as committed as far as is known, and as not committed after that", () => {
   const text = log("1:1 2:2");
@@ -63,8 +63,8 @@ test("after a line that cannot be read an entry has a term and no more", () => {
   assert.deepEqual(tokensOf(folder, one.log, text), ["2 term 1"]);
 });
 
-test("terms and nodes are shown in accounts and storages; roles are left to the grammar", () => {
-  const told = account("3 follower votes for node2", "3 leader LEADER => 127.0.0.1:8000");
+test("terms and nodes are shown in node outputs and storages; roles are left to the grammar", () => {
+  const told = nodeOutput("3 follower votes for node2", "3 leader LEADER => 127.0.0.1:8000");
   const stored = '{"term": 3, "voted_for": "127.0.0.1:8001"}';
   const folder = lab({ "node1.log": told, [one.storage]: stored, "cluster.json": members });
   assert.deepEqual(tokensOf(folder, "node1.log", told), [

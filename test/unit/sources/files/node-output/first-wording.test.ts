@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { readAccountLine } from "../../../../../src/sources/files/node-output/output-line.ts";
+import { readOutputLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { everyLine } from "../every-line.ts";
-import { account, lab, told } from "../lab.ts";
+import { nodeOutput, lab, told } from "../lab.ts";
 
 const fixture = join(import.meta.dirname, "../../../../fixtures/node-output/first-wording.log");
 const first = await readFile(fixture, "utf8");
@@ -12,7 +12,7 @@ const first = await readFile(fixture, "utf8");
 /** What each line means. The place of its subject depends on the wording, so the subject replaces it. */
 function reading(text: string) {
   return text.split("\n").map((line) => {
-    const { term, role, said } = readAccountLine(line, 0, line.length);
+    const { term, role, said } = readOutputLine(line, 0, line.length);
     return { term, role, ...said, at: "at" in said ? line.slice(said.at.start, said.at.end) : "" };
   });
 }
@@ -36,7 +36,7 @@ test("a file in which both wordings follow each other is judged as one", () => {
         "started with 3 entries",
         deletion,
       ];
-      const folder = lab({ "node1.log": account(...lines.map((line) => `2 follower ${line}`)) });
+      const folder = lab({ "node1.log": nodeOutput(...lines.map((line) => `2 follower ${line}`)) });
       assert.deepEqual(told(folder.problems("node1.log")), ["5 committed-overwritten error"]);
     }
   }

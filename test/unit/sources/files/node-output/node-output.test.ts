@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { account, lab, log, members, one, only, told, toldOfAll, two } from "../lab.ts";
+import { nodeOutput, lab, log, members, one, only, told, toldOfAll, two } from "../lab.ts";
 
-test("an account of an election has nothing wrong", () => {
+test("the output of an election has nothing wrong", () => {
   const folder = lab({
-    "node1.log": account(
+    "node1.log": nodeOutput(
       "0 follower started with 0 entries",
       "0 follower LEADER => None",
       "1 candidate becomes candidate",
@@ -13,15 +13,15 @@ test("an account of an election has nothing wrong", () => {
       "1 leader LEADER => 127.0.0.1:8000",
       "2 follower becomes follower",
     ),
-    "node2.log": account("1 follower votes for node1", "1 follower LEADER => 127.0.0.1:8000"),
+    "node2.log": nodeOutput("1 follower votes for node1", "1 follower LEADER => 127.0.0.1:8000"),
   });
   assert.deepEqual(toldOfAll(folder), []);
 });
 
-test("two nodes that lead in one term are told in both accounts", () => {
+test("two nodes that lead in one term are told in both node outputs", () => {
   const folder = lab({
-    "node1.log": account("3 leader LEADER IS NOW NODE 1"),
-    "node2.log": account("2 leader LEADER IS NOW NODE 2", "3 leader crashed"),
+    "node1.log": nodeOutput("3 leader LEADER IS NOW NODE 1"),
+    "node2.log": nodeOutput("2 leader LEADER IS NOW NODE 2", "3 leader crashed"),
   });
   assert.deepEqual(toldOfAll(folder), [
     "node1.log:1 election-safety",
@@ -34,8 +34,8 @@ test("two nodes that lead in one term are told in both accounts", () => {
 
 test("followers of two leaders in one term prove that there were two", () => {
   const folder = lab({
-    "node1.log": account("3 follower LEADER => 127.0.0.1:8001"),
-    "node2.log": account("3 follower LEADER => 127.0.0.1:8002"),
+    "node1.log": nodeOutput("3 follower LEADER => 127.0.0.1:8001"),
+    "node2.log": nodeOutput("3 follower LEADER => 127.0.0.1:8002"),
   });
   assert.deepEqual(toldOfAll(folder), ["node2.log:1 election-safety"]);
 });
@@ -53,7 +53,7 @@ test("what the scripts of the lab print proves nothing: it names no term", () =>
 test("a second vote in a term is told; with a start between them it is not sure", () => {
   const vote = "2 follower votes for node2";
   const other = "2 follower votes for node3";
-  const folder = (...lines: readonly string[]) => lab({ "node1.log": account(...lines) });
+  const folder = (...lines: readonly string[]) => lab({ "node1.log": nodeOutput(...lines) });
   assert.deepEqual(told(folder(vote, other).problems("node1.log")), ["2 one-vote-per-term error"]);
   assert.deepEqual(told(folder(vote, vote).problems("node1.log")), []);
   const started = "2 follower started with 0 entries";
@@ -62,9 +62,9 @@ test("a second vote in a term is told; with a start between them it is not sure"
   ]);
 });
 
-test("a saved vote for another than the account says is told, where names and addresses are known", () => {
+test("a saved vote for another than the node output says is told, where names and addresses are known", () => {
   const files = {
-    "node1.log": account("2 follower votes for node2"),
+    "node1.log": nodeOutput("2 follower votes for node2"),
     [one.storage]: '{"term": 2, "voted_for": "127.0.0.1:8002"}',
   };
   assert.deepEqual(toldOfAll(lab(files)), []);
@@ -78,7 +78,7 @@ test("a saved vote for another than the account says is told, where names and ad
 });
 
 test("a term that falls is told, unless the node started anew", () => {
-  const folder = (...lines: readonly string[]) => lab({ "node1.log": account(...lines) });
+  const folder = (...lines: readonly string[]) => lab({ "node1.log": nodeOutput(...lines) });
   const [before, after] = ["5 follower becomes follower", "4 follower becomes follower"];
   assert.deepEqual(toldOfAll(folder(before, after)), ["node1.log:2 term-decreases"]);
   const started = "4 follower started with 0 entries";
@@ -88,15 +88,15 @@ test("a term that falls is told, unless the node started anew", () => {
 test("a node that drops entries which it knew to be committed is told", () => {
   const committed = "1 follower commit index is now 5";
   const drops = (from: number) => `2 follower deletes entry ${from} and all that follow it`;
-  const folder = (from: number) => lab({ "node1.log": account(committed, drops(from)) });
+  const folder = (from: number) => lab({ "node1.log": nodeOutput(committed, drops(from)) });
   assert.deepEqual(toldOfAll(folder(6)), []);
   assert.deepEqual(toldOfAll(folder(5)), ["node1.log:2 committed-overwritten"]);
 });
 
-test("an account makes entries committed, and another leader's in their place wrong", () => {
+test("a node's output makes entries committed, and another leader's in their place wrong", () => {
   const files = {
     "cluster.json": members,
-    "node1.log": account("2 leader commit index is now 2"),
+    "node1.log": nodeOutput("2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   };
@@ -110,14 +110,14 @@ test("an account makes entries committed, and another leader's in their place wr
 
 test("names and addresses are known from a node that led, too", () => {
   const folder = lab({
-    "node1.log": account("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
+    "node1.log": nodeOutput("2 leader LEADER => 127.0.0.1:8000", "2 leader commit index is now 2"),
     [one.log]: log("1:1 2:2"),
     [two.log]: log("1:1 3:3"),
   });
   assert.equal(told(folder.problems(two.log)).at(-1), "2 committed-overwritten error");
 });
 
-test("whatever else stands in an account is nothing wrong", () => {
+test("whatever else stands in a node's output is nothing wrong", () => {
   assert.deepEqual(
     toldOfAll(lab({ "node1.log": "Traceback (most recent call last):\n\u0000\n\nLEADER =>" })),
     [],

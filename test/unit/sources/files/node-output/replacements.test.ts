@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 
-// A node writes its account at once, and its other files when the disk has finished. In between,
-// the account knows more than the log shows. If the node crashes then, it stays so.
+// A node writes its output at once, and its other files when the disk has finished. In between,
+// the node output knows more than the log shows. If the node crashes then, it stays so.
 
 /**
- * The findings for nodes of which each has a log with entries of these terms, and an account that
+ * The findings for nodes of which each has a log with entries of these terms, and a node's output that
  * says this.
  */
 function told(...nodes: readonly (readonly [terms: string, says: string])[]): readonly string[] {
@@ -20,7 +20,7 @@ function told(...nodes: readonly (readonly [terms: string, says: string])[]): re
     const lines = terms.split(" ").map((term) => `{"term": ${term}, "command": {"x": ${term}}}\n`);
     folder.set(`127.0.0.1_${8000 + at}.log`, lines.join(""));
     folder.set(`127.0.0.1_${8000 + at}.storage`, '{"term": 9, "voted_for": null}');
-    folder.set(`node${at + 1}.log`, account(says));
+    folder.set(`node${at + 1}.log`, nodeOutput(says));
   }
   return [...folder.allProblems()].flatMap(([file, problems]) =>
     problems
@@ -30,9 +30,9 @@ function told(...nodes: readonly (readonly [terms: string, says: string])[]): re
 }
 
 /**
- * Writes an account from sentences with `;` between them. A `;` at the end completes the last line.
+ * Writes a node's output from sentences with `;` between them. A `;` at the end completes the last line.
  */
-function account(says: string): string {
+function nodeOutput(says: string): string {
   const head = "2026-11-25 09:00:00.000 | term 9 | follower  | ";
   return says
     .split("; ")

@@ -84,7 +84,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   );
 });
 
-test("a violation comes first, once it has happened, and of several the one that shows now", () => {
+test("a finding comes first, once it has happened, and of several the one that shows now", () => {
   const finding = {
     check: "leader-completeness",
     text: "n3 leads term 4 without entry 3.",
@@ -122,7 +122,7 @@ test("the sentence does not repeat the diagnosis that is shown above it", () => 
 test("an event is told beside the sentence, unless that is what the sentence tells", () => {
   // A finding in a recording has no period at its end.
   for (const text of ["node1 has no entry 3.", "node 1 has no entry 3"]) {
-    const event = { seq: 6, time: 0, icon: "violation", text, section: "" } as const;
+    const event = { seq: 6, time: 0, icon: "finding", text, section: "" } as const;
     const finding = { check: "log-matching", text, details: "", section: "", seq: 6, because: [] };
     const shown = { ...picture([node("n1")]), event };
     const at = (seq: number) => {

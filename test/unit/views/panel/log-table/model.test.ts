@@ -107,7 +107,7 @@ test("an entry of the leader's own term on a majority is not locked", () => {
   assert.equal(model.columns[1]?.isWaiting, false);
 });
 
-test("a committed entry that the leader's log has otherwise is a violation where it stands", () => {
+test("a committed entry that the leader's log has otherwise is a finding where it stands", () => {
   const model = logTableOf({ n1: leads("13", 2, 3), n2: follows("12", 2), n3: follows("12", 1) });
   assert.deepEqual(
     model.rows.map(({ cells: row }) => row[1]?.isBroken),

@@ -161,12 +161,12 @@ test("a term lasts until the next, and those outside are left out", () => {
   ]);
 });
 
-test("where marks are dense, a violation is kept before a crash, and a crash before a commit", () => {
-  const marks = [mark("commit", 100), mark("crash", 101), mark("violation", 102)];
+test("where marks are dense, a finding is kept before a crash, and a crash before a commit", () => {
+  const marks = [mark("commit", 100), mark("crash", 101), mark("finding", 102)];
   const kept = thinned(marks, (time) => time, { left: 0, right: 1000, apart: 12 });
   assert.deepEqual(
     kept.map((each) => each.mark.kind),
-    ["violation"],
+    ["finding"],
   );
 });
 
@@ -182,7 +182,7 @@ test("marks that are kept stand apart, in order, and every kind has its place in
   assert(kept.length > 100);
   // The compiler makes sure that no kind is missing here.
   const all: Readonly<Record<MarkPictureKind, true>> = {
-    violation: true,
+    finding: true,
     branch: true,
     crash: true,
     leader: true,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Account } from "../../../../../src/run/node-output/index.ts";
+import { NodeOutput } from "../../../../../src/run/node-output/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/node-output/node-output-lines.ts";
 import { NodeOutputPump } from "../../../../../src/views/presenter/node-output/node-output-pump.ts";
@@ -82,7 +82,7 @@ test("the lines are those of the files, in the order of time", () => {
   assert(lines.read(never));
   const found = lines.between(lines.start, lines.end);
   for (const { id } of run.simulator.members) {
-    const writer = new Account(id, run.simulator.members);
+    const writer = new NodeOutput(id, run.simulator.members);
     const written = run.events.flatMap((event) =>
       event.node === id ? writer.tell(event).map(({ text }) => text) : [],
     );

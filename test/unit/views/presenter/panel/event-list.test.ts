@@ -40,9 +40,9 @@ test("what a check found stands in the list where it was shown", () => {
   const update = session.nextUpdate();
   assert(update?.kind === "opened");
   const { events: lines, findings, timeline } = update.picture;
-  const line = { seq: 81, time: at.time, icon: "violation", text: "Two leaders.", section: "§5.2" };
+  const line = { seq: 81, time: at.time, icon: "finding", text: "Two leaders.", section: "§5.2" };
   assert.deepEqual(
-    lines.find(({ icon }) => icon === "violation"),
+    lines.find(({ icon }) => icon === "finding"),
     line,
   );
   assert.deepEqual(findings, [
@@ -55,7 +55,7 @@ test("what a check found stands in the list where it was shown", () => {
       because: [],
     },
   ]);
-  assert.equal(timeline.marks.find(({ kind }) => kind === "violation")?.text, "Two leaders.");
+  assert.equal(timeline.marks.find(({ kind }) => kind === "finding")?.text, "Two leaders.");
 });
 
 function assertInOrder(lines: readonly EventLine[]): void {

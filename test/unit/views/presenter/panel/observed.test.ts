@@ -166,7 +166,7 @@ test("a hang from a saved run marks its node, too", () => {
   assert.equal(hanging.map(({ id }) => id).join(), "n4");
 });
 
-test("the accounts of recorded nodes can be followed, too", () => {
+test("the output of recorded nodes can be followed, too", () => {
   const { history } = sessionOf("failed");
   const session = new NodeOutputSession({ history, members: [], hasFiles: false });
   session.read(() => false);

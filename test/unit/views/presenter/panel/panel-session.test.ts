@@ -477,7 +477,7 @@ test("what a check finds is told when it is found", () => {
   );
   assert.deepEqual(
     timeline?.marks?.map(({ kind, seq }) => [kind, seq]),
-    [["violation", 30]],
+    [["finding", 30]],
   );
   assert.equal(session.nextUpdate(), undefined);
 });

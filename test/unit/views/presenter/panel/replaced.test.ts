@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { ClientSession } from "../../../../../src/cluster/index.ts";
 import { entryAt, type NodeId } from "../../../../../src/raft/index.ts";
 import { History } from "../../../../../src/run/history/index.ts";
-import { readAccountLine } from "../../../../../src/sources/files/node-output/output-line.ts";
+import { readOutputLine } from "../../../../../src/sources/files/node-output/output-line.ts";
 import { parseScenario, runScenario } from "../../../../../src/sources/scenario/index.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
 import { NodeOutputLines } from "../../../../../src/views/presenter/index.ts";
@@ -114,7 +114,7 @@ test("of many commands a few are named, and none can pose as another line of out
   ]);
   const [line = ""] = outputOf(cluster.history, old);
   assert.match(line, /^entry 2: done writing x�=1 and 3 more after it were never committed/);
-  assert.equal(readAccountLine(line, 0, line.length).said.kind, "other");
+  assert.equal(readOutputLine(line, 0, line.length).said.kind, "other");
 });
 
 test("a command that its client has resent to the new leader is not said to be lost", () => {

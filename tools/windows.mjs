@@ -6,9 +6,10 @@
  * out/windows has what each process printed. How long it takes depends on what else the computer
  * does. On a busy computer, Wine is too slow for some tests.
  */
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
+import { testsBelow } from "../test/runner/test-files.mjs";
 import { bootstrap } from "./bootstrap.mjs";
 import { root } from "./npm.mjs";
 import { testsInTap } from "./tap.mjs";
@@ -79,7 +80,7 @@ if (typeof opened === "string") {
     process.once(signal, () => void opened.end().finally(() => process.exit(1)));
   }
   try {
-    await runAll(opened, await chosenRuns());
+    await runAll(opened, chosenRuns());
   } finally {
     await opened.end();
   }
@@ -89,9 +90,9 @@ if (typeof opened === "string") {
  * The test files to run: each group runs in one process. Tests without a clock, a socket or a
  * cluster share a process.
  *
- * @returns {Promise<(readonly string[])[]>}
+ * @returns {(readonly string[])[]}
  */
-async function chosenRuns() {
+function chosenRuns() {
   const named = process.argv.slice(2);
   if (named.includes("--short")) return short.map((file) => [file]);
   if (named.length > 0) return named.map((file) => [file]);
@@ -102,22 +103,17 @@ async function chosenRuns() {
     "test/unit/sources/files/node",
   ];
   const left = [...elsewhere.values()].flat();
-  const alone = (await Promise.all(folders.map(testsIn)))
-    .flat()
+  const alone = folders
+    .flatMap(testsBelow)
     .filter((file) => !left.includes(basename(file, ".test.ts")));
   tell(
     "Only run elsewhere",
     Array.from(elsewhere, ([why, names]) => `${names.join(", ")}: ${why}`),
   );
-  const together = await Promise.all(["test/unit/tools", "test/unit/sources/files"].map(testsIn));
-  return [together.flat(), ...alone.map((file) => [file])];
-}
-
-/** @param {string} folder */
-async function testsIn(folder) {
-  const names = (await readdir(join(root, folder))).filter((name) => name.endsWith(".test.ts"));
-  if (names.length === 0) throw new Error(`there are no tests in ${folder}`);
-  return names.toSorted().map((name) => `${folder}/${name}`);
+  const together = ["test/unit/tools", "test/unit/sources/files", "test/unit/sources/text"]
+    .flatMap(testsBelow)
+    .filter((file) => !alone.includes(file));
+  return [together, ...alone.map((file) => [file])];
 }
 
 /**

@@ -26,6 +26,7 @@ import {
   type VirtualTask,
 } from "../../src/sources/go-tests/index.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
+import { drawn } from "../support/drawn.ts";
 import { changedLab, type Change } from "./changed-lab.ts";
 
 /** For each bug that our Raft can have: the test that shows it, and the rule if that has another name. */
@@ -150,14 +151,12 @@ const seedsOfTests = {
   Snapshot: 10,
 };
 
-test("the right Raft passes 200 seeds, and the rules judge them all", async () => {
-  let judged = 0;
+test("the right Raft passes the seeds of each test, and the rules judge them all", async () => {
   for (const [name, seeds] of Object.entries(seedsOfTests)) {
-    const { recorded, virtual } = await ran(name, "", searchOf(seeds));
+    const { recorded, virtual } = await ran(name, "", searchOf(drawn(seeds)));
     assert.deepEqual([virtual.seed, recorded.exitCode, recorded.missing], [null, 0, []]);
-    judged += virtual.search?.judged ?? 0;
+    assert.equal(virtual.search?.judged, drawn(seeds), name);
   }
-  assert.equal(judged, 200);
 });
 
 test("several tests take turns on two cores, and the search does not call the Raft correct", async () => {

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { root } from "../../tools/npm.mjs";
-import { testsBelow, unitTests } from "./test-files.mjs";
+import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 
 /**
  * @typedef {import("./schedule.mjs").Job & Work} Stage A stage fails without running if one of the
@@ -36,11 +36,7 @@ const forTest = [
   },
   nodeTests("commands", "computing", ["--test-concurrency=1", ...testsBelow("test/commands")]),
   // This comes last, because it can use every core that is left.
-  {
-    name: "seeds",
-    kind: "computing",
-    command: ["node", "tools/hunt/seeds.ts", "1000", "--profile", "all"],
-  },
+  seeds("seeds", 150),
 
   { name: "build", kind: "timed", command: ["node", "build.ts", "--tests"] },
   // The tool that judges the expressions has a time limit.
@@ -85,6 +81,12 @@ const forTest = [
  * @type {readonly Stage[]}
  */
 const forRelease = [
+  {
+    ...nodeTests("series", "timed", ["--test-concurrency=2", ...testsWithSeries()]),
+    environment: { RAFT_LAB_TESTS: "whole" },
+    needs: ["go"],
+  },
+  seeds("seeds:1000", 1000),
   {
     name: "regexes:all",
     kind: "timed",
@@ -150,7 +152,19 @@ function nodeTests(name, kind, parameters) {
     ...["spec", "tap"].map((reporter) => `--test-reporter=${reporter}`),
     ...["stdout", join(reports, report)].map((to) => `--test-reporter-destination=${to}`),
   ];
-  return { name, kind, command: ["node", "--test", ...reporters, ...parameters], report };
+  const command = ["node", "--test", ...reporters, ...parameters];
+  // test/support/drawn.ts reads this variable.
+  return { name, kind, command, report, environment: { RAFT_LAB_TESTS: "fewer" } };
+}
+
+/**
+ * @param {string} name
+ * @param {number} count how many seeds of each profile run
+ * @returns {Stage}
+ */
+function seeds(name, count) {
+  const command = ["node", "tools/hunt/seeds.ts", String(count), "--profile", "all"];
+  return { name, kind: "computing", command };
 }
 
 /**

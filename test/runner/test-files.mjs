@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../tools/npm.mjs";
 
@@ -28,6 +28,13 @@ export function unitTests() {
     editor: files.filter((file) => isIn(editor, file)),
     pure: files.filter((file) => !isIn(others, file)),
   };
+}
+
+/** The test files with a long series of seeds or random cases, of which `npm test` runs only a part. */
+export function testsWithSeries() {
+  return testsBelow("test").filter((file) =>
+    /^import .*\/support\/drawn\.ts";$/m.test(readFileSync(join(root, file), "utf8")),
+  );
 }
 
 /**

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { bugs } from "../../sabotage/bugs.ts";
 import { Copy } from "../../sabotage/copy.ts";
-import { drawn } from "../../support/drawn.ts";
 
 // Two of the bugs that `npm run logs:sabotage` plants, in the first seeds only.
 
@@ -13,7 +12,7 @@ const shown = [
 
 test("what a node with a bug writes shows the bug", async () => {
   await Promise.all(
-    shown.slice(0, drawn(shown.length)).map(async ([name, code]) => {
+    shown.map(async ([name, code]) => {
       const bug = bugs.find((each) => each.name === name);
       assert(bug, `there is no bug called ${name}`);
       const copy = await Copy.make();

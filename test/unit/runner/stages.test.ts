@@ -24,10 +24,29 @@ test("npm run check:all runs every file of unit tests, once", () => {
   assert.deepEqual(filesIn(commands), testsBelow("test/unit"));
 });
 
-test("a release runs the stages of npm test and six more, which can also run alone", () => {
-  const added = ["regexes:all", "released", "vscode:1.100", "journey:1.100", "windows", "soak"];
+test("a release runs the stages of npm test and eight more, which can also run alone", () => {
+  const added = [
+    "series",
+    "seeds:1000",
+    "regexes:all",
+    "released",
+    "vscode:1.100",
+    "journey:1.100",
+    "windows",
+    "soak",
+  ];
   assert.deepEqual(namesOf("release"), [...namesOf("test"), ...added]);
   assert.deepEqual(namesOf("added"), ["build", ...added]);
+});
+
+test("a series that npm test cuts short runs whole in a release", () => {
+  const [short, whole] = [chosenStages(["unit:pure"]), chosenStages(["series"])];
+  const file = "test/unit/hunt/seeds.test.ts";
+  assert(filesIn(short).includes(file) && filesIn(whole).includes(file));
+  assert.deepEqual(
+    [...short, ...whole].map(({ environment }) => environment?.["RAFT_LAB_TESTS"]),
+    ["fewer", "whole"],
+  );
 });
 
 test("a stage that is named runs with the stages that it needs, and with no other", () => {

@@ -9,7 +9,7 @@ import { watchDisk } from "./disk-steps.ts";
 import { savings, withoutSyncs } from "./editors.ts";
 import { folderOf, Lab } from "./lab.ts";
 
-/** `npm run check` and Wine run only the first cases. */
+/** Only a release runs all cases. */
 const times = drawsFewer ? 20 : 1000;
 
 const hand = fc.record({

@@ -1,2 +1,3 @@
 export { Pace, paced } from "./pace.ts";
-export { grouped } from "./grouped.ts";
+export { addToGroup, getOrInsert, grouped } from "./maps.ts";
+export { sleep } from "./sleep.ts";

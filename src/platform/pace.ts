@@ -8,6 +8,8 @@ const firstMillis = 1;
 let resting = 0;
 
 /** Only Node has `setImmediate`, and this file must run without Node. A timer would wait a millisecond. */
+declare const setImmediate: ((act: () => void) => void) | undefined;
+
 function nextTurn(act: () => void): void {
   if (typeof setImmediate === "function") setImmediate(act);
   else setTimeout(act);

@@ -4,7 +4,6 @@ export {
   rulesFoundIn,
   type BookRule,
   type BookRuleId,
-  type EvidenceKind,
   type RuleFoundIn,
 } from "./book.ts";
 export {
@@ -13,7 +12,6 @@ export {
   exportedFinding,
   importedFinding,
   type Certainty,
-  type Citation,
   type ExportedFinding,
   type Clue,
   type Finding,

@@ -14,6 +14,6 @@ export {
   type RunInput,
   type RunSource,
 } from "./source.ts";
-export { submit, type SubmitTarget, type Submitted } from "./submit.ts";
+export { submit, type Submitted } from "./submit.ts";
 export { Watch } from "./watch.ts";
 export { Packer, Unpacker, type Pack } from "./packed-events.ts";

@@ -1,3 +1,4 @@
+import { sleep } from "../platform/index.ts";
 import {
   afterAnswer,
   type Action,
@@ -189,7 +190,7 @@ class Client {
       return this.#replaced ?? { ...answer, node };
     if (next.kind === "end" || this.#isImpatient)
       return this.#doubt ?? this.#replaced ?? submitted(answer);
-    if (next.kind === "again") await this.#patiently((signal) => pause(lookAgainMillis, signal));
+    if (next.kind === "again") await this.#patiently((signal) => sleep(lookAgainMillis, signal));
     return undefined;
   }
 
@@ -259,17 +260,4 @@ async function stoppable<T>(
 function submitted(answer: Exclude<ClientAnswer, { kind: "committed" | "confirmed" }>): Submitted {
   if (answer.kind === "refused" || answer.kind === "busy") return answer;
   return { kind: "noLeader" };
-}
-
-function pause(millis: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const end = () => {
-      clearTimeout(timer);
-      signal.removeEventListener("abort", end);
-      resolve();
-    };
-    const timer = setTimeout(end, millis);
-    signal.addEventListener("abort", end);
-    if (signal.aborted) end();
-  });
 }

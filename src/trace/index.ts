@@ -8,7 +8,6 @@ export {
   TraceEncoder,
   traceHeader,
   traceText,
-  type DecodedTrace,
   type TraceAbout,
   type TraceFinding,
   type TraceProblem,
@@ -38,14 +37,7 @@ export type {
 } from "./event.ts";
 export { causeOfLoss, clockOf } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
-export {
-  lostShownMillis,
-  Flights,
-  rememberedLandings,
-  type Flight,
-  type FlightsOptions,
-  type MessageOf,
-} from "./flights.ts";
+export { lostShownMillis, Flights, rememberedLandings, type MessageOf } from "./flights.ts";
 export { inputOf, proposalOf } from "./input-of.ts";
 export { readJson } from "./json.ts";
 export {
@@ -95,27 +87,13 @@ export {
 } from "./reasons/votes.ts";
 export { Recorder } from "./recorder.ts";
 export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
-export { Replay, type ReplayOptions } from "./replay.ts";
+export { Replay } from "./replay.ts";
 export { isIdenticalEntry } from "./stored-logs.ts";
-export {
-  answerSchema,
-  messageIdSchema,
-  messageSchema,
-  millisSchema,
-  refusalSchema,
-} from "./schema.ts";
+export { answerSchema, messageIdSchema, messageSchema, refusalSchema } from "./schema.ts";
 export {
   recogniseVariables,
   variablesAfter,
-  type RecognisedVariable,
   type RecognisedVariables,
   type Variables,
 } from "./variables.ts";
-export {
-  emptyView,
-  leaderIn,
-  viewAfter,
-  type ClusterView,
-  type NodeLiveness,
-  type NodeView,
-} from "./view.ts";
+export { emptyView, leaderIn, viewAfter, type ClusterView, type NodeView } from "./view.ts";

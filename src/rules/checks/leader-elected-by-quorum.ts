@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import { isQuorum, membersIn, type NodeId, type Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Check } from "./check.ts";
@@ -27,11 +28,8 @@ export const leaderElectedByQuorum: Check = {
     const votes = new Recent<Term, Map<NodeId, Map<NodeId, TraceEvent>>>(termLimit);
 
     function votesFor(candidate: NodeId, term: Term): Map<NodeId, TraceEvent> {
-      let ofTerm = votes.get(term);
-      if (ofTerm === undefined) votes.set(term, (ofTerm = new Map()));
-      let given = ofTerm.get(candidate);
-      if (given === undefined) ofTerm.set(candidate, (given = new Map()));
-      return given;
+      const ofTerm = getOrInsert(votes, term, () => new Map());
+      return getOrInsert(ofTerm, candidate, () => new Map());
     }
 
     return {

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type { NodeId, Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Check, Found } from "./check.ts";
@@ -66,8 +67,7 @@ export class TermVotes<Proof> {
 
   /** Notes a vote. If the voter's first vote in the term was for another candidate, returns its proof. */
   otherVoteOf(voter: Node, term: Term, candidate: Node, proof: Proof): Proof | undefined {
-    let votes = this.#first.get(voter);
-    if (votes === undefined) this.#first.set(voter, (votes = new Recent(this.#keptTerms)));
+    const votes = getOrInsert(this.#first, voter, () => new Recent(this.#keptTerms));
     const first = votes.get(term);
     if (first === undefined) votes.set(term, { candidate, proof });
     return first?.candidate === candidate ? undefined : first?.proof;

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import type { Check } from "./check.ts";
@@ -32,8 +33,7 @@ export const readsSeeWhatWasAcknowledged: Check = {
     return {
       started: (event) => void open.set(event.node, new Map()),
       readRequested(event) {
-        let reads = open.get(event.node);
-        if (reads === undefined) open.set(event.node, (reads = new Map()));
+        const reads = getOrInsert(open, event.node, () => new Map());
         for (const { id } of event.reads) reads.set(id, { floor: known, event });
       },
       unanswered: (event) => void open.get(event.node)?.delete(event.action),

@@ -11,13 +11,7 @@ export type {
   SnapshotDigest,
   TesterComplaint,
 } from "./model/facts.ts";
-export {
-  firstCause,
-  isOnlyEffect,
-  isPanicOnIndex,
-  repeatsIn,
-  type RepeatedFinding,
-} from "./first-cause.ts";
+export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";
 export type {

@@ -1,3 +1,4 @@
+import { addToGroup, getOrInsert } from "../../platform/index.ts";
 import { memberTextsOf, StateMachine } from "../../cluster/index.ts";
 import {
   emptyLog,
@@ -55,8 +56,7 @@ export class AppliedStates {
     const holding = { log, applied: upTo ?? lastApplied, snapshot: snapshotOf(moment, node) };
     // Values are reused on the strength of Log Matching, which does not hold for these entries.
     if (appliedLog) return new AppliedState().valuesAt({ ...holding, log: appliedLog }, limit);
-    let state = this.#states.get(node);
-    if (state === undefined) this.#states.set(node, (state = new AppliedState()));
+    const state = getOrInsert(this.#states, node, () => new AppliedState());
     return state.valuesAt(holding, limit);
   }
 }
@@ -135,8 +135,6 @@ export class AppliedState {
   }
 
   #set(name: string, index: LogIndex, value: string): void {
-    const settings = this.#settings.get(name);
-    if (settings === undefined) this.#settings.set(name, [{ index, value }]);
-    else settings.push({ index, value });
+    addToGroup(this.#settings, name, { index, value });
   }
 }

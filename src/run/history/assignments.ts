@@ -1,3 +1,4 @@
+import { addToGroup, getOrInsert } from "../../platform/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
 import type { ClusterView, TraceEvent } from "../../trace/index.ts";
 import { firstIndexAfter } from "./growing.ts";
@@ -20,13 +21,10 @@ export class Assignments {
     if (event.kind !== "variablesChanged") return;
     const { node, seq, time, changes } = event;
     const known = view.nodes.get(node)?.variables;
-    const byName = this.#byNode.get(node) ?? new Map<string, Assignment[]>();
-    this.#byNode.set(node, byName);
+    const byName = getOrInsert(this.#byNode, node, () => new Map());
     for (const [name, value] of changes) {
       const assignment = { seq: seq + 1, time, value, before: known?.get(name) ?? null };
-      const list = byName.get(name);
-      if (list === undefined) byName.set(name, [assignment]);
-      else list.push(assignment);
+      addToGroup(byName, name, assignment);
     }
   }
 

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import {
   rulesOfSending,
   rulesOfStep,
@@ -15,8 +16,7 @@ export class FiredRules {
   /** `step` is the step of the node that began with this event. Undefined if the event was no input. */
   take(event: TraceEvent, step: NodeStep | undefined): void {
     for (const rule of rulesOf(event, step)) {
-      let events = this.#events.get(rule);
-      if (events === undefined) this.#events.set(rule, (events = new Growing()));
+      const events = getOrInsert(this.#events, rule, () => new Growing());
       events.push(event.seq);
     }
   }

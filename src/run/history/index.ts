@@ -1,13 +1,12 @@
 export { assignedBy } from "./assignments.ts";
 export { ballotsOf, type Ballot } from "./ballots.ts";
 export type { Coming } from "./coming.ts";
-export type { FirstCommit } from "./commits.ts";
 export { Awaited, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
 export { firstIndexAfter } from "./growing.ts";
 export { History, type HistoryOptions } from "./history.ts";
-export type { Journey, JourneyEnd } from "./journeys.ts";
+export type { Journey } from "./journeys.ts";
 export type { Missing } from "./missing.ts";
-export type { LostFlight, Moment, Refusals } from "../../trace/index.ts";
+export type { Moment } from "../../trace/index.ts";
 export { outlookOfCluster, outlookOfEntry, outlookOfNode } from "./outlook.ts";
 export { printedBy, type Print } from "./prints.ts";
 export {
@@ -15,9 +14,7 @@ export {
   entriesThatCount,
   entryHeldBy,
   type Copy,
-  type CopyKind,
   type HowCommitted,
-  type Majority,
   type EntryStanding,
   type CommitVerdict,
 } from "./standing.ts";

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../platform/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { EventOf, TraceEvent } from "../../trace/index.ts";
 import { firstIndexAfter } from "./growing.ts";
@@ -21,9 +22,7 @@ export class Prints {
     if (event.kind !== "printed") return;
     this.#all.push(event);
     if (event.node === null) return;
-    const own = this.#byNode.get(event.node);
-    if (own === undefined) this.#byNode.set(event.node, [event]);
-    else own.push(event);
+    addToGroup(this.#byNode, event.node, event);
   }
 
   /** A copy with the prints before the moment `seq`. */

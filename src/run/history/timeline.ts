@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { beginning, type ClusterView, type Moment, type TraceEvent } from "../../trace/index.ts";
@@ -212,8 +213,7 @@ export class Timeline {
       this.#terms.push({ term, from: time });
     }
     const what = life.kind === "running" ? role : "down";
-    let lane = this.#lanes.get(id);
-    if (lane === undefined) this.#lanes.set(id, (lane = new Growing()));
+    const lane = getOrInsert(this.#lanes, id, () => new Growing());
     const last = lane.newest;
     if (last?.what !== what || last.term !== term) lane.push({ from: time, what, term });
   }

@@ -1,2 +1,2 @@
-export { NodeOutput, type OutputStart } from "./node-output.ts";
+export { NodeOutput } from "./node-output.ts";
 export type { NodeOutputLine, LineSign } from "./line.ts";

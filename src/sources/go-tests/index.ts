@@ -6,7 +6,7 @@ export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
 export { isWrong } from "./request/recording.ts";
 export { failureIn } from "./output/tester-output.ts";
-export type { RecordedTest, RecordedTests, RecordOptions } from "./request/recording.ts";
+export type { RecordedTests, RecordOptions } from "./request/recording.ts";
 export {
   recordingSource,
   type RecordingNews,
@@ -23,4 +23,4 @@ export type {
 } from "./request/search.ts";
 export { seedIn, seedText, type Seed, type WholeSeed } from "./request/seed.ts";
 export { searchJob, type TriedSeed } from "./search/search-job.ts";
-export { virtualSource, type VirtualResult, type VirtualTask } from "./virtual-source.ts";
+export { virtualSource, type VirtualTask } from "./virtual-source.ts";

@@ -1,4 +1,4 @@
-export type { Difference, FileDifference } from "./compare-files.ts";
+export type { Difference } from "./compare-files.ts";
 export { FolderInUse, FolderLost } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
 export type { LiveCluster } from "./live-cluster.ts";

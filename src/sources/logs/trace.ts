@@ -1,3 +1,4 @@
+import { addToGroup } from "../../platform/index.ts";
 import {
   invariant,
   type Entry,
@@ -271,9 +272,7 @@ function receivedVotes(statements: readonly NodeStatement[]): Votes {
   for (const each of statements) {
     if (isStatementOf(each, "votes") && each.said.candidate !== each.node) {
       const key = `${each.node} ${each.said.candidate}`;
-      const others = open.get(key);
-      if (others === undefined) open.set(key, [each]);
-      else others.push(each);
+      addToGroup(open, key, each);
     }
     if (!isStatementOf(each, "counts")) continue;
     const vote = open.get(`${each.said.voter ?? ""} ${each.node}`)?.shift();

@@ -1,6 +1,5 @@
 export type {
   OwnNodesControl,
-  OwnNodesOptions,
   OwnNodesResult,
   OwnNodesSource,
   OwnNodesWarning,

@@ -10,11 +10,6 @@ export {
 } from "./node/carried-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";
 export { openRun } from "./node/open-run.ts";
-export { RunKeeper, type RunKeeperOptions } from "./node/run-keeper.ts";
-export {
-  openRunIn,
-  type OpenedRun,
-  type OpenRunOptions,
-  type RunProblem,
-} from "./reading/index.ts";
-export { aboutOf, saveRun, type RunAbout, type SaveRunOptions } from "./save-run.ts";
+export { RunKeeper } from "./node/run-keeper.ts";
+export { openRunIn, type OpenedRun } from "./reading/index.ts";
+export { aboutOf, saveRun, type RunAbout } from "./save-run.ts";

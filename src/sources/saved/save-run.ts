@@ -1,3 +1,4 @@
+import { grouped } from "../../platform/index.ts";
 import { exportedFinding, type Diagnosis, type Finding } from "../../rules/index.ts";
 import { excerptOf, type History } from "../../run/history/index.ts";
 import type { Member } from "../../cluster/index.ts";
@@ -175,8 +176,7 @@ function* inPieces(
     [text, pauses] = ["", 0];
     return made;
   };
-  const notesAt = new Map<number, Note[]>();
-  for (const note of notes) notesAt.set(note.seq, [...(notesAt.get(note.seq) ?? []), note]);
+  const notesAt = grouped(notes, ({ seq }) => seq);
   const noted = (moment: number): readonly string[] =>
     notesAt.get(moment)?.flatMap(({ lines }) => [...lines(encoder)]) ?? [];
   for (const line of beginning) if (take(line)) yield piece();

@@ -1,4 +1,4 @@
-import { ClientSessions, type ClientSession } from "../../cluster/index.ts";
+import { ClientSessions, type ClientAnswer, type ClientSession } from "../../cluster/index.ts";
 import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import { playByHand } from "./play-by-hand.ts";
@@ -12,7 +12,6 @@ import type {
   ScenarioStep,
 } from "./scenario.ts";
 import { eventLimit, type Stage } from "./stage.ts";
-import type { Fate } from "./witness.ts";
 
 /** The result of a scenario. It has passed if there are no failures and no findings. */
 export interface ScenarioOutcome {
@@ -348,10 +347,10 @@ interface Attempt {
   readonly session: ClientSession;
   readonly since: Millis;
   /** Null before it was first submitted. */
-  readonly fate: (() => Fate | undefined) | null;
+  readonly fate: (() => ClientAnswer | undefined) | null;
 }
 
-function refusalText(fate: Extract<Fate, { kind: "refused" }>): string {
+function refusalText(fate: Extract<ClientAnswer, { kind: "refused" }>): string {
   const { reason } = fate;
   const node: NodeId = "node" in reason ? `: ${reason.node}` : "";
   return `is refused, ${reason.kind}${node}`;

@@ -1,5 +1,10 @@
 import { Checker, checks, type Check } from "../../rules/checks/index.ts";
-import { startEntry, type Action, type ClientSession } from "../../cluster/index.ts";
+import {
+  startEntry,
+  type Action,
+  type ClientAnswer,
+  type ClientSession,
+} from "../../cluster/index.ts";
 import {
   logOf,
   type Millis,
@@ -13,7 +18,7 @@ import type { ActionId, TraceEvent } from "../../trace/index.ts";
 import { CutLinks } from "./links.ts";
 import type { Choice, Nodes, NodeSet, NodeStart, Scenario, WeatherName } from "./scenario.ts";
 import { namedWeatherOf } from "./weathers.ts";
-import { ScenarioWitness, type Fate } from "./witness.ts";
+import { ScenarioWitness } from "./witness.ts";
 
 /** The greatest number of events in a scenario. Nodes with a bug could send more and more messages. */
 export const eventLimit = 2_000_000;
@@ -158,7 +163,7 @@ export class Stage {
   }
 
   /** Carries out an action at once. Answers its result, if it is known by then. */
-  act(action: Action): Fate | undefined {
+  act(action: Action): ClientAnswer | undefined {
     const id = this.#nextAction();
     this.#simulator.act(id, action);
     this.run(0);
@@ -166,7 +171,11 @@ export class Stage {
   }
 
   /** Submits a command to a node. Answers a function that tells the result as soon as it is known. */
-  submit(node: NodeId, command: string, session: ClientSession | null): () => Fate | undefined {
+  submit(
+    node: NodeId,
+    command: string,
+    session: ClientSession | null,
+  ): () => ClientAnswer | undefined {
     const id = this.#nextAction();
     this.witness.submitted(id, command);
     const submission = { kind: "submit", node, command } as const;
@@ -182,7 +191,9 @@ export class Stage {
   }
 
   /** The newest read at a node, and its result if it is known. */
-  readAt(node: NodeId): { readonly name: string; readonly fate: Fate | undefined } | undefined {
+  readAt(
+    node: NodeId,
+  ): { readonly name: string; readonly fate: ClientAnswer | undefined } | undefined {
     const read = this.#reads.get(node);
     return read && { name: read.name, fate: this.witness.fateOf(read.id) };
   }

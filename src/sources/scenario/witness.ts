@@ -1,11 +1,6 @@
+import type { ClientAnswer } from "../../cluster/index.ts";
 import { slice, type Entry, type LogIndex, type NodeId, type RaftState } from "../../raft/index.ts";
-import type { ActionId, Answer, Refusal, TraceEvent } from "../../trace/index.ts";
-
-/** The result of an action that was sent to a node. */
-export type Fate =
-  | Answer
-  | { readonly kind: "refused"; readonly reason: Refusal }
-  | { readonly kind: "unanswered" };
+import type { ActionId, Answer, TraceEvent } from "../../trace/index.ts";
 
 /** Remembers everything from the trace that the expectations of a scenario need. */
 export class ScenarioWitness {
@@ -15,7 +10,7 @@ export class ScenarioWitness {
   readonly #appliedSets = new Map<NodeId, Set<string>>();
   readonly #commitIndexes = new Map<NodeId, LogIndex>();
   readonly #committed = new Set<string>();
-  readonly #fates = new Map<ActionId, Fate>();
+  readonly #fates = new Map<ActionId, ClientAnswer>();
   readonly #commands = new Map<ActionId, string>();
   readonly #acknowledged = new Set<string>();
   /** Nodes that stopped themselves, and why. */
@@ -47,7 +42,7 @@ export class ScenarioWitness {
     return this.#committed.has(command);
   }
 
-  fateOf(action: ActionId): Fate | undefined {
+  fateOf(action: ActionId): ClientAnswer | undefined {
     return this.#fates.get(action);
   }
 

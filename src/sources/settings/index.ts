@@ -1,2 +1,2 @@
-export { parseSettings, type ParsedSettings } from "./parse-settings.ts";
+export { parseSettings } from "./parse-settings.ts";
 export { wholeNumber, type Setting, type SettingMistake } from "./setting.ts";

@@ -1,5 +1,5 @@
 import { cite, type Certainty } from "../../rules/index.ts";
-import type { TextRange } from "./place.ts";
+import { byStart, type TextRange } from "./place.ts";
 import { problemLimit, type Problem, type Severity } from "./problem.ts";
 
 /** What the problems that a detector finds in the same way have in common. */
@@ -88,9 +88,5 @@ function bySeverity(one: Problem, other: Problem): number {
 }
 
 function byPlace({ at: one }: Problem, { at: other }: Problem): number {
-  return compare(one.range, other.range);
-}
-
-function compare({ start: one }: TextRange, { start: other }: TextRange): number {
-  return one.line - other.line || one.character - other.character;
+  return byStart(one.range, other.range);
 }

@@ -25,6 +25,6 @@ export {
   isSameOriginal,
   originalName,
 } from "./original-name.ts";
-export { rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
+export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
 export { listed, shownText } from "./shown-text.ts";

@@ -20,3 +20,8 @@ export interface TextPlace {
 export function rangeInLine(line: number, start: number, end: number): TextRange {
   return { start: { line, character: start }, end: { line, character: end } };
 }
+
+/** Orders ranges, or anything else with a start, as they stand in the text. */
+export function byStart(one: Pick<TextRange, "start">, other: Pick<TextRange, "start">): number {
+  return one.start.line - other.start.line || one.start.character - other.start.character;
+}

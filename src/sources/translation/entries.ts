@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type { Entry, LogIndex } from "../../raft/index.ts";
 import { fieldOf, isFields, numberFieldOf, type GivenFieldNames } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
@@ -113,12 +114,9 @@ export class Entries {
   #once(term: number, command: FieldValue): Entry {
     const text = command === null ? "" : studentCommandText(command);
     const key = `${term} ${command === null} ${text}`;
-    let entry = this.#byText.get(key);
-    if (entry === undefined) {
-      entry = command === null ? { kind: "noOp", term } : { kind: "command", term, command: text };
-      this.#byText.set(key, entry);
-    }
-    return entry;
+    return getOrInsert(this.#byText, key, () =>
+      command === null ? { kind: "noOp", term } : { kind: "command", term, command: text },
+    );
   }
 }
 

@@ -1,3 +1,4 @@
+import { counted } from "../../cluster/index.ts";
 import {
   simpleConfiguration,
   unreachable,
@@ -102,9 +103,7 @@ export function shortFields(fields: Fields): readonly (readonly [name: string, v
 
 function shortText(value: FieldValue): string {
   if (typeof value === "number" || typeof value === "boolean") return String(value);
-  if (Array.isArray(value) && value.length > 0) {
-    return value.length === 1 ? "1 element" : `${value.length} elements`;
-  }
+  if (Array.isArray(value) && value.length > 0) return counted(value.length, "element");
   const text = typeof value === "string" ? value : JSON.stringify(value);
   return text.length <= longestText ? text : `${text.slice(0, longestText)}…`;
 }

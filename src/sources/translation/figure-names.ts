@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type { FieldValue } from "./field-value.ts";
 import { borrowedAmong, soughtAmong, type Meaning } from "./vocabulary.ts";
 
@@ -27,8 +28,7 @@ export function fieldOf(
   if (typeof shape !== "object" || shape === null || shape === Object.prototype) {
     return valueOf(fields, nameOf(fields, meaning));
   }
-  let names = found.get(shape);
-  if (names === undefined) found.set(shape, (names = new Map()));
+  const names = getOrInsert(found, shape, () => new Map());
   if (!names.has(meaning)) names.set(meaning, nameOf(fields, meaning));
   return valueOf(fields, names.get(meaning));
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { AppendHistory } from "./append-history.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
@@ -252,9 +253,7 @@ export class RebuiltLogs {
   }
 
   #replica(node: NodeNumber): Replica {
-    let replica = this.#replicas.get(node);
-    if (replica === undefined) this.#replicas.set(node, (replica = new Replica()));
-    return replica;
+    return getOrInsert(this.#replicas, node, () => new Replica());
   }
 }
 

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import type { ClusterFact, NodeNumber, SnapshotDigest } from "./facts.ts";
 import { remembered } from "./remembered.ts";
@@ -33,10 +34,6 @@ export class Services {
 
   hasAppliedLastCommand(node: NodeNumber): boolean {
     return this.#done.has(node);
-  }
-
-  savedSnapshotOf(node: NodeNumber): SnapshotDigest | undefined {
-    return this.#saved.get(node);
   }
 
   /** The indexes for which a service has made this snapshot. Mostly it is one index. */
@@ -95,9 +92,7 @@ export class Services {
   }
 
   #of(node: NodeNumber): Service {
-    const service = this.#services.get(node) ?? { lastApplied: 0, snapshotIndex: 0 };
-    this.#services.set(node, service);
-    return service;
+    return getOrInsert(this.#services, node, () => ({ lastApplied: 0, snapshotIndex: 0 }));
   }
 }
 

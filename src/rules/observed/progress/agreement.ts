@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex } from "../../../raft/index.ts";
 import { callIn } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
@@ -70,7 +71,7 @@ function widestPlaceOf(command: string, cluster: ObservedCluster) {
       const entry = log?.entryAt(index);
       if (entry === undefined) break;
       if (!hasCommand(entry, command)) continue;
-      places.set(index, [...(places.get(index) ?? []), node]);
+      addToGroup(places, index, node);
     }
   }
   return [...places]

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
@@ -30,11 +31,10 @@ export const startReturnsIndex: ObservedDetector = {
     /** What each node has applied since its last `Start`, although no `Start` has returned for it. */
     const early = new Map<NodeNumber, readonly Pick<Start, "command" | "index">[]>();
     function noteStart(start: Start, at: TraceEvent): void {
-      const started: StartedCommand = commands.get(start.command) ?? {
+      const started = getOrInsert(commands, start.command, () => ({
         starts: [],
         applied: new Map(),
-      };
-      commands.set(start.command, started);
+      }));
       started.starts.push({ ...start, at });
       for (const { command, index } of early.get(start.node) ?? []) {
         if (command === start.command) started.applied.set(index, start.node);

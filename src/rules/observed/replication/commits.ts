@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import {
@@ -73,8 +74,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
       const { term, prevLogTerm = term, entries } = request;
       const endsInOwnTerm = (entries.at(-1)?.term ?? prevLogTerm) === term;
       if (!endsInOwnTerm) return;
-      const followers = accepted.get(term) ?? new Highest<NodeNumber>();
-      accepted.set(term, followers);
+      const followers = getOrInsert(accepted, term, () => new Highest());
       followers.raise(to, endOf(request));
       // The leader itself is one of the majority.
       const onMajority = followers.highestFirst()[majorityOf(cluster.members) - 2] ?? 0;

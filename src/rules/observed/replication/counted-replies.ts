@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
@@ -31,9 +32,7 @@ export const onlySuccessIsCounted: ObservedDetector = {
       let leader = leaders.get(from);
       if (term > (leader?.term ?? 0)) leaders.set(from, (leader = { term, answers: new Map() }));
       if (leader?.term !== term) return undefined;
-      const answers = leader.answers.get(to) ?? { accepted: 0, refused: 0 };
-      leader.answers.set(to, answers);
-      return answers;
+      return getOrInsert(leader.answers, to, () => ({ accepted: 0, refused: 0 }));
     }
 
     function noteSuccess(call: Call): void {

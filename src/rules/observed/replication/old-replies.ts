@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
 import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
@@ -135,16 +136,14 @@ class Leaderships {
 }
 
 function followerIn({ followers }: Leadership, node: NodeNumber): Follower {
-  const follower = followers.get(node) ?? {
+  return getOrInsert(followers, node, () => ({
     tried: new Set(),
     otherReplies: 0,
     hasSteppedBack: false,
     hasFailedCall: false,
     accepted: 0,
     oldSuccesses: [],
-  };
-  followers.set(node, follower);
-  return follower;
+  }));
 }
 
 /** A reply that we cannot read may be a success, and a request that we cannot place may reach any index. */

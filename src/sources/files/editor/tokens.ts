@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { type Token, type TokenKind, firstColumn } from "../../text/index.ts";
+import { byStart, firstColumn, type Token, type TokenKind } from "../../text/index.ts";
 import type {
   ParsedOutputLine,
   OutputLineContent,
@@ -107,8 +107,4 @@ function storageTokens({ storage }: StorageDocument): readonly Token[] {
 
 function token(line: number, { start, end }: ColumnSpan, kind: TokenKind): Token {
   return { start: { line, character: start }, length: end - start, kind };
-}
-
-function byStart({ start: one }: Token, { start: other }: Token): number {
-  return one.line - other.line || one.character - other.character;
 }

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import { invariant } from "../../../raft/index.ts";
 
 /**
@@ -7,7 +8,7 @@ import { invariant } from "../../../raft/index.ts";
  */
 export class WordSearch {
   readonly #beginnings = new Uint8Array(1 << 16);
-  readonly #wordsByHash = new Map<number, readonly string[]>();
+  readonly #wordsByHash = new Map<number, string[]>();
 
   /** `words` must be nothing but plain words with `|` between them, each of three bytes or more. */
   constructor(words: RegExp) {
@@ -19,7 +20,7 @@ export class WordSearch {
       invariant(word.length >= 3, `${written} is too short to search for`);
       const hash = hashAt(word, 0);
       this.#beginnings[hash] = 1;
-      this.#wordsByHash.set(hash, [...(this.#wordsByHash.get(hash) ?? []), word]);
+      addToGroup(this.#wordsByHash, hash, word);
     }
   }
 

@@ -1,5 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { getOrInsert } from "../../../platform/index.ts";
 import type { ProgramLine, LockLeak } from "../../../rules/observed/index.ts";
 import { closing, codeOnly, goFunctionsIn, type GoFunction } from "../lab/go-source.ts";
 import type { StackFrame } from "../output/goroutines.ts";
@@ -103,9 +104,7 @@ export class StackSource {
     const file = this.#fileOf(frame);
     if (file === undefined || !isOfLiteral(frame)) return this.functionOf(frame);
     const key = `${file.path}:${frame.line}`;
-    const body = this.#literals.get(key) ?? literalAt(file, frame.line);
-    this.#literals.set(key, body);
-    return body;
+    return getOrInsert(this.#literals, key, () => literalAt(file, frame.line));
   }
 
   /** The loops of the frame's function, in the order in which they begin. */
@@ -146,9 +145,7 @@ export class StackSource {
   holding(frames: readonly StackFrame[], lock: string): Holding {
     const own = this.own(frames);
     const key = [lock, ...own.map(({ name, line }) => `${name}:${line}`)].join(" ");
-    const holding = this.#holdings.get(key) ?? this.#follow(own, lock);
-    this.#holdings.set(key, holding);
-    return holding;
+    return getOrInsert(this.#holdings, key, () => this.#follow(own, lock));
   }
 
   #follow(frames: readonly StackFrame[], lock: string): Holding {

@@ -1,5 +1,5 @@
-import { stat } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve } from "node:path";
+import { pathExists } from "../../../platform/node/index.ts";
 import { layoutOf, type GoLayout } from "./go-layout.ts";
 import { readPackage, goFileText, type GoPackage } from "./go-package.ts";
 
@@ -78,7 +78,8 @@ function isRaft({ text }: GoPackage): boolean {
 /** Most packages lie beside labrpc. The package rsm lies one folder deeper. */
 async function rootAbove(folder: string): Promise<string> {
   const [above, higher] = [dirname(folder), dirname(dirname(folder))];
-  const isHigher = !(await exists(join(above, "labrpc"))) && (await exists(join(higher, "labrpc")));
+  const isHigher =
+    !(await pathExists(join(above, "labrpc"))) && (await pathExists(join(higher, "labrpc")));
   return isHigher ? higher : above;
 }
 
@@ -125,18 +126,11 @@ function otherNetwork({ imports }: GoPackage): string {
 }
 
 async function editionOf(root: string, module: string, raft: GoPackage): Promise<number> {
-  if (await exists(join(root, "main", "raft1d.go"))) return 2026;
-  if (await exists(join(root, "tester1"))) return 2025;
+  if (await pathExists(join(root, "main", "raft1d.go"))) return 2026;
+  if (await pathExists(join(root, "tester1"))) return 2025;
   if (/^func Test\w+3[A-D]\(/m.test(raft.tests)) return 2024;
   if (/\*Persister\) Save\(/.test(raft.text)) return 2023;
   if (/^func TestSnapshotInit2D\(/m.test(raft.tests)) return 2022;
   if (/\bSnapshotValid\b/.test(raft.text)) return 2021;
   return module === "" ? 2018 : 2020;
-}
-
-async function exists(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
 }

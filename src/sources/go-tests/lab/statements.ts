@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { blockOf, headsAround } from "./code-blocks.ts";
 import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
 
@@ -32,9 +33,7 @@ const known = new WeakMap<StudentFunction, readonly GoStatement[]>();
 
 /** The lines of a function, the first with its name. */
 export function statementsOf(owner: StudentFunction): readonly GoStatement[] {
-  const statements = known.get(owner) ?? owner.lines.map((line) => statementOf(owner, line));
-  known.set(owner, statements);
-  return statements;
+  return getOrInsert(known, owner, () => owner.lines.map((line) => statementOf(owner, line)));
 }
 
 export function goStatementsIn(code: StudentCode): readonly GoStatement[] {

@@ -1,6 +1,6 @@
 import type { NodeNumber, ServiceFact } from "../../../rules/observed/index.ts";
-import { isFields, shortFields } from "../../translation/index.ts";
-import { GobDecoder, type GobValue } from "./gob.ts";
+import { isFields, shortFields, type FieldValue } from "../../translation/index.ts";
+import { GobDecoder } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
 
 type CallRecord = Extract<RawRecord, { readonly kind: "call" }>;
@@ -41,13 +41,13 @@ export class ServiceClientCalls {
   }
 
   /** Some clients make a new end for each call. So the decoder must not keep a blob for each stream. */
-  #valueOf({ bytes }: Blob): GobValue {
+  #valueOf({ bytes }: Blob): FieldValue {
     return this.#gob.values({ stream: "", number: 0, bytes, runs: [0, bytes.length] })?.[0] ?? null;
   }
 }
 
 /** The labs say it with the error `ErrWrongLeader`, or with the field `WrongLeader`. */
-function saysWrongLeader(reply: GobValue): boolean {
+function saysWrongLeader(reply: FieldValue): boolean {
   if (!isFields(reply)) return false;
   return reply["WrongLeader"] === true || reply["Err"] === "ErrWrongLeader";
 }

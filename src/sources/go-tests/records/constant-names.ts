@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { recogniseVariables } from "../../../trace/index.ts";
 import { closing } from "../lab/go-source.ts";
 import type { RawValue } from "./insight-records.ts";
@@ -26,11 +27,9 @@ export class ConstantNames {
 
   /** The value keeps its text unless exactly one of the variable's constants has it. */
   textOf({ name, type, text }: RawValue): string {
-    let constants = this.#ofVariables.get(name);
-    if (constants === undefined) {
-      constants = isIndexOrTerm(name) ? [] : this.#constantsOf(name, type);
-      this.#ofVariables.set(name, constants);
-    }
+    const constants = getOrInsert(this.#ofVariables, name, () =>
+      isIndexOrTerm(name) ? [] : this.#constantsOf(name, type),
+    );
     const [first, second] = constants.filter(({ value }) => value === text);
     return first === undefined || second !== undefined ? text : first.name;
   }

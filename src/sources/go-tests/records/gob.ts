@@ -1,13 +1,5 @@
+import { isFields, type FieldValue } from "../../translation/index.ts";
 import type { Blob } from "./records.ts";
-
-/** A value from Go's `encoding/gob`. A struct becomes an object with the same field names. */
-export type GobValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly GobValue[]
-  | { readonly [name: string]: GobValue };
 
 type GobType =
   | {
@@ -52,7 +44,7 @@ function structOf(fields: Readonly<Record<string, number>>): GobType {
 interface Known {
   readonly begins: number[];
   readonly ends: number[];
-  readonly values: GobValue[];
+  readonly values: FieldValue[];
 }
 
 /**
@@ -77,8 +69,11 @@ export class GobDecoder {
   readonly #decoded = new Map<string, Decoded>();
   readonly #definitions: Definitions = new Map();
 
-  /** All values in the blob; undefined if the blob is damaged or Go did not encode it. */
-  values(blob: Blob): readonly GobValue[] | undefined {
+  /**
+   * All values in the blob; undefined if the blob is damaged or Go did not encode it. A struct becomes an
+   * object with the same field names.
+   */
+  values(blob: Blob): readonly FieldValue[] | undefined {
     const before = this.#decoded.get(blob.stream);
     const isNext = before !== undefined && before.number + 1 === blob.number;
     const reader = new Reader(blob, isNext ? before.elements : undefined, this.#definitions);
@@ -123,8 +118,8 @@ class Reader {
     this.#known = known;
   }
 
-  values(): readonly GobValue[] {
-    const values: GobValue[] = [];
+  values(): readonly FieldValue[] {
+    const values: FieldValue[] = [];
     while (this.#at < this.#bytes.length) {
       const length = this.#uint();
       const end = this.#at + length;
@@ -149,12 +144,12 @@ class Reader {
 
   #define(id: number): void {
     const wire = this.#value(wireType);
-    if (!isStruct(wire)) throw new RangeError("no type");
+    if (!isFields(wire)) throw new RangeError("no type");
     const { array, slice, struct, map } = wire;
     const list = isFilled(array) ? array : slice;
     if (isFilled(struct)) {
       const fields = Array.isArray(struct["fields"]) ? struct["fields"] : [];
-      const named = fields.filter(isStruct).map((field) => {
+      const named = fields.filter(isFields).map((field) => {
         const { name, id: type } = field;
         return [typeof name === "string" ? name : "", Number(type)] as const;
       });
@@ -168,12 +163,12 @@ class Reader {
   }
 
   /** Go writes a zero before a value that is not a struct. */
-  #top(id: number): GobValue {
+  #top(id: number): FieldValue {
     if (this.#types.get(id)?.kind !== "struct") this.#uint();
     return this.#value(id);
   }
 
-  #value(id: number): GobValue {
+  #value(id: number): FieldValue {
     switch (id) {
       case basic.bool:
         return this.#uint() !== 0;
@@ -202,10 +197,10 @@ class Reader {
     return this.#types.get(id) ?? wireTypes.get(id);
   }
 
-  #composed(type: GobType | undefined): GobValue {
+  #composed(type: GobType | undefined): FieldValue {
     switch (type?.kind) {
       case "struct": {
-        const value: Record<string, GobValue> = Object.create(type.shape);
+        const value: Record<string, FieldValue> = Object.create(type.shape);
         for (const [name, field] of type.fields) value[name] = this.#zero(field);
         let field = -1;
         for (let step = this.#uint(); step !== 0; step = this.#uint()) {
@@ -219,7 +214,7 @@ class Reader {
       case "list":
         return this.#list(type.element);
       case "map": {
-        const value: Record<string, GobValue> = {};
+        const value: Record<string, FieldValue> = {};
         for (let left = this.#uint(); left > 0; left--) {
           const key = this.#value(type.key);
           value[typeof key === "string" ? key : JSON.stringify(key)] = this.#value(type.element);
@@ -235,13 +230,13 @@ class Reader {
     }
   }
 
-  #list(element: number): GobValue {
+  #list(element: number): FieldValue {
     const length = this.#uint();
     // Each element takes at least one byte.
     if (length > this.#bytes.length - this.#at) throw new RangeError("too long");
     const isKept = element > lastBasic && this.#depth === 0;
     this.#depth++;
-    const values: GobValue[] = [];
+    const values: FieldValue[] = [];
     for (let index = 0; index < length; index++) {
       const begin = this.#at;
       const types = this.#types.size;
@@ -260,7 +255,7 @@ class Reader {
   }
 
   /** The element that began here in the last blob, if it has not changed. Reading then continues after it. */
-  #knownAt(begin: number): GobValue | undefined {
+  #knownAt(begin: number): FieldValue | undefined {
     if (this.#known === undefined) return undefined;
     const { begins, ends, values } = this.#known;
     while ((begins[this.#next] ?? Number.POSITIVE_INFINITY) < begin) this.#next++;
@@ -276,7 +271,7 @@ class Reader {
     return this.#run % 2 === 0 && end <= (this.#runs[this.#run] ?? 0);
   }
 
-  #interface(): GobValue {
+  #interface(): FieldValue {
     if (this.#skip() === 0) return null;
     let id = this.#small();
     for (; id < 0; id = this.#small()) {
@@ -290,7 +285,7 @@ class Reader {
     return value;
   }
 
-  #zero(id: number): GobValue {
+  #zero(id: number): FieldValue {
     switch (id) {
       case basic.bool:
         return false;
@@ -372,14 +367,10 @@ class Reader {
   }
 }
 
-function isStruct(value: GobValue | undefined): value is { readonly [name: string]: GobValue } {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
-
 /**
  * The description of a type has a field for each kind of type, such as `struct`. Go fills in only
  * one of them.
  */
-function isFilled(value: GobValue | undefined): value is { readonly [name: string]: GobValue } {
-  return isStruct(value) && isStruct(value["common"]) && value["common"]["id"] !== 0;
+function isFilled(value: FieldValue | undefined): value is { readonly [name: string]: FieldValue } {
+  return isFields(value) && isFields(value["common"]) && value["common"]["id"] !== 0;
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 import { insightIn, type RawInsight } from "./insight-records.ts";
 import { digestIn, serviceHappened } from "./service-records.ts";
@@ -211,8 +212,7 @@ export class RecordDecoder {
   #blob(fields: Fields): Blob {
     const stream = fields.text();
     const bytes = Buffer.allocUnsafe(fields.int());
-    const streams = this.#before.get(fields.process) ?? new Map<string, Before>();
-    this.#before.set(fields.process, streams);
+    const streams = getOrInsert(this.#before, fields.process, () => new Map());
     const before = streams.get(stream);
     const number = before === undefined ? 0 : before.number + 1;
     const runs: number[] = [];

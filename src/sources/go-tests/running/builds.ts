@@ -1,6 +1,7 @@
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { getOrInsert } from "../../../platform/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { sourcesOf, stateOf } from "./sources.ts";
@@ -43,9 +44,7 @@ export class Builds {
    */
   virtualFor(lab: GoLab, options: RecordOptions): Promise<VirtualBuild> {
     const key = JSON.stringify([lab.folder, options.go, options.isRace === true]);
-    const build = this.#virtual.get(key) ?? this.#buildVirtual(lab, options);
-    this.#virtual.set(key, build);
-    return build;
+    return getOrInsert(this.#virtual, key, () => this.#buildVirtual(lab, options));
   }
 
   /** Removes the programs. */

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, sep } from "node:path";
-import { pathExists } from "../../../platform/node/index.ts";
+import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { keepingFolder, keepPatch, linkTo } from "./kept-patch.ts";
 import { MissingAnchor, patchLibrary } from "./library-patch.ts";
@@ -49,7 +49,7 @@ const oldestMinor = 19;
  */
 export async function virtualGoFor(order: VirtualGoOrder): Promise<VirtualGo> {
   const made = await make(order).catch((error: unknown) => {
-    return unavailable("here", error instanceof Error ? error.message : String(error));
+    return unavailable("here", errorText(error));
   });
   if (order.signal?.aborted !== true) return made;
   return { kind: "unavailable", why: "The build of virtual time was stopped." };

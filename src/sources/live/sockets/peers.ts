@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Message, NodeId } from "../../../raft/index.ts";
 import { PeerConnection, type PeerState } from "./peer-connection.ts";
 import type { MessageFrame } from "./frames.ts";
@@ -24,8 +25,7 @@ export class Peers {
   /** Called when a peer has come up. Connects to it without delay. */
   isUp(peer: NodeId): void {
     if (peer === this.#self) return;
-    const way = this.#ways.get(peer) ?? this.#wayTo(peer);
-    this.#ways.set(peer, way);
+    const way = getOrInsert(this.#ways, peer, () => this.#wayTo(peer));
     way.connect();
   }
 

@@ -1,3 +1,4 @@
+import { grouped } from "../../../platform/index.ts";
 import { type OutlineItem, listed, shownText } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
@@ -70,12 +71,7 @@ function termsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem
     children: [],
   });
   const leaderships = leadershipsOf(cluster.statements);
-  const byTerm = new Map<number | null, Leadership[]>();
-  for (const leadership of leaderships) {
-    const others = byTerm.get(leadership.term);
-    if (others === undefined) byTerm.set(leadership.term, [leadership]);
-    else others.push(leadership);
-  }
+  const byTerm = grouped(leaderships, ({ term }) => term);
   return [
     ...[...terms].map(([term, { first, last }]) => {
       return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);

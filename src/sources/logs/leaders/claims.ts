@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import {
   leaderNamedIn,
@@ -116,15 +117,11 @@ class Claims {
   }
 
   #stateOf(name: string): NodeState {
-    const state = this.#nodes.get(name) ?? { election: null, term: null, claim: null };
-    this.#nodes.set(name, state);
-    return state;
+    return getOrInsert(this.#nodes, name, () => ({ election: null, term: null, claim: null }));
   }
 
   #termsOf(leader: string): Map<Term | null, LeaderClaim> {
-    const terms = this.#byTerm.get(leader) ?? new Map<Term | null, LeaderClaim>();
-    this.#byTerm.set(leader, terms);
-    return terms;
+    return getOrInsert(this.#byTerm, leader, () => new Map());
   }
 
   /** Follows the term of an election. Some programs print the start before they increment the term. */

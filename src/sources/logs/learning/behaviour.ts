@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 import { valueAt, type Places } from "./places.ts";
@@ -41,8 +41,7 @@ export function* sightingsIn(
     const own = counts.get(writer) ?? 0;
     counts.set(writer, own + 1);
     const term = valueAt(line, places.get(line.group)?.term ?? null);
-    const list = sightings.get(line.group) ?? [];
-    sightings.set(line.group, list);
+    const list = getOrInsert(sightings, line.group, () => []);
     const order = hasOwnLogs && !isTimed ? null : at;
     list.push({
       writer,
@@ -155,8 +154,7 @@ export function pairsOf(
   others: readonly LineOfNode[],
   reach: number,
 ): readonly LinePair[] {
-  const byWriter = ofWriters.get(others) ?? grouped(others, ({ writer }) => writer);
-  ofWriters.set(others, byWriter);
+  const byWriter = getOrInsert(ofWriters, others, () => grouped(others, ({ writer }) => writer));
   return lines.slice(0, mostCompared).map((line) => {
     const own = byWriter.get(line.writer) ?? [];
     let [low, high] = [0, own.length];

@@ -1,3 +1,4 @@
+import { counted } from "../../../cluster/index.ts";
 import { grouped } from "../../../platform/index.ts";
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
@@ -104,7 +105,7 @@ function* tried(
     read === null
       ? "Raft Lab ignores this line."
       : statementText(read.said, read.node ?? "The node of this log", read.ownTerm);
-  const count = group.count === 1 ? "1 such line" : `${group.count} such lines`;
+  const count = counted(group.count, "such line");
   const why = [
     `There ${group.count === 1 ? "is" : "are"} ${sample.isCut ? "at least " : ""}${count}.`,
     ...reasons.map((reason) => reasonTexts[reason]),
@@ -172,9 +173,9 @@ export function* resultWith(
   const { runs } = runsAndGroups(withLeader);
   const part = sample.isWhole ? "" : ` (in a sample of ${sample.lines.length} lines)`;
   if (count === 0) return { leaderships: 0, text: `no leader${part}` };
-  const led = count === 1 ? "1 leadership" : `${count} leaderships`;
+  const led = counted(count, "leadership");
   return {
     leaderships: count,
-    text: `${led} in ${runs === 1 ? "1 run" : `${runs} runs`}${part}`,
+    text: `${led} in ${counted(runs, "run")}${part}`,
   };
 }

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { ProblemKind } from "../../text/index.ts";
 import { claimsIn, type LeaderClaim } from "../leaders/claims.ts";
@@ -41,11 +42,7 @@ export function* judgeLeaders(
   const votes = new Map<Term, NodeStatementOf<"votes">[]>();
   yield* followInSteps(cluster, (statement, ownTerm, before) => {
     candidacies.take(statement, ownTerm);
-    if (isStatementOf(statement, "votes")) {
-      const others = votes.get(ownTerm);
-      if (others === undefined) votes.set(ownTerm, [statement]);
-      else others.push(statement);
-    }
+    if (isStatementOf(statement, "votes")) addToGroup(votes, ownTerm, statement);
     const claim = claims.get(statement);
     const term = claim?.term ?? 0;
     // A node's term never falls. If a line has an older term, the term is a fixed text and proves nothing.

@@ -1,3 +1,4 @@
+import { grouped } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
@@ -17,15 +18,8 @@ const soonMillis = 10_000;
  * say they were too slow for that. Each node is reported once.
  */
 export function judgeSlowness({ statements }: LoggedCluster, found: Findings): void {
-  const slowLines = new Map<string, NodeStatement[]>();
-  for (const statement of statements) {
-    const { node, said } = statement;
-    if (said.kind === "isSlow") {
-      const lines = slowLines.get(node);
-      if (lines === undefined) slowLines.set(node, [statement]);
-      else lines.push(statement);
-    }
-  }
+  const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
+  const slowLines = grouped(saidSlow, ({ node }) => node);
   const elections = statements.filter((each) => isStatementOf(each, "stands"));
   for (const [node, lines] of slowLines) tellSlow(node, lines, elections, found);
 }

@@ -1,3 +1,4 @@
+import { grouped } from "../../../platform/index.ts";
 import type { NodeStatement } from "./node-statement.ts";
 
 /**
@@ -21,14 +22,7 @@ export function splitByMembers(
   }
   const sure = new Set([...known].map((node) => clusters.of(node)));
   if (sure.size < 2) return [statements];
-  const apart = new Map<string, NodeStatement[]>();
-  for (const statement of statements) {
-    const cluster = clusters.of(statement.node);
-    const others = apart.get(cluster);
-    if (others === undefined) apart.set(cluster, [statement]);
-    else others.push(statement);
-  }
-  return [...apart.values()];
+  return [...grouped(statements, ({ node }) => clusters.of(node)).values()];
 }
 
 /** True if no other node in the world has this name: it is an address, or an id of etcd. */

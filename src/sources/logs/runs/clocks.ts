@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
@@ -105,9 +106,7 @@ function linesOfNodes(
     const nodes = new Set<string>();
     for (const { node } of log) nodes.add(node);
     for (const node of nodes) {
-      const parts = ofNode.get(node);
-      if (parts === undefined) ofNode.set(node, [log]);
-      else parts.push(log);
+      addToGroup(ofNode, node, log);
       if (nodes.size > 1) sharing.add(node);
     }
   }

@@ -1,3 +1,4 @@
+import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { listed } from "../../text/index.ts";
 import { isUnique, splitByMembers } from "./apart.ts";
@@ -87,11 +88,7 @@ export function* clustersInSteps(
       if (parts.writers.isNameless) nameless.add(log);
     }
     clusters.push(yield* clustersOfTests(parts));
-    for (const [group, statements] of parts.outside) {
-      const others = outside.get(group);
-      if (others === undefined) outside.set(group, [statements]);
-      else others.push(statements);
-    }
+    for (const [group, statements] of parts.outside) addToGroup(outside, group, statements);
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
   for (const [group, ofLogs] of withRabbitNames(outside)) {
@@ -131,8 +128,7 @@ function* clustersOfTests({ tests, writers }: LogParts): Generator<void, readonl
   const leftovers = new Map<string, Leftovers>();
   const clusters: LoggedCluster[] = [];
   for (const [place, { test, group }] of parts.entries()) {
-    const ofGroup = leftovers.get(group) ?? new Leftovers();
-    leftovers.set(group, ofGroup);
+    const ofGroup = getOrInsert(leftovers, group, () => new Leftovers());
     const { statements, mayBeSeveralRuns } = yield* ofGroup.without(spelt[place] ?? []);
     clusters.push({
       test,

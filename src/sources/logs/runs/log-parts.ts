@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LabLog, LabLogLine } from "./document.ts";
 import { EarlierLines } from "./earlier-lines.ts";
@@ -80,9 +81,7 @@ export class LogParts {
     const isOfNext =
       last?.test.hasPassed != null && (isOfNewNode(placed) || isOfElection(placed, 1));
     const groups = isOfNext ? this.#early : (last?.groups ?? this.outside);
-    const others = groups.get(group);
-    if (others === undefined) groups.set(group, [placed]);
-    else others.push(placed);
+    addToGroup(groups, group, placed);
   }
 
   /** Begins a test. `go test -v` and the tester both print the name of the same test, one after the other. */

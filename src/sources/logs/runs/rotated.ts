@@ -1,3 +1,4 @@
+import { grouped } from "../../../platform/index.ts";
 import { logPartOf } from "../../text/index.ts";
 import type { LabLog } from "./document.ts";
 
@@ -7,11 +8,7 @@ import type { LabLog } from "./document.ts";
  * an earlier run. So the lines of each part must go on from those of the part before.
  */
 export function wholeLogs(logs: readonly LabLog[]): readonly (readonly LabLog[])[] {
-  const byName = new Map<string, LabLog[]>();
-  for (const log of logs) {
-    const { whole } = logPartOf(log.file);
-    byName.set(whole, [...(byName.get(whole) ?? []), log]);
-  }
+  const byName = grouped(logs, ({ file }) => logPartOf(file).whole);
   const all = [...byName.values()].flatMap((parts) => {
     const wholes: LabLog[][] = [];
     for (const part of oldestFirst(parts)) {

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import type { LabLog } from "./document.ts";
 import { isOfStudent } from "./rotated.ts";
 import { isOwnDeed } from "../lines/statement.ts";
@@ -22,7 +23,7 @@ export function sideBySide<Folder extends FolderOfLogs>(
     const alike = new Map<string, Folder[]>();
     for (const [folder, place] of left) {
       const pattern = place?.patterns[at];
-      if (pattern != null) alike.set(pattern, [...(alike.get(pattern) ?? []), folder]);
+      if (pattern != null) addToGroup(alike, pattern, folder);
     }
     for (const group of alike.values()) {
       const nodes = new Set(group.map((folder) => left.get(folder)?.node));

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import { isUnique, Linked } from "./apart.ts";
 import { hasDate } from "./in-order.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
@@ -48,7 +49,7 @@ function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[
   for (const { log, way } of named) {
     if (way === undefined) continue;
     const program = linked.of(way);
-    programs.set(program, [...(programs.get(program) ?? []), log]);
+    addToGroup(programs, program, log);
   }
   // The lines of some programs name no node. If the folder has logs of one program only, they belong to it.
   if (programs.size < 2) return [logs];

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { writerOf, type LabLog } from "./document.ts";
 import { statementsInStep } from "./node-statement.ts";
@@ -65,8 +66,7 @@ export class Writers {
       if (at % statementsInStep === statementsInStep - 1) yield;
       if (ofTester.has(said.kind)) continue;
       this.isOfStudent ||= isOfStudent;
-      const stream = this.#streams.get(source) ?? newStream();
-      this.#streams.set(source, stream);
+      const stream = getOrInsert(this.#streams, source, newStream);
       stream.last ??= node;
       stream.lines.set(node ?? "", (stream.lines.get(node ?? "") ?? 0) + 1);
       stream.hasCandidate ||= said.kind === "stands";
@@ -158,9 +158,7 @@ export class Writers {
   }
 
   #identity(name: string): string {
-    const identity = this.#identities.get(name) ?? nodeIdentityOf(name);
-    this.#identities.set(name, identity);
-    return identity;
+    return getOrInsert(this.#identities, name, () => nodeIdentityOf(name));
   }
 }
 

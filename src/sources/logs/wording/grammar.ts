@@ -1,3 +1,4 @@
+import { addToGroup } from "../../../platform/index.ts";
 import { Clause, holds } from "./clause.ts";
 import {
   isWholeSentence,
@@ -245,7 +246,7 @@ const phrasesByWord = new Map<string, { phrase: Phrase; rule: Rule; rank: number
 for (const [rank, rule] of rules.entries()) {
   for (const phrase of rule.phrases.map(phraseOf)) {
     for (const word of firstWordsOf(phrase)) {
-      phrasesByWord.set(word, [...(phrasesByWord.get(word) ?? []), { phrase, rule, rank }]);
+      addToGroup(phrasesByWord, word, { phrase, rule, rank });
     }
   }
 }

@@ -8,7 +8,6 @@ import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
 import { parametersOf } from "./parameters.ts";
 import { programStartOf } from "./program-start.ts";
 import { readProjectFiles, type ProjectFiles } from "./project-files.ts";
-import { setupTextOf, type ProposedKey } from "./setup-text.ts";
 
 /** A guess at how a student's nodes start. Nothing was run to make it. */
 export interface SetupProposal {
@@ -162,4 +161,29 @@ function idFormOf(id = "0"): string {
   const [, name, digit] = /^([A-Za-z_-]{0,20})(\d)$/.exec(id) ?? [];
   if (name === undefined) return "{number}";
   return `${name}${digit === "0" ? "{index}" : "{number}"}`;
+}
+
+/** A key of the file, its value, and the comment above it. */
+type ProposedKey = readonly [name: string, value: unknown, comment?: string | undefined];
+
+/** The text of a `raft-nodes.jsonc`. `advice` stands at its top. */
+function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): string {
+  const lines = [
+    commentOf("How Raft Lab starts your nodes. This is a guess: check it, and correct it."),
+    commentOf("Point at a key to see what it means, and which {placeholders} it may have."),
+    ...advice.map((sentence) => commentOf(`To do: ${sentence}`)),
+    "{",
+    `  "version": 1,`,
+    ...keys.flatMap(([name, value, comment]) => [
+      ...(comment === undefined ? [] : [`  ${commentOf(comment)}`]),
+      `  "${name}": ${JSON.stringify(value, undefined, 1).replaceAll(/\n ?/g, " ")},`,
+    ]),
+    "}",
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** A comment may quote the name of a file, and a line end in that name must not end the comment. */
+function commentOf(text: string): string {
+  return `// ${text.replaceAll(/[\n\r\u2028\u2029]/g, " ")}`;
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex, Millis, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber, Request } from "../../../rules/observed/index.ts";
 import type { RequestKind } from "./message-kind.ts";
@@ -147,9 +148,7 @@ export class Pairs {
   }
 
   #link(from: NodeNumber, to: NodeNumber): Link {
-    const link = this.#links.get(`${from} ${to}`) ?? { to, waiting: [], answered: [] };
-    this.#links.set(`${from} ${to}`, link);
-    return link;
+    return getOrInsert(this.#links, `${from} ${to}`, () => ({ to, waiting: [], answered: [] }));
   }
 }
 

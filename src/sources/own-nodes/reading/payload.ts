@@ -1,3 +1,4 @@
+import { counted } from "../../../cluster/index.ts";
 import { Recent } from "../../../rules/checks/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 
@@ -85,9 +86,7 @@ export function shortPayload(payload: Payload): readonly (readonly [string, stri
 }
 
 function shortText(value: unknown): string {
-  if (Array.isArray(value) && value.length > 0) {
-    return value.length === 1 ? "1 element" : `${value.length} elements`;
-  }
+  if (Array.isArray(value) && value.length > 0) return counted(value.length, "element");
   if (isJsonObject(value)) return `{${Object.keys(value).join(", ").slice(0, longestText)}}`;
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
   // A slice would keep the whole text in memory.

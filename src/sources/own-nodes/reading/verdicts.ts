@@ -1,4 +1,4 @@
-import type { Term } from "../../../raft/index.ts";
+import type { NodeId, Term } from "../../../raft/index.ts";
 import {
   exportedFinding,
   type BookRuleId,
@@ -19,7 +19,6 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
 import type { Gaps } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
-import { withOwnNames } from "./own-names.ts";
 import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
@@ -254,4 +253,15 @@ export class MessageVerdicts {
     };
     return [{ test: "Your nodes", cause, seq: at.seq + 1, complaint: "", lastEvents: [] }];
   }
+}
+
+const nodeNumbers =
+  /\b(?:[Nn]odes? \d{1,3}(?:(?:, | and )\d{1,3}\b(?! of)){0,20}|votes for \d{1,3}(?: and for \d{1,3})?)\b/g;
+
+/** The rules count the nodes from 0, and the program may call them `n1` or `0002`. Puts its ids into a finding. */
+function withOwnNames(text: string, nodes: readonly NodeId[]): string {
+  return text.replace(nodeNumbers, (found) => {
+    const named = found.replace(/\d{1,3}/g, (number) => nodes[Number(number)] ?? number);
+    return named.replace(/^nodes? (?=node)/i, "");
+  });
 }

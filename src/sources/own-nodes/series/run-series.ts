@@ -1,8 +1,8 @@
+import { sleep } from "../../../platform/index.ts";
 import type { Action } from "../../../cluster/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { Chance } from "../../simulator/index.ts";
 import type { SeriesStep } from "./series-step.ts";
-import { sleep } from "./waiting.ts";
 import { Workload, type SeriesControl } from "./workload.ts";
 
 export interface SeriesOptions {

@@ -1,8 +1,8 @@
+import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { Chance } from "../../simulator/index.ts";
 import type { OwnNodesControl } from "../own-nodes-run.ts";
 import type { ClientOperation } from "../wire.ts";
-import { sleep } from "./waiting.ts";
 
 /** The part of a run's control that the series uses. */
 export type SeriesControl = Pick<

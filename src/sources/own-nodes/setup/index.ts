@@ -10,7 +10,6 @@ export {
   setupMistakeText,
   setupOfFlags,
   type SetupFlags,
-  type SetupMistake,
   type SetupReading,
 } from "./read-setup.ts";
 export {
@@ -20,7 +19,6 @@ export {
   wireNames,
   type ClientCallSetup,
   type ClientSetup,
-  type NodeAddress,
   type NodeSetup,
   type Setup,
   type WireName,

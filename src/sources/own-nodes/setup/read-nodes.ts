@@ -1,7 +1,6 @@
 import * as v from "valibot";
 import { wholeNumber, type Setting } from "../../settings/index.ts";
 import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
-import { nodeAddressIn } from "./node-address.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
 import { mostOwnNodes, usualNodeCount, type NodeAddress, type NodeSetup } from "./setup.ts";
@@ -106,4 +105,20 @@ function blankIn(words: readonly string[]): string | undefined {
   const at = words.indexOf("?", 1);
   if (at === -1) return undefined;
   return `The command still has a ? after ${words[at - 1]}. Replace it with the argument that your program expects there: a value, or a placeholder such as {id}, {port} or {peers}.`;
+}
+
+/** The ways in which programs spell this computer. */
+const ownHost = /^(?:localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|0\.0\.0\.0|\[::1?\])$/;
+
+/** Reads `host:port`, a URL or a port alone. Answers a sentence if that is no address on this computer. */
+function nodeAddressIn(text: string): NodeAddress | string {
+  const [, host = "127.0.0.1", digits] =
+    /^(?:http:\/\/)?(?:(\[[\da-f:]{2,40}\]|[\w.-]{1,100})?:)?(\d{1,5})\/?$/.exec(text) ?? [];
+  const port = Number(digits);
+  if (!(port >= 1 && port <= 65_535)) {
+    return `"${text}" is not an address. Write a host and a port, as in "localhost:5000".`;
+  }
+  return ownHost.test(host)
+    ? { host, port }
+    : `All nodes run on this computer, so write localhost or 127.0.0.1 in place of ${host}.`;
 }

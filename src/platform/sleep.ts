@@ -1,7 +1,5 @@
-import type { Millis } from "../../../raft/index.ts";
-
 /** Resolves after this time, or as soon as `signal` aborts. */
-export function sleep(millis: Millis, signal: AbortSignal): Promise<void> {
+export function sleep(millis: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer);

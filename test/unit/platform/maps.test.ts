@@ -1,0 +1,17 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { getOrInsert, grouped } from "../../../src/platform/index.ts";
+
+test("a value is made once and then kept, even if it is 0 or null", () => {
+  for (const value of [0, null, "text"]) {
+    const map = new Map<string, unknown>();
+    const answers = [value, "later"].map((made) => getOrInsert(map, "key", () => made));
+    assert.deepEqual(answers, [value, value]);
+  }
+});
+
+test("groups and their items keep the order in which they came", () => {
+  const groups = grouped(["bb", "a", "aa", "c"], (word) => word.length);
+  assert.deepEqual([...groups.keys()], [2, 1]);
+  assert.deepEqual([...groups.values()].map(String), ["bb,aa", "a,c"]);
+});

@@ -35,10 +35,8 @@ for (const document of documents) {
       const [, script] = /^npm (?:run )?(?!install|pack\b)([a-z][a-z:-]*)/.exec(span) ?? [];
       if (script !== undefined) assert(script in scripts, `there is no npm run ${script}`);
       if (!/^[\w./-]+\.(?:ts|mjs)$/.test(span)) continue;
-      // ARCHITECTURE.md writes the folder of the VS Code host as a dot.
-      const file = document === "ARCHITECTURE.md" ? span.replace(/^\./, "src/hosts/vscode") : span;
       assert(
-        sources.some((path) => path.endsWith(`/${file}`)),
+        sources.some((path) => path.endsWith(`/${span}`)),
         `there is no ${span}`,
       );
     }

@@ -11,7 +11,7 @@ import type {
 } from "./questions.ts";
 
 /**
- * How commands reach the user. A host provides this and a subclass of `Panel`, and nothing else.
+ * How commands reach the user. A host also provides a subclass of `Panel`.
  *
  * Texts may hold names and values from outside, so a host shows all of them as plain text. A question
  * answers undefined if the user closes it.

@@ -96,4 +96,4 @@ export {
   type RecognisedVariables,
   type Variables,
 } from "./variables.ts";
-export { emptyView, leaderIn, viewAfter, type ClusterView, type NodeView } from "./view.ts";
+export { emptyView, leaderIn, unborn, viewAfter, type ClusterView, type NodeView } from "./view.ts";

@@ -117,7 +117,8 @@ export function leaderIn(view: ClusterView): NodeView | undefined {
   return leader;
 }
 
-function unborn(id: NodeId): NodeView {
+/** A node that has not started yet is like a node that is down and knows nothing. */
+export function unborn(id: NodeId): NodeView {
   return {
     id,
     life: { kind: "crashed" },

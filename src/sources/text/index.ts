@@ -27,4 +27,4 @@ export {
 } from "./original-name.ts";
 export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
-export { listed, shownText } from "./shown-text.ts";
+export { listed, shownJson, shownText } from "./shown-text.ts";

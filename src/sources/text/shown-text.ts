@@ -23,3 +23,18 @@ export function listed(names: readonly string[], limit = 6): string {
   const [last = ""] = all.slice(-1);
   return all.length < 2 ? last : `${all.slice(0, -1).join(", ")} and ${last}`;
 }
+
+/**
+ * A value as JSON. Escapes control characters, because file names may contain some that move the
+ * cursor of a terminal. Programs that parse the JSON still get the same names.
+ */
+export function shownJson(value: unknown): string {
+  const json = JSON.stringify(value, undefined, 2);
+  return `${json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapes)}\n`;
+}
+
+function escapes(character: string): string {
+  return Array.from({ length: character.length }, (_, at) => {
+    return `\\u${character.charCodeAt(at).toString(16).padStart(4, "0")}`;
+  }).join("");
+}

@@ -1,6 +1,6 @@
-export { boardOf, type BoardOptions } from "./board-of.ts";
+export { boardOf } from "./board-of.ts";
 export { isRuleBroken } from "./effects-of.ts";
-export { filmOf, playFrame, type FilmScript, type FrameScript } from "./film-of.ts";
+export { filmOf, playFrame, type FrameScript } from "./film-of.ts";
 export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";

@@ -1,37 +1,20 @@
 export {
-  mainReason,
   isFull,
   isFinding,
-  type Likeness,
   type MarkedClass,
   type MarkedRequirement,
   type MarkedSubmission,
-  type Shortfall,
-  type SubmissionPlace,
-  type RequirementVerdict,
 } from "./marked.ts";
 export { submissionsJob } from "./node/mark-apart.ts";
-export { markClass, markSubmission, type MarkOptions } from "./node/mark-class.ts";
-export { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "./read-task.ts";
+export { markClass, markSubmission } from "./node/mark-class.ts";
+export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
 export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
 export type { StoredSubmission } from "./reading/listing.ts";
 export { UnreadableSubmission } from "./reading/held-file.ts";
 export { judgePractice } from "./mark-practice.ts";
 export { judgeEvidence } from "./judge.ts";
-export {
-  exampleTask,
-  isPracticeAlone,
-  requirementText,
-  usualTask,
-  type RequirementId,
-  type Task,
-} from "./task.ts";
-export {
-  classroom50Text,
-  gradescopeText,
-  missingForClassroom50,
-  type AutograderEnvironment,
-} from "./results/autograders.ts";
+export { exampleTask, isPracticeAlone, usualTask, type RequirementId, type Task } from "./task.ts";
+export { classroom50Text, gradescopeText, missingForClassroom50 } from "./results/autograders.ts";
 export { csvText } from "./results/csv.ts";
 export { jsonText } from "./results/json.ts";
 export { markdownText } from "./results/markdown.ts";

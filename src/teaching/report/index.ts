@@ -1,6 +1,5 @@
 export type { Report } from "./model.ts";
-export { withText } from "./page/edit-field.ts";
-export { fieldsIn, typedIn, type TypedAnswer, type Typed } from "./page/fields.ts";
+export { fieldsIn, typedIn } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { mostPageBytes } from "./page/page-html.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
@@ -15,5 +14,4 @@ export {
   writeReport,
   type ReportOutcome,
   type ReportRequest,
-  type WritingOptions,
 } from "./node/write-report.ts";

@@ -1,3 +1,5 @@
+import type { DrawnPicture } from "../../views/pictures/index.ts";
+
 /**
  * A lab report as data. All texts in it are plain text. The code that writes HTML or Markdown must escape
  * them, so that readers see exactly these characters.
@@ -65,14 +67,7 @@ export interface Figure {
   readonly caption: string;
   /** Says what kind of picture it is, for people who cannot see it. The caption says what it shows. */
   readonly alternative: string;
-  readonly picture: ReportPicture;
-}
-
-/** A picture as a complete SVG document. Its sizes are in CSS pixels. */
-export interface ReportPicture {
-  readonly svg: string;
-  readonly width: number;
-  readonly height: number;
+  readonly picture: DrawnPicture;
 }
 
 export interface Table {

@@ -1,13 +1,13 @@
 import { visible } from "../../cluster/index.ts";
 import { unreachable } from "../../raft/index.ts";
 import { escapeMarkdown, fenceAround } from "../../views/wording/index.ts";
+import type { DrawnPicture } from "../../views/pictures/index.ts";
 import type {
   OutputExcerpt,
   Block,
   FileComparison,
   Labels,
   OutputColumns,
-  ReportPicture,
   Questions,
   Report,
   Table,
@@ -17,7 +17,7 @@ import { typedText } from "./page/html-text.ts";
 /** A report as a Markdown text, which the student goes on editing, and its pictures as separate files. */
 export interface MarkdownReport {
   readonly text: string;
-  readonly pictures: readonly { readonly name: string; readonly picture: ReportPicture }[];
+  readonly pictures: readonly { readonly name: string; readonly picture: DrawnPicture }[];
 }
 
 /** `folder` is the path of the folder with the pictures, relative to the text. */

@@ -1,10 +1,10 @@
-export { explanationLimit, explanationOf } from "./explanation.ts";
+export { explanationOf } from "./explanation.ts";
 export { findingLines } from "./panel/finding-lines.ts";
 export { NodeOutputLines } from "./node-output/node-output-lines.ts";
 export { NodeOutputPump, type ShownOutput } from "./node-output/node-output-pump.ts";
 export { NodeOutputSession } from "./node-output/node-output-session.ts";
 export { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 export { PanelPump } from "./panel/panel-pump.ts";
-export { PanelSession, type SessionOptions } from "./panel/panel-session.ts";
+export { PanelSession } from "./panel/panel-session.ts";
 export { sessionOptionsOf } from "./panel/session-options.ts";
 export type { OpenRun } from "./panel/run-list.ts";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
-import type { Severity } from "../../../sources/text/index.ts";
+import { shownJson, type Severity } from "../../../sources/text/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { PrintedFinding } from "./check-folder.ts";
 import { readingText, type LogsRead } from "./reading-text.ts";
@@ -43,16 +43,7 @@ export function jsonReport({ findings }: CheckReport): string {
   const list = findings.map(({ file, line, code, severity, message, related }) => {
     return { file, line, code, severity, message, related };
   });
-  const json = JSON.stringify(list, undefined, 2);
-  // A file name may contain characters that move the cursor of a terminal. JSON escapes make them harmless,
-  // and programs still read the same name.
-  return `${json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, jsonEscapes)}\n`;
-}
-
-function jsonEscapes(character: string): string {
-  return Array.from({ length: character.length }, (_, at) => {
-    return `\\u${character.charCodeAt(at).toString(16).padStart(4, "0")}`;
-  }).join("");
+  return shownJson(list);
 }
 
 export function countOf(findings: readonly PrintedFinding[], severity: Severity): number {

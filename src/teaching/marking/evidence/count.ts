@@ -1,4 +1,5 @@
-import { met, partly, type RequirementEvidence, type FoundPlace } from "./found.ts";
+import type { SubmissionPlace } from "../marked.ts";
+import { met, partly, type RequirementEvidence } from "./found.ts";
 
 /** The nodes that lack an entry of the most up-to-date log. It is the first such entry from a client. */
 export interface LackingNodes {
@@ -16,7 +17,7 @@ export interface Counted {
 export function countFound(
   { count, lacking }: Counted,
   wanted: number,
-  place: FoundPlace,
+  place: SubmissionPlace,
 ): RequirementEvidence {
   const text = `${countText(count, wanted)} committed on every node`;
   if (count >= wanted) return met(`${text}.`, place);

@@ -1,4 +1,4 @@
-import type { Shortfall } from "../marked.ts";
+import type { Shortfall, SubmissionPlace } from "../marked.ts";
 
 /** What the node files, or a saved run, show about one requirement. */
 export interface RequirementEvidence {
@@ -7,32 +7,27 @@ export interface RequirementEvidence {
   /** A sentence that explains `share`. */
   readonly reason: string;
   /** The file that shows it, and the line, counted from 1. */
-  readonly place: FoundPlace | null;
+  readonly place: SubmissionPlace | null;
   readonly shortfall?: Shortfall;
 }
 
-export interface FoundPlace {
-  readonly file: string;
-  readonly line: number | null;
-}
-
-export function met(reason: string, place: FoundPlace | null = null): RequirementEvidence {
+export function met(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
   return { share: 1, reason, place };
 }
 
 export function partly(
   share: number,
   reason: string,
-  place: FoundPlace | null = null,
+  place: SubmissionPlace | null = null,
 ): RequirementEvidence {
   return { share, reason, place };
 }
 
-export function missed(reason: string, place: FoundPlace | null = null): RequirementEvidence {
+export function missed(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
   return { share: 0, reason, place };
 }
 
-export function untold(reason: string, place: FoundPlace | null = null): RequirementEvidence {
+export function untold(reason: string, place: SubmissionPlace | null = null): RequirementEvidence {
   return { share: null, reason, place };
 }
 

@@ -1,6 +1,7 @@
 import { leaderHistoriesIn, type Leadership } from "../../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../../sources/files/index.ts";
-import { met, missed, partly, untold, type RequirementEvidence, type FoundPlace } from "./found.ts";
+import type { SubmissionPlace } from "../marked.ts";
+import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
 
 /** A node became leader, or crashed while it was leader. */
 interface Turn {
@@ -8,7 +9,7 @@ interface Turn {
   readonly node: string;
   /** Date and time as text, by which the turns of all nodes are sorted. */
   readonly time: string;
-  readonly place: FoundPlace;
+  readonly place: SubmissionPlace;
 }
 
 const noNodeOutputs =
@@ -88,7 +89,7 @@ function leadershipsIn({ labLogs }: FolderView): readonly Leadership[] {
   return most?.leaderships ?? [];
 }
 
-function placeOf({ file, line }: Leadership): FoundPlace {
+function placeOf({ file, line }: Leadership): SubmissionPlace {
   return { file, line: line + 1 };
 }
 
@@ -157,7 +158,7 @@ interface Change {
   readonly isLost: boolean;
   /** The next leader; null if there was none. */
   readonly next: string | null;
-  readonly place: FoundPlace;
+  readonly place: SubmissionPlace;
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   mostBytesOfOtherName,
   nodeOf,
 } from "../../../sources/text/index.ts";
+import { grouped } from "../../../platform/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../hand-ins.ts";
 import { folderOf, heldFileName, type HeldFile } from "./held-file.ts";
@@ -45,15 +46,8 @@ function foldersBy(
   files: readonly HeldFile[],
   isWanted: (name: string) => boolean,
 ): readonly NodeFolder[] {
-  const folders = new Map<string, HeldFile[]>();
-  for (const file of files) {
-    const name = heldFileName(file);
-    if (!isWanted(name)) continue;
-    const folder = folderOf(file);
-    const held = folders.get(folder) ?? [];
-    folders.set(folder, held);
-    held.push(file);
-  }
+  const wanted = files.filter((file) => isWanted(heldFileName(file)));
+  const folders = grouped(wanted, folderOf);
   const countOf = (folder: NodeFolder) =>
     folder.files.filter((file) => nodeOf(heldFileName(file)) !== null).length;
   const bytesOf = (folder: NodeFolder) => folder.files.reduce((sum, { bytes }) => sum + bytes, 0);

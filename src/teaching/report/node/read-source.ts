@@ -55,6 +55,7 @@ export interface Originals {
 }
 
 export interface ReadingOptions {
+  /** Called with the share of the work that is done, from 0 to 1. */
   readonly progress?: (share: number) => void;
   readonly signal?: AbortSignal;
   /** Hears each of the `remarks`, also if nothing can be read. */

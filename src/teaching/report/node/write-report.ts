@@ -20,7 +20,7 @@ import { withTyped } from "../with-typed.ts";
 import { carry, continues, keepsPractice } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
-import { readCarried, readSource } from "./read-source.ts";
+import { readCarried, readSource, type ReadingOptions } from "./read-source.ts";
 import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
@@ -67,21 +67,13 @@ export type ReportOutcome =
   | { readonly kind: "notPrinted"; readonly reason: string }
   | { readonly kind: "notWritten"; readonly reason: string };
 
-export interface WritingOptions {
-  /** Called with the share of the work that is done, from 0 to 1. */
-  readonly progress?: (share: number) => void;
-  readonly signal?: AbortSignal;
-  /** Hears of each file that was not read whole, and of each mistake in `raft-lines.json`. */
-  readonly remarked?: (remark: string) => void;
-}
-
 /**
  * Makes a report and writes it. Call it in a thread or process of its own, because drawing the pictures
  * blocks. The promise rejects only if `signal` is aborted.
  */
 export async function writeReport(
   request: ReportRequest,
-  options: WritingOptions = {},
+  options: ReadingOptions = {},
 ): Promise<ReportOutcome> {
   const { source, out, replaces, title, name, questions = [] } = request;
   const say = sayIn(request.strings);
@@ -140,7 +132,7 @@ async function make(
   request: ReportRequest,
   page: string | null,
   say: Say,
-  { progress = () => {}, signal, remarked = () => {} }: WritingOptions,
+  { progress = () => {}, signal, remarked = () => {} }: ReadingOptions,
 ) {
   const { source, folder, out, name } = request;
   const reading = {

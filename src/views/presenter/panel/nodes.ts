@@ -1,14 +1,7 @@
 import { ballotsOf, type Moment } from "../../../run/history/index.ts";
 import type { NodePicture, PeerPicture } from "../../panel/index.ts";
-import {
-  emptyLog,
-  lastIndex,
-  lastTerm,
-  type NodeId,
-  type RaftState,
-  simpleConfiguration,
-} from "../../../raft/index.ts";
-import { recogniseVariables, type NodeView } from "../../../trace/index.ts";
+import { lastIndex, lastTerm, type NodeId, type RaftState } from "../../../raft/index.ts";
+import { recogniseVariables, unborn, type NodeView } from "../../../trace/index.ts";
 import { failureText, type Words } from "../../wording/sentences/index.ts";
 
 /** True if the node may look different at the two moments. */
@@ -47,24 +40,6 @@ export function nodePicture(
     ballots: ballots === null ? null : Object.fromEntries(ballots),
     peers: peersOf(state) ?? recordedPeersOf(seen),
     configuration: seen.configuration,
-  };
-}
-
-/** A node that has not started yet is shown like a node that is down and knows nothing. */
-function unborn(id: NodeId): NodeView {
-  return {
-    id,
-    life: { kind: "crashed" },
-    role: "follower",
-    leaderId: null,
-    currentTerm: 0,
-    votedFor: null,
-    log: emptyLog,
-    logStart: 0,
-    savedIndex: 0,
-    configuration: simpleConfiguration([]),
-    commitIndex: 0,
-    lastApplied: 0,
   };
 }
 

@@ -8,6 +8,7 @@ import {
   type Source,
   type VerdictPicture,
 } from "../../protocol/protocol.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
 import { diagnosesHead } from "./diagnosis-head.ts";
 import { missingPart } from "./own-nodes-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
@@ -78,14 +79,7 @@ function headOf({ label, name, words, close }: Head, { send }: ViewContext): Tem
       <h2>${name}</h2>
       ${words}
     </div>
-    <button
-      class="tool"
-      title=${close}
-      aria-label=${close}
-      @click=${() => send({ kind: "run", command: "closeRun" })}
-    >
-      <i class="codicon codicon-close" aria-hidden="true"></i>
-    </button>
+    ${closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
   </section>`;
 }
 

@@ -2,6 +2,7 @@ import { html, type TemplateResult } from "lit";
 import type { LessonPicture, Picture } from "../../protocol/protocol.ts";
 import type { Say, CitedSentence } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
 import { predictionBox } from "./prediction-box.ts";
 import type { Send, ViewContext } from "../../drawing/view/view.ts";
 
@@ -38,14 +39,7 @@ export function scenarioHead(
       }
       ${isTold ? null : onward} ${prediction?.kind === "asked" ? skipButton(say, send) : null}
     </div>
-    <button
-      class="tool"
-      title=${close}
-      aria-label=${close}
-      @click=${() => send({ kind: "run", command: "closeScenario" })}
-    >
-      <i class="codicon codicon-close" aria-hidden="true"></i>
-    </button>
+    ${closeButton(close, () => send({ kind: "run", command: "closeScenario" }))}
   </section>`;
 }
 

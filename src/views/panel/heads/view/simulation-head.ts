@@ -1,6 +1,7 @@
 import { html, type TemplateResult } from "lit";
 import type { Picture, RunPicture, Source } from "../../protocol/protocol.ts";
 import { timeText, type Say } from "../../../wording/index.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
 import { differenceLine } from "./runs-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
@@ -33,14 +34,7 @@ export function simulationHead(
           : html`<p class="scenario-without"><b>${say("Try this:")}</b> ${advice}</p>`
       }
     </div>
-    <button
-      class="tool"
-      title=${close}
-      aria-label=${close}
-      @click=${() => surroundings.send({ kind: "run", command: "closeSimulation" })}
-    >
-      <i class="codicon codicon-close" aria-hidden="true"></i>
-    </button>
+    ${closeButton(close, () => surroundings.send({ kind: "run", command: "closeSimulation" }))}
   </section>`;
 }
 

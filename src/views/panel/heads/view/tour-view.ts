@@ -3,6 +3,7 @@ import type { PanelModel } from "../../model.ts";
 import type { PanelCommand } from "../../protocol/protocol.ts";
 import { sayIn } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
 import { predictionBox } from "./prediction-box.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
@@ -44,9 +45,7 @@ export class TourView implements View {
           <span class="tour-count">${say("Step {0} of {1}", tour.stop + 1, tour.count)}</span>
           ${tour.section === "" ? null : template`<span class="section">${tour.section}</span>`}
           <span class="grow"></span>
-          <button class="tool" title=${say("Close the Tour")} aria-label=${say("Close the Tour")} @click=${run("endTour")}>
-            <i class="codicon codicon-close" aria-hidden="true"></i>
-          </button>
+          ${closeButton(say("Close the Tour"), run("endTour"))}
         </div>
         <progress max=${tour.count} value=${tour.stop + 1} aria-label=${say("Tour progress")}></progress>
         <h2>${tour.isEnd ? template`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : null}${tour.title}</h2>

@@ -1,5 +1,6 @@
 import { html as template, nothing, render, type TemplateResult } from "lit";
 import { unreachable } from "../../../../raft/index.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
 import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
 import { isReplaced } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
@@ -119,8 +120,7 @@ export class InspectorView implements View {
         ${
           model.selection === null
             ? nothing
-            : template`<button class="tool" title=${say("Close")} aria-label=${say("Close")}
-                @click=${() => this.#surroundings.select(null)}><i class="codicon codicon-close" aria-hidden="true"></i></button>`
+            : closeButton(say("Close"), () => this.#surroundings.select(null))
         }
       </div>
       <div class="pane" role="tabpanel" id="inspector-pane" tabindex="0" aria-labelledby=${`tab-${tab}`}>

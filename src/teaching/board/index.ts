@@ -1,6 +1,6 @@
 export { boardOf } from "./board-of.ts";
 export { isRuleBroken } from "./effects-of.ts";
-export { filmOf, playFrame, type FrameScript } from "./film-of.ts";
+export { playFrame, type FrameScript } from "./play-frame.ts";
 export { boardFrameOf, lastMoveText } from "./frame-of.ts";
 export { boardMessageOf } from "./message-words.ts";
 export { offersOf } from "./offers-of.ts";

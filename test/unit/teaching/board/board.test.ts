@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { rules } from "../../../../src/raft/index.ts";
 import { Game } from "../../../../src/sources/scenario/index.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
-import { filmOf, boardFrameOf, offersOf, winOf } from "../../../../src/teaching/board/index.ts";
+import { boardFrameOf, offersOf, playFrame, winOf } from "../../../../src/teaching/board/index.ts";
 import { inEnglish as say } from "../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import {
@@ -249,14 +249,10 @@ test("a frame says why timers have stopped when the network is full", () => {
 test("a film groups steps into one frame, and can show entries by their terms alone", () => {
   const game = new Game(scenarioIn(text("by hand\nlose all to all")));
   const shown = ["wake n1", { lines: ["talk n1 n2", "lose all to all"], caption: "An election" }];
-  const { frames } = filmOf(
-    game,
-    { title: "", frames: shown, conclusion: [], isTermsOnly: true },
-    say,
-  );
+  const frames = shown.map((frame) => playFrame(game, frame, say, { isTermsOnly: true }));
   assert.deepEqual(
     frames.map(({ move }) => move),
-    ["", "Let node1's election timer run out", "An election"],
+    ["Let node1's election timer run out", "An election"],
   );
   const last = frames.at(-1);
   assert.deepEqual(
@@ -269,10 +265,7 @@ test("a film groups steps into one frame, and can show entries by their terms al
   );
   assert.deepEqual([last.board.nodes[1]?.log, last.board.messages], [[{ term: 1, text: "" }], []]);
   assert.deepEqual(last.marked.at(-1), { kind: "entry", node: "n2", index: 1 });
-  assert.throws(
-    () => filmOf(game, { title: "", frames: ["restart n1"], conclusion: [] }, say),
-    /restart n1/,
-  );
+  assert.throws(() => playFrame(game, "restart n1", say), /restart n1/);
 });
 
 longTest(

@@ -1,10 +1,10 @@
 import { invariant } from "../../raft/index.ts";
 import type { Game, GameTurn } from "../../sources/scenario/index.ts";
-import type { Film, BoardFrame, Spot } from "../../views/practice/index.ts";
+import type { BoardFrame, Spot } from "../../views/practice/index.ts";
 import type { Say, CitedSentence } from "../../views/wording/index.ts";
 import { boardOf, type BoardOptions } from "./board-of.ts";
 import { effectsOf, remarksOf } from "./effects-of.ts";
-import { boardFrameOf, lastMoveText, markedOf } from "./frame-of.ts";
+import { lastMoveText, markedOf } from "./frame-of.ts";
 import type { Remark } from "../../views/wording/narrator/index.ts";
 
 /**
@@ -21,17 +21,6 @@ export type FrameScript =
       /** If missing, the nodes that have acted, and their new entries. */
       readonly marked?: readonly Spot[];
     };
-
-export interface FilmScript extends BoardOptions, Omit<Film, "frames"> {
-  readonly frames: readonly FrameScript[];
-}
-
-/** Plays the frames in the game. The first frame shows the game as it was before them. */
-export function filmOf(game: Game, script: FilmScript, say: Say): Film {
-  const first = { ...boardFrameOf(game, say, script), move: "", effects: [], marked: [] };
-  const frames = script.frames.map((frame) => playFrame(game, frame, say, script));
-  return { title: script.title, frames: [first, ...frames], conclusion: script.conclusion };
-}
 
 /** Plays one frame in the game. Its lines must be our own and possible: a player's belong to `Game.play`. */
 export function playFrame(

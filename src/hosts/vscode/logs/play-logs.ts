@@ -12,7 +12,7 @@ import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { LinesOfRun } from "./lines-of-run.ts";
 import { skippedSentence } from "./skipped-sentence.ts";
 import { formsFor } from "./taught-forms.ts";
@@ -33,7 +33,7 @@ export async function playLogs(
       if ("refused" in found) return found;
       if (found.logs.length === 0) return refuseUnknown(name, found.remarks);
       const logs = found.logs.map(({ content }) => content);
-      const run = new Run(logsSource({ name: nameOf(uri), logs, forms }));
+      const run = new Run(logsSource({ name: fileNameOf(uri), logs, forms }));
       return { ...found, run, logged: await run.start(signal) };
     } catch (error) {
       if (signal.aborted) return undefined;
@@ -93,7 +93,7 @@ async function logsAt(
   }
   const read = await logsToPlay(uri.fsPath, { forms, limit, signal });
   if (read.kind === "tooLarge") return refuseLarge(uri, read.bytes);
-  const named = (file: string) => (isFolder ? file : nameOf(uri));
+  const named = (file: string) => (isFolder ? file : fileNameOf(uri));
   const logs = read.found.logs.map((log) => {
     const [name, at] = [named(log.file), isFolder ? Uri.joinPath(uri, log.file) : uri];
     const edited = documentAt(at);
@@ -125,7 +125,7 @@ async function logsOfEditor(
     const open = documentAt(uri)?.getText();
     bytes += open?.length ?? (await workspace.fs.stat(uri)).size;
     if (bytes > limit) return refuseLarge(asked, files.length === 1 ? bytes : null);
-    const [name, text] = [nameOf(uri), open ?? textOfBytes(await workspace.fs.readFile(uri))];
+    const [name, text] = [fileNameOf(uri), open ?? textOfBytes(await workspace.fs.readFile(uri))];
     if (tellsOfRaft(text, forms)) logs.push({ uri, name, content: { name, text } });
   }
   return { logs, remarks: [] };
@@ -162,8 +162,4 @@ function refuseUnknown(name: string, remarks: readonly string[]): Refused {
 
 function documentAt(uri: Uri): TextDocument | undefined {
   return workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
-}
-
-function nameOf({ path }: Uri): string {
-  return path.slice(path.lastIndexOf("/") + 1);
 }

@@ -24,7 +24,7 @@ import { folderAt } from "./folder-at.ts";
 import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { linesFor } from "./taught-forms.ts";
 
 /**
@@ -119,7 +119,7 @@ interface Suggestions<Line = SuggestedLine> {
 
 /** The logs come first, because a guess can be tested against them. The Go source adds the other lines. */
 async function suggestionsFor(at: Uri, folder: Uri, search: Search): Promise<Suggestions> {
-  const isLog = mayBeLog(at.path.slice(at.path.lastIndexOf("/") + 1));
+  const isLog = mayBeLog(fileNameOf(at));
   const own = await folderAt(at);
   const near = isLog || own.fsPath === at.fsPath ? own : folder;
   let learned =

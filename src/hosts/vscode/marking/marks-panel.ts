@@ -29,6 +29,7 @@ import { runExtension } from "../ui/manifest.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
 import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
 
 type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
@@ -64,7 +65,7 @@ export class MarksPanel {
     this.#marks = marks;
     this.#again = again;
     const { extensionUri } = parts.extension;
-    const title = l10n.t("Marks: {0}", nameOf(marks.folder));
+    const title = l10n.t("Marks: {0}", fileNameOf(marks.folder));
     this.#panel = window.createWebviewPanel("raftLab.marks", title, ViewColumn.Active, {
       enableFindWidget: true,
     });
@@ -163,8 +164,8 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
   return {
     kind: "marked",
     marks: {
-      folder: nameOf(folder),
-      task: task && nameOf(task),
+      folder: fileNameOf(folder),
+      task: task && fileNameOf(task),
       nodes,
       entries,
       requirements: requirements.map(({ id, points: most }) => ({ id, most })),
@@ -194,7 +195,7 @@ async function exportMarks({ folder, marked }: ClassMarks): Promise<void> {
     refuse(l10n.t("Give the file a name that ends in .csv, .json or .md."));
     return;
   }
-  const name = nameOf(uri);
+  const name = fileNameOf(uri);
   // In a remote window, the user can also save to the local computer.
   if (uri.scheme !== "file") {
     await workspace.fs.writeFile(uri, new TextEncoder().encode(write(marked)));
@@ -206,14 +207,10 @@ async function exportMarks({ folder, marked }: ClassMarks): Promise<void> {
     refuse(l10n.t("{0} cannot be written: {1}.", name, result.why));
     return;
   }
-  const kept = result.kept === null ? null : nameOf(Uri.file(result.kept));
+  const kept = result.kept === null ? null : fileNameOf(Uri.file(result.kept));
   const text =
     kept === null
       ? l10n.t("The marks are in {0}.", name)
       : l10n.t("The marks are in {0}. The old file is kept as {1}.", name, kept);
   notify("information", text, []);
-}
-
-function nameOf({ path }: Uri): string {
-  return path.slice(path.lastIndexOf("/") + 1);
 }

@@ -31,6 +31,7 @@ import { say } from "../ui/say.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
 import { keeperInEditor, keeperInFolder } from "./answers-places.ts";
 import type { CourseTree } from "./course-tree.ts";
 import { lastPlace, rememberPlace } from "./last-place.ts";
@@ -190,7 +191,7 @@ export class Practice implements Disposable {
 
   /** A lesson also counts if the user has chosen it with Play Lesson. */
   async #lessonEnded(file: Uri): Promise<void> {
-    const id = file.path.slice(file.path.lastIndexOf("/") + 1, -".raft".length);
+    const id = fileNameOf(file).slice(0, -".raft".length);
     if (!isLessonId(id) || file.fsPath !== this.#fileOf(id).fsPath) return;
     await this.#session.store((answers) => withLesson(answers, id));
   }

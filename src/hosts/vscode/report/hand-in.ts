@@ -3,6 +3,7 @@ import { findBrowser, printPdf, safePage } from "../../../teaching/report/index.
 import { choose, notify, refuse } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
 
 // Turns a report into what a student hands in, and brings that to the student's own computer.
 
@@ -68,10 +69,6 @@ export function tellOfCopy(keptAs: string | null): void {
     workspace.asRelativePath(keptAs),
   );
   notify("information", text, []);
-}
-
-export function fileNameOf({ path }: Uri): string {
-  return path.slice(path.lastIndexOf("/") + 1);
 }
 
 function stemOf(file: Uri): string {

@@ -33,7 +33,8 @@ import { say } from "../ui/say.ts";
 import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
-import { offerFile, fileNameOf, printElsewhere, savePdf, type Download } from "./hand-in.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
+import { offerFile, printElsewhere, savePdf, type Download } from "./hand-in.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */
 const saveMillis = 250;

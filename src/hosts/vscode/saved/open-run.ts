@@ -13,7 +13,7 @@ import { runExtension } from "../ui/manifest.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** Shows a saved run: that of the given file or HTML report, or of one that the user chooses. */
@@ -25,7 +25,7 @@ export async function openRunCommand(
   const uri = given === null ? await chosenFile() : uriOf(given);
   if (uri === undefined) return undefined;
   if (uri.scheme !== "file") return refuse(l10n.t("Only a file on disk can be opened as a run."));
-  const name = uri.path.slice(uri.path.lastIndexOf("/") + 1);
+  const name = fileNameOf(uri);
   const missing = l10n.t("{0} does not exist.", workspace.asRelativePath(uri));
   return await show(uri, { name, missing, id: uri.toString() }, { lab, panel });
 }

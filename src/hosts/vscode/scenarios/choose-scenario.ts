@@ -2,6 +2,7 @@ import { FileType, l10n, Uri, window, workspace } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { pickScenario, scenarioHeadings, type OfferedScenario } from "../../../commands/index.ts";
 import type { Parts } from "../window/parts.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
 
 interface Listed extends OfferedScenario {
   readonly uri: Uri;
@@ -45,7 +46,7 @@ async function broughtWith(folder: Uri): Promise<readonly Uri[]> {
 function listed(files: readonly Uri[]): Promise<readonly Listed[]> {
   return Promise.all(
     files.map(async (uri) => {
-      const name = uri.path.slice(uri.path.lastIndexOf("/") + 1, -extension.length);
+      const name = fileNameOf(uri).slice(0, -extension.length);
       return { name, title: name, shows: "", ...(await headingsIn(uri)), uri };
     }),
   );

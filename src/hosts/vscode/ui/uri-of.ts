@@ -4,3 +4,8 @@ import { Uri } from "vscode";
 export function uriOf(text: string): Uri {
   return /^[a-z][a-z\d+.-]+:/i.test(text) ? Uri.parse(text) : Uri.file(text);
 }
+
+/** The last part of a URI's path: the name of its file or folder. */
+export function fileNameOf({ path }: Uri): string {
+  return path.slice(path.lastIndexOf("/") + 1);
+}

@@ -1,9 +1,10 @@
-import { mkdir, stat } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
+import { pathExists } from "../../../platform/node/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
@@ -78,8 +79,9 @@ export async function writeReport(
   const { source, out, replaces, title, name, questions = [] } = request;
   const say = sayIn(request.strings);
   const form = extname(out).toLowerCase();
+  // If a path cannot even be looked at, writing will fail and say why.
   for (const path of replaces ? [] : form === ".md" ? [out, picturesFolder(out)] : [out]) {
-    if (await isThere(path)) return { kind: "exists", path };
+    if (await pathExists(path)) return { kind: "exists", path };
   }
   const browser = form === ".pdf" ? await findBrowser() : null;
   if (browser === undefined) return { kind: "noBrowser" };
@@ -226,7 +228,7 @@ async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome
   const { text, pictures } = toMarkdown(report, basename(folder));
   const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
   const keptAs = old !== text && hasAnswers(old, report.labels) ? await keepBeside(out) : null;
-  if (!(await isThere(folder))) await mkdir(folder);
+  if (!(await pathExists(folder))) await mkdir(folder);
   for (const { name, picture } of pictures) await putFile(join(folder, name), picture.svg);
   // The text is written last. So if it exists, all of its pictures exist, too.
   await putFile(out, text);
@@ -240,12 +242,4 @@ function figuresIn({ sections }: Report): number {
 /** The folder for the pictures of a Markdown report. It lies beside the report. */
 function picturesFolder(out: string): string {
   return join(dirname(out), `${basename(out, extname(out))}-pictures`);
-}
-
-/** If the path cannot even be looked at, writing will fail and say why. */
-function isThere(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -1,5 +1,6 @@
 import { isMembersFile } from "../../sources/files/index.ts";
 import { nodeOf } from "../../sources/text/index.ts";
+import { addToGroup } from "../../platform/index.ts";
 import { isDocument, isOtherArchive, isPage, isRun, isZip, stemOf } from "./file-types.ts";
 import type { Upload } from "./marked.ts";
 import { peopleIn } from "./person.ts";
@@ -45,7 +46,7 @@ export function handInsAmong(
     const site = sites.get(entry.name);
     const stem = entry.kind === "folder" ? entry.name : stemOf(entry.name);
     const key = site === undefined ? stem.normalize("NFC") : `${site.site}/${site.key}`;
-    groups.set(key, [...(groups.get(key) ?? []), { ...entry, site }]);
+    addToGroup(groups, key, { ...entry, site });
   }
   const isOfPerson = (parts: readonly Part[]) =>
     parts.some((part) => isHandedIn(part, sites.size > 0));

@@ -1,3 +1,4 @@
+import { addToGroup } from "../../platform/index.ts";
 import { answersFileName, nameKey, wordsOfName } from "../answers/index.ts";
 import { practiceOf, type MarkedSubmission } from "./marked.ts";
 import { someOf } from "./reading/why-nothing.ts";
@@ -12,11 +13,9 @@ export function withNameRemarks(
   submissions: readonly MarkedSubmission[],
 ): readonly MarkedSubmission[] {
   const people = namesIn(submissions);
-  const foldersBy = new Map<string, readonly string[]>();
+  const foldersBy = new Map<string, string[]>();
   for (const submission of submissions) {
-    for (const key of keysOf(submission)) {
-      foldersBy.set(key, [...(foldersBy.get(key) ?? []), submission.folder]);
-    }
+    for (const key of keysOf(submission)) addToGroup(foldersBy, key, submission.folder);
   }
   return submissions.map((submission) => {
     const others = new Set(keysOf(submission).flatMap((key) => foldersBy.get(key) ?? []));

@@ -19,7 +19,7 @@ import {
   type FoundCluster,
   type OpenOptions,
 } from "../../../sources/live/index.ts";
-import { FileIsHeld } from "../../../platform/node/index.ts";
+import { errorText, FileIsHeld } from "../../../platform/node/index.ts";
 import type { Started } from "../ui/api.ts";
 import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
@@ -345,8 +345,7 @@ interface FailedFile {
 function tellOfFile({ node, file, error }: FailedFile, { lab, channel }: Parts): void {
   // While the cluster is being opened, the names of its nodes are not known here yet.
   const name = lab.latestStarted?.words.nameOf(node) ?? node.replace("n", "node");
-  const reason = error instanceof Error ? error.message : String(error);
-  const text = l10n.t("{0} can no longer write {1}: {2}", name, file, reason);
+  const text = l10n.t("{0} can no longer write {1}: {2}", name, file, errorText(error));
   channel.error(text);
   notify("warning", text, [offerOutput()]);
 }

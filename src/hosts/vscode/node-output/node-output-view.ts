@@ -1,7 +1,6 @@
 import {
   commands,
   l10n,
-  workspace,
   type Disposable,
   type ExtensionContext,
   type LogOutputChannel,
@@ -12,7 +11,6 @@ import { unreachable } from "../../../raft/index.ts";
 import {
   decodeNodeOutputRequest,
   type NodeOutputRequest,
-  type NothingBecause,
 } from "../../../views/node-output/index.ts";
 import {
   NodeOutputPump,
@@ -23,6 +21,7 @@ import type { Run } from "../../../run/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
+import { whyClosed } from "../window/why-closed.ts";
 
 /**
  * The view below the editors that shows the output of all nodes side by side, like terminals with
@@ -60,7 +59,7 @@ export class NodeOutputView implements Disposable {
     this.#pump?.dispose();
     const pump = new NodeOutputPump({
       shown: () => this.#shown(),
-      closed: () => ({ kind: "closed", why: this.#whyClosed(), strings: pageStrings() }),
+      closed: () => ({ kind: "closed", why: whyClosed(this.#lab), strings: pageStrings() }),
       post: (update) => postToPage(this.#view, update),
       isVisible: () => view.visible,
       failed: (error) => {
@@ -140,11 +139,5 @@ export class NodeOutputView implements Disposable {
       default:
         return unreachable(request);
     }
-  }
-
-  #whyClosed(): NothingBecause {
-    const { kind } = this.#lab.state;
-    if (kind === "starting" || kind === "stopping") return kind;
-    return workspace.isTrusted ? "noCluster" : "untrusted";
   }
 }

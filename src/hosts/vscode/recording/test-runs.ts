@@ -2,6 +2,7 @@ import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode"
 import { keepOpen } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { TestsResult } from "../../../sources/go-tests/index.ts";
+import { errorText } from "../../../platform/node/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import type { Parts } from "../window/parts.ts";
@@ -99,8 +100,7 @@ export class TestRuns {
       );
     } catch (error) {
       // The Test Explorer does not show errors that a run throws, so we report them.
-      const reason = error instanceof Error ? error.message : String(error);
-      const text = l10n.t("{0} could not be recorded: {1}", nameOfTests(tests), reason);
+      const text = l10n.t("{0} could not be recorded: {1}", nameOfTests(tests), errorText(error));
       for (const { item } of tests) run.errored(item, new TestMessage(text));
       return refuse(text);
     }

@@ -1,4 +1,5 @@
 import { l10n, Range, tests as vscodeTests, type TestController, type TestItem } from "vscode";
+import { grouped } from "../../../platform/index.ts";
 import { partOf, testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
@@ -75,12 +76,5 @@ export function groupsOf(
   tests: readonly LabTest[],
   keyOf: (test: LabTest) => string,
 ): readonly (readonly LabTest[])[] {
-  const groups = new Map<string, LabTest[]>();
-  for (const test of tests) {
-    const key = keyOf(test);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [test]);
-    else group.push(test);
-  }
-  return [...groups.values()];
+  return [...grouped(tests, keyOf).values()];
 }

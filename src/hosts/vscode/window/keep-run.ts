@@ -1,6 +1,7 @@
 import { l10n, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
 import { RunKeeper } from "../../../sources/saved/index.ts";
+import { errorText } from "../../../platform/node/index.ts";
 
 /** The extension in whose storage runs are kept, and the output that is told of failures. */
 export interface Keeping {
@@ -32,9 +33,11 @@ export function keepRun(
       return { diagnoses, missing };
     },
     failed: (error) => {
-      const reason = error instanceof Error ? error.message : String(error);
       channel.warn(
-        l10n.t("This run is no longer being saved, but the cluster keeps running. {0}", reason),
+        l10n.t(
+          "This run is no longer being saved, but the cluster keeps running. {0}",
+          errorText(error),
+        ),
       );
     },
   });

@@ -10,11 +10,12 @@ import {
   type WebviewPanel,
 } from "vscode";
 import { Panel, type Host, type Lab } from "../../../commands/index.ts";
-import type { ClosedBecause, PanelUpdate } from "../../../views/panel/index.ts";
+import type { PanelUpdate } from "../../../views/panel/index.ts";
 import { hasLastRun } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { whyClosed } from "./why-closed.ts";
 
 /** The panel of the cluster, in a webview of VS Code. */
 export class ClusterPanel extends Panel implements Disposable {
@@ -103,7 +104,7 @@ export class ClusterPanel extends Panel implements Disposable {
   }
 
   protected withoutRun() {
-    return { why: this.#whyClosed(), hasLastRun: hasLastRun(this.#extension) };
+    return { why: whyClosed(this.#lab), hasLastRun: hasLastRun(this.#extension) };
   }
 
   protected strings(): Readonly<Record<string, string>> {
@@ -123,12 +124,6 @@ export class ClusterPanel extends Panel implements Disposable {
   #setFocus(hasFocus: boolean): void {
     const isActive = this.#panel?.active === true;
     if (this.#focus.take(hasFocus, isActive)) this.pageChanged();
-  }
-
-  #whyClosed(): ClosedBecause {
-    const { kind } = this.#lab.state;
-    if (kind === "starting" || kind === "stopping") return kind;
-    return workspace.isTrusted ? "noCluster" : "untrusted";
   }
 }
 

@@ -1,4 +1,5 @@
 import { sayIn } from "../../../views/wording/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import {
   isAnsweredRight,
   nameKey,
@@ -103,9 +104,9 @@ function markedQuestions(
 
 /** Items with the same reason share a sentence. */
 function missingIn(items: readonly MarkedItem[]): readonly string[] {
-  const idsBy = new Map<string, readonly string[]>();
+  const idsBy = new Map<string, string[]>();
   for (const { id, verdict, reason } of items) {
-    if (verdict !== "met") idsBy.set(reason, [...(idsBy.get(reason) ?? []), id]);
+    if (verdict !== "met") addToGroup(idsBy, reason, id);
   }
   return Array.from(idsBy, ([reason, ids]) => `${ids.join(", ")}: ${reason}`);
 }

@@ -1,0 +1,9 @@
+import { workspace } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
+import type { ClosedBecause } from "../../../views/panel/index.ts";
+
+/** Why the panel or the node output has no run to show. */
+export function whyClosed({ state: { kind } }: Lab): ClosedBecause {
+  if (kind === "starting" || kind === "stopping") return kind;
+  return workspace.isTrusted ? "noCluster" : "untrusted";
+}

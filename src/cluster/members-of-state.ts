@@ -1,3 +1,4 @@
+import { endOfString } from "../trace/index.ts";
 import { stringText } from "./python-json.ts";
 import { resultOf } from "./result-of.ts";
 
@@ -45,14 +46,6 @@ function endOfValue(text: string, start: number): number {
     else if (depth === 0 && (unit === "," || unit === ":" || unit === "}" || unit === "]")) {
       return at;
     } else if (unit === "}" || unit === "]") depth--;
-  }
-  return text.length;
-}
-
-function endOfString(text: string, start: number): number {
-  for (let at = start + 1; at < text.length; at++) {
-    if (text[at] === "\\") at++;
-    else if (text[at] === '"') return at;
   }
   return text.length;
 }

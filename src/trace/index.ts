@@ -39,7 +39,7 @@ export { causeOfLoss, clockOf } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
 export { lostShownMillis, Flights, rememberedLandings, type MessageOf } from "./flights.ts";
 export { inputOf, proposalOf } from "./input-of.ts";
-export { readJson } from "./json.ts";
+export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
   disturbanceOf,

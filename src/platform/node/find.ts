@@ -1,3 +1,4 @@
+import { hasErrorCode } from "./errors.ts";
 import { NotAFile } from "./regular-file.ts";
 
 /** The result of opening or reading a file. */
@@ -19,5 +20,5 @@ export async function find<T>(looking: Promise<T>): Promise<FileResult<T>> {
 
 /** Whether the file system reports with this error that a file or a folder does not exist. */
 export function isAbsence(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "ENOENT";
+  return hasErrorCode(error, "ENOENT");
 }

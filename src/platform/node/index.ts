@@ -24,7 +24,7 @@ export {
 } from "./regular-file.ts";
 export { pathExists } from "./path-exists.ts";
 export { keepOld } from "./keep-old.ts";
-export { errorText } from "./error-text.ts";
+export { errorText, hasErrorCode } from "./errors.ts";
 export {
   holdOver,
   isHeldHere,

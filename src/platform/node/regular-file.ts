@@ -1,5 +1,6 @@
 import { constants } from "node:fs";
 import { lstat, open, type FileHandle } from "node:fs/promises";
+import { hasErrorCode } from "./errors.ts";
 
 /** Thrown when a path should be a file but is something else, such as a folder or a link. */
 export class NotAFile extends Error {
@@ -49,7 +50,7 @@ export function createRegular(path: string, access: Access = "write"): Promise<F
 
 /** Whether a file could not be created because its name exists already. */
 export function isPresence(error: unknown): boolean {
-  return error instanceof Error && "code" in error && error.code === "EEXIST";
+  return hasErrorCode(error, "EEXIST");
 }
 
 export async function isSameFile(one: FileHandle, other: FileHandle): Promise<boolean> {

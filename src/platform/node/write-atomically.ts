@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { open, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import timers from "node:timers/promises";
-import { errorText } from "./error-text.ts";
+import { errorText, hasErrorCode } from "./errors.ts";
 import { holdOver, tellOfWaiting } from "./folder-holds.ts";
 import { createRegular } from "./regular-file.ts";
 
@@ -31,9 +31,10 @@ export async function syncFolder(folder: string): Promise<void> {
     }
   } catch (error) {
     // Some network drives and USB sticks cannot sync a folder. Then we can do no more.
-    if (isOneOf(["EINVAL", "ENOTSUP", "EOPNOTSUPP", "ENOSYS"], error)) return;
+    if (hasErrorCode(error, "EINVAL", "ENOTSUP", "EOPNOTSUPP", "ENOSYS")) return;
     // Windows cannot open or sync a folder. But NTFS has a journal that protects the names.
-    if (process.platform !== "win32" || !isOneOf(["EPERM", "EISDIR", "EACCES"], error)) throw error;
+    if (process.platform !== "win32" || !hasErrorCode(error, "EPERM", "EISDIR", "EACCES"))
+      throw error;
   }
 }
 
@@ -136,9 +137,5 @@ async function patiently(
 
 /** Whether this error may mean that another program keeps the file open. */
 export function isHolding(error: unknown): boolean {
-  return isOneOf(["EPERM", "EACCES", "EBUSY"], error);
-}
-
-function isOneOf(codes: readonly string[], error: unknown): boolean {
-  return error instanceof Error && "code" in error && codes.some((code) => code === error.code);
+  return hasErrorCode(error, "EPERM", "EACCES", "EBUSY");
 }

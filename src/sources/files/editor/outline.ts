@@ -1,3 +1,4 @@
+import { outputLineRange } from "../rules/node-output-rule.ts";
 import { valueText } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { type OutlineItem, boundsOf, type TextRange, shownText } from "../../text/index.ts";
@@ -91,7 +92,7 @@ function nodeOutputOutline(document: NodeOutputDocument): readonly OutlineItem[]
       name: shownText(run.key),
       detail: timeOf(document, run.first),
       kind: "role",
-      range: rangeOfRun(run, (line) => lineRange(document, line)),
+      range: rangeOfRun(run, (line) => outputLineRange(document, line)),
       children: [],
     }));
 }
@@ -119,11 +120,4 @@ function stateOutline({ text, object }: StateDocument): readonly OutlineItem[] {
 
 function rangeOfRun({ first, last }: LineBlock, rangeOf: (line: number) => TextRange): TextRange {
   return { start: rangeOf(first).start, end: rangeOf(last).end };
-}
-
-function lineRange({ lines }: NodeOutputDocument, line: number): TextRange {
-  return {
-    start: { line, character: 0 },
-    end: { line, character: lines.lines[line]?.length ?? 0 },
-  };
 }

@@ -47,7 +47,7 @@ function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
   const lines =
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
   found.add(nodeOutput.file, kinds.unknown, () => ({
-    range: lineRange(nodeOutput, 0),
+    range: outputLineRange(nodeOutput, 0),
     text: `${lines} in a format that Raft Lab does not know, so this file was not checked. If your own program printed them, you can teach Raft Lab their wording.`,
   }));
 }
@@ -75,12 +75,12 @@ function tellLeaders(
 ): void {
   const term = nodeOutput.lines.lines[line]?.term ?? 0;
   found.add(nodeOutput.file, kinds.twoLeaders, () => ({
-    range: lineRange(nodeOutput, line),
+    range: outputLineRange(nodeOutput, line),
     text: `${nodeOutput.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
     because: [
       {
         file: other.file,
-        range: lineRange(other, otherLine),
+        range: outputLineRange(other, otherLine),
         message: `${other.node} as leader of term ${term}.`,
       },
     ],
@@ -103,12 +103,12 @@ function judgeBeliefs(view: FolderView, found: Findings): void {
       const first = believed.rivalOf(address, term, { nodeOutput, address, line });
       if (first === undefined) continue;
       found.add(nodeOutput.file, kinds.twoLeaders, () => ({
-        range: lineRange(nodeOutput, line),
+        range: outputLineRange(nodeOutput, line),
         text: `In term ${term}, ${nodeOutput.node} followed ${addressText(view, address)}, but ${first.nodeOutput.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
         because: [
           {
             file: first.nodeOutput.file,
-            range: lineRange(first.nodeOutput, first.line),
+            range: outputLineRange(first.nodeOutput, first.line),
             message: `The other leader of term ${term}.`,
           },
         ],
@@ -121,7 +121,7 @@ function judgeTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
   for (const { line, from } of nodeOutput.facts.termFalls) {
     const told = nodeOutput.lines.lines[line];
     found.add(nodeOutput.file, kinds.falling, () => ({
-      range: told === undefined ? lineRange(nodeOutput, line) : spanRange(line, told.termAt),
+      range: told === undefined ? outputLineRange(nodeOutput, line) : spanRange(line, told.termAt),
       text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases. A node adopts a term only if it is newer than its own, and rejects messages from older terms.`,
     }));
   }
@@ -162,9 +162,9 @@ function tellVotes(
     ? "A node votes only once per term, or two candidates could both win: reset votedFor only when the term increases."
     : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
   found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
-    range: lineRange(nodeOutput, second.line),
+    range: outputLineRange(nodeOutput, second.line),
     text: `${both} ${meaning}`,
-    because: [{ file, range: lineRange(nodeOutput, first.line), message: "Its first vote." }],
+    because: [{ file, range: outputLineRange(nodeOutput, first.line), message: "Its first vote." }],
   }));
 }
 
@@ -182,14 +182,14 @@ function tellSaved(
     because: [
       {
         file: nodeOutput.file,
-        range: lineRange(nodeOutput, vote.line),
+        range: outputLineRange(nodeOutput, vote.line),
         message: "The vote in the node's output.",
       },
     ],
   }));
 }
 
-function lineRange({ lines }: NodeOutputDocument, line: number): TextRange {
+export function outputLineRange({ lines }: NodeOutputDocument, line: number): TextRange {
   return rangeInLine(line, 0, lines.lines[line]?.length ?? 0);
 }
 

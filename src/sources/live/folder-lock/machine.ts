@@ -1,6 +1,6 @@
 import { readFile, readlink } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
-import { isAbsence } from "../../../platform/node/index.ts";
+import { hasErrorCode, isAbsence } from "../../../platform/node/index.ts";
 
 /** Where a process runs. The id of a process has a meaning only for other processes in the same place. */
 export interface ProcessHome {
@@ -105,6 +105,6 @@ function isAlive(processId: number): boolean {
     process.kill(processId, 0);
     return true;
   } catch (error) {
-    return error instanceof Error && "code" in error && error.code === "EPERM";
+    return hasErrorCode(error, "EPERM");
   }
 }

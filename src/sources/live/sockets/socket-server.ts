@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer } from "ws";
+import { hasErrorCode } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import { Connection, type ConnectionEvents } from "./connection.ts";
 import {
@@ -171,8 +172,7 @@ async function listenOn(http: Server, port: number): Promise<void> {
 
 /** Whether another program has the port, or the system does not give it to us. */
 function isTaken(error: unknown): boolean {
-  if (!(error instanceof Error && "code" in error)) return false;
-  return error.code === "EADDRINUSE" || error.code === "EACCES";
+  return hasErrorCode(error, "EADDRINUSE", "EACCES");
 }
 
 function refuse(socket: Duplex, status: Status): void {

@@ -1,4 +1,5 @@
 import { connect, createServer, type Server } from "node:net";
+import { hasErrorCode } from "../../../../platform/node/index.ts";
 import { portForNode } from "../../setup/index.ts";
 import { StartFailure } from "../../wire.ts";
 
@@ -93,7 +94,7 @@ export class HeldPorts {
         await listenOn(server, loopback, port);
       } catch (error) {
         // Any other error is left to the node. For example, this computer may have no IPv6.
-        if (!(error instanceof Error && "code" in error && error.code === "EADDRINUSE")) continue;
+        if (!hasErrorCode(error, "EADDRINUSE")) continue;
         throw new StartFailure(
           `Port ${port} of ${id} is taken. Perhaps a node still runs in a terminal, or two nodes have the same address. End that program, or give ${id} another address.`,
         );

@@ -1,4 +1,6 @@
-import type { CommandTable } from "../lab/command.ts";
+import { entryArgument, nodeArgument } from "../host/arguments.ts";
+import type { CommandParts, CommandTable } from "../lab/command.ts";
+import { selectedEntry, selectedNode } from "../lab/selected.ts";
 import {
   addBookmark,
   goToBookmark,
@@ -6,7 +8,6 @@ import {
   previousBookmark,
   removeBookmark,
 } from "./bookmark-commands.ts";
-import { copyEntry, copyNodeState } from "./copy-commands.ts";
 import {
   goLive,
   nextEvent,
@@ -38,3 +39,25 @@ export const timelineCommands = {
   "raftLab.copyNodeState": copyNodeState,
   "raftLab.copyEntry": copyEntry,
 } satisfies CommandTable;
+
+/** Copies the state of a node as text, with the names of Figure 2. */
+async function copyNodeState(raw: unknown, { host, panel }: CommandParts): Promise<unknown> {
+  const { session } = panel;
+  const node = nodeArgument(raw) ?? selectedNode(session);
+  const text = node === null ? undefined : session?.textOf(node);
+  if (text === undefined) return host.refuse(host.say("Select a node in the cluster panel first."));
+  await host.copy(text);
+  return { text };
+}
+
+/** Copies the command of an entry. */
+async function copyEntry(raw: unknown, { host, panel }: CommandParts): Promise<unknown> {
+  const { session } = panel;
+  const index = entryArgument(raw) ?? selectedEntry(session);
+  const text = index === null ? undefined : session?.commandAt(index);
+  if (text === undefined) {
+    return host.refuse(host.say("Select an entry in the cluster panel first."));
+  }
+  await host.copy(text);
+  return { text };
+}

@@ -7,7 +7,6 @@ import { deadEndOf } from "./dead-end.ts";
 import { leftOutOf } from "./left-out.ts";
 import type { Level } from "./level.ts";
 import { ruleBackFilm } from "./rule-back-film.ts";
-import { solutionFilm } from "./solution-film.ts";
 
 /** A player at work on one puzzle. What plays many moves does so in slices: await it before the next call. */
 export class Attempt {
@@ -107,4 +106,17 @@ export class Attempt {
     this.#game = game;
     this.#made = made;
   }
+}
+
+/** Plays the solution in the puzzle's file. Null if there is none, or if it does not win. */
+function* solutionFilm(level: Level, say: Say): Generator<void, Film | null> {
+  const game = new Game(level, { isQuick: true });
+  const frames = [boardFrameOf(game, say)];
+  for (const { move } of level.puzzle.solution) {
+    yield;
+    if (game.make(move) !== undefined) return null;
+    frames.push(boardFrameOf(game, say));
+  }
+  const conclusion = winOf(game, say);
+  return conclusion && { title: say("The shortest solution that we know"), frames, conclusion };
 }

@@ -1,9 +1,10 @@
-import { l10n, Range, Uri, ViewColumn, window, workspace } from "vscode";
+import { l10n, Range, Uri, ViewColumn, window, workspace, type LogOutputChannel } from "vscode";
 import { fieldsOf, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
   setupMistakeText,
   setupName,
+  type OwnNodesWarning,
   type Setup,
 } from "../../../sources/own-nodes/index.ts";
 import type { OwnNodesStarted } from "../ui/api.ts";
@@ -17,7 +18,6 @@ import type { Parts } from "../window/parts.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
 import { chosenSetupFile, lastSetupFile, rememberSetupFile } from "./setup-choice.ts";
-import { warningTeller } from "./warning-teller.ts";
 
 type Answer = Promise<OwnNodesStarted | Refused | undefined>;
 
@@ -107,4 +107,21 @@ export async function openNodesFile(
 /** `line` is counted from 1. */
 async function showFile(file: Uri, line = 1): Promise<void> {
   await window.showTextDocument(file, { selection: new Range(line - 1, 0, line - 1, 0) });
+}
+
+/**
+ * Makes the listener for the warnings of one run. The output gets each with its last lines. Only the first of
+ * each kind is a notification, because the other nodes mostly have the same trouble.
+ */
+function warningTeller(
+  channel: Pick<LogOutputChannel, "warn">,
+): (warning: OwnNodesWarning) => void {
+  const told = new Set<OwnNodesWarning["kind"]>();
+  return ({ kind, text, lastLines }) => {
+    channel.warn([text, ...lastLines].join("\n    "));
+    if (told.has(kind)) return;
+    told.add(kind);
+    const offer = { label: l10n.t("Show Node Output"), command: "raftLab.followAccounts" } as const;
+    notify("warning", text, kind === "forgetful" ? [] : [offer]);
+  };
 }

@@ -8,19 +8,21 @@ import {
   window,
   workspace,
   type WebviewPanel,
+  type ExtensionContext,
 } from "vscode";
 import { answersFileName, withLesson, withStudentName } from "../../../teaching/answers/index.ts";
 import {
-  isLessonId,
   courseOutlineOf,
+  isLessonId,
   PracticeSession,
   rowOfItem,
   type AnswerKeeper,
-  type CourseItem,
   type CourseExercise,
+  type CourseItem,
+  type CourseStanding,
   type LessonId,
   type OutlineRow,
-  type CourseStanding,
+  type PracticePlace,
 } from "../../../teaching/practice/index.ts";
 import type { Level } from "../../../teaching/puzzles/index.ts";
 import type { PracticeScreen, PracticeAction } from "../../../views/practice/index.ts";
@@ -34,7 +36,6 @@ import { hasTakenTour } from "../window/tour-taken.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { keeperInEditor, keeperInFolder } from "./answers-places.ts";
 import type { CourseTree } from "./course-tree.ts";
-import { lastPlace, rememberPlace } from "./last-place.ts";
 import { PracticePanel } from "./practice-panel.ts";
 import { exerciseNamed, practiseArgument } from "./practise-argument.ts";
 import { askStudentName, nameInReport } from "./student-name.ts";
@@ -251,4 +252,18 @@ function watch(folder: Uri, changed: () => void): Disposable {
     watcher.onDidDelete(changed),
   ]);
   return Disposable.from(...watchers, ...listeners);
+}
+
+/** Holds the id of the exercise, and then the moves. */
+const key = "raftLab.practice.place";
+
+/** What the page showed before the window was reloaded; undefined if that cannot be shown again. */
+function lastPlace({ workspaceState }: ExtensionContext): PracticePlace | undefined {
+  const kept: unknown = workspaceState.get(key);
+  const [id, ...moves] = Array.isArray(kept) ? kept.map(String) : [];
+  return id === undefined ? undefined : { exercise: exerciseNamed(id), moves };
+}
+
+function rememberPlace({ workspaceState }: ExtensionContext, place: PracticePlace | null): void {
+  void workspaceState.update(key, place === null ? undefined : [place.exercise.id, ...place.moves]);
 }

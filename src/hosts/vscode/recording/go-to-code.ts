@@ -1,11 +1,11 @@
-import { l10n, Location, ViewColumn, window } from "vscode";
+import { l10n, Location, ViewColumn, window, Range, Uri } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import type { Finding, SourcePlace } from "../../../rules/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { handlerIn } from "./handlers.ts";
-import type { StudentLab } from "./labs.ts";
+import { methodIn, type GoFunctionName } from "./go-tests.ts";
+import { goFilesOf, type StudentLab } from "./labs.ts";
 import { locationOf } from "./place-location.ts";
 
 /**
@@ -91,4 +91,17 @@ async function show({ uri, range }: Location, isOnPanel: boolean): Promise<Handl
   const viewColumn = isOnPanel ? ViewColumn.Beside : ViewColumn.Active;
   await window.showTextDocument(uri, { selection: range, viewColumn });
   return { file: uri.fsPath, line: range.start.line + 1 };
+}
+
+/** Finds the student's method with this name, such as `RequestVote`; undefined if there is none. */
+async function handlerIn(lab: StudentLab, method: string): Promise<Location | undefined> {
+  for (const { uri, name, text } of await goFilesOf(Uri.file(lab.raftFolder))) {
+    const found = name.endsWith("_test.go") ? undefined : methodIn(text, method);
+    if (found !== undefined) return new Location(uri, rangeOf(found));
+  }
+  return undefined;
+}
+
+function rangeOf({ name, line, character }: GoFunctionName): Range {
+  return new Range(line, character, line, character + name.length);
 }

@@ -1,7 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 import { insightIn, type RawInsight } from "./insight-records.ts";
-import { digestIn, serviceHappened } from "./service-records.ts";
 
 /** A record that the Go side wrote. The records are in the order in which things happened. */
 export type RawRecord = {
@@ -285,4 +284,34 @@ class Fields {
     if (length < 0 || this.#at > this.#end) throw new Error("the recording is damaged");
     return from;
   }
+}
+
+/** The fields of a record, to be read one after the other. */
+interface RecordFields {
+  int(): number;
+  bool(): boolean;
+  text(): string;
+}
+
+/** Reads a record that `go-service-recorder.ts` has written. */
+function serviceHappened(fields: RecordFields): ServiceFact | undefined {
+  const node = fields.int();
+  switch (fields.text()) {
+    case "start": {
+      const [command, index, term] = [fields.text(), fields.int(), fields.int()];
+      return { kind: "started", node, command, index, term, isLeader: fields.bool() };
+    }
+    case "take":
+      return { kind: "snapshotTaken", node, index: fields.int(), snapshot: digestIn(fields) };
+    case "decline":
+      return { kind: "snapshotDeclined", node, index: fields.int() };
+    case "save":
+      return { kind: "snapshotSaved", node, snapshot: digestIn(fields) };
+    default:
+      return undefined;
+  }
+}
+
+function digestIn(fields: RecordFields): SnapshotDigest {
+  return { size: fields.int(), hash: fields.int() };
 }

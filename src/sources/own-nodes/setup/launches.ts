@@ -1,10 +1,20 @@
-import { lstat, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import {
+  lstat,
+  mkdir,
+  mkdtemp,
+  rm,
+  writeFile,
+  copyFile,
+  readdir,
+  stat,
+  symlink,
+} from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
 import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
-import { copyProject } from "./copy-project.ts";
 import { portForNode } from "./node-port.ts";
+import { holdsPackages } from "./package-folders.ts";
 import { fillText, fillWord, type NodePlace, type PlaceholderValues } from "./placeholders.ts";
 import type { Setup } from "./setup.ts";
 
@@ -98,4 +108,35 @@ async function freePorts(wired: readonly WireNode[]): Promise<readonly number[]>
     if (!wired.some(({ address }) => address.endsWith(`:${port}`))) ports.push(port);
   }
   return ports;
+}
+
+const mostFiles = 5000;
+const mostBytes = 200_000_000;
+
+/** Copies the project into an empty folder. Installed packages are linked. Rejects with a sentence. */
+async function copyProject(project: string, target: string): Promise<void> {
+  let [files, bytes] = [0, 0];
+  const copyFolder = async (from: string, to: string): Promise<void> => {
+    for (const entry of await readdir(from, { withFileTypes: true })) {
+      const [source, copy] = [join(from, entry.name), join(to, entry.name)];
+      const found = await stat(source).catch(() => undefined);
+      if (found === undefined || entry.name === ".git") continue;
+      files++;
+      bytes += found.size;
+      if (files > mostFiles || bytes > mostBytes) {
+        throw new Error(
+          `The project is too large for "copy": it has more than ${mostFiles} files or ${mostBytes / 1e6} MB. Remove "copy", and the nodes run in the project itself.`,
+        );
+      }
+      if (found.isFile()) await copyFile(source, copy);
+      else if (!found.isDirectory()) continue;
+      else if (entry.isSymbolicLink() || (await holdsPackages(source))) {
+        await symlink(source, copy, "junction");
+      } else {
+        await mkdir(copy);
+        await copyFolder(source, copy);
+      }
+    }
+  };
+  await copyFolder(project, target);
 }

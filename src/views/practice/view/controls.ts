@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import { isMotionReduced } from "../../panel/view/index.ts";
 import type { Say, CitedSentence } from "../../wording/index.ts";
 import type { Spot } from "../board.ts";
 import type { MoveOffer, OfferKind, PracticeScreen } from "../protocol.ts";
 import { spotKey } from "../spots.ts";
 import type { Desk } from "./desk.ts";
-import { glide } from "./glide.ts";
 import { invitedMove, type Play } from "./play.ts";
 
 interface ButtonLook {
@@ -119,4 +119,23 @@ export function paragraphsView(
   say: Say,
 ): readonly TemplateResult[] {
   return sentences.map((sentence) => html`<p>${sentenceView(sentence, say)}</p>`);
+}
+
+const glideMillis = 260;
+
+/** Lets a copy of a message glide to its receiver. The board itself does not wait for it. */
+function glide(message: Spot): void {
+  if (isMotionReduced()) return;
+  const token = [...document.querySelectorAll<SVGElement>(".token")].find(
+    ({ dataset }) => dataset["spot"] === spotKey(message),
+  );
+  const copy = token?.cloneNode(true);
+  if (token === undefined || !(copy instanceof SVGElement)) return;
+  copy.removeAttribute("data-spot");
+  document.querySelector(".gliding")?.append(copy);
+  const frames = [
+    { opacity: 1, offset: 0.8 },
+    { opacity: 0, transform: token.dataset["goal"] },
+  ];
+  copy.animate(frames, { duration: glideMillis, easing: "ease-in" }).onfinish = () => copy.remove();
 }

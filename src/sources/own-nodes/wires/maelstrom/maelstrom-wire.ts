@@ -1,9 +1,9 @@
+import type { MessageId } from "../../../../trace/index.ts";
 import type { Setup } from "../../setup/index.ts";
 import type { NodePipes, Switchboard, Wire, WireNode } from "../../wire.ts";
 import { quotedStartOf, tooDeepText, type JsonObject } from "../json/index.ts";
 import { envelopesOn, type Envelope } from "./envelopes.ts";
 import { MaelstromClient } from "./maelstrom-client.ts";
-import { UnansweredRequests } from "./unanswered-requests.ts";
 
 /** Maelstrom's protocol: each node reads messages from stdin and prints its own, as lines of JSON. */
 export function openMaelstromWire(
@@ -152,4 +152,38 @@ class MaelstromWire implements Wire {
   #warn(node: number, topic: string, predicate: string): void {
     this.#switchboard.warn(node, topic, `${this.#ids[node]} ${predicate}`);
   }
+}
+
+/** Many messages never get a reply, so only the newest ones are kept. */
+const requestsLimit = 4096;
+
+/** The requests that one process has received, by their sender and their `msg_id`. */
+class UnansweredRequests {
+  /** Null if two requests have the same `msg_id`: a reply could then mean either. */
+  #newer = new Map<string, MessageId | null>();
+  #older = new Map<string, MessageId | null>();
+
+  add(from: number, msgId: unknown, message: MessageId): void {
+    const key = keyOf(from, msgId);
+    if (key === undefined) return;
+    this.#newer.set(key, this.#newer.has(key) || this.#older.delete(key) ? null : message);
+    if (this.#newer.size < requestsLimit) return;
+    this.#older = this.#newer;
+    this.#newer = new Map();
+  }
+
+  /** The request that a reply to this node answers, if that is certain. */
+  take(to: number, inReplyTo: unknown): MessageId | undefined {
+    const key = keyOf(to, inReplyTo);
+    if (key === undefined) return undefined;
+    const requests = this.#newer.has(key) ? this.#newer : this.#older;
+    const message = requests.get(key) ?? undefined;
+    if (message !== undefined) requests.delete(key);
+    return message;
+  }
+}
+
+function keyOf(node: number, msgId: unknown): string | undefined {
+  const isId = typeof msgId === "number" || (typeof msgId === "string" && msgId.length <= 64);
+  return isId ? `${node} ${msgId}` : undefined;
 }

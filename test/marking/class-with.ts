@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import type { TestContext } from "node:test";
 import { carriedHtml } from "../../src/sources/saved/index.ts";
 import type { MarkedClass } from "../../src/teaching/marking/index.ts";
+import { emptySeal } from "../../src/teaching/report/page/seal.ts";
 import { zipOf } from "../support/zip-of.ts";
 
 export type Contents = Readonly<Record<string, string | Buffer>>;
@@ -31,7 +32,7 @@ export function zipWith(files: Contents): Buffer {
 /** A page that carries these files, as a lab report does. */
 export async function reportWith(files: Contents): Promise<string> {
   const carried = Object.entries(files).map(([name, text]) => carriedHtml(name, Buffer.from(text)));
-  return `<!doctype html><h1>Raft Lab Report</h1>${(await Promise.all(carried)).join("\n")}`;
+  return `<!doctype html>${emptySeal}<h1>Raft Lab Report</h1>${(await Promise.all(carried)).join("\n")}`;
 }
 
 /** The files of a raftos cluster that earn full marks. */

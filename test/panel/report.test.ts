@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import type { Browser } from "playwright-core";
-import { carriedFiles } from "../../src/sources/saved/index.ts";
+import { carriedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
+import { reportFormOf } from "../../src/sources/text/index.ts";
 import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
 import { launchChromium, prepareChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
@@ -75,6 +76,13 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   );
   const [run] = carriedFiles(Buffer.from(saved));
   assert.deepEqual(Buffer.from((await run?.unpack()) ?? []), await readFile(source));
+  // Chromium drops hidden elements when it saves a page as one file, or as text.
+  const session = await page.context().newCDPSession(page);
+  const { data: mhtml } = await session.send("Page.captureSnapshot");
+  await page.emulateMedia({ media: "screen" });
+  const copies = [saved, mhtml, await page.innerText("body")];
+  assert.deepEqual(copies.map(reportFormOf), ["html", "mhtml", "text"]);
+  assert.deepEqual(typedIn(htmlOfReport(Buffer.from(mhtml))), typedIn(saved));
   await page.close();
   assert.deepEqual(wrong, []);
 });

@@ -12,7 +12,6 @@ export { Findings, type Details, type ProblemKind } from "./findings.ts";
 export { boundsOf, firstColumn, noLines, readLines, type Lines } from "./lines.ts";
 export {
   beginsAsLog,
-  bytesLookedAt,
   isNamedAsLog,
   logPartOf,
   mayBeLog,
@@ -27,4 +26,5 @@ export {
 } from "./original-name.ts";
 export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
+export { bytesLookedAt, pageInMhtml, reportFormOf, type ReportForm } from "./report-form.ts";
 export { listed, shownJson, shownText } from "./shown-text.ts";

@@ -1,5 +1,6 @@
 import { encodingOf } from "../../cluster/index.ts";
 import { isHidden } from "./original-name.ts";
+import { bytesLookedAt, reportFormOf } from "./report-form.ts";
 
 // A log may have any name, so its content decides. A name only rules out what is surely no log: source code
 // has the same words as the lines that it prints.
@@ -20,8 +21,9 @@ export function isNamedAsLog(name: string): boolean {
   );
 }
 
-/** True if a file that begins with these bytes may be a log: it is no program, no script and no data. */
+/** True if a file that begins with these bytes may be a log: it is no report, program, script or data. */
 export function beginsAsLog(name: string, start: Uint8Array): boolean {
+  if (reportFormOf(start) !== null) return false;
   // A log may begin with zeros, if it was emptied while its program was writing.
   if (isNamedAsLog(name) || encodingOf(start) !== "utf-8") return true;
   if (start[0] === 0x1f && start[1] === 0x8b) return /\.gz$/i.test(name);
@@ -32,9 +34,6 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
   if (/\.json$/i.test(name)) return /^\{ ?"/.test(text);
   return !/^(?:#!|<[?!]|package \w|diff --git )/.test(text);
 }
-
-/** How many bytes `beginsAsLog` needs. */
-export const bytesLookedAt = 4096;
 
 /** Where the whole text of each file is held in memory, a longer file is read only if it is named as a log. */
 export const mostBytesOfOtherName = 5 * 1024 * 1024;

@@ -27,15 +27,23 @@ export function isPage(name: string): boolean {
   return /\.html?$/i.test(name);
 }
 
+/** The copy that an update keeps of an old report. It is not marked. */
+export function isKeptReport(name: string): boolean {
+  return name.endsWith(".bak");
+}
+
 /** A document, a picture or a video. Only a person can mark it. */
 export function isDocument(name: string): boolean {
-  return /\.(?:pdf|docx?|odt|rtf|pages|pptx?|odp|mhtml?|png|jpe?g|gif|webp|heic|bmp|tiff?|svg|mp4|mov|webm|mkv)$/i.test(
+  return /\.(?:pdf|docx?|odt|rtf|pages|pptx?|odp|mht|mhtml?|webarchive|png|jpe?g|gif|webp|heic|bmp|tiff?|svg|mp4|mov|webm|mkv)$/i.test(
     name,
   );
 }
 
 /** A name without the ending of one of these types. */
 export function stemOf(name: string): string {
+  // Some course sites take no web page, so students add `.txt`.
+  const unrenamed = name.slice(0, -".txt".length);
+  if (name.toLowerCase().endsWith(".txt") && isPage(unrenamed)) return stemOf(unrenamed);
   const isKnown = [isZip, isOtherArchive, isRun, isPage, isDocument, isJsonName].some((is) =>
     is(name),
   );

@@ -10,8 +10,8 @@ import { siteNamesIn, type SiteName } from "./site-names.ts";
 export interface ClassEntry {
   readonly name: string;
   readonly kind: "folder" | "file" | "link";
-  /** True for a file with a student's moves and answers. */
-  readonly hasAnswers?: boolean;
+  /** True for a file whose content shows that it is a student's work: a lab report, or moves and answers. */
+  readonly isWork?: boolean;
 }
 
 /** Everything that one person handed in. */
@@ -73,11 +73,11 @@ interface Part extends ClassEntry {
 const { compare } = new Intl.Collator(undefined, { numeric: true });
 
 /** If a course site has named the uploads, a document without such a name is the site's or the teacher's. */
-function isHandedIn({ name, kind, site, hasAnswers = false }: Part, isOfSite: boolean): boolean {
+function isHandedIn({ name, kind, site, isWork = false }: Part, isOfSite: boolean): boolean {
   if (site !== undefined || kind !== "file") return true;
   if (isZip(name) || isOtherArchive(name) || isRun(name)) return true;
   if (isPage(name)) return !isOfSite || name !== "index.html";
-  return !isOfSite && (hasAnswers || isDocument(name));
+  return !isOfSite && (isWork || isDocument(name));
 }
 
 /**

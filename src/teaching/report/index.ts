@@ -1,7 +1,6 @@
 export type { Report } from "./model.ts";
 export { fieldsIn, typedIn } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
-export { mostPageBytes } from "./page/page-html.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
 export { asAsked } from "./questions.ts";
 export { findBrowser } from "./node/find-browser.ts";

@@ -125,8 +125,9 @@ export class MarksPanel {
   async #openFile(folder: string, file: string, line: number | null): Promise<void> {
     const stored = this.#stored(folder);
     // The run in a report is opened by opening the report as a run.
+    const holder = file.slice(0, Math.max(0, file.lastIndexOf("/")));
     const run = file.endsWith(runExtension)
-      ? await pathOnDisk(stored, file.replace(/(?<=\.html?)\/[^/]+$/i, ""))
+      ? ((await pathOnDisk(stored, file)) ?? (await pathOnDisk(stored, holder)))
       : null;
     if (run !== null) {
       await commands.executeCommand("raftLab.openRun", Uri.file(run));

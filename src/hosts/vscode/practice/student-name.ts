@@ -2,14 +2,17 @@ import { l10n, type ExtensionContext } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import type { TextJudgement } from "../../../commands/index.ts";
 import { answerLimits, nameKey } from "../../../teaching/answers/index.ts";
-import { mostPageBytes, typedIn } from "../../../teaching/report/index.ts";
+import { carryLimits } from "../../../sources/saved/index.ts";
+import { typedIn } from "../../../teaching/report/index.ts";
 import { askText } from "../ui/ask.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { readSmallFile } from "./small-file.ts";
 
 /** The name that the student has typed into the lab's report; undefined if there is none. */
 export async function nameInReport(extension: ExtensionContext): Promise<string | undefined> {
-  const bytes = await readSmallFile(labReportOf(extension), mostPageBytes).catch(() => null);
+  const bytes = await readSmallFile(labReportOf(extension), carryLimits.fileBytes).catch(
+    () => null,
+  );
   const name = (bytes && typedIn(textOfUserFile(bytes)))?.name ?? "";
   return nameKey(name) === "" ? undefined : name;
 }

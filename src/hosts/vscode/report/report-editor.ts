@@ -11,11 +11,10 @@ import {
 } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { carriedFiles, carriedRun } from "../../../sources/saved/index.ts";
+import { carriedFiles, carriedRun, carryLimits } from "../../../sources/saved/index.ts";
 import {
   fieldsIn,
   findBrowser,
-  mostPageBytes,
   ReportFile,
   reportStyles,
   safeBody,
@@ -106,7 +105,8 @@ export class ReportEditor {
     if (this.#turns.typed > 0) await this.#save();
     this.#turns = { typed: 0, saved: 0 };
     const { size } = await workspace.fs.stat(this.uri);
-    const html = size > mostPageBytes ? "" : textOfUserFile(await workspace.fs.readFile(this.uri));
+    const html =
+      size > carryLimits.fileBytes ? "" : textOfUserFile(await workspace.fs.readFile(this.uri));
     if (fieldsIn(html).length === 0) return await this.#giveWay();
     this.#hasBrowser = (await findBrowser()) !== undefined;
     if (this.#file === undefined) return this.#draw(html);

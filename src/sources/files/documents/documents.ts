@@ -10,7 +10,7 @@ import {
   readStatement,
   type Statement,
 } from "../../logs/index.ts";
-import { type FileKind, noLines, readLines, type Lines } from "../../text/index.ts";
+import { type FileKind, noLines, readLines, reportFormOf, type Lines } from "../../text/index.ts";
 import { shapeOf, type LogShape } from "./log-shape.ts";
 import { LogLineReader, type StoredLogLine } from "./log-line.ts";
 import { readMembers } from "./members-file.ts";
@@ -124,12 +124,16 @@ export function* readDocument(
     case "members":
       return { kind, file, text, addresses: readMembers(text), object: readObjectFile(text) };
     case "labLog": {
-      const isSame = before?.kind === "labLog" && before.forms === forms;
+      const isReport = reportFormOf(text) !== null;
+      const isSame =
+        before?.kind === "labLog" &&
+        before.forms === forms &&
+        isReport === (reportFormOf(before.lines?.text ?? "") !== null);
       const earlier = (isSame ? before.lines : null) ?? noLines<Statement | null>();
       const lines = yield* readLines(
         earlier,
         text,
-        (...place) => readStatement(...place, forms),
+        (...place) => (isReport ? null : readStatement(...place, forms)),
         linesInSpan,
       );
       return {

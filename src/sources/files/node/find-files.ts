@@ -17,6 +17,7 @@ import {
   bytesLookedAt,
   isNamedAsLog,
   isPassedOver,
+  reportFormOf,
 } from "../../text/index.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
@@ -247,6 +248,10 @@ async function readNodeFile(
   { forms, goesOn }: FindOptions,
 ): Promise<void> {
   const start = await startOf(path).catch(() => null);
+  if (start !== null && reportFormOf(start) !== null) {
+    found.notices.push({ name: shown, notice: { kind: "report" } });
+    return;
+  }
   if (start !== null && mayBePrinted(name, textOfBytes(start))) {
     const log = await readLabLog(path, forms ?? found.lines?.forms, goesOn);
     const ofNodes = log?.document.statements.filter(({ statement }) => isOfNode(statement)) ?? [];

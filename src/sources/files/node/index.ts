@@ -17,6 +17,7 @@ export {
   findNamed,
   logsOfNodeFolders,
   standardInput,
+  startOf,
   type FoundFiles,
   type SkippedFile,
 } from "./find-files.ts";

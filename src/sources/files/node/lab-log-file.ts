@@ -15,6 +15,7 @@ import {
   noLineCounts,
   type PlacedStatement,
 } from "../../logs/index.ts";
+import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LogDecoder } from "./log-decoder.ts";
@@ -99,9 +100,16 @@ export async function readPieces(
   const decoder = new LogDecoder();
   let damage: FileNotice | null = null;
   const longLines = new Set<number>();
+  let start = "";
   try {
     for await (const bytes of pieces) {
-      const text = rest + decoder.decode(bytes);
+      const piece = decoder.decode(bytes);
+      if (start.length < bytesLookedAt) {
+        start += piece;
+        if (reportFormOf(start) !== null)
+          return new Reading(forms).result(name, { kind: "report" });
+      }
+      const text = rest + piece;
       const end = Math.max(done, endOfWholeLines(text));
       if (end > done) reading.take(text, done, end);
       const kept = end <= charactersAround ? 0 : text.indexOf("\n", end - charactersAround) + 1;

@@ -20,6 +20,8 @@ export type FileNotice =
   | { readonly kind: "damaged" }
   /** The file is compressed, but not with gzip. */
   | { readonly kind: "packed" }
+  /** The file is a lab report, whatever its name says. */
+  | { readonly kind: "report" }
   /** The file is an older part of a student's log, and no newer part goes on from it. */
   | { readonly kind: "earlierRun" }
   /** The log has too many statements. The lines after this one were not read. */
@@ -40,6 +42,7 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   torn: "torn-file",
   damaged: "torn-file",
   packed: "unreadable",
+  report: "unreadable",
   earlierRun: "not-compared",
   cut: "long-log",
   longLines: "long-log",
@@ -72,6 +75,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return "This compressed file is damaged. It was read as far as possible, but lines may be missing or wrong.";
     case "packed":
       return "Raft Lab unpacks only gzip, so this file was not read. Unpack it first.";
+    case "report":
+      return "This file is a lab report and not a log, so it was not read.";
     case "earlierRun":
       return 'This file seems to be from an earlier run, so it was left out. In a terminal, "raft-lab check FILE" checks it by itself.';
     case "cut":

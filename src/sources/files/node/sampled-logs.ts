@@ -2,7 +2,13 @@ import { readdir, realpath } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
-import { mayBePrinted, beginsAsLog, logPartOf, isPassedOver } from "../../text/index.ts";
+import {
+  mayBePrinted,
+  beginsAsLog,
+  logPartOf,
+  isPassedOver,
+  reportFormOf,
+} from "../../text/index.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
 import { piecesOf, withFile } from "./lab-log-file.ts";
@@ -79,6 +85,7 @@ export async function sampledLogs(
     const read = async (pieces: AsyncIterable<Uint8Array>) => {
       let line = 0;
       for await (const text of wholeLinesIn(pieces)) {
+        if (line === 0 && reportFormOf(text) !== null) return;
         for (const each of linesIn(text)) {
           if (each !== null) sample.take(name, line, each);
           if (++line > mostLines / paths.length) {

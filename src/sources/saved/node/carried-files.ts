@@ -1,6 +1,7 @@
 import { promisify } from "node:util";
 import { createGunzip, gzip } from "node:zlib";
-import { textOfBytes } from "../../../cluster/index.ts";
+import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
+import { pageInMhtml, reportFormOf } from "../../text/index.ts";
 
 /** A file that an HTML report carries in packed form. */
 export interface CarriedFile {
@@ -20,15 +21,35 @@ export class CannotUnpack extends Error {
 /** The name under which a report carries its run. */
 export const carriedRun = "run.rafttrace";
 
-/** docs/formats.md lists these limits, too. */
+/** Every reader of a report has these limits. docs/formats.md lists them, too. */
 export const carryLimits = {
-  /** One file after unpacking. */
+  /** The report itself, and one of its files after unpacking. */
   fileBytes: 50 * 1024 * 1024,
+  /** All files after unpacking. */
+  allBytes: 200 * 1024 * 1024,
+  /** The lines of the run, and those of all other files together. Even an empty line takes memory. */
+  lines: 1_000_000,
   /** All files of a report as they stand in its HTML. Many course sites refuse uploads over 10 MB. */
   pageBytes: 8 * 1024 * 1024,
   /** The files of a hundred nodes, their cluster.json, and the run. */
   files: 402,
 } as const;
+
+export const reportTooLarge = "It is larger than 50 MB, which is the limit for a lab report.";
+
+/** Counts the ends of lines, but stops at the first one beyond `carryLimits.lines`. */
+export function lineEndsIn(text: Uint8Array): number {
+  let count = 0;
+  for (let at = text.indexOf(0x0a); at !== -1; at = text.indexOf(0x0a, at + 1)) {
+    if (++count > carryLimits.lines) break;
+  }
+  return count;
+}
+
+/** The HTML of a report, also if a browser has saved it as one file, or an editor in another encoding. */
+export function htmlOfReport(page: Uint8Array): string {
+  return textOfUserFile(reportFormOf(page) === "mhtml" ? pageInMhtml(textOfBytes(page)) : page);
+}
 
 const version = 1;
 
@@ -50,12 +71,13 @@ const lackMarker = 'data-raft-lab-lacks="files"';
 export const lackHtml = `<div hidden ${lackMarker}></div>`;
 
 export function lacksFiles(page: Uint8Array): boolean {
-  return textOfBytes(page).includes(lackMarker);
+  return htmlOfReport(page).includes(lackMarker);
 }
 
 /** The files that a page carries; empty if it carries none. Nothing is unpacked yet. */
 export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
-  const html = textOfBytes(page);
+  const html = htmlOfReport(page);
+  const used = { bytes: 0, lines: 0 };
   const files: CarriedFile[] = [];
   // Text of the page may hold the marker, too. But there it does not stand between `<` and `>`.
   for (let start = html.indexOf("<"); start !== -1 && files.length < carryLimits.files;) {
@@ -64,12 +86,18 @@ export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
     const tag = html.slice(start, end);
     start = html.indexOf("<", end);
     if (!tag.includes(marker)) continue;
-    files.push(fileOf(tag, html.slice(end + 1, start === -1 ? undefined : start)));
+    files.push(fileOf(tag, html.slice(end + 1, start === -1 ? undefined : start), used));
   }
   return files;
 }
 
-function fileOf(tag: string, packed: string): CarriedFile {
+/** What the files of one report have taken of the limits so far. */
+interface Used {
+  bytes: number;
+  lines: number;
+}
+
+function fileOf(tag: string, packed: string, used: Used): CarriedFile {
   const given = nameIn(tag);
   const name = given ?? "unnamed";
   const stated = Number(/data-version="(\d{1,9})"/.exec(tag)?.[1]);
@@ -83,9 +111,22 @@ function fileOf(tag: string, packed: string): CarriedFile {
     if (bytes > carryLimits.fileBytes) {
       throw new CannotUnpack(`The report's copy of ${name} is larger than 50 MB.`);
     }
-    return await unpacked(name, packed, bytes);
+    if (used.bytes + bytes > carryLimits.allBytes) throw beyond(name, "200 MB");
+    used.bytes += bytes;
+    const content = await unpacked(name, packed, bytes);
+    const lines = lineEndsIn(content) + (name === carriedRun ? 0 : used.lines);
+    if (lines > carryLimits.lines) throw beyond(name, "1,000,000 lines");
+    if (name !== carriedRun) used.lines = lines;
+    return content;
   };
-  return { name, bytes, unpack };
+  let unpacking: Promise<Uint8Array> | undefined;
+  return { name, bytes, unpack: () => (unpacking ??= unpack()) };
+}
+
+function beyond(name: string, limit: string): CannotUnpack {
+  return new CannotUnpack(
+    `The report's copy of ${name} was not read: the limit for one report is ${limit}.`,
+  );
 }
 
 /** Undefined unless it is the name of a file, without a folder and without control characters. */

@@ -1,7 +1,14 @@
 import { realpath } from "node:fs/promises";
 import { basename } from "node:path";
-import { openRegular, readRegular } from "../../../platform/node/index.ts";
-import { CannotUnpack, carriedFiles, carriedRun, carryLimits } from "./carried-files.ts";
+import { openRegular, readAt, readRegular } from "../../../platform/node/index.ts";
+import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
+import {
+  CannotUnpack,
+  carriedFiles,
+  carriedRun,
+  carryLimits,
+  reportTooLarge,
+} from "./carried-files.ts";
 import {
   openRunIn,
   readSavedRun,
@@ -17,7 +24,7 @@ import type { RunFile } from "../reading/saved-source.ts";
  * The promise rejects if the file cannot be read at all, or if `signal` aborts.
  */
 export async function openRun(path: string, options: OpenRunOptions = {}): Promise<OpenedRun> {
-  if (/\.html?$/i.test(path)) return await openCarried(path, { name: basename(path), ...options });
+  if (await isReportAt(path)) return await openCarried(path, { name: basename(path), ...options });
   const file = await openRegular(await realpath(path), "read");
   try {
     const { size } = await file.stat();
@@ -29,11 +36,28 @@ export async function openRun(path: string, options: OpenRunOptions = {}): Promi
   }
 }
 
+/** Whether a file is to be read as a lab report: it begins as one, or is named as a web page. It never rejects. */
+export async function isReportAt(path: string): Promise<boolean> {
+  if (/\.html?$/i.test(path)) return true;
+  try {
+    const file = await openRegular(await realpath(path), "read");
+    try {
+      const start = Buffer.alloc(bytesLookedAt);
+      return reportFormOf(start.subarray(0, await readAt(file, 0, start))) !== null;
+    } finally {
+      await file.close();
+    }
+  } catch {
+    // The caller reads the file next, and says why that fails.
+    return false;
+  }
+}
+
 async function openCarried(path: string, options: OpenRunOptions): Promise<OpenedRun> {
   const page = await readRegular(await realpath(path), carryLimits.fileBytes);
   const carried = page && carriedFiles(page).find(({ name }) => name === carriedRun);
   if (carried === undefined) {
-    const text = "It is not a lab report that contains a run.";
+    const text = page ? "It is not a lab report that contains a run." : reportTooLarge;
     return { kind: "refused", problem: { kind: "foreign", line: 1, text } };
   }
   try {

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
-import { openRun } from "../../../sources/saved/index.ts";
+import { carryLimits, openRun } from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import {
@@ -16,7 +16,7 @@ import {
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { asAsked, mostPageBytes, readSource, typedIn } from "../../report/index.ts";
+import { asAsked, readSource, typedIn } from "../../report/index.ts";
 import type { LabProgress, ReportProgress } from "../progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
@@ -81,7 +81,7 @@ async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task
 }
 
 async function reportAt(path: string, task: Task): Promise<ReportProgress | null> {
-  const bytes = await readRegular(path, mostPageBytes).catch(unlessAbsent);
+  const bytes = await readRegular(path, carryLimits.fileBytes).catch(unlessAbsent);
   const typed = bytes ? typedIn(textOfUserFile(bytes)) : null;
   if (typed === null) return null;
   const asked = new Set(typed.answers.map(({ question }) => question));

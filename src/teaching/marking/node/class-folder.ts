@@ -2,11 +2,12 @@ import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { readRegular } from "../../../platform/node/index.ts";
+import { isReportAt } from "../../../sources/saved/index.ts";
 import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../sources/text/index.ts";
 import { answerLimits, holdsAnswers, isAnswersFile } from "../../answers/index.ts";
-import { isJsonName } from "../file-types.ts";
+import { isJsonName, isKeptReport } from "../file-types.ts";
 import { handInsAmong, type ClassEntry, type HandIn } from "../hand-ins.ts";
 import { peopleListed } from "../person.ts";
 import { siteNamesIn } from "../site-names.ts";
@@ -42,7 +43,7 @@ export async function readClassFolder(
   const isHidden = ({ name }: ClassEntry) => isPassedOver(name) && siteNamesIn([name]).size === 0;
   const shown: ClassEntry[] = [];
   for (const entry of entries.filter((each) => !isHidden(each))) {
-    shown.push({ ...entry, hasAnswers: await hasAnswers(folder, entry) });
+    shown.push({ ...entry, isWork: await isWork(folder, entry) });
   }
   const { handIns, strays } = handInsAmong(shown, await listedPeople(folder));
   const unused = [...strays, ...entries.filter(isHidden).map(({ name }) => name)];
@@ -50,8 +51,9 @@ export async function readClassFolder(
 }
 
 /** Other JSON in the folder is the teacher's, such as the marks of last time. */
-async function hasAnswers(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
-  if (kind !== "file" || !isJsonName(name)) return false;
+async function isWork(folder: string, { name, kind }: ClassEntry): Promise<boolean> {
+  if (kind !== "file" || isKeptReport(name)) return false;
+  if (!isJsonName(name)) return await isReportAt(join(folder, name));
   if (isAnswersFile(name)) return true;
   const reading = readRegular(join(folder, name), answerLimits.fileBytes);
   const content = await reading.catch(() => undefined);

@@ -1,3 +1,6 @@
+import { carryLimits, lineEndsIn } from "../../../sources/saved/index.ts";
+import type { ReportForm } from "../../../sources/text/index.ts";
+
 /** A file of a submission that has not been read yet. */
 export interface HeldFile {
   /** The path inside the submission, with slashes. A zip or a report on the way counts as a folder. */
@@ -7,6 +10,10 @@ export interface HeldFile {
   readonly onDisk: string | null;
   /** @throws Unreadable if the file cannot be read */
   readonly read: () => Promise<Uint8Array>;
+  /** Reads the first bytes, which count for no limit. Missing for a file inside a report. It may reject. */
+  readonly readStart?: () => Promise<Uint8Array | null>;
+  /** Only for a file that begins as a lab report, whatever its name is. */
+  readonly reportForm?: ReportForm;
 }
 
 /** Why a submission or one of its files cannot be read, as a sentence for the teacher. */
@@ -19,11 +26,11 @@ export class UnreadableSubmission extends Error {
  */
 export const limits = {
   /** The size of one file after unpacking. */
-  fileBytes: 50 * 1024 * 1024,
+  fileBytes: carryLimits.fileBytes,
   /** The size of all files that are read from one submission, after unpacking. */
-  submissionBytes: 200 * 1024 * 1024,
-  /** The lines of all node files and logs of one submission. Even an empty line takes memory. */
-  lines: 1_000_000,
+  submissionBytes: carryLimits.allBytes,
+  /** The lines of all node files and logs of one submission. */
+  lines: carryLimits.lines,
   /** The number of files in one submission, of any kind, with those in its zips. */
   files: 20_000,
   /** How deep folders may lie in folders. */
@@ -54,9 +61,8 @@ export class Budget {
   }
 
   takeLines(path: string, text: Uint8Array): void {
-    let lines = this.#lines;
-    for (let at = text.indexOf(newline); at !== -1; at = text.indexOf(newline, at + 1)) {
-      if (++lines <= limits.lines) continue;
+    const lines = this.#lines + lineEndsIn(text);
+    if (lines > limits.lines) {
       throw new UnreadableSubmission(
         `${path} was not read: the limit for one submission is 1,000,000 lines.`,
       );
@@ -78,8 +84,6 @@ export class Budget {
 
 /** The files of a submission exceed the limit together, so it is no use to list more of them. */
 export class TooManyFiles extends UnreadableSubmission {}
-
-const newline = 0x0a;
 
 export function folderOf(file: HeldFile): string {
   return file.path.slice(0, Math.max(0, file.path.length - heldFileName(file).length - 1));

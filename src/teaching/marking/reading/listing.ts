@@ -10,6 +10,7 @@ import {
   UnreadableSubmission,
   type HeldFile,
 } from "./held-file.ts";
+import { withReportForms } from "./reports.ts";
 import { openZip, type OpenZip } from "./zip-files.ts";
 
 /** Where a submission is on disk. */
@@ -48,7 +49,7 @@ export async function withSubmission<Result>(
 }
 
 class OpenListing implements Listing {
-  readonly files: HeldFile[] = [];
+  files: HeldFile[] = [];
   readonly problems: string[] = [];
   readonly passedOver: PassedOver[] = [];
   readonly budget = new Budget();
@@ -61,6 +62,7 @@ class OpenListing implements Listing {
     this.passedOver.push(...onDisk.passedOver);
     let found = onDisk.files;
     for (let depth = 0; found.length > 0; depth++) found = await this.#take(found, depth);
+    this.files = await withReportForms(this.files);
   }
 
   close(): void {

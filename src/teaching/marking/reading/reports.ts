@@ -1,11 +1,33 @@
 import { CannotUnpack, carriedFiles } from "../../../sources/saved/index.ts";
-import { isPage } from "../file-types.ts";
+import { reportFormOf, type ReportForm } from "../../../sources/text/index.ts";
+import { isKeptReport, isPage } from "../file-types.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
+
+/** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
+const mostLookedAt = 500;
+
+/** The same files, of which each lab report has its `reportForm`. */
+export async function withReportForms(files: readonly HeldFile[]): Promise<HeldFile[]> {
+  const largest = files
+    .filter(({ path }) => !isKeptReport(path))
+    .toSorted((one, other) => other.bytes - one.bytes)
+    .slice(0, mostLookedAt);
+  const forms = new Map<HeldFile, ReportForm | null>();
+  for (const file of largest) {
+    // If the file matters, reading it whole fails too, and says why.
+    const start = await file.readStart?.().catch(() => null);
+    forms.set(file, start ? reportFormOf(start) : null);
+  }
+  return files.map((file) => {
+    const reportForm = forms.get(file);
+    return reportForm ? { ...file, reportForm } : file;
+  });
+}
 
 /** The web pages that may be lab reports. The largest come first, because a report that carries a run is large. */
 export function pagesAmong(files: readonly HeldFile[]): readonly HeldFile[] {
   return files
-    .filter(({ path }) => isPage(path))
+    .filter(({ path, reportForm: form }) => isPage(path) || form === "html" || form === "mhtml")
     .toSorted((one, other) => other.bytes - one.bytes)
     .slice(0, limits.packs);
 }

@@ -46,9 +46,10 @@ export interface ReadOptions {
 
 /** Reads the node files of one folder among these files, and a saved run if there is one. */
 export async function readFiles(
-  files: readonly HeldFile[],
+  held: readonly HeldFile[],
   { needsRun, forms, budget }: ReadOptions,
 ): Promise<ReadFiles> {
+  const files = held.filter(({ reportForm }) => reportForm === undefined);
   const ofNodes = foldersWithNodes(files);
   const reading = { files, forms, budget, texts: new Map<HeldFile, string>() };
   const first = await readFolder(ofNodes[0] ?? { path: "", files: [] }, reading);

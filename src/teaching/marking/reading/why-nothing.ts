@@ -30,7 +30,7 @@ export function whyNothing(
   const documents = files.filter(isForPeople).map(({ path }) => path);
   if (documents.length > 0) {
     const problem = `To be marked by hand: Raft Lab finds no ${readable} that it can read, only ${someOf(documents)}.`;
-    return { problem, byHand: true, remarks: causes };
+    return { problem, byHand: true, remarks: [...causes, ...files.flatMap(howRunWasLost)] };
   }
   const [cause, ...remarks] = causes;
   if (cause !== undefined) return { problem: cause, byHand: false, remarks };
@@ -56,8 +56,17 @@ export function linkProblems({ passedOver }: Listing): readonly string[] {
   });
 }
 
+function howRunWasLost({ path, reportForm }: HeldFile): readonly string[] {
+  const advice = "Ask for the .html file that Raft Lab wrote.";
+  if (reportForm === "mhtml") {
+    return [`A browser saved ${path} as one file, which drops what a report carries. ${advice}`];
+  }
+  return reportForm === "text" ? [`${path} has only the text of a report. ${advice}`] : [];
+}
+
 /** A report can be in Markdown. But a README may come with the teacher's template, so it is no report. */
 function isForPeople(file: HeldFile): boolean {
+  if (file.reportForm !== undefined) return true;
   const name = heldFileName(file);
   return isDocument(name) || isPage(name) || /^(?!readme\.).*\.md$/i.test(name);
 }

@@ -1,4 +1,5 @@
 import yauzl from "yauzl";
+import { bytesLookedAt } from "../../../sources/text/index.ts";
 import { pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 import { pathInZip } from "./zip-names.ts";
 
@@ -34,7 +35,8 @@ export async function openZip(source: ZipSource, path: string, budget: Budget): 
         if (inside === undefined || inside.endsWith("/")) continue;
         const full = pathIn(path, inside);
         const read = () => unpacked(zip, entry, full, budget);
-        files.push({ path: full, bytes: entry.uncompressedSize, onDisk: null, read });
+        const readStart = () => startOfEntry(zip, entry);
+        files.push({ path: full, bytes: entry.uncompressedSize, onDisk: null, read, readStart });
       }
     });
     return { files, close: () => zip.close() };
@@ -63,6 +65,15 @@ async function unpacked(
     for await (const piece of await zip.openReadStreamPromise(entry)) pieces.push(piece);
     return Buffer.concat(pieces);
   });
+}
+
+async function startOfEntry(zip: yauzl.ZipFile, entry: yauzl.Entry): Promise<Uint8Array> {
+  let start = Buffer.alloc(0);
+  for await (const piece of await zip.openReadStreamPromise(entry)) {
+    start = Buffer.concat([start, piece]);
+    if (start.length >= bytesLookedAt) break;
+  }
+  return start;
 }
 
 async function asked<Result>(at: string, work: () => Promise<Result>): Promise<Result> {

@@ -7,6 +7,7 @@ import {
   carriedRun,
   carryLimits,
   lackHtml,
+  lineEndsIn,
   type CarriedFile,
 } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
@@ -58,15 +59,17 @@ export async function carry(
   };
 }
 
-/** Null if the files need more than `room` characters. */
+/** Null if the files need more than `room` characters, or if a reader would refuse them. */
 async function packed(
   files: ReadonlyMap<string, string>,
   room: number,
 ): Promise<readonly string[] | null> {
   const elements: string[] = [];
+  let lines = 0;
   for (const [name, text] of files) {
     const bytes = Buffer.from(text);
-    if (bytes.length > carryLimits.fileBytes) return null;
+    lines += lineEndsIn(bytes);
+    if (bytes.length > carryLimits.fileBytes || lines > carryLimits.lines) return null;
     elements.push(await carriedHtml(name, bytes));
     if (lengthOf(elements) > room) return null;
   }

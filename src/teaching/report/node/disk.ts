@@ -7,8 +7,8 @@ import {
   renamePatiently,
   temporaryBeside,
 } from "../../../platform/node/index.ts";
+import { carryLimits } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
-import { mostPageBytes } from "../page/page-html.ts";
 
 /**
  * Writes the whole file or nothing. Unlike with `writeAtomically`, other users may read it, because a report
@@ -29,7 +29,7 @@ export async function putFile(path: string, content: string | Uint8Array): Promi
 export async function readReportFile(path: string): Promise<Buffer | null> {
   const found = await find(stat(path));
   if (found.kind !== "found" || !found.value.isFile()) return null;
-  return found.value.size > mostPageBytes ? Buffer.alloc(0) : await readFile(path);
+  return found.value.size > carryLimits.fileBytes ? Buffer.alloc(0) : await readFile(path);
 }
 
 /** Copies a file to a free name beside it, and answers that path. Marking does not look at such a copy. */

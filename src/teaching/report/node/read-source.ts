@@ -87,10 +87,8 @@ export function readSource(
 export function readCarried(html: string, options: ReadingOptions): Promise<ReportSource> {
   return orUnreadable(options, async () => {
     const carried = carriedFiles(Buffer.from(html));
-    const bytes = carried.reduce((sum, file) => sum + file.bytes, 0);
-    if (carried.length === 0 || bytes > mostUnpacked) {
-      const reason = `The report carries ${bytes === 0 ? "no run and no node files" : "more than 200 MB"}.`;
-      return { kind: "unreadable", reason };
+    if (carried.length === 0) {
+      return { kind: "unreadable", reason: "The report carries no run and no node files." };
     }
     const files = new Map<string, string>();
     for (const { name, unpack } of carried) files.set(name, textOfBytes(await unpack()));
@@ -106,8 +104,6 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
     );
   });
 }
-
-const mostUnpacked = 200 * 1024 * 1024;
 
 async function orUnreadable(
   { signal }: ReadingOptions,

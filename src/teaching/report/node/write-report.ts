@@ -1,7 +1,14 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, stat } from "node:fs/promises";
 import { basename, dirname, extname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { errorName, textOfUserFile } from "../../../cluster/index.ts";
+import {
+  carryLimits,
+  htmlOfReport,
+  isReportAt,
+  reportTooLarge,
+} from "../../../sources/saved/index.ts";
+import { reportFormOf } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import { pathExists } from "../../../platform/node/index.ts";
@@ -117,13 +124,19 @@ type Unreadable = Extract<ReportOutcome, { readonly kind: "unreadable" }>;
 
 /** The HTML of a source that is itself a report; null for any other source. */
 async function pageAt(source: string): Promise<string | Unreadable | null> {
-  if (!/\.html?$/i.test(source)) return null;
+  if (!(await isReportAt(source))) return null;
   try {
     const bytes = await readReportFile(source);
     if (bytes === null) return null;
-    const html = textOfUserFile(bytes);
+    const html = htmlOfReport(bytes);
     if (fieldsIn(html).length > 0) return html;
-    return { kind: "unreadable", reason: "It is not a report that Raft Lab has written." };
+    const reason =
+      (await stat(source)).size > carryLimits.fileBytes
+        ? reportTooLarge
+        : reportFormOf(bytes) === null
+          ? "It is not a report that Raft Lab has written."
+          : "It has only the text of a report. Use the .html file that Raft Lab wrote.";
+    return { kind: "unreadable", reason };
   } catch (error) {
     return { kind: "unreadable", reason: errorName(error) };
   }

@@ -28,6 +28,3 @@ export function pageHtml(
     "",
   ].join("\n");
 }
-
-/** A larger file is no report of ours, and is not read. */
-export const mostPageBytes = 32 * 1024 * 1024;

@@ -2,6 +2,7 @@ import { constants } from "node:fs";
 import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { errorName } from "../../../../cluster/index.ts";
+import { startOf } from "../../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../../sources/text/index.ts";
 import type { Upload } from "../../marked.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "../held-file.ts";
@@ -46,6 +47,7 @@ export async function uploadedFiles(
           bytes: found.size,
           onDisk,
           read: () => readFrom(onDisk, shown, budget),
+          readStart: () => startOf(onDisk),
         });
       } else if (!found.isDirectory()) problems.push(`${shown} is not a regular file.`);
       else if (depth > limits.depth) {

@@ -13,6 +13,7 @@ import {
   markdownText,
   markSubmission,
   missingForClassroom50,
+  peopleInZip,
   singleText,
   tableText,
   usualTask,
@@ -34,6 +35,7 @@ const help = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
 mark checks each submission of a class against a task, and prints a table. A submission is
 what one person has in FOLDER: an HTML lab report, a saved run, or a folder or zip with the
 files of the nodes. A submission with only a PDF or pictures is listed for marking by hand.
+A file in place of FOLDER is marked as one submission, with the lab.jsonc beside it.
 If the task has practice, mark plays the moves and answers in raft-practice.json again.
 
   --task FILE  the task: what students must show, and the points for it. The default is
@@ -54,7 +56,6 @@ const nothingToMark = 3;
 
 interface Asked {
   readonly path: string;
-  readonly isSingle: boolean;
   readonly task: string | undefined;
   readonly out: readonly string[];
 }
@@ -79,9 +80,13 @@ export const markSubcommand = subcommand({
       : "FOLDER that holds the submissions";
     const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
     for (const file of out) checkForm(file, isSingle);
-    const asked = { path, isSingle, task: values.task, out };
-    const { task, folder } = await taskFor(asked, terminal);
-    return (isSingle ? markOne : markAll)(asked, task, folder, terminal);
+    const asked = { path, task: values.task, out };
+    const isClass = !isSingle && (await statOf(path)).isDirectory();
+    if (!isSingle && !isClass) await refuseZippedClass(path);
+    // With --single, the folder around the submission may be the student's.
+    const nearby = isSingle ? undefined : isClass ? path : dirname(path);
+    const { task, folder } = await taskFor(values.task, nearby, terminal);
+    return (isClass ? markAll : markOne)(asked, task, folder, terminal);
   },
 });
 
@@ -105,13 +110,23 @@ function isForAutograder(name: string): boolean {
   return name === "results.json" || name === "result.json";
 }
 
-/** The task, and the folder of its file; undefined for the usual task. */
+/** As one submission, a whole class would get the marks of its best student. */
+async function refuseZippedClass(path: string): Promise<void> {
+  const [first, second] = await peopleInZip(path);
+  if (second === undefined) return;
+  throw new UsageError(
+    `${path} may hold several submissions, such as ${first} and ${second}. Unpack it and mark the folder, or add --single if it is one submission`,
+  );
+}
+
+/** The task in `file`, or else in the folder `nearby`, and the folder of its file; undefined for the usual task. */
 async function taskFor(
-  { path, task: file, isSingle }: Asked,
+  file: string | undefined,
+  nearby: string | undefined,
   { err }: Terminal,
 ): Promise<{ readonly task: Task; readonly folder: string | undefined }> {
   if (file !== undefined) return { task: await taskAt(file), folder: dirname(file) };
-  const found = isSingle ? undefined : await findTask(path);
+  const found = nearby === undefined ? undefined : await findTask(nearby);
   if (found === undefined) return { task: usualTask, folder: undefined };
   if (found.problem !== null) throw new UsageError(found.problem);
   const task = await taskOfText(found.path, found.text);
@@ -125,9 +140,6 @@ async function markAll(
   taskFolder: string | undefined,
   terminal: Terminal,
 ): Promise<number> {
-  if (!(await statOf(path)).isDirectory()) {
-    throw new UsageError(`${path} is not a folder. Unpack it first, or add --single`);
-  }
   const begun = performance.now();
   let marked: MarkedClass;
   try {

@@ -14,7 +14,7 @@ export {
   type PracticeAnswers,
 } from "./answers.ts";
 export { isAnsweredRight } from "./asked.ts";
-export { nameKey, questionSeed, wordsOfName } from "./names.ts";
+export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./names.ts";
 export { playedAgain } from "./played-again.ts";
 export { isOwnPuzzle, ownPuzzleId, type AskedPuzzle, type PracticeTask } from "./practice-task.ts";
 export { holdsAnswers, readAnswers, type ReadAnswers } from "./read-answers.ts";

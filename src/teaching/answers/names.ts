@@ -38,6 +38,14 @@ export function wordsOfName(name: string): readonly string[] {
   );
 }
 
+/**
+ * Whether a name seems to have lost letters in another encoding: `J?rg`, the same with U+FFFD, or `JÃ¶rg`. Such a
+ * name makes other questions than those that the student has answered.
+ */
+export function isGarbledName(name: string): boolean {
+  return /[?\ufffd]|Ã[^ -~]|[ÄÅ][^\p{L}\p{M} -~]/u.test(name);
+}
+
 /** A name on one line, with single spaces. */
 export function tidyName(name: string): string {
   return name.split(/\s/).filter(Boolean).join(" ");

@@ -20,5 +20,6 @@ export { jsonText } from "./results/json.ts";
 export { markdownText } from "./results/markdown.ts";
 export { singleText, tableText } from "./results/table.ts";
 export { findTask, isTaskFile } from "./node/find-task.ts";
+export { peopleInZip } from "./node/people-in-zip.ts";
 export { openTask } from "./node/open-task.ts";
 export { writeResults } from "./node/write-results.ts";

@@ -101,9 +101,10 @@ export function isFinding({ id, verdict }: MarkedRequirement): boolean {
   return (id === "agree" || id === "rules") && verdict === "missed";
 }
 
-/** Whether a submission has all points, and every requirement is met. */
-export function isFull({ requirements, problem }: MarkedSubmission): boolean {
-  return problem === null && requirements.every(({ verdict }) => verdict === "met");
+/** Whether a submission has all points. If the task gives no points at all, every requirement must be met. */
+export function isFull({ requirements, problem, points, most }: MarkedSubmission): boolean {
+  if (problem !== null) return false;
+  return most > 0 ? points === most : requirements.every(({ verdict }) => verdict === "met");
 }
 
 export function practiceOf({ requirements }: MarkedSubmission): MarkedPractice | undefined {

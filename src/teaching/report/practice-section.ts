@@ -1,6 +1,8 @@
 import { visible } from "../../cluster/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import {
+  answersFileName,
+  isGarbledName,
   playedAgain,
   questionSeed,
   type AskedPuzzle,
@@ -80,6 +82,15 @@ function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say):
     const question = questionOf(kind, questionSeed(answer.name, kind, answer.number), say);
     return { isRight: isRightAnswer(question, answer.picks), rows: rowsOf(question, answer, say) };
   });
+  const garbled = given.find(({ name }, at) => isGarbledName(name) && judged[at]?.isRight !== true);
+  if (garbled !== undefined) {
+    const text = say(
+      "The name “{0}” seems damaged, so these answers cannot be judged. The questions are made from the name: correct it in {1}.",
+      visible(garbled.name),
+      answersFileName,
+    );
+    return [heading, paragraph(text)];
+  }
   const right = judged.filter(({ isRight }) => isRight).length;
   const tally = say("{0} right of {1} answered", right, given.length);
   const columns = [

@@ -11,8 +11,10 @@ export function isShown(row: MarkedRow, filter: Filter): boolean {
   return row.requirements.some(({ id, verdict }) => id === filter && verdict !== "met");
 }
 
-function hasFullMarks({ problem, requirements }: MarkedRow): boolean {
-  return problem === null && requirements.every(({ verdict }) => verdict === "met");
+/** The same as `isFull` of the marking, which a page cannot import. */
+function hasFullMarks({ problem, requirements, points, most }: MarkedRow): boolean {
+  if (problem !== null) return false;
+  return most > 0 ? points === most : requirements.every(({ verdict }) => verdict === "met");
 }
 
 const state = v.object({

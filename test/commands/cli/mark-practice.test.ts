@@ -24,6 +24,7 @@ import {
   ownPuzzle,
   practiceTask,
 } from "../../marking/practice-class.ts";
+import { encodings } from "../../support/encodings.ts";
 
 async function run(...words: readonly string[]) {
   let [out, err] = ["", ""];
@@ -340,4 +341,35 @@ test("a report shows the practice in words, and can be marked alone", async (t) 
   await writeFile(join(folder, file), fileOf("Anna Berg", { results: "" }));
   const withLess = await run("report", join(folder, file), "--out", out, "--force");
   assert.match(withLess.out, /is kept as .*r\.html\.bak/);
+});
+
+test("answers and reports that were saved as Windows-1252 keep their points and their text", async (t) => {
+  const text = fileOf("Jörg Weiß");
+  const resave = encodings["Windows-1252"];
+  const folder = await folderWith(t, {
+    ...practiceTask(),
+    [`a/${file}`]: resave(text),
+    "b.zip": zipWith({ [file]: resave(text) }),
+  });
+  const [page, again] = [join(folder, "c.html"), join(folder, "d.html")];
+  const name = "Jörg “Jo” Weiß";
+  await run("report", join(folder, "a", file), "--out", page, "--name", name);
+  await writeFile(page, resave(await readFile(page, "utf8")));
+  await run("report", page, "--out", again);
+  const html = await readFile(again, "utf8");
+  assert.equal(typedIn(html)?.name, name);
+  assert.match(html, /3 right of 3 answered/);
+  assert.match((await run("mark", folder)).out, /^4 submissions: 4 with full marks/m);
+});
+
+test("answers under a name that has lost letters are not called wrong", async (t) => {
+  for (const lost of ["J?rg Wei?", "J\ufffdrg Wei\ufffd", "JÃ¶rg WeiÃŸ"]) {
+    const text = fileOf("Jörg Weiß", { ours: [], own: [] }).replaceAll("Jörg Weiß", lost);
+    const folder = await folderWith(t, { ...practiceTask(), [`Jo Wei/${file}`]: text });
+    const said = (await run("mark", folder)).out.replace(/\s+/g, " ");
+    assert(said.includes(`election: The name "${lost}" seems damaged.`), said);
+    const out = join(folder, "r.md");
+    await run("report", join(folder, "Jo Wei", file), "--out", out);
+    assert.match(await readFile(out, "utf8"), /seems damaged, so these answers cannot be judged/);
+  }
 });

@@ -15,7 +15,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
-import { folderWith, fullMarks, prefixed, zipWith } from "../../marking/class-with.ts";
+import { folderWith, fullMarks, prefixed, reportWith, zipWith } from "../../marking/class-with.ts";
 import { longTest } from "../../support/long-test.ts";
 
 const raftos = join(import.meta.dirname, "../../fixtures/raftos-sets");
@@ -59,6 +59,53 @@ test("nothing to mark and nothing that can be read are told apart", async (t) =>
   const unread = await run(folder);
   assert.equal(unread.code, 2);
   assert.match(unread.out, /The submission is empty\./);
+});
+
+test("a single file is marked, with the task beside it, unless it may be a whole class", async (t) => {
+  const report = await reportWith(fullMarks);
+  const folder = await folderWith(t, {
+    "lab.jsonc": '{ "points": { "leader": 7 } }',
+    "lab-report.html": report,
+    "one.zip": zipWith({ "lab/lab-report.html": report, ...prefixed("lab/raft-lab/", fullMarks) }),
+    "class.zip": zipWith({ "all/anna.html": report, "all/ben.zip": zipWith(fullMarks) }),
+  });
+  for (const words of [["lab-report.html"], ["one.zip"], ["class.zip", "--single"]]) {
+    const { code, out } = await run(join(folder, words[0] ?? ""), ...words.slice(1));
+    assert.equal(code, 0, words.join());
+    assert.match(out, words.length === 1 ? /^7 of 7 points/m : /^10 of 10 points/m);
+  }
+  const { code, err } = await run(join(folder, "class.zip"));
+  assert.equal(code, 2);
+  assert.match(err, /may hold several submissions, such as anna and ben\S* Unpack it/);
+});
+
+test("a requirement with 0 points is not needed for full marks, unless no other has any", async (t) => {
+  const folder = await classWith(t, noCrash);
+  const [task, markdown] = [join(folder, "lab.jsonc"), join(folder, "m.md")];
+  await writeFile(task, '{ "points": { "leader": 2, "crash": 0 } }');
+  const { code, out } = await run(folder, "--out", markdown);
+  assert.equal(code, 0);
+  assert.match(out, /✓ +✗ +2\/2$/m);
+  for (const text of [out, await readFile(markdown, "utf8")])
+    assert.match(text, /1 with full marks/);
+  assert.equal((await run("--single", join(folder, noCrash), "--task", task)).code, 0);
+  await writeFile(task, '{ "points": { "leader": 0, "crash": 0 } }');
+  assert.equal((await run("--single", join(folder, noCrash), "--task", task)).code, 1);
+});
+
+test("a proved finding of a saved Go recording costs points, and a hint does not", async (t) => {
+  const path = join(import.meta.dirname, "../../released/225f3d1/2-traces/recording.rafttrace");
+  const trace = await readFile(path, "utf8");
+  const folder = await folderWith(t, {
+    "proved.rafttrace": trace,
+    "hint.rafttrace": trace.replaceAll('"isHint":false', '"isHint":true'),
+  });
+  const outOf = async (name: string) => (await run("--single", join(folder, name))).out;
+  assert.match(
+    await outOf("proved.rafttrace"),
+    /^✗ node 1 votes for 2 in term 1, but does not save/m,
+  );
+  assert.match(await outOf("hint.rafttrace"), /^✓ The saved run breaks no rule\. \(2 of 2\)/m);
 });
 
 test("marks are written in every form that is asked for", async (t) => {

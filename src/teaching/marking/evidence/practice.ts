@@ -1,7 +1,9 @@
 import { sayIn } from "../../../views/wording/index.ts";
 import { addToGroup } from "../../../platform/index.ts";
 import {
+  answersFileName,
   isAnsweredRight,
+  isGarbledName,
   nameKey,
   playedAgain,
   type PracticeAnswers,
@@ -84,7 +86,8 @@ function markedQuestions(
   { answers, isDamaged }: AnswersEvidence,
 ): MarkedItem {
   const given = answers.questions.get(kind) ?? [];
-  const right = given.filter((answer) => isAnsweredRight(kind, answer)).length;
+  const wrong = given.filter((answer) => !isAnsweredRight(kind, answer));
+  const right = given.length - wrong.length;
   const item = {
     kind: "questions",
     id: kind,
@@ -95,6 +98,11 @@ function markedQuestions(
     return isDamaged
       ? { ...item, verdict: "notJudged", reason: "No answer could be read." }
       : { ...item, verdict: "missed", reason: "No question is answered." };
+  }
+  const garbled = wrong.find(({ name }) => isGarbledName(name));
+  if (right < count && garbled !== undefined) {
+    const reason = `The name "${garbled.name}" seems damaged. The questions are made from the name, so correct it in ${answersFileName}, or ask for the original file.`;
+    return { ...item, verdict: "notJudged", reason };
   }
   const tally = `${right} right of ${given.length} answered`;
   return right >= count

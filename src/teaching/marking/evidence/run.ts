@@ -48,14 +48,15 @@ function isOfOwnNodes({ about }: Run): boolean {
 }
 
 function brokenIn(run: Run): readonly { readonly id: string; readonly text: string }[] {
-  if (isOfOwnNodes(run)) {
-    return run.history.findings
-      .filter(({ certainty }) => certainty === "proved")
-      .map(({ rule, code, text }) => ({ id: rule ?? code, text }));
-  }
-  return [...run.verdicts].flatMap(([id, verdict]) =>
+  const proved = run.history.findings
+    .filter(({ certainty }) => certainty === "proved")
+    .map(({ rule, code, text }) => ({ id: rule ?? code, text }));
+  if (isOfOwnNodes(run)) return proved;
+  const broken = [...run.verdicts].flatMap(([id, verdict]) =>
     verdict.kind === "broken" ? [{ id, text: verdict.finding.text }] : [],
   );
+  // The recorder of a Go test saw more than the trace holds, such as what each node has saved.
+  return run.about?.run?.kind === "recording" ? [...broken, ...proved] : broken;
 }
 
 function unbrokenAgreement(run: Run): RequirementEvidence {

@@ -111,7 +111,7 @@ async function markEach(
 }
 
 /** The user has named this path. So it may be a link. */
-async function handInAt(path: string): Promise<StoredHandIn> {
+export async function handInAt(path: string): Promise<StoredHandIn> {
   const folder = basename(path);
   const real = await realpath(path).catch(() => resolve(path));
   const isFile = (await stat(real).catch(() => undefined))?.isFile() ?? false;

@@ -23,6 +23,17 @@ test("looking at the answers writes no file", async () => {
   assert.equal(shelf.text, null);
 });
 
+test("a file that was saved as Windows-1252 keeps its name when it is written anew", async () => {
+  const name = "Jörg Weiß";
+  const shelf = shelfWith(answersText({ ...noAnswers, name }));
+  shelf.encode = (text) => Buffer.from(text, "latin1");
+  await shelf.keeper().change(watching("reads"));
+  assert.deepEqual(
+    [shelf.answers.name, shelf.answers.lessons, shelf.copies],
+    [name, ["reads"], []],
+  );
+});
+
 test("a change keeps what another window has written meanwhile", async () => {
   const shelf = new Shelf();
   const [one, other] = [shelf.keeper(), shelf.keeper()];

@@ -6,6 +6,8 @@ import { sayIn } from "../../../../src/views/wording/index.ts";
 /** A file with answers in memory, and what VS Code keeps beside it. */
 export class Shelf {
   text: string | null = null;
+  /** Makes the bytes of the file, as an editor has saved it. */
+  encode: (text: string) => Uint8Array | string = (text) => text;
   unsaved: string | undefined;
   isReadOnly = false;
   /** The file cannot be written, but its folder can. */
@@ -24,7 +26,7 @@ export class Shelf {
     const writing = <Result>(write: () => Result) =>
       this.isReadOnly ? Promise.reject(new Error("it is read-only")) : Promise.resolve(write());
     const place = {
-      read: () => Promise.resolve(this.text),
+      read: () => Promise.resolve(this.text === null ? null : this.encode(this.text)),
       write: (text: string) =>
         this.isFileLocked
           ? Promise.reject(new Error("it is locked"))

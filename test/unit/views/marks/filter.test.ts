@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isFull, markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { isShown } from "../../../../src/views/marks/filter.ts";
+import { folderWith, fullMarks } from "../../../marking/class-with.ts";
+
+test("the page and the marking agree on who is below full marks, also with 0 points", async (t) => {
+  const folder = await folderWith(t, fullMarks);
+  for (const [leader, partition, isBelow] of [
+    [2, 0, false],
+    [2, 1, true],
+    [0, 0, true],
+  ] as const) {
+    const requirements = [
+      { id: "leader", points: leader },
+      { id: "partition", points: partition },
+    ] as const;
+    const row = await markSubmission(folder, { ...usualTask, requirements });
+    assert.deepEqual([isShown(row, "failed"), !isFull(row)], [isBelow, isBelow]);
+  }
+});

@@ -43,7 +43,7 @@ func TestPrints(t *testing.T) {
 	all := os.Environ()
 	sort.Strings(all)
 	for _, each := range all {
-		if !strings.HasPrefix(each, "RAFTLAB_") {
+		if !strings.HasPrefix(each, "RAFTLAB_") && !strings.HasPrefix(each, "GOTMPDIR=") {
 			fmt.Println(each)
 		}
 	}

@@ -1,6 +1,7 @@
 import { parseArgs, type ParseArgsConfig } from "node:util";
+import { NoTemporaryFolder } from "../../platform/node/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
-import { UsageError, wrongExitCode } from "./failure.ts";
+import { fail, UsageError, wrongExitCode } from "./failure.ts";
 import type { Terminal } from "./terminal.ts";
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
@@ -36,6 +37,7 @@ export function subcommand<const O extends Options>(definition: Definition<O>): 
       else return await run(parsed, terminal);
       return 0;
     } catch (error) {
+      if (error instanceof NoTemporaryFolder) return fail(terminal, error.message);
       if (!(error instanceof UsageError)) throw error;
       const lines = error.lines.map((line) => oneLine(line));
       const command = `raft-lab ${name}`.trim();

@@ -1,10 +1,16 @@
 import { spawn } from "node:child_process";
+import { guardGroup } from "../../../platform/node/index.ts";
 
 export interface ProcessRun {
   readonly program: string;
   readonly parameters: readonly string[];
   readonly folder: string;
   readonly environment?: Readonly<Record<string, string>>;
+  /**
+   * A temporary folder of ours, in which Go builds unless the user has chosen another in GOTMPDIR. A Go that
+   * is killed leaves its files behind, and they then go with this folder.
+   */
+  readonly buildFolder?: string | undefined;
   readonly signal?: AbortSignal | undefined;
   /** A Go program that still runs after this time has to print its stacks and end. */
   readonly longestMillis?: number;
@@ -24,21 +30,27 @@ const patienceMillis = 2000;
 
 /**
  * Runs Go or a test program, and answers how it ended; null if it was stopped. Stopping also ends the
- * processes that it has started.
+ * processes that it has started, and so does our own end.
  */
 export function runProcess(run: ProcessRun): Promise<Ended | null> {
   const { program, parameters, folder, environment, signal, onOutput = () => {} } = run;
-  const { longestMillis } = run;
+  const { longestMillis, buildFolder } = run;
   const isWindows = process.platform === "win32";
   if (signal?.aborted === true) return Promise.resolve(null);
   return new Promise((resolve, reject) => {
     const child = spawn(program, parameters, {
       cwd: folder,
-      env: { ...process.env, PWD: folder, ...environment },
+      env: {
+        ...process.env,
+        PWD: folder,
+        ...(buildFolder && { GOTMPDIR: buildFolder }),
+        ...environment,
+      },
       stdio: ["ignore", "pipe", "pipe"],
       // The program gets a process group of its own, so that we can stop all processes of the test.
       detached: !isWindows,
     });
+    guardGroup(child);
     const timers: NodeJS.Timeout[] = [];
     let wasTooLong = false;
     const send = (how: NodeJS.Signals): void => {

@@ -1,6 +1,6 @@
-import { mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { rm, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
+import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { findCorrections } from "../../translation/index.ts";
@@ -35,7 +35,7 @@ const hangVerdict = "a hanging node, so Raft Lab stopped it and ran no later tes
 export async function recordTests(options: RecordOptions, builds?: Builds): Promise<RecordedTests> {
   const lab = await labIn(options.folder);
   const { seed } = options;
-  const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-record-")));
+  const folder = await makeTemporaryFolder("record");
   const own = seed === undefined ? undefined : new Builds();
   try {
     const settings = await goEnvironment({ ...options, folder: lab.folder });
@@ -89,7 +89,13 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       options.onOutput?.(text);
     };
     const signal = AbortSignal.any(signals);
-    const run = start({ go: options.go, environment, signal, onOutput }).finally(() => {
+    const run = start({
+      go: options.go,
+      buildFolder: folder,
+      environment,
+      signal,
+      onOutput,
+    }).finally(() => {
       isOver = true;
     });
     const reading = followFile(

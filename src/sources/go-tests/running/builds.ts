@@ -1,6 +1,5 @@
-import { mkdtemp, realpath, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { rm } from "node:fs/promises";
+import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import type { RecordOptions } from "../request/recording.ts";
@@ -55,7 +54,7 @@ export class Builds {
   }
 
   async #buildVirtual(lab: GoLab, options: RecordOptions): Promise<VirtualBuild> {
-    const folder = await newFolder();
+    const folder = await makeTemporaryFolder("build");
     this.#virtualFolders.push(folder);
     return buildVirtual(lab, folder, options);
   }
@@ -72,10 +71,10 @@ export class Builds {
     const sources = await sourcesOf(lab, order);
     if (sources === undefined) return undefined;
     const state = await stateOf(sources);
-    const folder = await newFolder();
+    const folder = await makeTemporaryFolder("build");
     // A run may be about to start the program of the build before.
     await this.#keep([...this.#folders.slice(-1), folder]);
-    const program = await buildTests(lab, folder, options, order);
+    const program = await buildTests(lab, folder, options, { ...order, buildFolder: folder });
     return signal?.aborted === true ? undefined : { key, sources, state, program };
   }
 
@@ -84,10 +83,6 @@ export class Builds {
     this.#folders = folders;
     await removeAll(old);
   }
-}
-
-async function newFolder(): Promise<string> {
-  return realpath(await mkdtemp(join(tmpdir(), "raft-lab-build-")));
 }
 
 async function removeAll(folders: readonly string[]): Promise<void> {

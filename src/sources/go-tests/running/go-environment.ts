@@ -1,3 +1,5 @@
+import { isAbsolute } from "node:path";
+import { pathExists } from "../../../platform/node/index.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
 
@@ -10,8 +12,9 @@ export interface GoEnvironment {
 /** The environment variables with which Go builds and runs the tests. */
 export async function goEnvironment(options: RecordOptions): Promise<GoEnvironment> {
   // Without this, Go would download the version that a go.mod or a go.work asks for.
-  const environment = { ...options.environment, GOTOOLCHAIN: "local" };
-  const flags = await flagsOf({ ...options, environment });
+  const local = { ...options.environment, GOTOOLCHAIN: "local" };
+  const { flags, GOTMPDIR } = await settingsOf({ ...options, environment: local });
+  const environment = { ...local, ...(GOTMPDIR !== undefined && { GOTMPDIR }) };
   const kept = flags.filter((flag) => !/^--?cover(?:$|=[1tT]|mode|pkg|profile)/.test(flag));
   if (kept.length === flags.length) return { environment, missing: [] };
   return {
@@ -23,19 +26,23 @@ export async function goEnvironment(options: RecordOptions): Promise<GoEnvironme
   };
 }
 
-/** We ask Go, because GOFLAGS may also be stored in Go's own settings. */
-async function flagsOf({ go, folder, environment = {}, signal }: RecordOptions) {
+/** We ask Go, because these variables may also be stored in Go's own settings. */
+async function settingsOf({ go, folder, environment = {}, signal }: RecordOptions) {
   let output = "";
   const ended = await runProcess({
     program: go,
-    parameters: ["env", "GOFLAGS"],
+    parameters: ["env", "GOFLAGS", "GOTMPDIR"],
     folder,
     environment,
     signal,
     onOutput: (text) => void (output += text),
   });
-  const line = ended?.code === 0 ? output.split("\n").find((each) => /^["']?-/.test(each)) : "";
-  return line?.trim().split(" ") ?? [];
+  // Warnings may stand among the answers, so each answer is found by its form.
+  const lines = ended?.code === 0 ? output.split("\n").map((line) => line.trim()) : [];
+  const flags = lines.find((line) => /^["']?-/.test(line))?.split(" ") ?? [];
+  const chosen = lines.findLast((line) => isAbsolute(line));
+  const isFolder = chosen !== undefined && (await pathExists(chosen));
+  return { flags, GOTMPDIR: isFolder ? chosen : undefined };
 }
 
 /** A sentence for the user if Go has said in this output that it is too old for the lab. */

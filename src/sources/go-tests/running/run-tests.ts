@@ -10,7 +10,7 @@ import { prepareServers } from "./server-processes.ts";
 /** The name of the recording, which the tests write into the temporary folder. */
 export const recordingName = "recording";
 
-export type TestOrder = Pick<ProcessRun, "environment" | "signal"> & {
+export type TestOrder = Pick<ProcessRun, "buildFolder" | "environment" | "signal"> & {
   /** The path of the program `go`. */
   readonly go: string;
   readonly onOutput: (text: string) => void;

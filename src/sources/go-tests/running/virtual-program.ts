@@ -66,6 +66,7 @@ export async function buildVirtual(
     const flags = ["-c", "-vet=off", "-o", path, ...buildFlags(options, overlay)];
     const exitCode = await runGo(["test", ...flags], lab.folder, {
       go,
+      buildFolder: folder,
       environment: { ...environment, ...lab.environment, ...own },
       signal,
       onOutput: (text) => void (output += text),

@@ -1,8 +1,7 @@
 import { randomInt } from "node:crypto";
-import { mkdtemp, realpath, rm } from "node:fs/promises";
-import { availableParallelism, tmpdir } from "node:os";
-import { join } from "node:path";
-import { runInThread } from "../../../platform/node/index.ts";
+import { rm } from "node:fs/promises";
+import { availableParallelism } from "node:os";
+import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
 import { searchJob, type SearchLane, type TriedSeed } from "./search-job.ts";
 
@@ -63,7 +62,7 @@ async function runLanes(
   thread: Search["thread"],
   listener: SearchListener,
 ): Promise<void> {
-  const folder = await realpath(await mkdtemp(join(tmpdir(), "raft-lab-search-")));
+  const folder = await makeTemporaryFolder("search");
   const broken = new AbortController();
   const signal = AbortSignal.any([listener.signal, broken.signal]);
   const hear = (tried: TriedSeed): void => {

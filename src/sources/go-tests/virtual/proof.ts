@@ -1,6 +1,6 @@
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import { goFile } from "./go-file.ts";
 import { outputOf } from "./output-of.ts";
 
@@ -33,7 +33,7 @@ const longestProofMillis = 30_000;
  * Go keeps the library that it compiles here, so the lab's own tests are built in seconds afterwards.
  */
 export async function flawOfPatch(order: ProofOrder): Promise<string | undefined> {
-  const folder = await mkdtemp(join(tmpdir(), "raft-lab-proof-"));
+  const folder = await makeTemporaryFolder("proof");
   try {
     const program = join(folder, "proof.exe");
     const error = await build(program, folder, order);
@@ -90,6 +90,7 @@ async function build(program: string, folder: string, order: ProofOrder) {
   const test = ["test", ...flags, "-c", "-vet=off", "-ldflags=-w", "-o", program];
   // With -x, Go prints each command that it runs.
   const built = await outputOf(go, [...test, "-x"], folder, {
+    buildFolder: folder,
     environment,
     signal,
     onOutput(text) {
@@ -101,7 +102,9 @@ async function build(program: string, folder: string, order: ProofOrder) {
   });
   if (built.isOk) return undefined;
   // Among all those commands, the error is hard to find.
-  return reasonIn((await outputOf(go, test, folder, { environment, signal })).output);
+  return reasonIn(
+    (await outputOf(go, test, folder, { buildFolder: folder, environment, signal })).output,
+  );
 }
 
 /** The first line that says more than a name. */

@@ -6,16 +6,38 @@
  * keeper's stdin, stdout and stderr, so no message passes through the keeper.
  *
  * Outside Windows the keeper leads a process group, and ends that group last. `ps` finds the children that
- * have left the group. On Windows, `taskkill` finds the children.
+ * have left the group, but only while their parents live. So the node also gets a random mark in its
+ * environment. Its children inherit the mark, and on Linux the keeper ends every process that has it. On
+ * Windows, `taskkill` finds the children.
  */
 export const keeperProgram = `
 const { execFile, spawn } = require("node:child_process");
+const { readdir, readFile, readlink } = require("node:fs/promises");
+const mark = require("node:crypto").randomUUID();
 const isWindows = process.platform === "win32";
 const options = { timeout: 3000, windowsHide: true, maxBuffer: 1e8 };
 let node;
 let isEnding = false;
 const kill = (pid) => { try { process.kill(pid, "SIGKILL"); } catch {} };
-const leave = () => { if (!isWindows) kill(-process.pid); process.exit(); };
+const isMarked = (pid) =>
+  readFile("/proc/" + pid + "/environ").then((all) => all.includes("RAFT_LAB_PROCESS=" + mark), () => false);
+const killMarked = async () => {
+  // In a sandbox, /proc may number the processes in another way than we do.
+  if (process.platform !== "linux" || (await readlink("/proc/self")) !== String(process.pid)) return;
+  const killed = new Set();
+  // A process may start another one while we look.
+  for (let before = -1; before < killed.size; ) {
+    before = killed.size;
+    const pids = (await readdir("/proc")).map(Number).filter((pid) => pid > 0 && !killed.has(pid));
+    await Promise.all(pids.map(async (pid) => { if (await isMarked(pid)) { kill(pid); killed.add(pid); } }));
+  }
+};
+const exit = () => { if (!isWindows) kill(-process.pid); process.exit(); };
+const leave = () => {
+  isEnding = true;
+  setTimeout(exit, 3000);
+  killMarked().then(exit, exit);
+};
 const report = (news) => { if (!isEnding) process.send(news, leave); };
 const killTree = (done) => {
   if (isWindows) return execFile("taskkill", ["/pid", String(node.pid), "/t", "/f"], options, done);
@@ -41,7 +63,8 @@ process.on("uncaughtException", leave);
 process.once("message", ({ words: [program, ...rest], env, cwd }) => {
   const fail = (error) => report({ failure: String(error.code) });
   try {
-    node = spawn(program, rest, { env, cwd, stdio: "inherit", windowsHide: true });
+    const marked = { ...env, RAFT_LAB_PROCESS: mark };
+    node = spawn(program, rest, { env: marked, cwd, stdio: "inherit", windowsHide: true });
     node.on("error", fail).on("exit", (code, signal) => report({ code, signal }));
   } catch (error) {
     fail(error);

@@ -1,16 +1,6 @@
-import {
-  lstat,
-  mkdir,
-  mkdtemp,
-  rm,
-  writeFile,
-  copyFile,
-  readdir,
-  stat,
-  symlink,
-} from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { lstat, mkdir, rm, writeFile, copyFile, readdir, stat, symlink } from "node:fs/promises";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
+import { makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
@@ -29,7 +19,7 @@ export interface Launches {
 
 /** Makes a scratch folder for each node, and fills in the placeholders. Rejects with a sentence. */
 export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]): Promise<Launches> {
-  const scratch = await mkdtemp(join(tmpdir(), "raft-lab-nodes-"));
+  const scratch = await makeTemporaryFolder("nodes");
   const remove = () => rm(scratch, { recursive: true, force: true, maxRetries: 5 }).catch(() => {});
   try {
     const secondPorts = await freePorts(wired);

@@ -1,9 +1,14 @@
 import { spawn } from "node:child_process";
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { errorName } from "../../../cluster/index.ts";
+import {
+  guardGroup,
+  makeTemporaryFolder,
+  NoTemporaryFolder,
+} from "../../../platform/node/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { safePage } from "../page/safe-page.ts";
 import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
@@ -40,7 +45,10 @@ export async function printPdf(
   try {
     pdf = await inOwnFolder(browser, (folder) => printIn(folder, html, options));
   } catch (error) {
-    pdf = say("{0} could not be started ({1}).", basename(browser), errorName(error));
+    pdf =
+      error instanceof NoTemporaryFolder
+        ? error.message
+        : say("{0} could not be started ({1}).", basename(browser), errorName(error));
   }
   signal?.throwIfAborted();
   if (typeof pdf === "string") return { kind: "notPrinted", reason: pdf };
@@ -62,8 +70,9 @@ async function inOwnFolder<Result>(
   // Ubuntu's Chromium is a snap, which cannot see the system's temporary folder.
   const isSnap = browser.startsWith("/snap/");
   const parent = isSnap ? join(homedir(), "snap", basename(browser), "common") : tmpdir();
-  await mkdir(parent, { recursive: true });
-  const folder = await mkdtemp(join(parent, "raft-lab-print-"));
+  // If this fails, the next step says why.
+  await mkdir(parent, { recursive: true }).catch(() => {});
+  const folder = await makeTemporaryFolder("print", parent);
   try {
     return await use(folder);
   } finally {
@@ -89,7 +98,12 @@ async function printIn(
     pathToFileURL(page).href,
   ];
   const limit = AbortSignal.timeout(limitMillis);
-  await runBrowser(browser, words, signal === undefined ? limit : AbortSignal.any([limit, signal]));
+  await runBrowser(
+    browser,
+    words,
+    folder,
+    signal === undefined ? limit : AbortSignal.any([limit, signal]),
+  );
   const printed = await readFile(pdf).catch(() => Buffer.alloc(0));
   if (printed.subarray(-32).includes("%%EOF")) return printed;
   return limit.aborted
@@ -115,17 +129,30 @@ const quietFlags = [
   "--password-store=basic",
 ];
 
+/** Chrome makes a socket 46 bytes below its TMPDIR, and fails if that path has more than 107 bytes. */
+const longestTemporaryPath = 60;
+
 /** Resolves when the browser has ended. Rejects if it cannot be started. */
-function runBrowser(browser: string, words: readonly string[], signal: AbortSignal): Promise<void> {
+function runBrowser(
+  browser: string,
+  words: readonly string[],
+  folder: string,
+  signal: AbortSignal,
+): Promise<void> {
   signal.throwIfAborted();
+  // We end the browser before it has removed its own temporary files. In our folder, they go with it.
+  const fits = Buffer.byteLength(folder) <= longestTemporaryPath;
+  const env = { ...process.env, ...(fits && { TMPDIR: folder }) };
   return new Promise((resolve, reject) => {
     // The command may be a script that starts the browser. In a group of their own, both can be ended.
     const detached = process.platform !== "win32";
     const child = spawn(browser, words, {
+      env,
       detached,
       windowsHide: true,
       stdio: ["ignore", "ignore", "pipe"],
     });
+    guardGroup(child);
     const end = (): void => {
       try {
         if (detached && child.pid !== undefined) process.kill(-child.pid, "SIGKILL");

@@ -1,4 +1,4 @@
-import { errorText } from "../../../../platform/node/index.ts";
+import { errorText, NoTemporaryFolder } from "../../../../platform/node/index.ts";
 import { placeholdersIn, type NodeSetup, type Setup } from "../../setup/index.ts";
 import { StartFailure, type Switchboard, type Wire, type WireNode } from "../../wire.ts";
 import { Callees } from "./callees.ts";
@@ -65,6 +65,7 @@ export async function openCallsWire(setup: CallsSetup, switchboard: Switchboard)
   } catch (error) {
     await closePorts();
     if (error instanceof StartFailure) throw error;
+    if (error instanceof NoTemporaryFolder) throw new StartFailure(error.message);
     throw new StartFailure(`Raft Lab could not open its ports for the nodes: ${errorText(error)}`);
   } finally {
     await held.release();

@@ -1,6 +1,6 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { makeTemporaryFolder } from "../../../../platform/node/index.ts";
 import type { WireName } from "../../setup/index.ts";
 import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./places.ts";
 
@@ -111,7 +111,7 @@ export class Detours {
 
   async #written(): Promise<string> {
     if (this.#folder !== undefined) return this.#folder;
-    this.#folder = await mkdtemp(join(tmpdir(), "raft-lab-doors-"));
+    this.#folder = await makeTemporaryFolder("doors");
     await writeFile(join(this.#folder, "sitecustomize.py"), forPython);
     await writeFile(join(this.#folder, "doors.cjs"), forNode);
     return this.#folder;

@@ -1,10 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { errorText } from "../../../../platform/node/index.ts";
+import { errorText, makeTemporaryFolder } from "../../../../platform/node/index.ts";
 import { LineSplitter } from "../../processes/index.ts";
 import type { Setup } from "../../setup/index.ts";
 import {
@@ -32,7 +31,7 @@ export async function openRaftosWire(
   const server = createServer({ noDelay: true });
   let folder: string | undefined;
   try {
-    folder = await mkdtemp(join(tmpdir(), "raft-lab-shim-"));
+    folder = await makeTemporaryFolder("shim");
     await writeFile(join(folder, "sitecustomize.py"), await shimText());
     await once(server.listen(0, raftosLoopback), "listening");
     const addresses = await raftosAddresses(setup);

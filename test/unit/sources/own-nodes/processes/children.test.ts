@@ -17,6 +17,26 @@ longTest("a crash ends a node's children, also those that have left its group", 
   await ended();
 });
 
+const onLinux = { skip: process.platform !== "linux" && "only Linux shows their environment" };
+
+test(
+  "children that have left the group end when their parent exits without them",
+  onLinux,
+  async (t) => {
+    const { launch, started, ended } = await watchFamily(t, 2, "apart");
+    const other = await watchFamily(t, 1, "apart");
+    const node = new NodeProcess(launch, { printed() {} });
+    const neighbour = new NodeProcess(other.launch, { printed() {} });
+    t.after(() => neighbour.kill());
+    await Promise.all([started(), other.started()]);
+    node.write("exit\n");
+    assert.equal((await node.ended).kind, "exited");
+    await ended();
+    // The other node and its child are still there.
+    await other.started();
+  },
+);
+
 const skip = process.platform === "win32" && "Windows has no groups of processes";
 
 test("children end when their launcher exits without them", { skip }, async (t) => {

@@ -44,6 +44,13 @@ test("a browser that fails or hangs gives a sentence, and no file", async () => 
   assert(!existsSync(out));
 });
 
+test("the browser's own temporary files are removed with its profile", async () => {
+  const browser = await browserThat("untidy", 'mktemp -d "${TMPDIR:-/tmp}/XXXXXX" > "$0.made"');
+  await printPdf(releasedReport, out, { browser, say });
+  const made = (await readFile(`${browser}.made`, "utf8")).trim();
+  assert(made !== "" && !existsSync(made), made);
+});
+
 test("cancelling ends the browser, and removes its profile", async () => {
   const browser = await browserThat("slow", "sleep 60");
   const cancelling = new AbortController();

@@ -1,0 +1,25 @@
+import { spawn, type ChildProcess } from "node:child_process";
+
+/** `read` fails if its input ends without a line. */
+const guardScript = 'read -r line || kill -s KILL -- "-$0"';
+
+/**
+ * Ends the process group of `leader` if this process or thread ends before it, also by `kill -9`. Call it
+ * right after `leader` was spawned as `detached`. It does nothing on Windows, which has no such groups.
+ *
+ * The guard is a shell, whose input the system closes when we end. A search starts many programs a second,
+ * and a guard that runs Node would take longer to start than they run.
+ */
+export function guardGroup(leader: ChildProcess): void {
+  if (leader.pid === undefined || process.platform === "win32") return;
+  const guard = spawn("/bin/sh", ["-c", guardScript, String(leader.pid)], {
+    stdio: ["pipe", "ignore", "ignore"],
+    // A signal to our own group must not end the guard, too.
+    detached: true,
+  });
+  // The work can go on without a guard.
+  guard.on("error", () => {});
+  guard.stdin?.on("error", () => {});
+  // From now on, the system may give the leader's id to a process that is not ours.
+  leader.once("exit", () => guard.stdin?.end("\n"));
+}

@@ -1,11 +1,13 @@
 /** Runs `raft-lab record` as a process of its own, with the tests of the stand-in lab. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { once } from "node:events";
+import { mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { openRun } from "../../src/sources/saved/index.ts";
+import { until as waitFor } from "../support/until.ts";
 
 const root = join(import.meta.dirname, "../..");
 const lab = join(import.meta.dirname, "lab", "raft");
@@ -16,15 +18,19 @@ interface Ended {
   readonly err: string;
 }
 
-/** Runs the command with `folder` as its temporary folder. Stops the command once it has printed `until`. */
-function run(
-  folder: string,
-  words: readonly string[],
-  { rule = "", until, flags = "" }: Partial<Record<"rule" | "until" | "flags", string>> = {},
-): Promise<Ended> {
+type Options = Partial<Record<"rule" | "until" | "flags", string>>;
+
+/** Starts the command with `folder` as its temporary folder. */
+function start(folder: string, words: readonly string[], { rule = "", flags = "" }: Options) {
   const program = join(root, "src/hosts/cli/main.ts");
   const env = { ...process.env, TMPDIR: folder, RAFT_BREAK: rule, GOFLAGS: flags };
-  const child = spawn(process.execPath, [program, "record", ...words], { env });
+  return spawn(process.execPath, [program, "record", ...words], { env });
+}
+
+/** Runs the command to its end, or stops it once it has printed `until`. */
+function run(folder: string, words: readonly string[], options: Options = {}): Promise<Ended> {
+  const { until } = options;
+  const child = start(folder, words, options);
   let [out, err] = ["", ""];
   child.stdout.setEncoding("utf8").on("data", (text: string) => (out += text));
   child.stderr.setEncoding("utf8").on("data", (text: string) => {
@@ -107,6 +113,56 @@ test("record leaves no files behind when it is stopped", async (t) => {
   assert.deepEqual(await readdir(folder), []);
 });
 
+test("record finishes its work although nobody reads its output", async (t) => {
+  const folder = await emptyFolder(t);
+  const words = [lab, "--run", "TestRejoin2B", "--out", join(folder, "run.rafttrace")];
+  const child = start(folder, words, { rule: "conflict-is-removed", flags: "-v" });
+  child.stdout.destroy();
+  child.stderr.destroy();
+  await once(child, "close");
+  assert.deepEqual([child.exitCode, await readdir(folder)], [1, ["run.rafttrace"]]);
+});
+
+/** The processes that have inherited this temporary folder. */
+async function processesIn(folder: string): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const id of await readdir("/proc")) {
+    const environment = await readFile(`/proc/${id}/environ`, "utf8").catch(() => "");
+    if (environment.split("\0").includes(`TMPDIR=${folder}`)) found.push(id);
+  }
+  return found;
+}
+
+const onLinux = { skip: process.platform !== "linux" && "the test finds processes in /proc" };
+
+test("if record is killed, Go ends, and the next run removes the files", onLinux, async (t) => {
+  const folder = await emptyFolder(t);
+  // With this flag the test runs again and again, and prints nothing.
+  const flags = `-cpu=${"1,".repeat(1000)}1`;
+  const child = start(folder, [lab, "--run", "TestBasicAgree2B"], { flags });
+  t.after(() => child.kill("SIGKILL"));
+  await waitFor("the test to record", async () => {
+    const own = (await readdir(folder)).find((name) => name.startsWith("raft-lab-record-")) ?? "";
+    const recording = await stat(join(folder, own, "recording")).catch(() => undefined);
+    return (recording?.size ?? 0) > 0 || undefined;
+  });
+  assert((await processesIn(folder)).length >= 3);
+  child.kill("SIGKILL");
+  await waitFor("Go to end", async () => (await processesIn(folder)).length === 0 || undefined, 20);
+  assert.notDeepEqual(await readdir(folder), []);
+  await run(folder, [lab, "--run", "TestNothing"]);
+  assert.deepEqual(await readdir(folder), []);
+});
+
+test("record says that the folder for temporary files is missing", async (t) => {
+  const missing = join(await emptyFolder(t), "none");
+  for (const how of [[], ["--virtual"], ["--until-failure", "2"]]) {
+    const { code, err } = await run(missing, [lab, "--run", "TestBasicAgree2B", ...how]);
+    const sentences = `The folder for temporary files, ${missing}, does not exist. Set TMPDIR to a folder in which you can write.`;
+    assert.deepEqual([code, err], [2, `raft-lab: ${sentences}\n`]);
+  }
+});
+
 test("record reports and saves what it has found when it is stopped, and keeps the old file", async (t) => {
   const [folder, saved] = [await emptyFolder(t), await emptyFolder(t)];
   const path = join(saved, "run.rafttrace");
@@ -177,6 +233,10 @@ test("record says what is wrong with its arguments", async (t) => {
     [[lab, "--virtual", "--seed", "seven"], /--seed needs a number, or a seed such as/],
     [[lab, "--run", ".", "--group", "101"], /--group is for a sharded lab/],
     [[lab, "--run", ".", "--out", "run.txt"], /needs a \.rafttrace file/],
+    [
+      [lab, "--run", "TestNothing", "--out", join(folder, "none/a.rafttrace")],
+      /none does not exist/,
+    ],
   ];
   for (const [words, reason] of cases) {
     const { code, err } = await run(folder, words);

@@ -4,10 +4,11 @@ import { readFile, realpath } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { isMainThread } from "node:worker_threads";
-import { serveJobs } from "../../platform/node/index.ts";
+import { hasErrorCode, serveJobs } from "../../platform/node/index.ts";
 import { searchJob } from "../../sources/go-tests/index.ts";
 import { submissionsJob } from "../../teaching/marking/index.ts";
 import { runCommandLine } from "./command-line.ts";
+import { wrongExitCode } from "./failure.ts";
 
 // The command is one file, so its thread runs this file, too.
 if (isMainThread) void main();
@@ -18,11 +19,9 @@ else
   });
 
 async function main(): Promise<void> {
-  // A program such as `head` closes our output when it has read enough. That is no error.
-  process.stdout.on("error", () => process.exit());
-  process.exitCode = await runCommandLine(process.argv.slice(2), {
-    out: (text) => process.stdout.write(text),
-    err: (text) => process.stderr.write(text),
+  const exitCode = await runCommandLine(process.argv.slice(2), {
+    out: printerTo(process.stdout),
+    err: printerTo(process.stderr),
     version,
     interrupted,
     ...(process.stdin.isTTY && process.stdout.isTTY ? { ask } : {}),
@@ -30,6 +29,23 @@ async function main(): Promise<void> {
     searchThread: { module: await programFile(), job: "search" },
     isErrOnScreen: process.stderr.isTTY,
   });
+  process.exitCode ??= exitCode;
+}
+
+/**
+ * A program such as `head` closes our output when it has read enough. That is no error: the printing ends,
+ * and the work goes on. But if the output goes to a file on a full disk, the user must learn that it is cut.
+ */
+function printerTo(stream: NodeJS.WriteStream): (text: string) => void {
+  let isOpen = true;
+  stream.on("error", (error) => {
+    const isCut = isOpen && stream === process.stdout && hasErrorCode(error, "ENOSPC", "EDQUOT");
+    isOpen = false;
+    if (!isCut) return;
+    process.stderr.write("raft-lab: the output cannot be written: the disk is full\n");
+    process.exitCode = wrongExitCode;
+  });
+  return (text) => void (isOpen && stream.write(text));
 }
 
 /** Ctrl+C and Ctrl+D close the question without an answer. */

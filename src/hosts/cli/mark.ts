@@ -24,6 +24,7 @@ import {
 } from "../../teaching/marking/index.ts";
 import { errorName } from "../../cluster/index.ts";
 import { unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { refuseUnwritable } from "./out-file.ts";
 import { onlyPath, subcommand } from "./subcommand.ts";
 import { taskAt, taskOfText } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
@@ -80,6 +81,7 @@ export const markSubcommand = subcommand({
       : "FOLDER that holds the submissions";
     const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
     for (const file of out) checkForm(file, isSingle);
+    for (const file of out) await refuseUnwritable(file);
     const asked = { path, task: values.task, out };
     const isClass = !isSingle && (await statOf(path)).isDirectory();
     if (!isSingle && !isClass) await refuseZippedClass(path);

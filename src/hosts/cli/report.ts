@@ -4,6 +4,7 @@ import { unreachable } from "../../raft/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
 import { fail, unreadText, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
+import { refuseUnwritable } from "./out-file.ts";
 import { onlyPath, subcommand, type ParsedWords } from "./subcommand.ts";
 import { taskAt } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
@@ -56,6 +57,7 @@ async function report(
   if (!reportExtensions.some((each) => out.toLowerCase().endsWith(each))) {
     throw new UsageError("the name after --out must end with .html, .pdf or .md");
   }
+  await refuseUnwritable(out);
   const set = task === undefined ? undefined : await taskAt(task);
   // If Ctrl+C ended the process at once, the browser would go on, and leave its profile behind.
   const signal = /\.pdf$/i.test(out) ? terminal.interrupted?.() : undefined;

@@ -21,6 +21,7 @@ import {
   type FoundLines,
 } from "../../sources/files/node/index.ts";
 import { fail, unreadText, UsageError, wrongExitCode } from "./failure.ts";
+import { refuseUnwritable } from "./out-file.ts";
 import { subcommand, type ParsedWords } from "./subcommand.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -58,6 +59,7 @@ async function teach(
     throw new UsageError("teach cannot read the standard input: save the log as a file");
   }
   if (asked.out === "") throw new UsageError("--out needs a FILE");
+  await refuseUnwritable(asked.out);
   const found = await logsAt(paths);
   if (typeof found === "string") return fail(terminal, found);
   const { logs, folder } = found;
@@ -76,6 +78,8 @@ async function teach(
   const before = await inSlices(resultWith(sample, []));
   terminal.out(`So far, Raft Lab finds ${before.text}.\n`);
   const ask = asked.yes ? undefined : terminal.ask;
+  // The answers would be lost.
+  if (ask !== undefined && offered.length > 0) await refuseUnwritable(path);
   const lines = await confirmedAmong(offered, sample, { out: terminal.out, ask });
   if (lines === null) {
     terminal.out("\nStopped. Nothing was written.\n");

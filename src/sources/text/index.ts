@@ -27,4 +27,4 @@ export {
 export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
 export { bytesLookedAt, pageInMhtml, reportFormOf, type ReportForm } from "./report-form.ts";
-export { listed, shownJson, shownText } from "./shown-text.ts";
+export { listed, shownJson, shownJsonText, shownText } from "./shown-text.ts";

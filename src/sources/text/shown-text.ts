@@ -29,8 +29,12 @@ export function listed(names: readonly string[], limit = 6): string {
  * cursor of a terminal. Programs that parse the JSON still get the same names.
  */
 export function shownJson(value: unknown): string {
-  const json = JSON.stringify(value, undefined, 2);
-  return `${json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapes)}\n`;
+  return shownJsonText(`${JSON.stringify(value, undefined, 2)}\n`);
+}
+
+/** Does the same for JSON that is already text. It may have comments, and must be indented with spaces. */
+export function shownJsonText(json: string): string {
+  return json.replace(/(?!\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, escapes);
 }
 
 function escapes(character: string): string {

@@ -91,9 +91,9 @@ test("each mistake is told with what to do, and writes nothing", async () => {
     [
       [savedRun, "--out", join(folder, "no", "lab.html")],
       2,
-      /lab\.html cannot be written: its folder does not exist\n$/,
+      /lab\.html cannot be written: the folder .*no does not exist\n/,
     ],
-    [[savedRun, "--out", join(folder, "no", "lab.md")], 2, /its folder does not exist/],
+    [[savedRun, "--out", join(folder, "no", "lab.md")], 2, /the folder .*no does not exist/],
     [[savedRun, "--out", out, "--task", empty], 2, /empty is a folder, not a task file/],
     [[savedRun, "--out", out, "--task", savedRun], 2, /version-2\.rafttrace:2: /],
   ];

@@ -15,6 +15,7 @@ import { readRecordArguments, recordOptions, type RecordAsked } from "./record-a
 import { recordVirtual } from "./record-virtual.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText } from "./recording-report.ts";
+import { refuseUnwritable } from "../out-file.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
 import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
@@ -62,6 +63,7 @@ export const recordSubcommand = subcommand({
 
 async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   const go = await goIn(asked);
+  await refuseUnwritable(asked.out);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const finish = async (recording: Recording, exitCode: number | null): Promise<number> => {
     if (asked.out !== undefined && !(await save(recording, asked.out, terminal)))

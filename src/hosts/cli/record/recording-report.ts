@@ -9,6 +9,7 @@ import {
 import { repeatsIn } from "../../../rules/observed/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import type { RecordedTests } from "../../../sources/go-tests/index.ts";
+import { shownJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
   diagnosisText,
@@ -56,7 +57,7 @@ export function recordingJson(
   more: object = {},
 ): string {
   const findings = recorded.findings.map((finding) => findingJson(finding, chapters));
-  return `${JSON.stringify({ ...recorded, findings, ...more }, undefined, 2)}\n`;
+  return shownJson({ ...recorded, findings, ...more });
 }
 
 export function findingJson(finding: Finding, chapters: readonly ReportedTest[]) {

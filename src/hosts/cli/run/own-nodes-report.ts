@@ -2,6 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { ClientsSummary } from "../../../rules/linearizability/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
+import { shownJson } from "../../../sources/text/index.ts";
 import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
@@ -39,7 +40,7 @@ export function ownNodesJson(ended: EndedNodes): string {
   const { setup, seed, run, result, series, steps, leaders, findings } = ended;
   const { messages, guesses, warnings, clients } = result;
   const { missing: _, ...told } = clients;
-  const json = {
+  return shownJson({
     wire: setup.wire,
     commands: commandLinesOf(setup),
     nodes: run.members.map(({ name }) => name),
@@ -54,8 +55,7 @@ export function ownNodesJson(ended: EndedNodes): string {
     missing: missingIn(ended),
     findings: findings.map((finding) => findingJson(finding, [])),
     diagnoses: run.description.diagnoses ?? [],
-  };
-  return `${JSON.stringify(json, undefined, 2)}\n`;
+  });
 }
 
 function missingIn({ series, result }: EndedNodes): readonly string[] {

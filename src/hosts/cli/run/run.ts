@@ -13,11 +13,13 @@ import {
   type Setup,
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
+import { shownJsonText } from "../../../sources/text/index.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 import { readRunArguments, runOptions, type OwnNodesAsked } from "./run-arguments.ts";
 import { feedOwnNodes } from "./own-nodes-feed.ts";
 import { isBroken, isUnjudged, ownNodesJson, ownNodesText } from "./own-nodes-report.ts";
+import { refuseUnwritable } from "../out-file.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
 
@@ -64,6 +66,7 @@ export const runSubcommand = subcommand({
 async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<number> {
   const setup = await setupFor(asked.flags, asked.isJson, terminal);
   if (typeof setup === "number") return setup;
+  await refuseUnwritable(asked.out);
   const signal = terminal.interrupted?.() ?? new AbortController().signal;
   const seed = asked.seed ?? Math.floor(Math.random() * 1_000_000);
   const say = asked.isJson ? terminal.err : terminal.out;
@@ -115,6 +118,6 @@ async function setupFor(
   terminal.err(
     `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a guess at it.\nCheck it, save it under that name, and run the command again.\n\n`,
   );
-  (isJson ? terminal.err : terminal.out)(text);
+  (isJson ? terminal.err : terminal.out)(shownJsonText(text));
   return exitCodes.wrong;
 }

@@ -6,6 +6,8 @@
 export class BuildErrors {
   readonly #onOutput: (text: string) => void;
   #held = "";
+  /** Go prints its verdict after the errors, but to another pipe. On a busy computer, we may read it first. */
+  #verdict = "";
   /**
    * True once the tests have begun to print. A later line that looks like a compiler error comes
    * from the tests.
@@ -22,6 +24,11 @@ export class BuildErrors {
   }
 
   take(text: string): void {
+    const isVerdict = text.startsWith("FAIL\t") && text.endsWith(" failed]\n");
+    if (isVerdict && this.#held === "" && !this.#hasBegun) {
+      this.#verdict += text;
+      return;
+    }
     const begin = this.#held === "" ? /^# \S/m.exec(text)?.index : 0;
     const before = text.slice(0, begin);
     // Before it builds, Go may print that it downloads packages.
@@ -33,6 +40,7 @@ export class BuildErrors {
 
   /** Prints the errors after all, for example if the student's own code has caused them. */
   tell(): void {
-    if (this.#held !== "") this.#onOutput(this.#held);
+    const text = this.#held + this.#verdict;
+    if (text !== "") this.#onOutput(text);
   }
 }

@@ -21,3 +21,14 @@ test("the output of a test is never held back, even if it looks like a compiler 
   const texts = ["Test (3A): initial election ...\n", "# leader 2\n", "PASS\n"];
   assert.deepEqual(take(...texts), { told: texts.join(""), held: "" });
 });
+
+test("errors are held back also if Go's verdict is read before them", () => {
+  let printed = "";
+  const errors = new BuildErrors((text) => (printed += text));
+  const [error, verdict] = ["# lab/raft\nraft.go:3:1: wrong\n", "FAIL\tlab/raft [build failed]\n"];
+  errors.take(verdict);
+  errors.take(error);
+  assert.deepEqual([errors.text, printed], [error, ""]);
+  errors.tell();
+  assert.equal(printed, error + verdict);
+});
